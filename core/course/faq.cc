@@ -55,7 +55,46 @@ bool holds_all(const std::string& text, const std::vector<std::string>& search_t
       search_terms, [&](const std::string& one) { return std::ranges::count(words, one) > 0; });
 }
 
+bug_catalog::CatalogEntry question_entry(const Question& question) {
+  constexpr std::string_view kKeywords = "# Keywords: ";
+  constexpr std::string_view kAnswer = "# Answer: ";
+  constexpr std::string_view kSay = "say ";
+  bug_catalog::CatalogEntry out{.kind = bug_catalog::CatalogEntry::Kind::Question,
+                                .name = question.name,
+                                .title = question.text,
+                                .summary = {},
+                                .keywords = {},
+                                .script = question.file};
+  const std::string source = platform::read_file(question.file).value_or("");
+  for (const std::string_view line : lines_in(source)) {
+    if (line.starts_with(kKeywords)) out.keywords = line.substr(kKeywords.size());
+    if (line.starts_with(kAnswer)) out.summary = line.substr(kAnswer.size());
+    if (line.starts_with(kSay)) out.details += text("{} ", line.substr(kSay.size()));
+  }
+  return out;
+}
+
+std::vector<bug_catalog::CatalogEntry> all_entries() {
+  std::vector<bug_catalog::CatalogEntry> out = bug_catalog::museum_entries();
+  for (const Question& question : all_questions()) out.push_back(question_entry(question));
+  return out;
+}
+
+// Returns an empty string if nothing is near.
+std::string nearest_entries(std::string_view query) {
+  constexpr std::size_t kMaxListed = 5;
+  bug_catalog::CatalogMatches found = bugs_and_questions().find(query);
+  if (trimmed(query).empty() || found.hits.empty()) return {};
+  found.hits.resize(std::min(found.hits.size(), kMaxListed));
+  return text("\n{}", trimmed(bug_catalog::to_text(found)));
+}
+
 }  // namespace
+
+const bug_catalog::CatalogSearch& bugs_and_questions() {
+  static const bug_catalog::CatalogSearch search(all_entries());
+  return search;
+}
 
 std::vector<Question> all_questions() {
   std::string folder = labs_folder() + "/questions";
@@ -80,8 +119,9 @@ Result<Question> find_question(std::string_view query, const std::vector<Questio
   if (found.empty()) {
     return fail(
         Errc::NotFound,
-        text("{}: no question matches this number, name or text; `orrery ask` lists the questions",
-             query));
+        text(
+            "{}: no question matches this number, name or text; `orrery ask` lists the questions{}",
+            query, nearest_entries(query)));
   }
   std::string which;
   for (const Question* one : found) which += text("\n  {:>2}  {}", one->number, one->text);

@@ -1,6 +1,6 @@
 // Lists the frequently asked questions about etcd that `orrery ask` answers by playing a script. Each is a file
 // labs/questions/NN-name.crank whose first line is a comment with the question. The script marks the key moment with
-// `mark here`.
+// `mark here`, and has the comments "# Answer: ..." and "# Keywords: ..." for the search.
 #pragma once
 
 #include <string>
@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "host/bug_catalog/search.h"
 
 namespace orrery::course {
 
@@ -22,6 +23,10 @@ struct Question {
 std::vector<Question> all_questions();
 
 // Finds a question by number, name or keywords. Errors: NotFound or InvalidArgument, unless exactly one matches.
+// The error lists the nearest questions and bugs.
 Result<Question> find_question(std::string_view query, const std::vector<Question>& questions);
+
+// The search over the museum and the questions. It is built on first use.
+const bug_catalog::CatalogSearch& bugs_and_questions();
 
 }  // namespace orrery::course

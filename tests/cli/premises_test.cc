@@ -107,7 +107,7 @@ TEST_F(CheckCoverage, MergedShardsKeepTheirGapsAndTheirViolations) {
 
 TEST_F(CheckCoverage, SymptomsReadsLogTextAndSaysWhenItFindsNothingInIt) {
   const std::string log = "starting an etcd server\n\npanic: failed to nodeToMember\n";
-  const char* const first = "  1  B32  promote_replay_checks_backend";
+  const char* const first = "  1  A member panics at restart after membership changes";
 
   expect_ending("symptoms 'panic: failed to nodeToMember'", 0, first);
   expect_ending("symptoms --log " + written("etcd.log", log), 0, first);

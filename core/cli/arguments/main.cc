@@ -211,13 +211,12 @@ void add_bugs(ProgramCommands& all) {
   command->alias("quirks");
   command->add_option(
       "NAME", options.name,
-      "A bug's name, museum ID or etcd issue number, to show only that bug, or an etcd release, to "
-      "show the bugs that affect it");
+      "A bug's name or etcd issue number, to show only that bug; an etcd release, to show the bugs "
+      "that affect it; or a symptom or log text in quotes, to search the bugs and questions");
   command->add_option(
       "--page", options.page,
       "Print the documentation page that lists the bugs (docs/museum.md). The value is the "
-      "directory of the scripts that reproduce the bugs (labs/museum); the page takes each "
-      "script's description from its opening comment");
+      "directory of the scripts that reproduce the bugs (labs/museum)");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->footer("example: orrery bugs 19179");
 }

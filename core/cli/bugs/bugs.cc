@@ -1,10 +1,12 @@
-// Implements `orrery bugs`, which lists the etcd bugs that can be switched on, as text or JSON.
-#include "base/json_string.h"
+// Implements `orrery bugs`, which lists the etcd bugs that can be switched on, as text or JSON, and searches them.
+#include "base/json.h"
 #include "base/strings/shell_quote.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "compat/bug_switches.h"
+#include "course/faq.h"
 #include "host/bug_catalog/museum_page.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
@@ -14,43 +16,54 @@ namespace {
 
 using server::BugRow;
 
-std::string lines_of(const BugRow& row, const char* quote) {
-  std::string out;
-  for (const server::Releases& one : row.lines) {
-    out += text("{}{}{}{}", out.empty() ? "" : ", ", quote, server::to_text(one.line), quote);
-  }
-  return out;
+// The keys keep the order in which they are written.
+using JsonObject = nlohmann::ordered_json;
+
+void print_json(const JsonObject& object) {
+  out(object.dump(-1, ' ', false, JsonObject::error_handler_t::replace) + "\n");
 }
 
-std::string json_names(const server::BugSet& bugs) {
+std::vector<std::string> versions_of(const BugRow& row) {
+  std::vector<std::string> names;
+  for (const server::Releases& one : row.lines) names.emplace_back(server::to_text(one.line));
+  return names;
+}
+
+std::vector<std::string> names_of(const server::BugSet& bugs) {
   std::vector<std::string> names;
   for (const server::Bug one : bugs.list()) names.emplace_back(server::to_text(one));
-  return json_list(names);
+  return names;
 }
 
-std::string json_of(const BugRow& row) {
-  const auto field = [](const char* name, std::string_view value) {
-    return text(R"("{}":{})", name, json_string(value));
-  };
-  return "{" + field("name", row.name) + "," + field("card", row.card) + "," +
-         field("issue", row.issue) + "," + field("fix", row.fix) + "," +
-         field("severity", server::to_text(row.severity)) + "," + field("affected", row.affected) +
-         "," + field("claim", row.invariant) + "," + field("sentence", row.sentence) +
-         text(R"(,"lines":[{}],"requires":{},"excludes":{}}})", lines_of(row, "\""),
-              json_names(row.needs), json_names(row.bars)) +
-         "\n";
+JsonObject json_of(const BugRow& row) {
+  return {{"name", row.name},
+          {"card", row.card},
+          {"issue", row.issue},
+          {"fix", row.fix},
+          {"severity", server::to_text(row.severity)},
+          {"affected", row.affected},
+          {"claim", row.invariant},
+          {"sentence", row.sentence},
+          {"lines", versions_of(row)},
+          {"requires", names_of(row.needs)},
+          {"excludes", names_of(row.bars)}};
 }
 
 std::string describe_bug(const BugRow& row) {
-  std::string out =
-      text("{:<4} {}\n     issue {}, fix {}, {}; {}\n     {}\n", row.card, row.name, row.issue,
-           row.fix, server::to_text(row.severity), row.affected, row.sentence);
+  std::string out = text("{}\n     --bug {}\n     issue {}, fix {}, {}; {}\n     {}\n",
+                         bug_catalog::entry_of(row).title, row.name, row.issue, row.fix,
+                         server::to_text(row.severity), row.affected, row.sentence);
   out += row.invariant.empty() ? "     no invariant detects this bug yet\n"
                                : text("     violates {}\n", row.invariant);
-  out += text("     can be switched on when simulating etcd {}\n", lines_of(row, ""));
+  out += text("     can be switched on when simulating etcd {}\n", joined(versions_of(row), ", "));
   if (!row.needs.empty()) out += text("     requires {}\n", server::to_text(row.needs));
   if (!row.bars.empty()) out += text("     excludes {}\n", server::to_text(row.bars));
   return out;
+}
+
+void print_bug(const BugRow& row, bool json) {
+  if (json) return print_json(json_of(row));
+  out(describe_bug(row));
 }
 
 std::string describe_all_bugs() {
@@ -66,9 +79,10 @@ int one_preset(const std::string& name, bool json) {
   if (!preset) return stopped(preset.error());
   for (std::size_t i = 0; i < preset->members.size(); ++i) {
     if (json) {
-      out(text(R"({{"preset":{},"member":"n{}","line":"{}","quirks":{}}})", json_string(name),
-               i + 1, server::to_text(preset->release.line), json_names(preset->members[i])) +
-          "\n");
+      print_json({{"preset", name},
+                  {"member", text("n{}", i + 1)},
+                  {"line", server::to_text(preset->release.line)},
+                  {"quirks", names_of(preset->members[i])}});
     } else {
       const std::string names = server::to_text(preset->members[i]);
       out(text("n{} {} {}\n", i + 1, server::to_text(preset->release.line),
@@ -85,11 +99,11 @@ int one_script(const std::string& name, const std::string& script, bool json) {
   bool has_switch = false;
   for (const BugRow* row : server::bugs_by_card()) {
     if (bytes.find(row->name) == std::string::npos) continue;
-    out(json ? json_of(*row) : describe_bug(*row));
+    print_bug(*row, json);
     has_switch = true;
   }
   if (json) {
-    if (!has_switch) out(text("{{\"script\":{}}}\n", json_string(script)));
+    if (!has_switch) print_json({{"script", script}});
     return kHolds;
   }
   if (!has_switch) out(text("{} has a script, but no bug switch\n", name));
@@ -97,17 +111,32 @@ int one_script(const std::string& name, const std::string& script, bool json) {
   return kHolds;
 }
 
+int search_catalog(const std::string& query, bool json) {
+  const bug_catalog::CatalogMatches found = course::bugs_and_questions().find(query);
+  if (found.hits.empty()) return stopped({Errc::NotFound, found.heading});
+  if (!json) {
+    out(bug_catalog::to_text(found));
+    return kHolds;
+  }
+  for (const bug_catalog::SearchHit& hit : found.hits) {
+    const bug_catalog::Entry& entry = *hit.entry;
+    print_json(entry.row == nullptr ? JsonObject{{"script", entry.script}} : json_of(*entry.row));
+  }
+  return kHolds;
+}
+
 int one(const std::string& name, bool json) {
   const auto bugs = server::parse_bugs(name);
   if (!bugs) {
-    // Accepts a release or a preset. Anything else is reported as an unknown bug name.
+    // Several words are a search. One that is no release, preset or script is reported as an unknown bug name.
+    if (split_fields(name).size() > 1) return search_catalog(name, json);
     if (server::preset_of(name, 3)) return one_preset(name, json);
     const auto script = bug_catalog::find_museum_script(name);
     if (!script) return stopped(bugs.error());
     return one_script(name, *script, json);
   }
   for (const server::Bug bug : bugs->list()) {
-    out(json ? json_of(server::row_of(bug)) : describe_bug(server::row_of(bug)));
+    print_bug(server::row_of(bug), json);
     const std::string script = bug_catalog::script_for(server::row_of(bug));
     if (!json && !script.empty()) out(text("     orrery play {}\n", shell_word(script)));
   }
@@ -128,7 +157,7 @@ int bugs(const BugsOptions& options) {
     out(describe_all_bugs());
     return kHolds;
   }
-  for (const BugRow& row : server::bug_table()) out(json_of(row));
+  for (const BugRow& row : server::bug_table()) print_json(json_of(row));
   return kHolds;
 }
 

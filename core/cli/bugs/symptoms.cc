@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "host/bug_catalog/catalog.h"
 #include "platform/files.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
@@ -140,8 +141,9 @@ void show(const std::vector<SuspectedBug>& suspects) {
   }
   int number = 0;
   for (const SuspectedBug& one : suspects) {
-    out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), fixed by {}\n", ++number, one.row->card,
-             one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
+    out(text("{:>3}  {}\n     --bug {}\n     {}\n     etcd {} ({}), fixed by {}\n", ++number,
+             bug_catalog::entry_of(*one.row).title, one.row->name, one.row->sentence,
+             one.row->issue, one.row->affected, one.row->fix));
     if (one.is_in_log) out("     The log has a message that this bug causes.\n");
     if (one.is_inherited)
       out("     Possible only if the cluster ran an affected release before this one.\n");

@@ -1,4 +1,5 @@
 orrery_library(bug_catalog
   SOURCES
-    log_clues.cc museum_page.cc museum_scripts.cc symptoms.cc
+    catalog.cc confirmations.cc descriptions.cc log_clues.cc museum_page.cc museum_scripts.cc search.cc search_terms.cc
+    symptoms.cc
   USES compat language platform)

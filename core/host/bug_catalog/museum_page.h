@@ -1,16 +1,18 @@
-// Generates the museum page, which lists etcd's historical bugs and the scripts that reproduce them. The facts come
-// from the bug table, and each script's first lines give a title and a "Look at: ..." hint. NAME-fixed.crank is the
-// same scenario without the bug. Reported issues without a bug switch come from `reports`, and the
-// results on real etcd from confirmations.tsv.
+// Generates docs/museum.md, the gallery of etcd's historical bugs: a title and an issue number for each, grouped by
+// symptom and linked to the bug's own page in docs/bugs.
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "base/result.h"
 
 namespace orrery::bug_catalog {
 
-// `folder` holds the museum's scripts. Fails if a script has no title or no "Look at:" line.
+// `folder` holds the museum's scripts. Errors: those of read_confirmations().
 Result<std::string> museum_page(const std::string& folder);
+
+// Turns "#19188" or "PR #22377" into a Markdown link, and returns any other text as it is.
+std::string issue_link(std::string_view issue);
 
 }  // namespace orrery::bug_catalog

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "compat/bug_lookup.h"
+#include "host/bug_catalog/descriptions.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "script/language/text/ascii.h"
@@ -35,27 +36,14 @@ std::string script_with_id(const std::string& folder, std::string_view id) {
 }  // namespace
 
 std::string museum_folder() {
-  return platform::share_folder() + "/labs/museum";
+  // The web app has no share folder, and keeps its files under relative paths.
+  const std::string share = platform::share_folder();
+  return share.empty() ? "labs/museum" : share + "/labs/museum";
 }
 
-// Of the scripts "B7-..." and "B7a-..." for ID B7, takes the first that enables this bug alone, or else the first
-// that mentions it, or else the first.
 std::string script_for(const server::BugRow& row) {
-  const std::string folder = museum_folder();
-  std::string best;
-  int best_rank = -1;
-  for (const std::string& name : triggering_scripts_in(folder)) {
-    if (!name.starts_with(row.card) || script::is_digit(name[row.card.size()])) continue;
-    const std::string file = text("{}/{}", folder, name);
-    const std::string bytes = platform::read_file(file).value_or("");
-    const auto has = [&](std::string_view part) { return bytes.find(part) != std::string::npos; };
-    const bool is_alone = has(text("--bug {} ", row.name)) || has(text("--bug {}\n", row.name));
-    const int rank = (has(row.name) ? 1 : 0) + (is_alone ? 1 : 0);
-    if (rank <= best_rank) continue;
-    best = file;
-    best_rank = rank;
-  }
-  return best;
+  const std::string file = text("{}/{}.crank", museum_folder(), description_of(row.bug).script);
+  return platform::file_exists(file) ? file : "";
 }
 
 Result<std::string> find_museum_script(std::string_view word) {

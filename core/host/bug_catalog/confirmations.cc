@@ -1,0 +1,48 @@
+#include "host/bug_catalog/confirmations.h"
+
+#include <string_view>
+#include <vector>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "compat/bug_switches.h"
+#include "platform/files.h"
+
+namespace orrery::bug_catalog {
+namespace {
+
+Confirmation confirmation_of(const std::vector<std::string_view>& cells) {
+  if (cells.size() == 2) return {.sentence = text("Not confirmed: {}.", cells[1])};
+  return {.is_confirmed = true,
+          .sentence = text("Confirmed: {} of {} runs reproduced it on etcd {}, and {} of {} on {}.",
+                           cells[5], cells[4], cells[2], cells[6], cells[4], cells[3])};
+}
+
+}  // namespace
+
+Result<Confirmations> read_confirmations(const std::string& folder) {
+  const std::string file = folder + "/confirmations.tsv";
+  Confirmations out;
+  if (!platform::file_exists(file)) return out;
+  const auto bytes = platform::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  std::size_t number = 0;
+  for (const std::string_view line : lines_in(*bytes)) {
+    ++number;
+    if (line.empty() || line.starts_with('#')) continue;
+    const auto cells = split_fields(line, "\t");
+    if ((cells.size() != 2 && cells.size() != 7) || !server::parse_bugs(cells[0])) {
+      return fail(
+          Errc::Syntax,
+          text(
+              "{}:{}: expected 7 tab-separated columns (bug name, script, affected release, "
+              "control release, runs on each, reproductions on the affected release, reproductions "
+              "on the control) or 2 (bug name, why it was not confirmed on real etcd)",
+              file, number));
+    }
+    out[std::string(cells[0])] = confirmation_of(cells);
+  }
+  return out;
+}
+
+}  // namespace orrery::bug_catalog

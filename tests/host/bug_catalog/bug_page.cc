@@ -1,0 +1,149 @@
+#include "tests/host/bug_catalog/bug_page.h"
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <vector>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "compat/bug_lookup.h"
+#include "host/bug_catalog/confirmations.h"
+#include "host/bug_catalog/museum_page.h"
+#include "host/bug_catalog/museum_scripts.h"
+#include "platform/files.h"
+#include "source_dir.h"
+
+namespace orrery::bug_catalog {
+namespace {
+
+namespace fs = std::filesystem;
+
+using SourceLines = std::vector<std::string_view>;
+
+constexpr std::string_view kLookAt = " Look at: ";
+
+// The comment lines at the top of a script, as one line.
+std::string opening_comment(const std::string& script) {
+  const std::string source = platform::read_file(script).value_or("");
+  std::string out;
+  for (const std::string_view line : lines_in(source)) {
+    if (!line.starts_with("# ")) break;
+    out += line.substr(out.empty() ? 2 : 1);
+  }
+  return out;
+}
+
+// "auth_ops_skip_ci_save" is switched by "has_bug(Bug::AuthOpsSkipCiSave)".
+std::string switch_text(std::string_view name) {
+  std::string out;
+  for (const std::string_view word : split_fields(name, "_")) {
+    out += static_cast<char>(std::toupper(word.front()));
+    out += word.substr(1);
+  }
+  return text("has_bug(Bug::{})", out);
+}
+
+// The statement that begins on this line, with the comment above it.
+std::string statement_at(const SourceLines& lines, std::size_t first) {
+  const std::size_t indent = lines[first].find_first_not_of(' ');
+  std::size_t from = first;
+  while (trimmed(lines[from - 1]).starts_with("//")) --from;
+  std::string out;
+  std::ptrdiff_t depth = 0;
+  for (std::size_t at = from; at < lines.size(); ++at) {
+    out += text("{}\n", lines[at].substr(std::min(indent, lines[at].size())));
+    const std::string_view code = trimmed(lines[at].substr(0, lines[at].find("//")));
+    depth += std::ranges::count(code, '{') - std::ranges::count(code, '}');
+    if (depth == 0 && (code.ends_with(';') || code.ends_with('}'))) break;
+  }
+  return out;
+}
+
+std::string function_around(const SourceLines& lines, std::size_t at) {
+  while (at > 0 && (lines[at].empty() || lines[at].starts_with(' '))) --at;
+  const std::string_view head = lines[at].substr(0, lines[at].find('('));
+  return std::string(head.substr(head.rfind(' ') + 1));
+}
+
+std::vector<std::string> server_sources() {
+  std::vector<std::string> out;
+  for (const auto& file : fs::recursive_directory_iterator(ORRERY_SOURCE_DIR "/core/cluster")) {
+    const std::string path = file.path().lexically_relative(ORRERY_SOURCE_DIR).generic_string();
+    if (path.ends_with(".cc") && !path.starts_with("core/cluster/compat/")) out.push_back(path);
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+std::string faulty_lines(const server::BugRow& row) {
+  const std::string wanted = switch_text(row.name);
+  std::string out;
+  for (const std::string& path : server_sources()) {
+    const std::string source = platform::read_file(ORRERY_SOURCE_DIR "/" + path).value_or("");
+    const SourceLines lines = lines_in(source);
+    for (std::size_t at = 0; at < lines.size(); ++at) {
+      if (lines[at].find(wanted) == std::string_view::npos) continue;
+      out += text("\nIn `{}` of [{}](../../{}):\n\n```cpp\n{}```\n", function_around(lines, at),
+                  fs::path(path).filename().string(), path, statement_at(lines, at));
+    }
+  }
+  return out;
+}
+
+// The other scripts of the bug's family, unless they belong to another switch.
+std::string variants_of(const CatalogEntry& entry) {
+  const std::vector<CatalogEntry> all = museum_entries();
+  const std::string_view card = entry.row->card;
+  std::string out;
+  for (const std::string& name : platform::names_in(museum_folder())) {
+    const std::string script = text("{}/{}", museum_folder(), name);
+    if (!name.starts_with(card) || std::isdigit(name[card.size()]) != 0) continue;
+    if (name.ends_with("-fixed.crank") ||
+        std::ranges::count(all, script, &CatalogEntry::script) > 0)
+      continue;
+    const std::string comment = opening_comment(script);
+    const std::size_t begin = comment.find(": ") + 2;
+    out += text("- [A variant](../../labs/museum/{}): {}\n", name,
+                comment.substr(begin, comment.find(kLookAt) - begin));
+  }
+  return out.empty() ? out : "\n" + out;
+}
+
+// The issue's number, unless another bug has the same.
+std::string short_name(const CatalogEntry& entry) {
+  const auto same = server::find_bugs(entry.issue);
+  return same && same->size() == 1 ? entry.issue.substr(1) : std::string(entry.row->name);
+}
+
+}  // namespace
+
+std::string look_at_hint(const std::string& script) {
+  const std::string comment = opening_comment(script);
+  const std::size_t at = comment.find(kLookAt);
+  return at == std::string::npos ? "" : comment.substr(at + kLookAt.size());
+}
+
+Result<std::string> bug_page(const CatalogEntry& entry) {
+  const server::BugRow& row = *entry.row;
+  const auto confirmations = read_confirmations(museum_folder());
+  if (!confirmations) return fail(confirmations.error());
+  const auto confirmation = confirmations->find(row.name);
+  const std::string lines = faulty_lines(row);
+  if (lines.empty())
+    return fail(Errc::NotFound, text("core/cluster has no {}", switch_text(row.name)));
+  std::string out =
+      text("<!-- Generated by bug_catalog_test. -->\n# {}\n\n{}\n\n", entry.title, entry.summary);
+  out += text("## The cause\n\n{}\n{}\n## In etcd\n\n", row.sentence, lines);
+  out += text("- **Issue:** {}. **Fix:** {}.\n", issue_link(row.issue), issue_link(row.fix));
+  out += text("- **Affected releases:** {}.\n", row.affected);
+  out += text("- **On real etcd:** {}\n\n",
+              confirmation == confirmations->end() ? "Not tried." : confirmation->second.sentence);
+  out += text(
+      "## Run it\n\n`orrery-gui {}` opens [the script](../../labs/museum/{}) in the debugger, and "
+      "`--bug {}` gives any cluster this bug.\n",
+      short_name(entry), fs::path(entry.script).filename().string(), row.name);
+  return out + variants_of(entry) + "\n[All bugs](../museum.md)\n";
+}
+
+}  // namespace orrery::bug_catalog

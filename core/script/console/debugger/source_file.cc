@@ -154,6 +154,15 @@ Result<const SourceFile*> find_source_file(std::string_view name) {
               text("several source files are named {}; specify {}", name, joined(names, " or ")));
 }
 
+// Makes a bug's name and its enumerator equal.
+std::string without_word_breaks(std::string_view code) {
+  std::string out;
+  for (const char c : code) {
+    if (c != '_') out += lower_case(c);
+  }
+  return out;
+}
+
 Result<SourcePlace> find_function(std::string_view name) {
   std::vector<SourcePlace> places;
   std::vector<std::string> names;
@@ -315,6 +324,21 @@ Result<SourcePlace> find_place(std::string_view name) {
   return fail(Errc::NotFound,
               text("{} has no line {}; expected a number from 1 to {}", name.substr(0, colon),
                    excerpt(name.substr(colon + 1)), (*file)->line_count()));
+}
+
+Result<SourcePlace> find_bug_line(std::string_view bug) {
+  const std::string test = without_word_breaks(text("has_bug(Bug::{})", bug));
+  for (const EmbeddedSource& source : embedded_sources()) {
+    const std::vector<std::string_view> lines = lines_in(source.text);
+    for (unsigned i = 0; i < lines.size(); ++i) {
+      if (lines[i].find("has_bug(") == std::string_view::npos) continue;
+      if (without_word_breaks(lines[i]).find(test) != std::string::npos)
+        return SourcePlace{source_file(source.path), i + 1};
+    }
+  }
+  return fail(
+      Errc::NotFound,
+      text("no line in the Source layout tests the bug {}; name a function or FILE:LINE", bug));
 }
 
 Result<SourceSite> find_site(std::string_view file_and_line) {

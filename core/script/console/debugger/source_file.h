@@ -76,6 +76,8 @@ struct SourcePlace {
 
 // Accepts FILE, FILE:LINE or the name of a function. Any end of a path will do for FILE.
 Result<SourcePlace> find_place(std::string_view name);
+// The line that tests the bug's switch. `bug` is its name in the bug table. Errors: NotFound.
+Result<SourcePlace> find_bug_line(std::string_view bug);
 // The traced line that stands for FILE:LINE. As in gdb, a line that cannot be stopped at stands for the next one in its
 // function that can, or else for the last one before it.
 Result<SourceSite> find_site(std::string_view file_and_line);

@@ -7,7 +7,9 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
+#include "script/console/release_options.h"
 #include "script/console/runs/incremental_save.h"
+#include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/command.h"
 #include "sim/world_lookups.h"
 
@@ -148,6 +150,14 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
   if (done && run.position) done = timeline.switch_to(run.position->branch);
   if (!done) return fail(done.error());
   return timeline;
+}
+
+std::string run_as_script(const sim::Timeline& timeline,
+                          const ProgressCallback& progress_callback) {
+  std::string out = cluster_line(timeline.config()) + "\n\n";
+  for (const RecordedCommand& command : record(timeline, progress_callback).commands)
+    out += with_shell_syntax_quoted(command.text) + "\n";
+  return out;
 }
 
 }  // namespace orrery::script

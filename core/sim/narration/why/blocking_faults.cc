@@ -10,7 +10,16 @@
 namespace orrery::narration {
 namespace {
 
-using server::Address;
+std::string how_leader_is_lost(const trace::Obstacle& obstacle) {
+  using Kind = trace::Blocker::Kind;
+  if (obstacle.blockers.empty()) return "has sent nothing recently";
+  const Kind kind = obstacle.blockers.front().kind;
+  if (kind == Kind::Down) return "is down";
+  if (kind == Kind::Paused) return "is paused";
+  if (kind == Kind::CutLink) return "is unreachable: the link is cut";
+  if (kind == Kind::SlowClock) return "sends heartbeats too rarely: its clock is slow";
+  return "is silent: " + obstacle.text;
+}
 
 // Returns the handler that is waiting for the call to be applied, or null.
 const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t client,
@@ -53,34 +62,11 @@ bool names_silent(const StepScene& s, SentenceValues& v) {
   return true;
 }
 
-bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member) {
-  const server::VolatileState* leads = sim::find_running(world, leader);
-  const server::VolatileState* waits = sim::find_running(world, member);
-  if (leads == nullptr || waits == nullptr) return false;
-  const auto pace_of = [&](std::uint32_t no) {
-    const sim::Clock* clock = world.clocks().find(no);
-    return clock == nullptr ? sim::kRightPace : clock->pace();
-  };
-  const auto beat = static_cast<std::uint32_t>(leads->raft.state().config.heartbeat_ticks);
-  const auto election_ticks =
-      static_cast<std::uint32_t>(waits->raft.state().randomized_election_timeout);
-  return pace_of(leader) < sim::kRightPace &&
-         beat * pace_of(member) >= election_ticks * pace_of(leader);
-}
-
 bool names_lost_leader(const StepScene& s, SentenceValues& v) {
   const std::uint32_t leader = s.was == nullptr ? 0 : s.before.number_of(s.was->raft.leader());
   if (leader == 0 || leader == s.member) return false;
-  const Address there = server::member_address(leader);
-  std::string_view how = "has sent nothing recently";
-  if (beats_too_rarely(s.before, leader, s.member))
-    how = "sends heartbeats too rarely: its clock is slow";
-  if (trace::are_apart(s.before, server::member_address(s.member), there)) {
-    how = "is unreachable: the link is cut";
-  }
-  if (s.before.is_paused(there)) how = "is paused";
-  if (!s.before.member(leader).up()) how = "is down";
-  v.set("lost", text("The leader n{} {}", leader, how));
+  const trace::Obstacle obstacle = trace::heartbeat_obstacle(s.before, leader, s.member);
+  v.set("lost", text("The leader n{} {}", leader, how_leader_is_lost(obstacle)));
   v.about().members.push_back(leader);
   return true;
 }

@@ -17,17 +17,6 @@ std::uint32_t member_number(const server::Address& address) {
   return address.kind == server::Address::Kind::Member ? address.no : 0;
 }
 
-bool is_held(const sim::World& world, const server::Address& from, const server::Address& to) {
-  for (const auto& [subject, one] : world.held()) {
-    const bool is_link = subject.kind == sim::Subject::Kind::Message &&
-                         subject.channel.from == from && subject.channel.to == to;
-    const bool is_lane =
-        subject.kind == sim::Subject::Kind::Lane && subject.owner == member_number(from);
-    if (is_link || is_lane) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
 const sim::World& CausalChain::at(std::size_t position) {
@@ -78,23 +67,12 @@ std::size_t CausalChain::watched(std::size_t position, std::uint32_t member,
   });
 }
 
-std::size_t CausalChain::silence(const server::Address& from, const server::Address& to,
-                                 std::size_t position) {
-  const auto is_down = [&](const sim::World& world) {
-    const std::uint32_t no = member_number(from);
-    return no != 0 && no <= world.member_count() && !world.member(no).up();
-  };
-  const auto is_cut = [&](const sim::World& world) { return world.network().is_cut(from, to); };
-  const auto holds = [&](const sim::World& world) { return is_held(world, from, to); };
-  if (is_down(at(position))) return since(position, is_down);
-  if (is_cut(at(position))) return since(position, is_cut);
-  return since(position, holds);
-}
-
-std::size_t CausalChain::either_silence(const server::Address& from, const server::Address& to,
-                                        std::size_t position) {
-  const std::size_t lost = silence(from, to, position);
-  return lost != 0 ? lost : silence(to, from, position);
+CausalChain::Steps CausalChain::faults_behind(const trace::Obstacle& obstacle,
+                                              std::size_t position) {
+  Steps out;
+  for (const trace::Blocker& blocker : obstacle.blockers)
+    out.push_back(trace::step_behind(blocker, run_, position));
+  return out;
 }
 
 std::size_t CausalChain::of_message(std::size_t position, const sim::MessageId& message) {
@@ -163,11 +141,10 @@ CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::Mess
   if (no == 0 && in_flight != nullptr) {
     return {sent, of_client_notification(position, in_flight->payload, message.to.no)};
   }
-  if (no != 0 && memory(position - 1, no) == nullptr) {
-    return {sent, silence(message.to, message.from, position - 1)};
-  }
   Steps out{sent};
-  append(out, of_lost_entries(position));
+  const bool is_down = no != 0 && memory(position - 1, no) == nullptr;
+  append(out, is_down ? faults_behind(trace::process_obstacle(at(position - 1), no), position - 1)
+                      : of_lost_entries(position));
   return out;
 }
 

@@ -5,7 +5,6 @@
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -15,6 +14,8 @@
 
 #include "sim/narration/step_context.h"
 #include "sim/timeline.h"
+#include "sim/trace/backward_search.h"
+#include "sim/trace/blocker.h"
 #include "sim/trace/request_trace.h"
 #include "sim/world_lookups.h"
 
@@ -39,6 +40,8 @@ class CausalChain {
   std::optional<trace::DecidingFact> deciding_fact(std::size_t position);
 
   const sim::World& at(std::size_t position);
+  const sim::World& world_at(std::size_t position) { return at(position); }
+  const sim::Timeline& run() const { return run_; }
   sim::Action action(std::size_t position) const { return run_.action_before(position); }
 
  private:
@@ -49,7 +52,9 @@ class CausalChain {
 
   // Finds the step that made a monotonic fact true. Returns 0 if it always held or does not hold at `until`.
   template <class Fact>
-  std::size_t since(std::size_t until, const Fact& fact);
+  std::size_t since(std::size_t until, const Fact& fact) {
+    return trace::first_step_since(*this, until, fact);
+  }
   // Like since(), for a fact that can change back. It searches linearly, over a bounded number of steps.
   template <class Fact>
   std::size_t lately(std::size_t until, const Fact& fact);
@@ -65,11 +70,8 @@ class CausalChain {
   std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey watcher_key);
   std::size_t called(std::size_t position, std::uint32_t client, std::uint64_t call);
 
-  // Finds the crash, cut or hold that blocks messages from `from` to `to`. Returns 0 if there is none.
-  std::size_t silence(const server::Address& from, const server::Address& to, std::size_t position);
-  // Like silence(), but also tries the opposite direction.
-  std::size_t either_silence(const server::Address& from, const server::Address& to,
-                             std::size_t position);
+  // Finds the faults behind an obstacle of the world at `position`.
+  Steps faults_behind(const trace::Obstacle& obstacle, std::size_t position);
 
   Steps of_step(std::size_t position);
   Steps of_arrival(std::size_t position, const sim::MessageId& message);
@@ -83,7 +85,6 @@ class CausalChain {
   std::size_t of_message_to_send(std::size_t position, std::uint32_t member,
                                  const raftpb::Message& message);
   Steps of_apply_lane(std::size_t position, std::uint32_t member);
-  std::size_t clock_set(std::size_t position, std::uint32_t leader, std::uint32_t member);
   Steps of_tick(std::size_t position, std::uint32_t member);
   Steps hindrances(std::size_t position, std::uint32_t member);
   Steps of_handler(std::size_t position, std::uint32_t member, std::uint64_t no);
@@ -107,23 +108,6 @@ class CausalChain {
   sim::Timeline run_;                     // a copy, so that the caller's cursor does not move
   std::map<std::size_t, sim::World> at_;  // cached worlds by position
 };
-
-template <class Fact>
-std::size_t CausalChain::since(std::size_t until, const Fact& fact) {
-  if (!fact(at(until))) return 0;
-  std::size_t without = 0;
-  for (std::size_t stride = 1;; stride *= 2) {
-    without = until - std::min(until, stride);
-    if (!fact(at(without))) break;
-    if (without == 0) return 0;
-    until = without;
-  }
-  while (without + 1 < until) {
-    const std::size_t middle = without + (until - without) / 2;
-    (fact(at(middle)) ? until : without) = middle;
-  }
-  return until;
-}
 
 template <class Fact>
 std::size_t CausalChain::lately(std::size_t until, const Fact& fact) {

@@ -20,9 +20,10 @@ CausalChain::Steps CausalChain::of_client(std::size_t position, const sim::Clien
   Steps out{called(position, late.client, late.call)};
   const client::Call* call = client->calls().find(late.call);
   if (call == nullptr || call->via == 0) return out;
-  const std::size_t lost = either_silence(server::member_address(call->via),
-                                          server::client_address(late.client), position - 1);
-  append(out, lost != 0 ? Steps{lost} : hindrances(position - 1, call->via));
+  const trace::Obstacle link = trace::link_obstacle(
+      at(position - 1), server::member_address(call->via), server::client_address(late.client));
+  append(out,
+         link.empty() ? hindrances(position - 1, call->via) : faults_behind(link, position - 1));
   out.push_back(since(position - 1, [&](const sim::World& world) {
     return is_request_lost(world, late.client, late.call);
   }));

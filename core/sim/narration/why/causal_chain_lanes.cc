@@ -139,23 +139,13 @@ CausalChain::Steps CausalChain::of_apply_lane(std::size_t position, std::uint32_
 
 // Finds the faults that keep the member from committing anything.
 CausalChain::Steps CausalChain::hindrances(std::size_t position, std::uint32_t member) {
-  const VolatileState* volatile_state = memory(position, member);
-  if (volatile_state == nullptr) return {};
-  const auto here = server::member_address(member);
-  const std::uint32_t leader = at(position).number_of(volatile_state->raft.leader());
-  if (leader != 0 && leader != member) {
-    return {either_silence(server::member_address(leader), here, position)};
-  }
-  Steps out;
-  const auto& voters = volatile_state->raft.cluster().voters.ids();
-  for (const NodeId id : voters) {
-    const std::uint32_t no = at(position).number_of(id);
-    if (no == 0 || no == member) continue;
-    const std::size_t lost = either_silence(server::member_address(no), here, position);
-    if (lost != 0) out.push_back(lost);
-  }
-  // Faults do not matter while the member can still reach a quorum.
-  return voters.size() - out.size() < raft::majority_of(voters.size()) ? out : Steps{};
+  const sim::World& world = at(position);
+  // A member without a leader is hindered only if it cannot reach a quorum to elect one.
+  const VolatileState* state = memory(position, member);
+  const bool has_no_leader = state != nullptr && state->raft.leader() == NodeId(0);
+  return faults_behind(
+      has_no_leader ? trace::quorum_obstacle(world, member) : trace::leader_obstacle(world, member),
+      position);
 }
 
 // A tick has causes only if it fires an election timeout, fails CheckQuorum or stops a removed member.
@@ -193,20 +183,7 @@ CausalChain::Steps CausalChain::of_tick(std::size_t position, std::uint32_t memb
   const VolatileState* then = memory(has_none(at(with)) ? with - 1 : with, member);
   const std::uint32_t leader = then == nullptr ? 0 : at(position).number_of(then->raft.leader());
   if (leader == 0 || leader == member) return {};
-  const std::size_t silent =
-      silence(server::member_address(leader), server::member_address(member), position - 1);
-  return {silent != 0 ? silent : clock_set(position - 1, leader, member)};
-}
-
-// Finds the step that slowed the leader's clock so much that its heartbeats miss the member's election timeout.
-std::size_t CausalChain::clock_set(std::size_t position, std::uint32_t leader,
-                                   std::uint32_t member) {
-  if (!beats_too_rarely(at(position), leader, member)) return 0;
-  const std::uint32_t pace = at(position).clocks().find(leader)->pace();
-  return since(position, [&](const sim::World& world) {
-    const sim::Clock* clock = world.clocks().find(leader);
-    return clock != nullptr && clock->pace() == pace;
-  });
+  return faults_behind(trace::heartbeat_obstacle(at(position - 1), leader, member), position - 1);
 }
 
 CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t member,

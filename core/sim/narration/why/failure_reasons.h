@@ -23,7 +23,5 @@ bool names_lost_leader(const StepScene& s, SentenceValues& v);
 
 // Whether a member is waiting to apply this call although no log or message contains it any longer.
 bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_t call);
-// Whether the leader's clock is so slow that its heartbeat interval exceeds the member's election timeout.
-bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member);
 
 }  // namespace orrery::narration

@@ -57,13 +57,6 @@ bool is_election(const Sentence& sentence) {
   return sentence.kind == "leads" || sentence.kind == "two-lead";
 }
 
-// A partition is a series of cuts, and only the last one is narrated as the partition.
-std::size_t end_of_cut(const CausalChain& trail, std::size_t position, std::size_t before) {
-  const auto cuts = [&](std::size_t at) { return holds_alternative<sim::Cut>(trail.action(at)); };
-  while (cuts(position) && position + 1 < before && cuts(position + 1)) ++position;
-  return position;
-}
-
 // Collects the causes of a step, newest first.
 std::vector<Found> way_back(CausalChain& trail, std::size_t position) {
   std::vector<Found> out;
@@ -72,7 +65,7 @@ std::vector<Found> way_back(CausalChain& trail, std::size_t position) {
   const auto add = [&](std::size_t from) {
     needs_election = needs_election || overwrites_entries(trail, from);
     for (const std::size_t one : trail.causes_of(from)) {
-      if (one < from) ahead.insert(end_of_cut(trail, one, from));
+      if (one < from) ahead.insert(trace::end_of_partition(trail.run(), one, from - 1));
     }
   };
   add(position);

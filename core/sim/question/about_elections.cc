@@ -53,7 +53,7 @@ std::string timeout_name(std::uint32_t member, Nanos timeout) {
               timeout == Nanos(0) ? "" : text(" ({})", narration::time_text(timeout)));
 }
 
-void add_campaign(Inquiry& inquiry, const Campaign& campaign) {
+void add_campaign(Inquiry& inquiry, const Candidacy& campaign) {
   inquiry.add(LinkRole::Spread, campaign.step,
               timeout_name(campaign.member, campaign.timeout) + " fires, and it asks for votes.",
               {"cluster", campaign.member});
@@ -85,22 +85,22 @@ std::size_t leaderless_since(Inquiry& inquiry, std::uint32_t member, std::size_t
   });
 }
 
-struct Election {
+struct ElectionRecord {
   Leadership winner;
   Leadership previous;
   std::size_t won = 0;   // the step
   std::size_t lost = 0;  // the step since which the winner had no leader
-  std::vector<Campaign> campaigns;
+  std::vector<Candidacy> campaigns;
 
-  const Campaign* last_campaign_of(std::uint32_t member) const {
+  const Candidacy* last_campaign_of(std::uint32_t member) const {
     const auto newest_first = campaigns | std::views::reverse;
-    const auto found = std::ranges::find(newest_first, member, &Campaign::member);
+    const auto found = std::ranges::find(newest_first, member, &Candidacy::member);
     return found == newest_first.end() ? nullptr : &*found;
   }
 };
 
 // Its winner has another term if this one had no leader.
-Election find_election(Inquiry& inquiry, Term term) {
+ElectionRecord find_election(Inquiry& inquiry, Term term) {
   const auto has_had_leader = [&](const sim::World& world) {
     const auto has_entry = [&](const server::VolatileState* memory) {
       return memory->raft.log().last_entry().term >= term;
@@ -108,7 +108,7 @@ Election find_election(Inquiry& inquiry, Term term) {
     return known_leadership(world).term >= term ||
            std::ranges::any_of(sim::all_running(world), has_entry);
   };
-  Election out;
+  ElectionRecord out;
   // The fact becomes true again at a restart, if every member that knew it was down.
   for (std::size_t until = inquiry.position();;) {
     out.won = inquiry.since(until, has_had_leader);
@@ -126,12 +126,13 @@ Election find_election(Inquiry& inquiry, Term term) {
   return out;
 }
 
-std::string explain_transfer(Inquiry& inquiry, const Election& election, const Campaign& campaign) {
+std::string explain_transfer(Inquiry& inquiry, const ElectionRecord& election,
+                             const Candidacy& campaign) {
   const sim::World& world = inquiry.world_at(campaign.step);
   const std::uint32_t old = election.previous.member;
   inquiry.add_narrated(LinkRole::Spread, campaign.step);
   std::string reason;
-  const ClientCall call = last_call(world, [](const client::Call& one) {
+  const FoundCall call = last_call(world, [](const client::Call& one) {
     return !one.answer &&
            trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(one.request);
   });
@@ -150,7 +151,7 @@ std::string explain_transfer(Inquiry& inquiry, const Election& election, const C
 }
 
 // "n2's is 1.7 s and n3's 1.9 s": the timeouts of the voters that had not campaigned.
-std::string waiting_timeouts(const sim::World& world, const Election& election) {
+std::string waiting_timeouts(const sim::World& world, const ElectionRecord& election) {
   std::vector<std::string> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::VolatileState* memory = sim::find_running(world, no);
@@ -163,9 +164,10 @@ std::string waiting_timeouts(const sim::World& world, const Election& election) 
   return out.empty() ? "" : ", before " + narration::format_list(out);
 }
 
-std::string explain_race(Inquiry& inquiry, const Election& election, const Campaign& winning) {
+std::string explain_race(Inquiry& inquiry, const ElectionRecord& election,
+                         const Candidacy& winning) {
   std::string out;
-  const auto rival = std::ranges::find_if(election.campaigns, [&](const Campaign& one) {
+  const auto rival = std::ranges::find_if(election.campaigns, [&](const Candidacy& one) {
     return one.member != winning.member && one.member != election.previous.member;
   });
   if (rival != election.campaigns.end()) {
@@ -184,7 +186,7 @@ std::string explain_race(Inquiry& inquiry, const Election& election, const Campa
 }
 
 // "n1 becomes the leader of term 3, with the votes of n1 and n2."
-std::string victory_text(Inquiry& inquiry, const Election& election) {
+std::string victory_text(Inquiry& inquiry, const ElectionRecord& election) {
   const sim::World& before = inquiry.world_at(election.won - 1);
   const std::uint32_t no = election.winner.member;
   const std::string fact =
@@ -205,7 +207,7 @@ std::string victory_text(Inquiry& inquiry, const Election& election) {
               narration::format_list(voters));
 }
 
-void conclude_election(Inquiry& inquiry, const Election& election) {
+void conclude_election(Inquiry& inquiry, const ElectionRecord& election) {
   const std::uint32_t no = election.winner.member;
   const std::uint32_t old = election.previous.member;
   const std::string about = text("election of term {}", election.winner.term.value());
@@ -217,7 +219,7 @@ void conclude_election(Inquiry& inquiry, const Election& election) {
     return inquiry.conclude("It was elected before this run began.", LinkRole::Outcome, 0, "",
                             {"cluster", no});
   }
-  const Campaign* winning = election.last_campaign_of(no);
+  const Candidacy* winning = election.last_campaign_of(no);
   std::string sentence;
   if (winning != nullptr && winning->is_transfer) {
     sentence = explain_transfer(inquiry, election, *winning);
@@ -281,10 +283,10 @@ std::string explain_pending_election(Inquiry& inquiry) {
   const auto [old, term] = last_leadership(inquiry, inquiry.position());
   std::string out = old == 0 ? "The cluster started without a leader."
                              : explain_lost_leader(inquiry, old, next, inquiry.position() + 1);
-  const std::vector<Campaign> campaigns = campaigns_between(
+  const std::vector<Candidacy> campaigns = campaigns_between(
       inquiry, timeouts_before(inquiry, inquiry.position(), 20), inquiry.position(), term);
   if (!campaigns.empty()) {
-    const Campaign& last = campaigns.back();
+    const Candidacy& last = campaigns.back();
     add_campaign(inquiry, last);
     return out + text(" {} has fired, but {}.", timeout_name(last.member, last.timeout),
                       explain_defeat(inquiry, last));
@@ -317,8 +319,8 @@ void conclude_no_leader(Inquiry& inquiry) {
 // -- not this member
 
 // Why a member that did not campaign took no part in the election.
-std::string explain_abstention(Inquiry& inquiry, const Election& election, std::uint32_t no) {
-  const Campaign* winning = election.last_campaign_of(election.winner.member);
+std::string explain_abstention(Inquiry& inquiry, const ElectionRecord& election, std::uint32_t no) {
+  const Candidacy* winning = election.last_campaign_of(election.winner.member);
   const std::size_t position = winning == nullptr ? election.won : winning->step - 1;
   const sim::World& world = inquiry.world_at(position);
   const std::string when =
@@ -361,7 +363,7 @@ Result<void> ask_about_election(Inquiry& inquiry) {
     }
     term = world.member(leader).running().raft.term();
   }
-  const Election election = find_election(inquiry, term);
+  const ElectionRecord election = find_election(inquiry, term);
   if (election.winner.term != term) {
     return fail(Errc::NotFound, text("no leader was elected in term {} up to this step; `why "
                                      "leader` asks about the latest election",
@@ -379,14 +381,14 @@ Result<void> ask_about_candidate(Inquiry& inquiry) {
     return fail(Errc::NotFound, text("n{} is the leader; `why leader` says why", no));
   if (leader == 0) return ask_about_election(inquiry);
   inquiry.ask(text("Why is n{} the leader, and not n{}?", leader, no), text("member n{}", no));
-  Election election = find_election(inquiry, world.member(leader).running().raft.term());
+  ElectionRecord election = find_election(inquiry, world.member(leader).running().raft.term());
   const std::size_t recent =
       std::max(election.won, timeouts_before(inquiry, inquiry.position(), 20));
-  for (Campaign& later : campaigns_between(inquiry, recent, inquiry.position(), Term(0))) {
+  for (Candidacy& later : campaigns_between(inquiry, recent, inquiry.position(), Term(0))) {
     if (later.member == no) election.campaigns.push_back(std::move(later));
   }
   std::string sentence = "The election was before this run began.";
-  if (const Campaign* campaign = election.last_campaign_of(no)) {
+  if (const Candidacy* campaign = election.last_campaign_of(no)) {
     add_campaign(inquiry, *campaign);
     sentence = text("{} fired, but {}.", timeout_name(no, campaign->timeout),
                     explain_defeat(inquiry, *campaign));

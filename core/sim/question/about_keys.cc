@@ -1,4 +1,5 @@
-// Answers Why? about a key: why it has its value, why it is gone, why it lost its lease, or why a member has an old one.
+// Answers Why? about a key: why it has its value, why it is gone, why it lost its lease, or why a member has an old
+// one.
 #include "base/text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/question/topics.h"
@@ -18,7 +19,7 @@ bool has_key(const server::VolatileState& memory, const Blob& key) {
 
 // A write to the key that waits or has failed, if it is the latest one.
 std::optional<FollowedRequest> failed_write(Inquiry& inquiry, const Blob& key) {
-  const ClientCall write = last_call(inquiry.world(), [&](const client::Call& call) {
+  const FoundCall write = last_call(inquiry.world(), [&](const client::Call& call) {
     return writes_into(call.request, key, {});
   });
   if (!write || (write.call->answer && !write.call->answer->error)) return std::nullopt;
@@ -43,7 +44,7 @@ WriteOrigin origin_of_absence(Inquiry& inquiry, std::uint32_t member, const Blob
   const server::VolatileState& memory = inquiry.world().member(member).running();
   if (const mvcc::KeyIndex* index = memory.store.index().find_key(key))
     return origin_of_revision(inquiry, index->modified().main);
-  const ClientCall put = last_call(inquiry.world(), [&](const client::Call& call) {
+  const FoundCall put = last_call(inquiry.world(), [&](const client::Call& call) {
     const auto* request = get_if<rpc::PutRequest>(&call.request);
     return request != nullptr && request->key == key && acknowledged_revision(call) != 0;
   });

@@ -73,7 +73,7 @@ class LeaseInquiry {
  private:
   // A position at which some member has the lease, or 0.
   std::size_t find_life() {
-    if (const ClientCall grant = grant_of(inquiry_.world(), id_)) {
+    if (const FoundCall grant = grant_of(inquiry_.world(), id_)) {
       const std::size_t position = inquiry_.position_at(*grant.call->returned);
       if (any_has_lease(inquiry_.world_at(position), id_)) return position;
     }
@@ -103,7 +103,7 @@ class LeaseInquiry {
   }
 
   void add_grant() {
-    const ClientCall grant = grant_of(inquiry_.world(), id_);
+    const FoundCall grant = grant_of(inquiry_.world(), id_);
     if (!grant) return;
     const auto* request =
         trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(grant.call->request);
@@ -177,7 +177,7 @@ class LeaseInquiry {
   std::string explain_missing_renewal(const LeaseTimer& timer, std::size_t expired) {
     if (std::string idle = explain_idle_program(expired); !idle.empty()) return idle;
     const Nanos started = inquiry_.world_at(timer.started).now();
-    const ClientCall lost = last_call(inquiry_.world_at(expired), [&](const client::Call& call) {
+    const FoundCall lost = last_call(inquiry_.world_at(expired), [&](const client::Call& call) {
       return renews(call, id_) && (!call.returned || *call.returned > started);
     });
     if (lost && !is_unanswered(*lost.call) && !lost.call->answer->error) {
@@ -274,7 +274,7 @@ class LeaseInquiry {
 }  // namespace
 
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
-  const ClientCall grant = grant_of(inquiry.world(), id);
+  const FoundCall grant = grant_of(inquiry.world(), id);
   if (!grant) return {};
   const std::int64_t asked =
       trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(grant.call->request)->ttl;

@@ -115,7 +115,7 @@ void add_last_write(Inquiry& inquiry, std::uint32_t member, const Blob& key, std
 }
 
 std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
-                         const ClientCall& missed) {
+                         const FoundCall& missed) {
   const TracedRequest& request = followed.request;
   const trace::RpcAttempt& attempt = *request.attempt_at(request.last_step);
   const trace::Milestone* served = attempt.find(TraceStage::Checked, request.last_step);
@@ -165,8 +165,7 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
 void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   const TracedRequest& request = followed.request;
   const client::Call* call = find_call(inquiry.world(), request.client, inquiry.topic().number);
-  const ClientCall missed =
-      call == nullptr ? ClientCall() : write_missed_by(inquiry.world(), *call);
+  const FoundCall missed = call == nullptr ? FoundCall() : write_missed_by(inquiry.world(), *call);
   const std::string about = "request " + request.text;
   inquiry.ask(text("Why did \"{}\" answer \"{}\"?", request.text, request.result), about);
   if (missed) inquiry.ask(text("Why did \"{}\" return a stale value?", request.text), about);

@@ -64,7 +64,7 @@ std::uint64_t history_records(const mvcc::Store& store) {
 }
 
 void add_last_deletion(Inquiry& inquiry) {
-  const ClientCall erased = last_call(inquiry.world(), [](const client::Call& call) {
+  const FoundCall erased = last_call(inquiry.world(), [](const client::Call& call) {
     return holds_alternative<rpc::DeleteRangeRequest>(call.request) &&
            acknowledged_revision(call) != 0;
   });
@@ -77,7 +77,7 @@ void add_last_deletion(Inquiry& inquiry) {
 }
 
 std::string explain_no_compaction(Inquiry& inquiry, std::uint32_t member) {
-  const ClientCall asked = last_call(inquiry.world(), [](const client::Call& call) {
+  const FoundCall asked = last_call(inquiry.world(), [](const client::Call& call) {
     return holds_alternative<rpc::CompactionRequest>(call.request);
   });
   if (asked) {

@@ -27,6 +27,11 @@ const mvccpb::Event* last_event_of(const client::Watch& watch) {
   return nullptr;
 }
 
+bool lacks_record(const server::VolatileState& memory, std::int64_t revision) {
+  const auto stored = memory.store.events_in(memory.backend, revision, revision + 1);
+  return memory.store.current_revision() >= revision && stored && stored->empty();
+}
+
 class WatchInquiry {
  public:
   WatchInquiry(Inquiry& inquiry, const client::Watch& watch)
@@ -40,7 +45,7 @@ class WatchInquiry {
     if (watch_.state == client::Watch::State::Canceled) return answer_canceled();
     if (const auto missing = first_missing_event(inquiry_.world(), watch_))
       return answer_missing(*missing);
-    const ClientCall write = last_call(inquiry_.world(), [&](const client::Call& call) {
+    const FoundCall write = last_call(inquiry_.world(), [&](const client::Call& call) {
       return writes_into(call.request, watch_.request.key, watch_.request.range_end);
     });
     if (write && (!write.call->answer || write.call->answer->error)) return answer_unwritten(write);
@@ -112,8 +117,7 @@ class WatchInquiry {
       return text("n{} has yet to apply revision {}{}.", watch_.via, revision,
                   lag.empty() ? "" : ": " + lag);
     }
-    const auto stored = memory.store.events_in(memory.backend, revision, revision + 1);
-    if (stored && stored->empty()) {
+    if (lacks_record(memory, revision)) {
       return text("n{}'s store has no record of revision {}, so its watcher had nothing to send.",
                   watch_.via, revision);
     }
@@ -123,8 +127,19 @@ class WatchInquiry {
         watch_.via, revision, topic_.client);
   }
 
+  // Whether the event can no longer arrive, because a later one has or because the member has lost it.
+  bool is_passed_over(const mvccpb::Event& event) {
+    const mvccpb::Event* last = last_event_of(watch_);
+    const server::VolatileState* memory = sim::find_running(inquiry_.world(), watch_.via);
+    return (last != nullptr && last->kv.mod_revision > event.kv.mod_revision) ||
+           (memory != nullptr && lacks_record(*memory, event.kv.mod_revision));
+  }
+
   void answer_missing(const mvccpb::Event& event) {
-    inquiry_.ask(text("Why has {} not received {}?", name_, change_text(event)), about_);
+    const bool is_lost = is_passed_over(event);
+    inquiry_.ask(is_lost ? text("Why did {} miss {}?", name_, change_text(event))
+                         : text("Why has {} not received {}?", name_, change_text(event)),
+                 about_);
     add_creation();
     add_write(event);
     trace::Obstacle found = state();
@@ -140,7 +155,7 @@ class WatchInquiry {
                       text("{} has not received {}.", name_, change_text(event)), view());
   }
 
-  void answer_unwritten(const ClientCall& write) {
+  void answer_unwritten(const FoundCall& write) {
     inquiry_.ask(text("Why has {} received no event for \"{}\"?", name_,
                       narration::describe_request(write.call->request)),
                  about_);

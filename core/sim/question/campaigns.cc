@@ -50,7 +50,7 @@ std::optional<VoteRefusal> refusal_in(const narration::StepScene& scene,
   return out.reason.empty() ? std::nullopt : std::optional(out);
 }
 
-void observe_campaigns(std::vector<Campaign>& campaigns, const narration::StepScene& scene,
+void observe_campaigns(std::vector<Candidacy>& campaigns, const narration::StepScene& scene,
                        std::size_t step) {
   if (begins_campaign(scene)) {
     campaigns.push_back({.member = scene.member,
@@ -64,7 +64,7 @@ void observe_campaigns(std::vector<Campaign>& campaigns, const narration::StepSc
   if (request == nullptr) request = scene.arrived(MessageType::Vote);
   if (request == nullptr) return;
   const auto newest_first = campaigns | std::views::reverse;
-  const auto campaign = std::ranges::find(newest_first, scene.message->from.no, &Campaign::member);
+  const auto campaign = std::ranges::find(newest_first, scene.message->from.no, &Candidacy::member);
   if (campaign == newest_first.end()) return;
   if (auto refusal = refusal_in(scene, *request)) {
     refusal->step = step;
@@ -74,9 +74,9 @@ void observe_campaigns(std::vector<Campaign>& campaigns, const narration::StepSc
 
 }  // namespace
 
-std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until,
-                                        Term past) {
-  std::vector<Campaign> out;
+std::vector<Candidacy> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until,
+                                         Term past) {
+  std::vector<Candidacy> out;
   sim::World world = inquiry.world_at(from);
   for (std::size_t step = from + 1; step <= until; ++step) {
     const sim::World before = world;
@@ -84,7 +84,7 @@ std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std:
     observe_campaigns(out, narration::StepScene(before, inquiry.run().action_before(step), world),
                       step);
   }
-  std::erase_if(out, [&](const Campaign& one) { return one.term <= past; });
+  std::erase_if(out, [&](const Candidacy& one) { return one.term <= past; });
   return out;
 }
 
@@ -94,7 +94,7 @@ Nanos election_timeout_of(const sim::World& world, std::uint32_t member) {
                world.settings_of(member).raft.tick.value());
 }
 
-std::string explain_defeat(Inquiry& inquiry, const Campaign& campaign) {
+std::string explain_defeat(Inquiry& inquiry, const Candidacy& campaign) {
   const std::uint32_t no = campaign.member;
   const sim::World& world = inquiry.world_at(campaign.step);
   std::map<std::string, std::vector<std::string>> voters_by_reason;

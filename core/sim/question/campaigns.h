@@ -18,7 +18,7 @@ struct VoteRefusal {
 };
 
 // A PreVote round and the election that follows it are one campaign.
-struct Campaign {
+struct Candidacy {
   std::uint32_t member = 0;
   std::size_t step = 0;
   Term term;                 // the one that it wants to lead
@@ -28,13 +28,13 @@ struct Campaign {
 };
 
 // The campaigns for terms after `past` that began after the position `from`, up to `until`, oldest first.
-std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until,
-                                        Term past);
+std::vector<Candidacy> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until,
+                                         Term past);
 
 // The randomized election timeout of a running member, or 0 for an external node.
 Nanos election_timeout_of(const sim::World& world, std::uint32_t member);
 
 // Says why the campaign did not win, as a clause, and adds the links for that.
-std::string explain_defeat(Inquiry& inquiry, const Campaign& campaign);
+std::string explain_defeat(Inquiry& inquiry, const Candidacy& campaign);
 
 }  // namespace orrery::explain

@@ -1,4 +1,4 @@
-// WhyLink is one link of the chain that answers Why?: a sentence, its step, its source line and the panel that shows it.
+// WhyLink is one link of an answer to Why?: a sentence, its step, its source line and the panel that shows it.
 #pragma once
 
 #include <cstddef>

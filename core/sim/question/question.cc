@@ -19,7 +19,8 @@ namespace {
 
 using Kind = WhyTopic::Kind;
 
-// The call that the step ended, or the watch that it ended or gave its latest event. A call that succeeded counts only if a user made it.
+// The call that the step ended, or the watch that it ended or gave its latest event. A call that succeeded counts only
+// if a user made it.
 std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
   if (scene.client_was == nullptr || scene.client_is == nullptr) return std::nullopt;
   std::optional<WhyTopic> out;

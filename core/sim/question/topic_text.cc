@@ -158,7 +158,7 @@ WhyTopic topic_of(const trace::TracedRequest& request) {
 
 Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string& name) {
   if (const auto direct = of_client(TopicKind::Request, name)) return *direct;
-  const ClientCall last = last_call(timeline.world(), [](const client::Call& call) {
+  const FoundCall last = last_call(timeline.world(), [](const client::Call& call) {
     return call.program == 0 && call.watches_on == 0;
   });
   if (name.empty() && last)

@@ -202,7 +202,7 @@ std::string result_summary(const client::Call& call) {
   return renewed != nullptr && renewed->ttl <= 0 ? "lease gone" : "ok";
 }
 
-ClientCall write_missed_by(const sim::World& world, const client::Call& read) {
+FoundCall write_missed_by(const sim::World& world, const client::Call& read) {
   const auto* get = get_if<rpc::RangeRequest>(&read.request);
   if (get == nullptr || get->revision > 0 || !read.answer || read.answer->error) return {};
   const rpc::ResponseHeader* header = rpc::header_of(read.answer->response);
@@ -212,7 +212,7 @@ ClientCall write_missed_by(const sim::World& world, const client::Call& read) {
   });
 }
 
-ClientCall grant_of(const sim::World& world, LeaseId id) {
+FoundCall grant_of(const sim::World& world, LeaseId id) {
   return last_call(world, [&](const client::Call& call) {
     if (!call.answer || call.answer->error) return false;
     const auto* grant =

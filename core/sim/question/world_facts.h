@@ -28,7 +28,7 @@ std::int64_t count_committed(const sim::World& world, Index index, const std::st
 
 // -- calls
 
-struct ClientCall {
+struct FoundCall {
   std::uint32_t client = 0;
   std::uint64_t number = 0;
   const client::Call* call = nullptr;  // not state: points into a world
@@ -38,8 +38,8 @@ struct ClientCall {
 
 // The matching call that was made last.
 template <class Predicate>
-ClientCall last_call(const sim::World& world, const Predicate& matches) {
-  ClientCall out;
+FoundCall last_call(const sim::World& world, const Predicate& matches) {
+  FoundCall out;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if ((!out || call.invoked >= out.call->invoked) && matches(call)) out = {no, number, &call};
@@ -58,9 +58,9 @@ bool is_unanswered(const client::Call& call);
 // What the client was told, without the revisions and IDs that differ between replays.
 std::string result_summary(const client::Call& call);
 // A write to the keys of a successful read that was acknowledged before the read began, but that it did not see.
-ClientCall write_missed_by(const sim::World& world, const client::Call& read);
+FoundCall write_missed_by(const sim::World& world, const client::Call& read);
 // The call that was granted this lease.
-ClientCall grant_of(const sim::World& world, LeaseId id);
+FoundCall grant_of(const sim::World& world, LeaseId id);
 
 // -- keys and watches
 

@@ -22,7 +22,7 @@ const server::HandlerLane* handler_waiting_for(const sim::World& world, std::uin
 // A handler that has timed out or crashed no longer says whose request it was.
 void find_sender(Inquiry& inquiry, WriteOrigin& origin, std::uint64_t request_id) {
   const sim::World& before = inquiry.world_at(origin.step - 1);
-  ClientCall sender;
+  FoundCall sender;
   if (const server::HandlerLane* handler = handler_waiting_for(before, request_id)) {
     origin.is_internal = handler->is_own();
     if (handler->client.kind == server::Address::Kind::Client)
@@ -77,7 +77,7 @@ WriteOrigin origin_of_revision(Inquiry& inquiry, std::int64_t revision) {
     });
   };
   // A restart makes a revision appear a second time, so the search starts as early as it can.
-  const ClientCall acknowledged = last_call(inquiry.world(), [&](const client::Call& call) {
+  const FoundCall acknowledged = last_call(inquiry.world(), [&](const client::Call& call) {
     return acknowledged_revision(call) == revision;
   });
   std::size_t until = inquiry.position();

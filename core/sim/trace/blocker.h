@@ -1,5 +1,5 @@
-// Blocker is a fault that is in force and keeps something waiting: a member that is down, a cut link, a held lane. It is
-// read from one world, and step_behind() follows it back to the action that caused it.
+// Blocker is a fault that is in force and keeps something waiting: a member that is down, a cut link, a held lane. It
+// is read from one world, and step_behind() follows it back to the action that caused it.
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 

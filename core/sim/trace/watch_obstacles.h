@@ -1,5 +1,5 @@
-// Finds why a synced watcher receives nothing. "Synced" only means that it has seen all of its own member's store, which
-// may be cut off from the cluster or behind the revision that the watcher waits for.
+// Finds why a synced watcher receives nothing. "Synced" only means that it has seen all of its own member's store,
+// which may be cut off from the cluster or behind the revision that the watcher waits for.
 #pragma once
 
 #include <cstdint>

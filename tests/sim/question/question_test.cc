@@ -81,7 +81,7 @@ TEST(Question, AWatchThatIsAheadOfAnErasedStoreSaysWhichRevisionItAwaits) {
   EXPECT_THAT(run.trace("watch").cause,
               HasSubstr("waits for revision 13, but n1's store is only at revision 2"));
   const WhyQuestion question = run.ask("w1");
-  EXPECT_EQ(question.text, "Why has w1 not received the put of /a = new?");
+  EXPECT_EQ(question.text, "Why did w1 miss the put of /a = new?");
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: "));
 }
 

@@ -116,6 +116,18 @@ TEST_F(CheckCoverage, SymptomsReadsLogTextAndSaysWhenItFindsNothingInIt) {
   expect_ending("symptoms 'all is well'", 3, "no message that shows a known symptom");
 }
 
+TEST_F(CheckCoverage, SymptomsNamesTheOperatorsCauseOfAPanicBeforeAnyBug) {
+  const std::string panic =
+      " 'panic: tocommit(24) is out of range [lastIndex(0)]. Was the raft log "
+      "corrupted, truncated, or lost?'";
+
+  const std::string fixed = orrery("symptoms --release v3.6.14" + panic).out;
+  EXPECT_THAT(fixed, HasSubstr("the member lost its data directory"));
+  EXPECT_THAT(fixed, ::testing::Not(HasSubstr("orrery play")));
+  EXPECT_THAT(orrery("symptoms --release v3.5.9" + panic).out,
+              HasSubstr("accept_msg_for_other_id"));
+}
+
 TEST_F(CheckCoverage, ABugCanBeNamedByItsIssueItsFixOrItsMuseumId) {
   const char* const name = "mvcc_restore_ignores_lone_tombstone";
   for (const char* word :

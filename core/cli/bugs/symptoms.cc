@@ -239,11 +239,19 @@ int symptoms(const SymptomsOptions& options) {
       return kInconclusive;
     }
   }
-  const auto suspects = bug_catalog::suspects_of(answers);
+  auto suspects = bug_catalog::suspects_of(answers);
   if (!suspects) return stopped(suspects.error());
   if (options.json) {
     show_json(*suspects);
     return kHolds;
+  }
+  if (!answers.log.operator_cause.empty()) {
+    // Bugs that merely stop a member too would distract from the cause.
+    std::erase_if(*suspects, [](const SuspectedBug& one) { return !one.is_in_log; });
+    out(text("{}\n{}\n", answers.log.operator_cause,
+             suspects->empty() ? "No known bug that fits your answers prints this message."
+                               : "These bugs print the same message:"));
+    if (suspects->empty()) return kHolds;
   }
   show(*suspects);
   if (asks && !suspects->empty()) play_some(*console, *suspects);

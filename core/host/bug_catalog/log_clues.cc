@@ -32,6 +32,21 @@ constexpr std::array kLoggedSymptoms{
     LoggedSymptom{server::Symptom::Lease, "requested lease not found|failed to revoke lease"},
 };
 
+struct OperatorCause {
+  std::string_view phrases;  // separated by |
+  std::string_view text;
+};
+
+constexpr std::array kOperatorCauses{
+    OperatorCause{
+        "Was the raft log corrupted, truncated, or lost?|tocommit(",
+        "The usual cause is no bug: the member lost its data directory, or got an older copy of "
+        "it, "
+        "and started again under its old ID. The leader still remembers the entries that it had "
+        "acknowledged. Remove the member with `etcdctl member remove`, add it again, and start it "
+        "with an empty data directory and --initial-cluster-state=existing."},
+};
+
 // A terminal or a mail program may have wrapped the lines.
 std::string comparable(std::string_view text) {
   std::string out;
@@ -73,6 +88,11 @@ LogClues clues_in(std::string_view log) {
   LogClues out{.release = release_in(normalized_log)};
   for (const LoggedSymptom& one : kLoggedSymptoms) {
     if (has_any(normalized_log, one.phrases)) out.symptoms.add(one.symptom);
+  }
+  for (const OperatorCause& one : kOperatorCauses) {
+    if (!has_any(normalized_log, one.phrases)) continue;
+    out.operator_cause = one.text;
+    out.symptoms.add(server::Symptom::Stops);
   }
   for (const server::BugRow& row : server::bug_table()) {
     if (!has_any(normalized_log, row.log_text)) continue;

@@ -12,6 +12,8 @@ struct LogClues {
   switches::EnumSet<server::Symptom> symptoms = {};
   server::BugSet bugs = {};  // those with a BugRow::log_text that the log has
   std::string release = {};  // of the log's last start, as in "v3.5.9"; empty = not stated
+  // How an operator causes one of the log's messages without any bug, and the cure. Empty = no such message.
+  std::string_view operator_cause = {};
 };
 
 LogClues clues_in(std::string_view log);

@@ -123,6 +123,16 @@ TEST(ViewsMatchState, ACanceledWatchIsNeverShownWithAFullChannel) {
   EXPECT_FALSE(shows_text(groups(console, 1), "watches \"hello\"")) << "nobody keeps it";
 }
 
+TEST(ViewsMatchState, AWatcherOnAPartitionedMemberIsShownAsStarvedOnceItMissesAWrite) {
+  TestConsole console = script::elected();
+  console.run("move-leader n1\nsettle election\nwatch hello --via n3 --name w1 &\nsettle");
+  console.run("partition n3\nput hello world --via n1\nrun 200ms");
+  EXPECT_TRUE(shows_text(groups(console, 3), "starved: n3 is at revision 1 of 2"))
+      << groups(console, 3).text_twin();
+  console.run("heal\nrun 1s");
+  EXPECT_TRUE(shows_text(groups(console, 3), "received 2; awaits new events"));
+}
+
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
 TEST(ViewsMatchState, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcherViews) {
   TestConsole console = script::elected();

@@ -1,7 +1,7 @@
 #include "host/bug_catalog/search.h"
 
 #include <algorithm>
-#include <cmath>
+#include <bit>
 #include <optional>
 #include <set>
 
@@ -17,12 +17,21 @@ namespace {
 
 constexpr std::size_t kMaxHits = 12;
 constexpr std::size_t kMaxQueryWords = 400;  // of a log, only the end is searched word by word
-constexpr double kSaturation = 1.6;          // BM25's k1
-constexpr double kWholeTitleBonus = 0.4;     // for a query that has every term of the title
-constexpr double kLeastShareOfBest = 0.4;
-constexpr double kOtherReleaseShare = 0.7;  // users often name the release that they upgraded to
-constexpr double kLogMessageScore = 1000;   // outweighs any number of words
-constexpr double kIssueScore = 2000;
+
+// Scores are integers, so that every build ranks alike. units: percent
+constexpr int kSaturation = 160;      // BM25's k1
+constexpr int kWholeTitleBonus = 40;  // for a query that has every term of the title
+constexpr int kLeastShareOfBest = 40;
+constexpr int kOtherReleaseShare = 70;  // users often name the release that they upgraded to
+
+constexpr int kLogMessageScore = 10'000'000;  // outweighs any number of words
+constexpr int kIssueScore = 2 * kLogMessageScore;
+
+// The binary logarithm in thousandths, linear between the powers of two. requires: number > 0
+int milli_log2(std::size_t number) {
+  const std::size_t power = std::bit_floor(number);
+  return 1000 * std::countr_zero(power) + static_cast<int>(1000 * (number - power) / power);
+}
 
 // Returns "3.5.9" for "v3.5.9," and "3.5" for "3.5.x", and an empty string for any other kind of word.
 std::string release_number(std::string_view word) {
@@ -86,7 +95,7 @@ bool is_mentioned(const CatalogEntry& entry, std::string_view query) {
 CatalogSearch::CatalogSearch(std::vector<CatalogEntry> entries) : entries_(std::move(entries)) {
   for (std::size_t i = 0; i < entries_.size(); ++i) {
     // A term counts once in each field, so that a long answer does not outrank a short title.
-    const auto add = [&](std::string_view field, double weight) {
+    const auto add = [&](std::string_view field, int weight) {
       const std::vector<std::string> terms = search_terms(field);
       for (const std::string& term : std::set(terms.begin(), terms.end())) {
         index_[term][i] += weight;
@@ -94,11 +103,11 @@ CatalogSearch::CatalogSearch(std::vector<CatalogEntry> entries) : entries_(std::
     };
     const CatalogEntry& entry = entries_[i];
     title_terms_.push_back(search_terms(entry.title));
-    add(entry.title, 2);
-    add(entry.keywords, 1.5);
-    add(entry.summary, 1);
-    add(entry.details, 0.5);
-    if (entry.row != nullptr) add(symptom_text(entry.row->symptoms), 0.25);
+    add(entry.title, 200);
+    add(entry.keywords, 150);
+    add(entry.summary, 100);
+    add(entry.details, 50);
+    if (entry.row != nullptr) add(symptom_text(entry.row->symptoms), 25);
   }
 }
 
@@ -170,12 +179,12 @@ CatalogMatches CatalogSearch::nearest(std::string_view query, const std::string&
   const std::string running = log.release.empty() ? release : release_number(log.release);
   const auto affecting = running.empty() ? std::nullopt : bugs_of_release(running);
   const std::string words = split_query(query).words;
-  const std::vector<double> scores = scores_of(search_terms(words));
-  std::vector<std::pair<double, SearchHit>> ranked;
-  double best = 0;
+  const std::vector<int> scores = scores_of(search_terms(words));
+  std::vector<std::pair<int, SearchHit>> ranked;
+  int best = 0;
   for (std::size_t i = 0; i < entries_.size(); ++i) {
     const CatalogEntry& entry = entries_[i];
-    double score = scores[i];
+    int score = scores[i];
     std::vector<std::string> notes;
     best = std::max(best, score);
     if (entry.row != nullptr && log.bugs.has(entry.row->bug)) {
@@ -184,7 +193,7 @@ CatalogMatches CatalogSearch::nearest(std::string_view query, const std::string&
     }
     if (entry.row != nullptr && affecting) {
       const bool affects = affecting->has(entry.row->bug);
-      if (!affects) score *= kOtherReleaseShare;
+      if (!affects) score = score / 100 * kOtherReleaseShare;
       notes.push_back(text("{} etcd {}.", affects ? "Affects" : "Not known in", running));
     }
     if (is_mentioned(entry, words)) score += kIssueScore;
@@ -195,22 +204,20 @@ CatalogMatches CatalogSearch::nearest(std::string_view query, const std::string&
                                                  "misses events\", or paste a panic message."
                                                : "Nearest matches"};
   for (auto& [score, hit] : ranked) {
-    if (out.hits.size() == kMaxHits || score < best * kLeastShareOfBest) break;
+    if (out.hits.size() == kMaxHits || score < best / 100 * kLeastShareOfBest) break;
     out.hits.push_back(std::move(hit));
   }
   return out;
 }
 
-std::vector<double> CatalogSearch::scores_of(const std::vector<std::string>& terms) const {
+std::vector<int> CatalogSearch::scores_of(const std::vector<std::string>& terms) const {
   std::set<std::string> known;
   for (const std::string& term : terms) known.insert(known_term(term, &term == &terms.back()));
   known.erase("");
-  std::vector<double> out(entries_.size());
+  std::vector<int> out(entries_.size());
   for (const std::string& term : known) {
     const Occurrences& occurrences = index_.at(term);
-    const auto having = static_cast<double>(occurrences.size());
-    const double rarity =
-        std::log(1 + (static_cast<double>(entries_.size()) - having + 0.5) / (having + 0.5));
+    const int rarity = milli_log2(2 * entries_.size() + 2) - milli_log2(2 * occurrences.size() + 1);
     for (const auto& [entry, count] : occurrences) {
       out[entry] += rarity * count / (count + kSaturation);
     }
@@ -219,8 +226,8 @@ std::vector<double> CatalogSearch::scores_of(const std::vector<std::string>& ter
     const std::vector<std::string>& title = title_terms_[i];
     const auto asked =
         std::ranges::count_if(title, [&](const std::string& one) { return known.contains(one); });
-    out[i] *= 1 + kWholeTitleBonus * static_cast<double>(asked) /
-                      static_cast<double>(std::max<std::size_t>(title.size(), 1));
+    const auto bonus = kWholeTitleBonus * asked / std::max<std::ptrdiff_t>(std::ssize(title), 1);
+    out[i] += out[i] * static_cast<int>(bonus) / 100;
   }
   return out;
 }

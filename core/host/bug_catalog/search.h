@@ -40,15 +40,15 @@ class CatalogSearch {
   CatalogMatches find(std::string_view query) const;
 
  private:
-  // Maps an index into entries_ to the weighted number of times that the entry has a term.
-  using Occurrences = std::map<std::size_t, double>;
+  // Maps an index into entries_ to the sum of the weights, in percent, of its fields that have a term.
+  using Occurrences = std::map<std::size_t, int>;
 
   CatalogMatches everything() const;
   CatalogMatches questions() const;
   std::vector<SearchHit> named_by(std::string_view word) const;
   CatalogMatches of_release(const std::string& release) const;
   CatalogMatches nearest(std::string_view query, const std::string& release) const;
-  std::vector<double> scores_of(const std::vector<std::string>& terms) const;
+  std::vector<int> scores_of(const std::vector<std::string>& terms) const;
   std::string known_term(const std::string& term, bool may_be_unfinished) const;
 
   std::vector<CatalogEntry> entries_;

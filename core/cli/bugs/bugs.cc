@@ -119,7 +119,7 @@ int search_catalog(const std::string& query, bool json) {
     return kHolds;
   }
   for (const bug_catalog::SearchHit& hit : found.hits) {
-    const bug_catalog::Entry& entry = *hit.entry;
+    const bug_catalog::CatalogEntry& entry = *hit.entry;
     print_json(entry.row == nullptr ? JsonObject{{"script", entry.script}} : json_of(*entry.row));
   }
   return kHolds;

@@ -137,7 +137,7 @@ TEST(WatchPictures, TenThousandRangesAreCollapsedExceptAlongTheStabbingQueryPath
 
   const Picture picture = show(draw_interval_tree, world, before, "interval-tree", kTallSize);
 
-  EXPECT_TRUE(picture.subtitle.ends_with(", 2 match")) << picture.subtitle;
+  EXPECT_TRUE(picture.subtitle.ends_with(", 2 matches")) << picture.subtitle;
   EXPECT_GT(count(picture, u"Collapsed: "_s), 3);
   EXPECT_LT(picture.items.size(), 100U);
   std::uint64_t ranges = 0;

@@ -53,7 +53,7 @@ constexpr std::array<std::string_view, kIcons> kOutlines{
     "M 4 3.2 L 6.8 3.2 L 6.8 12.8 L 4 12.8 Z M 9.2 3.2 L 12 3.2 L 12 12.8 L 9.2 12.8 Z",
     "M 3.4 3.2 L 9.8 8 L 3.4 12.8 Z M 11 3.2 L 13 3.2 L 13 12.8 L 11 12.8 Z",
     "M 2.2 3.2 L 7.4 8 L 2.2 12.8 Z M 7.6 3.2 L 12.8 8 L 7.6 12.8 Z",
-    "M 14 8 L 3 13.5 L 3 2.5 Z"};
+    "M 15 8 L 1.5 13 L 4.5 8 L 1.5 3 Z"};
 
 }  // namespace
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <cstdint>
+#include <numbers>
 #include <set>
 
 #include "base/json_string.h"
@@ -201,11 +202,10 @@ class SvgWriter {
     Shape solid = shape;
     solid.dashed = solid.dotted = false;
     const Point centre = shape.at.centre();
-    elements_ += text(
-        "<ellipse{} pathLength=\"100\" stroke-dasharray=\"{} 100\" transform=\"rotate(-90 {} "
-        "{})\"{}/>\n",
-        ellipse_in(shape.at), svg_number(100 * shape.share), svg_number(centre.x()),
-        svg_number(centre.y()), paint(solid, Color::None));
+    const double around = std::numbers::pi * shape.at.width();
+    elements_ += text("<ellipse{} stroke-dasharray=\"{} {}\" transform=\"rotate(-90 {} {})\"{}/>\n",
+                      ellipse_in(shape.at), svg_number(around * shape.share), svg_number(around),
+                      svg_number(centre.x()), svg_number(centre.y()), paint(solid, Color::None));
   }
 
   void add_icon(const Shape& shape) {

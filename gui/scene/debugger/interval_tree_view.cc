@@ -96,6 +96,8 @@ class TreePainter {
     return out;
   }
 
+  bool is_visited(std::size_t node) const { return lookup_.looks.contains(node); }
+
   // Why the search did not enter a subtree; empty if it did, or if it never reached the parent.
   std::string skip_reason(std::size_t node) const {
     const auto parent = nodes_[node].place.parent;
@@ -106,7 +108,8 @@ class TreePainter {
     }
     const Blob& largest = nodes_[node].place.largest_end;
     if (before_end(lookup_.key, largest)) return "not searched";
-    return largest == lookup_.key ? "max equals the key" : "max is below the key";
+    return text("{} {} the key", max_label(node, px(kTreeBoxWidth)),
+                largest == lookup_.key ? "equals" : "is below");
   }
 
   std::optional<std::size_t> node_of(const Interval& range) const {
@@ -263,7 +266,7 @@ class TreePainter {
 
   void draw_edge(std::size_t i) {
     const TreeBox& box = layout_.boxes[i];
-    const bool is_walked = is_on_path(box.path_top);
+    const bool is_walked = is_visited(box.path_top);
     const Rect& parent = places_[*box.parent];
     canvas_.picture().line(parent.centre(), Point(places_[i].centre().x(), places_[i].top()),
                            is_walked ? Color::Accent : Color::Wire, is_walked ? 2.6 : 1.6,
@@ -317,10 +320,13 @@ class TreePainter {
   }
 
   std::string short_reason(const std::string& reason, double available_width) const {
+    const std::string max =
+        reason.substr(0, std::min(reason.rfind(" is "), reason.rfind(" equals ")));
     const char* brief = reason.starts_with("start") ? "start > key"
                         : reason.starts_with("max") ? "max \u2264 key"
                                                     : "skipped";
-    return canvas_.fitting({reason, brief}, available_width - px(9), Face::Small);
+    return canvas_.fitting({reason, reason.starts_with("max") ? max + " \u2264 key" : brief, brief},
+                           available_width - px(9), Face::Small);
   }
 
   void draw_fold(std::size_t node, const Rect& at) {
@@ -376,14 +382,14 @@ class TreePainter {
 
   void draw_node(std::size_t node, const std::string& label, const Rect& at) {
     const Highlight highlight = highlight_of(node);
-    const bool is_skipped = has_lookup() && !is_on_path(node);
+    const bool is_skipped = has_lookup() && !is_visited(node);
     const Color fill = matches(node)                     ? Color::AddedTint
                        : highlight.tint() == Color::None ? Color::Card
                                                          : highlight.tint();
     const bool is_chosen = highlight.related && links_.range;
     const Color pen = is_chosen                               ? Color::Warn
                       : matches(node)                         ? Color::Good
-                      : is_on_path(node) || highlight.touched ? Color::Accent
+                      : is_visited(node) || highlight.touched ? Color::Accent
                                                               : Color::Frame;
     canvas_.outline(at, fill, pen, pen == Color::Frame ? 1 : 2, is_skipped && pen == Color::Frame);
     // A red node has a hollow dot and a black one a solid dot, so that color is not the only sign.
@@ -464,8 +470,9 @@ class TreePainter {
         {*scene_.metrics.measurer, Face::Dense, std::max(px(60), canvas_.width() - px(470))});
     const std::string what = lookup_.source == TreeLookup::Source::Write ? "lookup of " : "trying ";
     if (nodes_.empty()) return text("{}{}: the tree is empty", what, key);
-    return text("{}{}{}: {} of {} visited, {} match", lookup_.is_unsynced ? "unsynced, " : "", what,
-                key, with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"), hits);
+    return text("{}{}{}: {} of {} visited, {} {}", lookup_.is_unsynced ? "unsynced, " : "", what,
+                key, with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"), hits,
+                hits == 1 ? "match" : "matches");
   }
 
   const Scene& scene_;

@@ -9,6 +9,7 @@
 #include "gui/scene/base/picture_svg.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/status_text.h"
+#include "script/language/expression/expression.h"
 #include "sim/branches.h"
 
 namespace orrery::gui {
@@ -51,6 +52,18 @@ std::uint32_t clicked_member(const scene::Item& item) {
   if (!item.is_button) return item.ref.kind == scene::Ref::Kind::Member ? item.ref.member : 0;
   if (!item.command.starts_with(kRestart)) return 0;
   return leading_number<std::uint32_t>(std::string_view(item.command).substr(kRestart.size()));
+}
+
+// A lab's text keeps braces that hold no expression, but in a caption they are a mistake.
+Result<void> check_braces(const script::SourceLine& caption) {
+  const std::string_view line = caption.text;
+  for (std::size_t at = line.find('{'); at != std::string::npos; at = line.find('{', at + 1)) {
+    const std::string_view inside = line.substr(at + 1, line.find('}', at) - at - 1);
+    if (inside == "summary" || inside == "output") continue;
+    const auto parsed = script::parse_filling(inside);
+    if (!parsed) return script::fail_at(caption.place(at), parsed.error().detail);
+  }
+  return {};
 }
 
 tl::unexpected<Error> not_found_in(const script::SourceLine& line, std::string_view where,
@@ -271,6 +284,7 @@ Result<std::uint32_t> Figure::choose_caption(const FigureBlock& block, const Arg
 }
 
 Result<std::string> Figure::filled(const script::SourceLine& caption) const {
+  if (auto checked = check_braces(caption); !checked) return fail(checked.error());
   auto sentence = run().filled(trimmed(caption.text));
   if (!sentence) return script::fail_at(caption.place(0), sentence.error().detail);
   if (sentence->find("{summary}") != std::string::npos) {

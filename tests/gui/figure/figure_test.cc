@@ -71,6 +71,7 @@ TEST(FigureCheck, FindsFalseAndUnreachableCaptions) {
               HasSubstr("is not in the picture"));
   EXPECT_THAT(problems_in("button Put\n  put a 1\n  caption Fails.\n  prints Error\n"),
               HasSubstr("no caption holds after Put"));
+  EXPECT_THAT(problems_in("  caption {leader.revv}\n"), HasSubstr("revv"));
   EXPECT_THAT(problems_in("button B\n  jump 99999\n"), HasSubstr("B fails"));
   EXPECT_THAT(problems_in("button B\n  if leader.rev == 9\n"), HasSubstr("never offered"));
   EXPECT_THAT(problems_in("button B\n  put a 1\n  caption {leader.rev}\n  caption {leader}\n"),

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Makes a site of the module: files for a web server, and one page that holds all of them.
 
-used by: labs/page    from: gui/browser/page, gui/browser/site (texts beside which a cluster lives)
+used by: labs/page    from: gui/browser/page, gui/browser/site (texts with live figures)
 """
 
 import argparse
+import base64
 import gzip
 import json
 import re
@@ -14,11 +15,14 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE / "site"))
 
+from figures import with_inline_figures  # noqa: E402
 from pages import all_pages, with_ways  # noqa: E402
 
 ROOT = HERE.parents[1]
 # What the page's files are called in the one page, where they are elements.
 MODULE, WORKER, TEXTS = "core-code", "core-worker", "core-texts"
+# What a text page needs of the app's scripts to show figures.
+FIGURE_SCRIPTS = ("client", "painter", "dom", "kept", "board", "view_controls", "address", "figure_parts", "figure")
 # Stands before all that is large, and looks for what stands behind it.
 WHOLE = """<script>
 addEventListener('load', () => {
@@ -86,6 +90,12 @@ def one_file(files: dict[str, bytes]) -> str:
     return page.replace("<script>", WHOLE + held + "<script>", 1)
 
 
+def core_on_disk(files: dict[str, bytes]) -> bytes:
+    """The core as a script, which is all that a text page opened from disk can load."""
+    core = {"worker": files["core.js"].decode(), "code": base64.b64encode(files["orrery.wasm.gz"]).decode()}
+    return f"globalThis.orreryCore = {json.dumps(core)};\n".encode()
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("module", type=Path, help="orrery.wasm")
@@ -95,7 +105,7 @@ def main() -> None:
     options = parser.parse_args()
 
     files = {path.name: path.read_bytes() for path in (HERE / "page").iterdir() if path.suffix != ".ts"}
-    files["index.html"] = files.pop("page.html")
+    files["index.html"] = with_inline_figures(files.pop("page.html").decode()).encode()
     files["core.js"] = b"".join(path.read_bytes() for path in sorted(HERE.glob("worker/*.js"))) + files["core.js"]
     files["orrery.wasm.gz"] = packed(options.module.read_bytes())
     licences = "\n\n".join(path.read_text("utf-8") for path in [ROOT / "LICENSE", *options.licences])
@@ -104,6 +114,8 @@ def main() -> None:
     files["orrery.html"] = one_file(files).encode()
     files["index.html"] = with_ways(files["index.html"])
     files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js", "search.js", "slides.css", "slides.js")}
+    files["figures.js"] = b"".join(files[f"{name}.js"] for name in FIGURE_SCRIPTS)
+    files["core-on-disk.js"] = core_on_disk(files)
     files |= all_pages()
     if options.pyodide:
         files |= python_files(options.pyodide)

@@ -73,7 +73,7 @@ export class Browser {
   // The core has answered, and what it said is painted.
   async settle() {
     for (let quiet = 0; quiet < 3; ++quiet) {
-      await this.until('document.querySelector("#run").getAttribute("aria-busy") !== "true"');
+      await this.until('!document.querySelector("#run[aria-busy=true], .live[aria-busy=true]")');
       await wait(30);
     }
   }

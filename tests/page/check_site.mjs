@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-// The site's texts: every link leads to something that is there, and whatever can be played beside a text plays in the
-// page's core without an error, up to each of its lines.
+// The site's texts: every link leads to something that is there, and every figure and example opens in the page's core,
+// and a page of the tour is small.
 //   use: check_site.mjs SITE
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { startCore } from './core.mjs';
 
+const kMostBytesBeforeCore = 300_000;
 const [site] = process.argv.slice(2);
 const pages = readdirSync(site, { recursive: true }).filter((one) => one.endsWith('.html') && one !== 'orrery.html');
 const wrong = [];
@@ -28,17 +29,22 @@ const ask = await startCore(site);
 for (const page of pages) {
   const text = readFileSync(join(site, page), 'utf8');
   checkLinks(page, text);
-  const held = text.match(/<script type="application\/json" id="runs">(.*?)<\/script>/s);
-  for (const [name, run] of Object.entries(held ? JSON.parse(held[1]) : {})) {
+  for (const [, escaped] of text.matchAll(/ data-figure="([^"]+)"/g)) {
     runs += 1;
-    const path = `${name}.crank`;
-    ask('keep', { files: { [path]: run.text } });
-    const { refused } = ask('execute', { line: `load ${path}` });
-    if (refused) wrong.push(`${page}: ${name}: ${refused}`);
-    else if (run.at === 'here' && ask('execute', { line: 'jump here' }).refused) wrong.push(`${page}: ${name} marks no moment`);
+    const source = escaped.replace(/&(quot|#x27|lt|gt|amp);/g, (_, name) => ({ quot: '"', '#x27': "'", lt: '<', gt: '>', amp: '&' })[name]);
+    const { path, text: definition, files } = JSON.parse(source);
+    ask('keep', { files });
+    try {
+      ask('figure', { do: 'open', path, text: definition, width: 760 });
+    } catch ({ message }) {
+      wrong.push(`${page}: ${message}`);
+    }
   }
-  if (/ data-run="/.test(text) !== Boolean(held && held[1] !== '{}')) wrong.push(`${page}: a block has no run`);
+  // A figure's page shows something before the core has loaded.
+  const first = [...text.matchAll(/(?:href|src)="([^"#]+\.(?:css|js|svg))"/g)].map(([, path]) => join(dirname(page), path));
+  const bytes = [page, ...first].reduce((sum, file) => sum + (statSync(join(site, file), { throwIfNoEntry: false })?.size ?? 0), 0);
+  if (page.startsWith('tour/') && bytes > kMostBytesBeforeCore) wrong.push(`${page} needs ${bytes} bytes before the core`);
 }
-console.log(`The site has ${pages.length} pages with ${links} links; ${runs} runs play beside them`);
+console.log(`The site has ${pages.length} pages with ${links} links; ${runs} figures and examples open`);
 for (const one of wrong) console.log(one);
 process.exit(wrong.length === 0 && runs > 0 ? 0 : 1);

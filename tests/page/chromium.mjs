@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 
-const kCodes = { Enter: 13, Tab: 9, Escape: 27, ArrowDown: 40, ArrowUp: 38, ' ': 32, F1: 112, F5: 116, F10: 121, F11: 122 };
+const kCodes = { Enter: 13, Tab: 9, Escape: 27, ArrowDown: 40, ArrowUp: 38, ArrowLeft: 37, ArrowRight: 39, Home: 36, ' ': 32, F1: 112, F5: 116, F10: 121, F11: 122 };
 const kShift = 8;
 const kControl = 2;
 const kTapGapMillis = 600; // quicker taps count as a double tap, whose second click the lab guide ignores

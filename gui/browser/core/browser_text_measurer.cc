@@ -21,4 +21,12 @@ double BrowserTextMeasurer::height(scene::Face face) const {
   return page_height(type.pixels * percent_ / 100, type.weight, type.mono ? 1 : 0);
 }
 
+// Matches the metrics of gui/qt/paint/theme.cc.
+scene::Metrics BrowserTextMeasurer::metrics() const {
+  const double scale = percent_ / 100.0;
+  scene::Metrics out{.percent = percent_, .measurer = this};
+  for (double* one : {&out.line, &out.small, &out.ch, &out.gap}) *one *= scale;
+  return out;
+}
+
 }  // namespace orrery::browser

@@ -11,6 +11,8 @@ class BrowserTextMeasurer : public scene::TextMeasurer {
 
   double width(std::string_view text, scene::Face face) const override;
   double height(scene::Face face) const override;
+  // The result refers to this measurer.
+  scene::Metrics metrics() const;
 
  private:
   int percent_;

@@ -9,6 +9,7 @@
 #include "course/script_player.h"
 #include "gui/browser/core/debugger_json.h"
 #include "gui/browser/core/document_json.h"
+#include "gui/browser/core/figure_json.h"
 #include "gui/browser/core/layout_json.h"
 #include "gui/browser/core/lesson_json.h"
 #include "gui/browser/core/page_files.h"
@@ -245,6 +246,7 @@ std::string refusal(std::string_view why) {
 std::string answer(const Json& question) {
   const auto name = question.value("ask", std::string());
   if (name == "picture") return picture_answer(session(), question);
+  if (name == "figure") return figure_answer(question);
   if (name == "moment") return moment_answer(question);
   for (const std::span<const FactRow> some :
        {std::span<const FactRow>(kActs), facts(), debugger_facts(), document_facts()}) {

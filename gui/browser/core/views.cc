@@ -51,21 +51,12 @@ std::optional<Picture> draw_view(PageSession& session, std::string_view name, co
   return row->draw(session, scene);
 }
 
-// Matches the metrics of gui/qt/paint/theme.cc.
-scene::Metrics metrics_of(int percent, const BrowserTextMeasurer& measurer) {
-  const double scale = percent / 100.0;
-  scene::Metrics out{.percent = percent, .measurer = &measurer};
-  for (double* one : {&out.line, &out.small, &out.ch, &out.gap}) *one *= scale;
-  return out;
-}
-
 std::uint32_t member_of(const PageSession& session, const Json& question) {
   const std::uint32_t members = session.world().member_count();
   return std::clamp(question.value("member", 1U), 1U, std::max(members, 1U));
 }
 
-Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeasurer& measurer,
-               int percent) {
+Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeasurer& measurer) {
   const scene::Size viewport_size(question.at("width").get<double>(),
                                   question.at("height").get<double>());
   Scene scene{.now = session.world(), .before = session.base()};
@@ -79,7 +70,7 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.hides_commit = session.lab_player().hides_commit();
   scene.hidden_faults = session.lab_player().hidden_faults();
   scene.causes = scene::marks_of(session.explanation(), session.position());
-  scene.metrics = metrics_of(percent, measurer);
+  scene.metrics = measurer.metrics();
   scene.viewport_size = viewport_size;
   scene.visible = scene::Rect({}, viewport_size);
   return scene;
@@ -108,7 +99,7 @@ std::string picture_answer(PageSession& session, const Json& question) {
   const auto name = question.at("view").get<std::string>();
   const int percent = std::clamp(question.value("percent", 100), 50, 400);
   const BrowserTextMeasurer measurer(percent);
-  const Scene scene = scene_of(session, question, measurer, percent);
+  const Scene scene = scene_of(session, question, measurer);
   if (name == "election") return json_of(draw_election(scene, question.value("millis", 0)));
   const auto picture = draw_view(session, name, scene);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});

@@ -92,7 +92,7 @@ async function unpacked({ packed, from, bytes = packed && bytesOf(packed) }) {
   return new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
 }
 
-// `code`: the module; `texts`: labs and scripts, an object of them by path.
+// `code`: the module; `texts`: labs and scripts, an object of them by path, which figures do without.
 async function start({ code, texts }) {
   const headers = { 'content-type': 'application/wasm' };
   const asked = canPause ? { ...page, goes_on: new WebAssembly.Suspending(page.goes_on) } : page;
@@ -100,6 +100,7 @@ async function start({ code, texts }) {
     { wasi_snapshot_preview1: nothing, page: asked, programs: programs.imports() });
   core = made.instance.exports;
   core._initialize();
+  if (!texts) return;
   const files = await new Response(await unpacked(texts)).text();
   ask(`{"ask": "keep", "files": ${files}}`);
 }

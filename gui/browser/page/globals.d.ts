@@ -2,6 +2,8 @@
 /// <reference path="./address.js" />
 /// <reference path="./documents.js" />
 /// <reference path="./editor.js" />
+/// <reference path="./figure.js" />
+/// <reference path="./figure_parts.js" />
 /// <reference path="./forms.js" />
 /// <reference path="./panel_host.js" />
 /// <reference path="./picture_panel.js" />
@@ -96,6 +98,7 @@ interface BoardApi {
   place: HTMLElement;
   sheet: HTMLElement;
   canvas: HTMLCanvasElement;
+  buttons: Map<string, HTMLElement>;
   onMenu?: (item: Item, button: HTMLElement) => unknown;
   show(painter: PainterApi, picture: Picture, width: number, chosen: Ref | null, paints: boolean): void;
 }
@@ -126,6 +129,7 @@ interface PageApi {
 }
 
 declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown) => BoardApi;
+declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
 declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
   savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
 declare const Core: { ofPage(): CoreApi };

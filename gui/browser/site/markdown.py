@@ -11,8 +11,12 @@ from collections.abc import Callable, Iterator
 Code = Callable[[str, str], str]
 # Where a link leads on the site; None = nowhere, its words stay.
 Link = Callable[[str], str | None]
+# What an image that stands alone becomes, given its address and its text; None = it stays an image.
+Figure = Callable[[str, str], str | None]
 
 ITEM = re.compile(r"(\d+\.|-) +")
+# `file`, `file: symbol` or `file:line`
+POINTER = re.compile(r"`([\w/.-]+\.(?:h|cc|crank))(?:`|: ?(\w+))")
 PIPE = re.compile(r"(?<!\\)\|")
 
 
@@ -29,9 +33,10 @@ def plain_code(kind: str, text: str) -> str:
 class Page:
     """One page on its way from Markdown to HTML."""
 
-    def __init__(self, link: Link, code: Code = plain_code) -> None:
+    def __init__(self, link: Link, code: Code = plain_code, figure: Figure = lambda *_: None) -> None:
         self.link = link
         self.code = code
+        self.figure = figure
 
     def words(self, text: str) -> str:
         """Code, links, stress; whatever else is in the text stays text."""
@@ -40,10 +45,13 @@ class Page:
 
     def part(self, text: str) -> str:
         if len(text) > 2 and text[0] == text[-1] == "`":
-            return f"<code>{html.escape(text[1:-1])}</code>"
+            code = f"<code>{html.escape(text[1:-1])}</code>"
+            pointer = POINTER.match(text)
+            target = pointer and self.link(f"/{pointer[1]}#{pointer[2] or ''}")
+            return f'<a href="{html.escape(target)}">{code}</a>' if target else code
         if found := re.fullmatch(r"(!?)\[(.*)\]\((\S+)\)", text, re.DOTALL):
             target = self.link(found[3])
-            inner = self.words(found[2])
+            inner = Page(lambda _: None).words(found[2])
             if target is None:
                 return inner
             if found[1]:
@@ -83,7 +91,9 @@ class Page:
         if ITEM.match(first):
             return self.items(lines)
         paragraph = [lines.pop(0), *taken(lines, lambda line: bool(line.strip()) and not begins_another(line))]
-        return f"<p>{self.words(' '.join(line.strip() for line in paragraph))}</p>\n"
+        text = " ".join(line.strip() for line in paragraph)
+        image = re.fullmatch(r"!\[(.*)\]\((\S+)\)", text)
+        return (image and self.figure(image[2], image[1])) or f"<p>{self.words(text)}</p>\n"
 
     def table(self, rows: list[str]) -> str:
         cells = [[self.words(cell.strip().replace("\\|", "|")) for cell in PIPE.split(row.strip())[1:-1]] for row in rows]
@@ -91,7 +101,7 @@ class Page:
         names = [re.sub(r"<[^>]*>", "", head) for head in heads]
         out = ["<table>\n"]
         if any(names):
-            out.append("<thead><tr>" + "".join(f"<th>{head}</th>" for head in heads) + "</tr></thead>\n")
+            out.append("<thead><tr>" + "".join(f"<th>{head}</th>" if head else "<td></td>" for head in heads) + "</tr></thead>\n")
         # On a narrow screen each cell says what it is.
         for row in body:
             named = zip(names, row, strict=False)

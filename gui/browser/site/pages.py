@@ -1,24 +1,26 @@
 """Makes the site's text pages of what the repository has: the manual, the labs, the questions.
 
-used by: make_site.py    uses: markdown.py, runs.py, text.html
+used by: make_site.py    uses: figures.py, markdown.py, runs.py, text.html
 """
 
 import html
-import json
 import posixpath
 import re
 from pathlib import Path
 
 from course_map import tracks
+from figures import ROOT, figure_at
 from markdown import Link, Page, slug
 from redirects import read_redirects, redirect_page
-from runs import ROOT, Runs, museum, question
+from runs import code_block, question
 from search_index import search_index
 from slides import deck
+from source_pages import line_anchor, source_body, source_places
 
 HERE = Path(__file__).resolve().parent
 # What has no reader outside: the teacher's pages, and those for who changes the program.
 LEFT_OUT = ("docs/teaching/", "docs/contributing.md")
+SOURCE_FILES = source_places()
 REDIRECTS = read_redirects(ROOT / "docs/redirects.txt")
 
 
@@ -53,14 +55,14 @@ def places() -> dict[str, str]:
         nested = [one for one in known if name != "Manual" and one.endswith(path.removeprefix("docs"))]
         if found := [one for one in (path, moved.get(path), *nested) if one in known]:
             out[name] = known[found[0]]
-    return out | {"Questions": "questions.html", "Labs": "labs/index.html"}
+    return out | {"Questions": "questions.html", "Labs": "labs/index.html", "Slides": "slides.html"}
 
 
 PLACES = places()
 
 
 def links(source: str, known: dict[str, str]) -> Link:
-    """Resolves the links of one page: to other pages, or out."""
+    """Resolves the links of one page: to other pages, or out. A path that starts with a slash is from the repository's root."""
     here = posixpath.dirname(known.get(source, source))
 
     def link(target: str) -> str | None:
@@ -68,8 +70,11 @@ def links(source: str, known: dict[str, str]) -> Link:
             return target
         path, _, part = target.partition("#")
         to = posixpath.normpath(posixpath.join(posixpath.dirname(source), path)) if path else source
+        to = to.removeprefix("/")
         if to not in known:
             return None
+        if to in SOURCE_FILES:
+            part = line_anchor(to, part)
         return posixpath.relpath(known[to], here or ".") + (f"#{part}" if part else "")
 
     return link
@@ -88,7 +93,7 @@ def with_ways(index: bytes) -> bytes:
     return index.replace(b'<section id="start"', ways.encode() + b'<section id="start"', 1)
 
 
-def framed(place: str, body: str, runs: Runs) -> bytes:
+def framed(place: str, body: str) -> bytes:
     """The page around a text, with links that hold wherever the site lies."""
     up = "../" * place.count("/")
     title = re.search(r"<h1[^>]*>(.*?)</h1>", body, re.DOTALL)
@@ -97,8 +102,6 @@ def framed(place: str, body: str, runs: Runs) -> bytes:
         "UP": up,
         "WAYS": ways_from(place),
         "BODY": body,
-        # Nothing in it can end the element.
-        "RUNS": json.dumps(runs.all, ensure_ascii=False).replace("<", "\\u003c"),
     }
     page = (HERE / "text.html").read_text("utf-8")
     return re.sub(r"\{([A-Z]+)\}", lambda found: parts[found[1]], page).encode()
@@ -106,23 +109,19 @@ def framed(place: str, body: str, runs: Runs) -> bytes:
 
 def text_page(source: str, known: dict[str, str]) -> bytes:
     place = known[source]
-    runs = Runs(Path(place).stem)
-    text = (ROOT / source).read_text("utf-8")
-    runs.from_start = "/tour/" in source
-    body = Page(links(source, known | images()), runs.console).blocks(text)
-    if place == PLACES.get("Museum"):
-        body = museum(body, runs)
+    up = "../" * place.count("/")
+    page = Page(links(source, known | images() | SOURCE_FILES), code_block, lambda target, alt: figure_at(source, target, alt, up))
+    body = page.blocks((ROOT / source).read_text("utf-8"))
     if place.startswith("labs/"):
         begin = f'<p><a class="first" href="../index.html#lab={Path(place).stem}">Do this lab</a></p>\n'
         body = body.replace("</h1>\n", "</h1>\n" + begin, 1)
-    return framed(place, body, runs)
+    return framed(place, body)
 
 
 def questions() -> bytes:
-    runs = Runs("question")
     found = sorted(ROOT.glob("labs/questions/*.crank"))
-    asked = [question(path, number, runs) for number, path in enumerate(found, 1)]
-    return framed("questions.html", "<h1>Common questions about etcd</h1>\n" + "".join(asked), runs)
+    asked = [question(path, number) for number, path in enumerate(found, 1)]
+    return framed("questions.html", "<h1>Common questions about etcd</h1>\n" + "".join(asked))
 
 
 def labs(known: dict[str, str]) -> bytes:
@@ -135,7 +134,7 @@ def labs(known: dict[str, str]) -> bytes:
             told = (ROOT / source).read_text("utf-8").split("\n\n")[1]
             out.append(f'<h3><a href="{Path(known[source]).name}">Lab {lab.number}: {html.escape(lab.title)}</a></h3>\n')
             out.append(Page(links(source, known)).blocks(told + (lab.needs and f" Take first: {lab.needs}.")))
-    return framed("labs/index.html", "".join(out), Runs("labs"))
+    return framed("labs/index.html", "".join(out))
 
 
 def redirects(known: dict[str, str]) -> dict[str, bytes]:
@@ -156,5 +155,6 @@ def all_pages() -> dict[str, bytes]:
     out = {place: text_page(source, known) for source, place in known.items()}
     out |= {"questions.html": questions(), "labs/index.html": labs(known)}
     out["search-index.js"] = search_index(out)
+    out |= {place: framed(place, source_body(path)) for path, place in SOURCE_FILES.items()}
     out["slides.html"] = deck()
     return redirects(known) | out | {place: (ROOT / path).read_bytes() for path, place in images().items()}

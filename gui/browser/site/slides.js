@@ -1,14 +1,11 @@
-// Pages through the slides. On a slide with a cluster, Next first plays its commands one by one.
-// The URL fragment names the slide. text.js runs the cluster.
-/* global at, beside, play */
+// Pages through the slides. On a slide with a figure, Next first takes its steps one by one.
+// The URL fragment names the slide. text.js runs the figures.
+/* global at, liveFigure */
 /// <reference path="./text.d.ts" />
 'use strict';
 
 const slides = [...document.querySelectorAll('main > section')];
 let shown = slides[0];
-
-/** @param {Element} slide */
-const stepsOf = (slide) => [...slide.querySelectorAll('[data-line]')];
 
 /** @param {Element} slide */
 function showSlide(slide) {
@@ -18,18 +15,16 @@ function showSlide(slide) {
   const track = slides.slice(0, position).reverse().find((one) => one.querySelector('h1'));
   at('place').textContent = `${track?.querySelector('h1')?.textContent}, slide ${position} of ${slides.length}`;
   history.replaceState(null, '', `#${slide.querySelector('[id]')?.id}`);
-  const [start] = stepsOf(slide);
-  if (start) play(slide, start);
-  else beside.show(false);
 }
 
 /** @param {number} by 1 or -1 */
-function advance(by) {
-  const steps = stepsOf(shown);
-  const step = steps[steps.findIndex((one) => one.hasAttribute('aria-current')) + by];
+async function advance(by) {
+  const element = shown.querySelector('figure.live');
+  const figure = element && await liveFigure(element);
+  if (element && !shown.contains(element)) return;
+  if (figure?.controls.takeStep(figure.controls.step + by)) return;
   const slide = slides[slides.indexOf(shown) + by];
-  if (step) play(shown, step);
-  else if (slide) showSlide(slide);
+  if (slide) showSlide(slide);
 }
 
 /** @param {string} fragment */
@@ -42,6 +37,9 @@ at('next').onclick = () => advance(1);
 addEventListener('keydown', (event) => {
   const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
   if (!by || event.altKey || event.ctrlKey || event.metaKey) return;
+  // The arrows belong to a slider or a text box that has the focus.
+  if (event.target instanceof HTMLInputElement && event.key.startsWith('Arrow')) return;
+  if (event.defaultPrevented) return;
   event.preventDefault();
   advance(by);
 });

@@ -1,4 +1,3 @@
 // Declares, for tsc --checkJs, what slides.js uses from text.js.
-declare function at(id: string): HTMLElement;
-declare function play(place: Element, line?: Element): void;
-declare const beside: { show(isShown: boolean): void };
+/// <reference path="../page/globals.d.ts" />
+declare function liveFigure(element: Element): Promise<LiveFigure | null>;

@@ -1,0 +1,220 @@
+// The parts of a live figure (figure.js): a pane for each view, the controls of its definition, and the time slider.
+/// <reference path="./globals.d.ts" />
+/* global Board, make, ViewControls */
+/* exported FigureControls, FigurePane, FigureTime */
+'use strict';
+
+const kMemberRef = 1; // Ref::Kind::Member
+
+/**
+ * @typedef {object} FigureControl
+ * @property {number} index
+ * @property {'button' | 'step' | 'slider'} kind
+ * @property {string} label
+ * @property {boolean} offered
+ * @property {boolean} current
+ * @property {string[]} values
+ * @property {number} value
+ */
+/** @typedef {{stops: number, stop: number, from: number, millis: number, marks: {stop: number, label: string, fault: boolean}[]}} FigureTimeline */
+
+class FigurePane {
+  /**
+   * @param {LiveFigure} figure
+   * @param {number} pane
+   */
+  constructor(figure, pane) {
+    this.figure = figure;
+    /** @type {Item[]} */
+    this.items = [];
+    this.title = make('b');
+    this.subtitle = make('span');
+    const place = make('div', { className: 'board', tabIndex: 0, role: 'group' });
+    this.element = make('div', { className: 'pane' }, make('p', {}, this.title, this.subtitle), place);
+    this.board = new Board(place, (item) => figure.act({ do: 'click', pane, item: this.items.indexOf(item) }));
+    this.controls = new ViewControls(this.board, (action) => figure.act({ do: 'view', pane, action }));
+  }
+
+  /**
+   * @param {string} title
+   * @param {Picture} picture
+   * @param {number[]} clickable
+   * @param {boolean} paints
+   */
+  show(title, picture, clickable, paints) {
+    if (!this.figure.painter) return;
+    this.items = picture.items;
+    this.title.textContent = title;
+    this.subtitle.textContent = picture.subtitle;
+    this.element.style.width = `${Math.min(picture.size[0], this.figure.width)}px`;
+    this.board.place.setAttribute('aria-label', `${title}. Arrow Down goes through its items.`);
+    this.board.show(this.figure.painter, picture, this.figure.width, null, paints);
+    // In a text, the wheel must go on scrolling the page.
+    this.controls.show({ ...picture, gestures: { ...picture.gestures, up: '', down: '' } });
+    for (const member of this.board.buttons.keys()) {
+      const ref = member.startsWith('[') ? JSON.parse(member.replace(/\++$/, '')) : [];
+      this.board.buttons.get(member)?.classList.toggle('acts', ref[0] === kMemberRef && clickable.includes(ref[1]));
+    }
+  }
+
+  /** @param {Picture} picture */
+  paint(picture) {
+    this.figure.painter?.show(this.board.canvas, picture);
+  }
+}
+
+class FigureControls {
+  /**
+   * @param {LiveFigure} figure
+   * @param {() => Promise<unknown>} openInDebugger
+   */
+  constructor(figure, openInDebugger) {
+    this.figure = figure;
+    /** @type {FigureControl[]} */
+    this.steps = [];
+    // The step that was asked for last, from 0. It is ahead of the core's answers while keys are pressed quickly.
+    this.step = -1;
+    /** @type {Map<number, (control: FigureControl) => void>} */
+    this.updaters = new Map();
+    this.sliders = make('div', { className: 'sliders' });
+    this.reset = make('button', { type: 'button', className: 'reset', onclick: () => this.takeStep(-1) }, 'Reset');
+    const onclick = () => figure.enqueue(openInDebugger);
+    this.buttons = make('div', { className: 'controls' }, this.reset, make('button', { type: 'button', className: 'link', onclick }, 'Open in the debugger'));
+  }
+
+  /** @param {FigureControl[]} controls */
+  show(controls) {
+    this.steps = controls.filter(({ kind }) => kind === 'step');
+    for (const control of controls) {
+      if (!this.updaters.has(control.index)) {
+        this.updaters.set(control.index, control.kind === 'slider' ? this.addSlider(control) : this.addButton(control));
+      }
+      this.updaters.get(control.index)?.(control);
+    }
+  }
+
+  /**
+   * Returns false if there is no such step. Step -1 is the opening.
+   * @param {number} step
+   */
+  takeStep(step) {
+    if (step < -1 || step >= this.steps.length) return false;
+    this.step = step;
+    if (step < 0) this.figure.enqueue(async () => this.figure.show(await this.figure.ask({ do: 'reset' })));
+    else this.figure.act({ do: 'use', control: this.steps[step].index });
+    return true;
+  }
+
+  /** @param {FigureControl} first */
+  addButton({ index, kind }) {
+    const step = this.steps.findIndex((one) => one.index === index);
+    const label = make('span');
+    const button = make('button', { type: 'button', className: kind }, step < 0 ? null : make('b', {}, String(step + 1)), label);
+    button.onclick = () => {
+      if (step >= 0) this.takeStep(step);
+      else if (button.getAttribute('aria-disabled') !== 'true') this.figure.act({ do: 'use', control: index });
+    };
+    this.reset.before(button);
+    return (/** @type {FigureControl} */ now) => {
+      label.textContent = now.label;
+      // A disabled button would drop the keyboard's focus.
+      button.setAttribute('aria-disabled', String(!now.offered));
+      if (step >= 0) button.setAttribute('aria-current', now.current ? 'step' : 'false');
+    };
+  }
+
+  /** @param {FigureControl} first */
+  addSlider({ index, label, values }) {
+    const input = make('input', { type: 'range', max: values.length - 1 });
+    const shown = make('b', { 'aria-hidden': 'true' });
+    shown.style.minWidth = `${Math.max(...values.map((one) => one.length))}ch`;
+    const showValue = () => {
+      shown.textContent = values[input.valueAsNumber];
+      input.setAttribute('aria-valuetext', shown.textContent);
+    };
+    let isAhead = false;
+    input.oninput = async () => {
+      const value = input.valueAsNumber;
+      isAhead = true;
+      showValue();
+      await this.figure.adjust({ do: 'use', control: index, value });
+      if (value === input.valueAsNumber) isAhead = false;
+    };
+    this.sliders.append(make('label', {}, label, input, shown));
+    return (/** @type {FigureControl} */ now) => {
+      if (!isAhead) input.valueAsNumber = now.value;
+      showValue();
+    };
+  }
+}
+
+class FigureTime {
+  /** @param {LiveFigure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    this.isPlaying = false;
+    this.isAhead = false; // the thumb has moved since the core's last answer
+    this.shownMarks = '';
+    this.button = make('button', { type: 'button', onclick: () => this.toggle() }, 'Play');
+    this.input = make('input', { type: 'range', 'aria-label': 'Time', oninput: () => this.drag() });
+    this.marks = make('div', { className: 'marks', 'aria-hidden': 'true' });
+    this.clock = make('span', { className: 'clock' });
+    this.element = make('div', { className: 'time', hidden: true }, this.button, make('div', { className: 'track' }, this.marks, this.input), this.clock);
+  }
+
+  toggle() {
+    const { value, max } = this.input;
+    return this.isPlaying ? this.figure.pause() : this.figure.play(value === max ? 0 : Number(value) + 1);
+  }
+
+  async drag() {
+    const stop = this.input.valueAsNumber;
+    this.isAhead = true;
+    await this.figure.adjust({ do: 'seek', stop });
+    if (stop === this.input.valueAsNumber) this.isAhead = false;
+  }
+
+  /** @param {boolean} isPlaying */
+  showPlaying(isPlaying) {
+    this.isPlaying = isPlaying;
+    this.button.textContent = isPlaying ? 'Pause' : 'Play';
+  }
+
+  /**
+   * @param {FigureTimeline | null} time
+   * @param {string} caption
+   */
+  show(time, caption) {
+    this.element.hidden = !time;
+    if (!time) return;
+    this.input.max = String(time.stops - 1);
+    this.input.disabled = this.button.disabled = time.stops < 2;
+    if (!this.isAhead) this.input.valueAsNumber = time.stop;
+    this.clock.textContent = `${(time.millis / 1000).toFixed(3)} s`;
+    this.input.setAttribute('aria-valuetext', `${this.clock.textContent}: ${caption}`);
+    const marks = JSON.stringify([time.marks, time.stops, this.figure.width]);
+    if (marks !== this.shownMarks) this.showMarks(time);
+    this.shownMarks = marks;
+  }
+
+  /**
+   * Labels as many marks as have room, faults first.
+   * @param {FigureTimeline} time
+   */
+  showMarks({ marks, stops }) {
+    const width = this.marks.clientWidth;
+    const letter = 0.6 * parseFloat(getComputedStyle(this.marks).fontSize);
+    /** @type {[left: number, right: number][]} */
+    const taken = [];
+    this.marks.replaceChildren();
+    for (const { stop, label, fault } of [...marks].sort((a, b) => Number(b.fault) - Number(a.fault))) {
+      const [x, size] = [width * stop / Math.max(stops - 1, 1), letter * (label.length + 1)];
+      const left = x + size > width ? x - size : x;
+      if (left < 0 || taken.some(([from, to]) => left < to && from < left + size)) continue;
+      taken.push([left, left + size]);
+      const mark = make('span', { className: `${fault ? 'fault' : ''} ${left < x ? 'leftward' : ''}` }, label);
+      mark.style.left = `${x}px`;
+      this.marks.append(mark);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+"""Writes the markup of a figure: its still, its opening caption, and the definition that page/figure.js plays."""
+
+import base64
+import html
+import json
+import posixpath
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+DEFAULT_HEIGHT = "320"
+INCLUDE = re.compile(r"^\s*(?:left:|right:)?\s*(?:quietly )?include (\S+)", re.MULTILINE)
+# In page.html.
+PLACEHOLDER = re.compile(r"<!-- figure (\S+): (.*?) -->", re.DOTALL)
+
+
+def included_files(path: str, text: str) -> dict[str, str]:
+    """The scripts that a text includes, by the paths at which the core looks for them. It does not normalize paths."""
+    files: dict[str, str] = {}
+    for name in INCLUDE.findall(text):
+        included = posixpath.join(posixpath.dirname(path), name)
+        if not (ROOT / included).is_file():
+            raise SystemExit(f"{path} includes {name}, which does not exist")
+        files[included] = (ROOT / included).read_text("utf-8")
+        files |= included_files(included, files[included])
+    return files
+
+
+def source_attribute(path: str, text: str, files: dict[str, str]) -> str:
+    return html.escape(json.dumps({"path": path, "text": text, "files": files}, ensure_ascii=False))
+
+
+def markup(source: str, style: str, still: str = "", caption: str = "") -> str:
+    return (
+        f'<figure class="live" style="{style}" data-figure="{source}">\n<div class="panes">{still}</div>\n'
+        f'<p class="caption" role="status">{caption}</p>\n<div class="controls">Loading the simulator…</div>\n</figure>\n'
+    )
+
+
+def figure_html(path: str, alt: str, up: str | None) -> str:
+    """`path` is the definition's, and `up` leads from the page to the site's root. Without it, the still is inline."""
+    still_path = Path(path).with_suffix(".svg")
+    if not (ROOT / still_path).is_file():
+        raise SystemExit(f"{path} has no still; ORRERY_REWRITE=1 build/bin/figure_test writes it")
+    text, svg = (ROOT / path).read_text("utf-8"), (ROOT / still_path).read_text("utf-8")
+    head = re.search(r'data-views-height="(\d+)">\s*<title>(.*?)</title>', svg)
+    if not head:
+        raise SystemExit(f"{still_path} is not a figure's still; ORRERY_REWRITE=1 build/bin/figure_test writes it")
+    height = re.search(r"^height +(\d+)", text, re.MULTILINE)
+    if up is None:
+        address = f"data:image/svg+xml;base64,{base64.b64encode(svg.encode()).decode()}"
+    else:
+        address = up + still_path.relative_to("docs").as_posix()
+    lazy = "" if up is None else ' loading="lazy"'
+    return markup(
+        source_attribute(path, text, included_files(path, text)),
+        f"--height: {height[1] if height else DEFAULT_HEIGHT}; --still: {head[1]}",
+        f'<img src="{address}" alt="{html.escape(alt)}"{lazy}>',
+        head[2],
+    )
+
+
+def figure_at(source: str, target: str, alt: str, up: str) -> str | None:
+    """The figure whose still a page of the repository shows as `target`. None for any other image."""
+    still = posixpath.normpath(posixpath.join(posixpath.dirname(source), target))
+    path = still.removesuffix(".svg") + ".figure"
+    if not still.startswith("docs/figures/"):
+        return None
+    if not (ROOT / path).is_file():
+        raise SystemExit(f"{source} shows {target}, but {path} does not exist")
+    return figure_html(path, alt, up)
+
+
+def with_inline_figures(page: str) -> str:
+    return PLACEHOLDER.sub(lambda found: figure_html(found[1], found[2], None), page)
+
+
+def script_source(name: str, script: str, mark: str = "") -> str:
+    """Wraps a script in a figure that shows its cluster at a mark, or else at its end."""
+    text = f"view cluster\ntimeline\nstart\n  include {name}.crank\n" + (f"  jump {mark}\n" if mark else "")
+    return source_attribute(f"{name}.figure", text, {f"{name}.crank": script})
+
+
+def script_figure(name: str, script: str, mark: str) -> str:
+    """A figure without a still."""
+    return markup(script_source(name, script, mark), f"--height: {DEFAULT_HEIGHT}")

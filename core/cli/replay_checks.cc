@@ -5,18 +5,18 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/violation_log.h"
 #include "script/language/expression/evaluate.h"
 #include "sim/invariants/member_invariants.h"
+#include "sim/invariants/quiescence_check.h"
 #include "sim/replay.h"
 
 namespace orrery::cli {
 namespace {
 
 bool is_idle_cluster(const sim::World& world) {
-  return script::are_all_up(world) && script::is_settled(world);
+  return invariants::are_all_up(world) && invariants::is_settled(world);
 }
 
 std::string violation_text(const Violation& one) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "script/console/crash_recovery.h"
+#include "sim/explain/recovery.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::course {
@@ -46,17 +46,17 @@ std::string recover(Watched run, std::uint32_t member, const disk::CrashOutcome&
     error = run.error_from(action);
     return error.empty();
   };
-  if (!std::ranges::all_of(script::power_failure_of(run.world, member, survivors), perform))
+  if (!std::ranges::all_of(explain::power_failure_of(run.world, member, survivors), perform))
     return error;
   const auto next = [&](std::uint64_t) { return run.world.next(); };
-  switch (script::recover(run.world, budget, next, perform)) {
-    case script::RecoveryEnd::Stopped: return error;
-    case script::RecoveryEnd::OutOfEvents:
+  switch (explain::recover(run.world, budget, next, perform)) {
+    case explain::RecoveryEnd::Stopped: return error;
+    case explain::RecoveryEnd::OutOfEvents:
       return "the simulation ran out of events before the cluster recovered";
-    case script::RecoveryEnd::OutOfSteps:
+    case explain::RecoveryEnd::OutOfSteps:
       return text("the cluster has not settled after {} steps: {}", budget,
-                  script::why_unsettled(run.world).value_or("there is no leader"));
-    case script::RecoveryEnd::Settled: break;
+                  invariants::why_unsettled(run.world).value_or("there is no leader"));
+    case explain::RecoveryEnd::Settled: break;
   }
   const Violations whole = run.seen.run_violations(run.world);
   return first_of(whole.empty() ? invariants::state_violations(run.world) : whole);

@@ -6,13 +6,13 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/debugger/line_counts.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_invariants.h"
+#include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/reported_state_checks.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/world_lookups.h"
@@ -93,7 +93,7 @@ bool has_quorum(const sim::World& world) {
     has_voter = true;
   }
   // Before the first entry is applied, no member knows that it votes.
-  return has_voter || (world.now() == Nanos(0) && script::are_all_up(world));
+  return has_voter || (world.now() == Nanos(0) && invariants::are_all_up(world));
 }
 
 bool CheckedRun::perform(const sim::Action& action) {
@@ -163,7 +163,7 @@ void CheckedRun::check_at_rest() {
   if (found_) return;
   // An external node's pending work is not visible to the simulator.
   if (!world_.config().program.empty()) return check_violations(checks_.run_violations(world_));
-  if (!script::are_all_up(world_) || script::why_unsettled(world_)) return;
+  if (!invariants::are_all_up(world_) || invariants::why_unsettled(world_)) return;
   if (InvariantTally* tally = invariants_.tally) {
     tally->was_idle = true;
     for (const auto& [no, client] : world_.clients()) {
@@ -171,7 +171,7 @@ void CheckedRun::check_at_rest() {
     }
   }
   check_violations(invariants::state_violations(world_));
-  if (!found_) check_violations(checks_.run_violations(world_, script::judged_from(world_)));
+  if (!found_) check_violations(checks_.run_violations(world_, invariants::judged_from(world_)));
 }
 
 void CheckedRun::check_progress() {
@@ -183,7 +183,8 @@ void CheckedRun::check_progress() {
 
 void CheckedRun::report_unsettled(Nanos waited) {
   check_progress();
-  const auto why = found_ || !is_fault_free(world_) ? std::nullopt : script::why_unsettled(world_);
+  const auto why =
+      found_ || !is_fault_free(world_) ? std::nullopt : invariants::why_unsettled(world_);
   if (!why) return;
   check_violations({{"Progress", text("the cluster has not settled within {}: {}",
                                       script::duration_text(waited), *why)}});

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
+#include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::fuzz {
@@ -167,7 +167,7 @@ bool WaitTest::is_met(const sim::World& world) const {
     case WaitKind::None: return true;
     case WaitKind::Time:
     case WaitKind::Steps: return false;
-    case WaitKind::Settled: return script::is_settled(world);
+    case WaitKind::Settled: return invariants::is_settled(world);
     case WaitKind::Elected:
       return gauge_of(world, script::leader_number(world), WaitKind::Term) > before_;
     case WaitKind::Campaign: return new_candidate(world) != 0;

@@ -6,9 +6,8 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/play_lines.h"
-#include "script/console/show/leader_quorum.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/syntax/parser.h"
+#include "sim/invariants/quiescence_check.h"
 
 namespace orrery::cli {
 
@@ -79,7 +78,8 @@ void await_usable_leader(script::Interpreter& ahead, const script::Script& scrip
   const script::Arguments* settle =
       commands.empty() ? nullptr : script::arguments_of(commands.back().body, "settle");
   if (settle == nullptr || !settle->has("election")) return;
-  if (script::has_leader_with_quorum(ahead.world()) || !script::may_elect(ahead.world())) return;
+  if (invariants::has_leader_with_quorum(ahead.world()) || !invariants::may_elect(ahead.world()))
+    return;
   const auto wait = script::parse_command_text("request", "settle quorum");
   if (wait) (void)ahead.execute(*wait);
 }

@@ -13,14 +13,15 @@ orrery_library(console
     debugger/pins.cc debugger/server_log.cc debugger/step_search.cc debugger/line_counts.cc
     runs/debugger_setup.cc runs/run_in_html.cc runs/incremental_save.cc runs/join_runs.cc runs/member_recording.cc
     runs/message_matching.cc runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
-    runs/saved_run_reader.cc show/describe.cc show/quiescence_check.cc show/show.cc show/show_log.cc show/show_records.cc
+    runs/saved_run_reader.cc show/describe.cc show/show.cc show/show_log.cc show/show_records.cc
     show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc
     commands/source.cc debugger/counterexample_run.cc debugger/execution_counts.cc debugger/source_file.cc debugger/step_trace.cc
     commands/lasting_faults.cc bit_flip_targets.cc commands/request_tracing.cc show/show_trace.cc
     debugger/program_log.cc debugger/program_source.cc show/program_tracer.cc show/show_program.cc
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
+    commands/why.cc
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
-  USES base auth mvcc watch datadir external_node sim invariants narration trace why language etcdctl client rule_catalog plain_code)
+  USES base auth mvcc watch datadir external_node sim invariants narration trace why explain language etcdctl client rule_catalog plain_code)
 
 # The parser reads the command table, whose rows name functions of the interpreter, which calls the parser. So they
 # are one library.

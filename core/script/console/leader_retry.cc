@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
+#include "sim/invariants/quiescence_check.h"
 
 namespace orrery::script {
 
@@ -24,14 +24,14 @@ bool lacked_leader(const client::CallPart& part) {
 std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& done) {
   const Arguments* settle = arguments_of(done, "settle");
   if (settle != nullptr && !settle->has("election") && !settle->has("quorum") &&
-      why_electing(on.world())) {
+      invariants::why_electing(on.world())) {
     return LeaderRetry{.lines = {"settle election"}, .instead_of = {}};
   }
   const bool asks_endpoints = arguments_of(done, "endpoint") != nullptr;
   const client::Call* call = asks_endpoints ? on.last_request().call(on.world()) : nullptr;
   const bool is_too_early = call != nullptr && call->answer &&
                             std::ranges::any_of(call->parts, lacked_leader) &&
-                            may_elect(on.world());
+                            invariants::may_elect(on.world());
   if (!is_too_early) return std::nullopt;
   return LeaderRetry{.lines = {"settle", to_text(done)},
                      .instead_of = on.last_request().output(on.world(), {})};

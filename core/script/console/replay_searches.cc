@@ -4,56 +4,26 @@
 #include <optional>
 #include <ranges>
 
-#include "base/seeded_random.h"
 #include "base/text.h"
-#include "script/console/crash_recovery.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
+#include "sim/explain/recovery.h"
 
 namespace orrery::script {
 
 namespace {
 
-constexpr std::uint64_t kMaxStepsPerEnding = 100'000;  // per continuation
-constexpr Nanos kTimeToEnd = seconds(10);
-
-// Follows the default schedule, except that another future may first run an event that is due slightly later.
-std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future, std::uint64_t i) {
-  constexpr std::uint64_t kNear = 4;
-  const std::uint64_t roll = draw(future, Purpose::Schedule, 1, i);
-  if (future == 0 || below(roll, 3) != 0) return world.next();
-  std::uint64_t skip = below(mix(roll), kNear);
-  for (const auto& [key, on] : world.event_queue()) {
-    if (!world.held().contains(key.subject) && skip-- == 0) return action_of(world, key.subject);
-  }
-  return world.next();
-}
-
 // Whether the condition holds after all faults are healed and the world has settled.
 bool ends_so(sim::World world, const Expression& condition, std::uint64_t future = 0) {
-  const Nanos until = world.now() + kTimeToEnd.value();
-  const auto next = [&](std::uint64_t i) {
-    const auto due = world.next_due();
-    return due && *due <= until ? next_in(world, future, i) : std::nullopt;
-  };
-  // The other members recover even if one cannot restart.
-  const auto perform = [&](const sim::Action& action) {
-    return world.perform(action) || holds_alternative<sim::Restart>(action);
-  };
-  recover(world, kMaxStepsPerEnding, next, perform);
-  return holds(condition, WorldTerms(world)).value_or(false);
+  const sim::World end = explain::recovered_future(std::move(world), future);
+  return holds(condition, WorldTerms(end)).value_or(false);
 }
 
 // The same if nothing is repaired.
 bool ends_so_unrepaired(sim::World world, const Expression& condition) {
-  const Nanos until = world.now() + kTimeToEnd.value();
-  for (std::uint64_t i = 0; i < kMaxStepsPerEnding; ++i) {
-    const auto due = world.next_due();
-    const auto action = due && *due <= until ? world.next() : std::nullopt;
-    if (!action || !world.perform(*action)) break;
-  }
-  return holds(condition, WorldTerms(world)).value_or(false);
+  const sim::World end = explain::unrepaired_future(std::move(world));
+  return holds(condition, WorldTerms(end)).value_or(false);
 }
 
 // Where each line of the run began, the last one first.
@@ -145,7 +115,8 @@ Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t f
     }
     if (known->is_lost) continue;
     sim::World crashed = timeline.world_at(step);
-    for (const sim::Action& crash : power_failure_of(crashed)) (void)crashed.perform(crash);
+    for (const sim::Action& crash : explain::power_failure_of(crashed))
+      (void)crashed.perform(crash);
     if (ends_so(std::move(crashed), condition)) continue;
     known->is_lost = true;
     known->step = step;

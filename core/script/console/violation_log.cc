@@ -4,9 +4,9 @@
 #include <iterator>
 #include <utility>
 
-#include "script/console/show/quiescence_check.h"
 #include "sim/branches.h"
 #include "sim/checkpoint_spacing.h"
+#include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
 
@@ -92,10 +92,12 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
 Report ViolationLog::report(const sim::Timeline& timeline, bool at_rest) {
   const State& state = walk(timeline, timeline.position());
   Report out{.steps = state.found, .standing = state.checks.standing(state.world), .at_rest = {}};
-  out.settled = at_rest && are_all_up(state.world) && !why_unsettled(state.world);
+  out.settled =
+      at_rest && invariants::are_all_up(state.world) && !invariants::why_unsettled(state.world);
   if (!out.settled) return out;
   out.at_rest = invariants::state_violations(state.world);
-  for (Violation& one : state.checks.run_violations(state.world, judged_from(state.world))) {
+  for (Violation& one :
+       state.checks.run_violations(state.world, invariants::judged_from(state.world))) {
     out.at_rest.push_back(std::move(one));
   }
   return out;

@@ -4,6 +4,7 @@
 //   while (!job.is_done()) job.advance(2000);         // between two calls, a front end paints
 //
 // A job works on its own copy of the timeline and uses no threads. To cancel it, stop calling advance().
+//   in: ask_why.cc, why_job.cc
 #pragma once
 
 #include <cstddef>
@@ -12,18 +13,25 @@
 #include "base/progress_callback.h"
 #include "base/result.h"
 #include "sim/explain/answer.h"
+#include "sim/external_node_interface.h"
 #include "sim/question/question.h"
 #include "sim/timeline.h"
 
 namespace orrery::explain {
 
 // The question about the topic as of the cursor. A step that violates an invariant or panics a member becomes a
-// question about that. Errors: NotFound, if the run has no such thing.
+// question about that. A Violation is looked for on the whole branch. Errors: NotFound, if the run has no such thing.
 Result<WhyQuestion> ask_why(const sim::Timeline& timeline, const WhyTopic& topic);
+
+struct WhyOptions {
+  // Runs a student's own Raft in the replays. Without it, the causes in such a run are not tested.
+  sim::ExternalNodeInterface programs = {};
+  bool finds_faulty_line = true;  // a lab leaves that to the student
+};
 
 class WhyJob {
  public:
-  WhyJob(const sim::Timeline& timeline, WhyQuestion question);
+  WhyJob(const sim::Timeline& timeline, WhyQuestion question, const WhyOptions& options = {});
   WhyJob(WhyJob&& other) noexcept;
   WhyJob& operator=(WhyJob&& other) noexcept;
   WhyJob(const WhyJob&) = delete;
@@ -45,6 +53,7 @@ class WhyJob {
 
 // Runs a job to its end. If the callback cancels it, the answer is the untested one.
 WhyAnswer answer_why(const sim::Timeline& timeline, WhyQuestion question,
+                     const WhyOptions& options = {},
                      const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::explain

@@ -182,8 +182,8 @@ TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCallsAndCorrectio
       const auto last = std::min<std::size_t>(line.last_line + 3, file->lines.size());
       for (unsigned at = first; at <= last; ++at) written += file->lines[at - 1];
       const auto has = [&](const char* word) { return written.find(word) != std::string::npos; };
-      EXPECT_TRUE(has("guards") || has(".rule(") || has("trace_call") || has("note") ||
-                  has("noting") || has("Guards") || has("has_correction"))
+      EXPECT_TRUE(has("guards") || has(".rule(") || has("trace_call") || has("trace_values") ||
+                  has("note") || has("noting") || has("Guards") || has("has_correction"))
           << tidy::place(*file, line.first_line - 1) << ": " << line.code;
     }
   }

@@ -67,6 +67,7 @@ void narrate_checkpoints(const Look& look) {
   sim::WorldConfig config;
   config.settings.leases.checkpoints = true;
   config.settings.leases.checkpoint_interval = seconds(1);
+  config.bugs = {server::parse_bugs("readindex_reuses_request_id").value()};
   NarratedRun scenario(config, look);
   scenario.run(seconds(3));
   scenario.say("c1 lease grant 600");
@@ -75,6 +76,7 @@ void narrate_checkpoints(const Look& look) {
   scenario.perform(sim::Wait{scenario.world().now() + 1});
   scenario.say("rule commit_own_term off n2");
   scenario.say("rule commit_own_term on");
+  scenario.say("fix readindex_reuses_request_id");
 }
 
 // A member whose cluster has others, in processes of their own, hears something from one.

@@ -19,7 +19,8 @@ using rpc::MaintenanceRequest;
 Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
   if (arguments.has("list")) return asks(LeaseRequest(rpc::LeaseLeasesRequest{}));
   if (arguments.has("grant")) {
-    return asks(LeaseRequest(rpc::LeaseGrantRequest{.ttl = arguments.integer("TTL", 0), .id = {}}));
+    return asks(LeaseRequest(rpc::LeaseGrantRequest{.ttl = arguments.integer("TTL", 0),
+                                                    .id = lease_in(arguments, "--id")}));
   }
   const LeaseId id = lease_in(arguments, "LEASE");
   if (arguments.has("revoke")) return asks(LeaseRequest(rpc::LeaseRevokeRequest{.id = id}));
@@ -162,6 +163,9 @@ Result<client::ClientCommand> begin_downgrade(const Arguments& arguments) {
 }
 
 constexpr std::array kLeaseFlags{
+    FlagRow{"id", '\0', "LEASE", "",
+            "`grant` only: choose the lease's ID, as etcd's API allows and etcdctl does not", "",
+            "grant"},
     FlagRow{"keys", '\0', "", "", "`timetolive` only: list the attached keys", "", "timetolive"},
     FlagRow{"once", '\0', "", "", "`keep-alive` only: renew once; fail if the lease has expired",
             "", "keep-alive"},

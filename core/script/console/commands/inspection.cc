@@ -2,11 +2,10 @@
 #include <algorithm>
 #include <array>
 
-#include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "script/console/client_submission.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
+#include "script/console/commands/why.h"
 #include "script/console/debugger/server_log.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
@@ -16,98 +15,10 @@
 #include "script/console/show/show_story.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/why/why.h"
 
 namespace orrery::script {
 
 namespace {
-
-// A higher term overrides every other check on a message, since even a leader steps down for it.
-bool is_higher_term(const GuardRecord& guard) {
-  return guard.description.starts_with("term ") &&
-         guard.description.find(" is higher than ") != std::string::npos;
-}
-
-std::string guard_lines(const std::vector<GuardRecord>& guards) {
-  std::string out;
-  for (const GuardRecord& guard : guards) out += "  " + to_text(guard) + "\n";
-  return out;
-}
-
-std::string explained(std::string_view what, const sim::Explanation& explanation) {
-  std::string out = std::string(what) + "\n";
-  if (!explanation.outcome) out += "  not possible: " + explanation.outcome.error().detail + "\n";
-  for (const std::string& note : explanation.notes) out += "  - " + note + "\n";
-  std::vector<GuardRecord> guards = explanation.guards;
-  std::ranges::stable_partition(guards, is_higher_term);
-  out += guard_lines(guards);
-  return out;
-}
-
-// The sentence, its reason, and the steps that led there. For an error, the reason comes first.
-std::string answer_lines(const narration::Answer& answer) {
-  if (answer.causes.empty()) return {};
-  const std::string& cause_text = answer.causes.back().text;
-  std::string out = answer.names_fact ? text("\n  {} {}", answer.text, cause_text)
-                                      : text("\n  {} {}", cause_text, answer.text);
-  for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
-    const narration::Cause& one = answer.causes[i];
-    out += text("\n    step {}: {}", one.position, one.text);
-  }
-  for (const narration::WhatIf& one : answer.what_if)
-    out += text("\n  {} {}", one.question, one.line);
-  return out;
-}
-
-Result<void> why_step(Interpreter& on, std::size_t step) {
-  const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
-  if (step == 0 || step > length) {
-    return fail(
-        Errc::InvalidArgument,
-        text("expected a step number from 1 to {}, the last step of this timeline branch", length));
-  }
-  const sim::World before = on.world_at(step - 1);
-  const sim::Action& action = on.timeline().action_before(step);
-  std::string what = text("step {}: {}", step, describe(before, action));
-  what += answer_lines(narration::why(on.timeline(), step));
-  on.say_prose(Piece::Wording::Explanation, explained(what, as_shown(on, before.explain(action))));
-  return {};
-}
-
-// Explains an action or a lane, given by name: what it would do, or what it is waiting for.
-Result<void> why_action(Interpreter& on, const std::string& query) {
-  const std::string line = action_text(query);
-  for (const sim::BlockedAction& one : on.world().blocked()) {
-    if (one.subject != line && "run " + one.subject != line) continue;
-    on.say_prose(Piece::Wording::Explanation,
-                 text("{} is blocked:\n", one.subject) + guard_lines(one.reasons));
-    return {};
-  }
-  auto action = parse_any_action(line, on.world());
-  if (!action) action = parse_any_action("run " + line, on.world());
-  if (!action) {
-    return fail(Errc::InvalidArgument,
-                text("expected a step number, an action (deliver n1->n2 append#3) "
-                     "or a member's goroutine (n1 apply), found {}",
-                     excerpt(query)));
-  }
-  const sim::Explanation explanation = as_shown(on, on.world().explain(*action));
-  const bool is_free = explanation.guards.empty() && explanation.outcome;
-  on.say_prose(Piece::Wording::Explanation,
-               explained(sim::to_text(*action), explanation) +
-                   (is_free ? "  this action has no preconditions\n" : ""));
-  return {};
-}
-
-Result<void> why(Interpreter& on, const Arguments& arguments) {
-  if (arguments.has("ACTION")) return why_action(on, arguments.text("ACTION"));
-  const std::size_t position = on.timeline().position();
-  if (!arguments.has("N") && position == 0) {
-    return fail(Errc::InvalidState,
-                "there is no step to explain, because the simulation has not taken one yet");
-  }
-  return why_step(on, arguments.count("N", position));
-}
 
 Result<void> show_violations(Interpreter& on) {
   std::string out;
@@ -227,15 +138,23 @@ Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
   return {};
 }
 
+constexpr std::array kWhyFlags{
+    FlagRow{"json", '\0', "", "", "print the answer as JSON"},
+    FlagRow{"report", '\0', "", "",
+            "print the answer as a Markdown report, with a script that reproduces the run"},
+};
+
 constexpr std::array kLookCommands{
     CommandRow{.name = "why",
                .usage = "[N | ACTION]",
-               .help =
-                   "explains step N: the fact behind its error, the steps that led to it, and the "
-                   "conditions that the code checked. For an action that cannot run yet, explains "
-                   "what it is waiting for",
+               .flags = kWhyFlags,
+               .help = "explains a thing (`violation`, `w1`, `r12`, `key a`, `L1`, `n2`, `leader`) "
+                       "or step N, and tests "
+                       "each cause by replaying the run without it. For an action that cannot run "
+                       "yet, explains "
+                       "what it is waiting for",
                .example = "why 42",
-               .act = why},
+               .act = why_command},
     CommandRow{.name = "show",
                .usage = "[me | story [N] | server-log [MEMBER] | [PARTY] [ASPECT]]",
                .help = "shows the state of the cluster, a member or a client. `show story` "

@@ -9,10 +9,10 @@
 #include "script/console/commands/run_to_point.h"
 #include "script/console/fault_actions.h"
 #include "script/console/interpreter.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/invariants/quiescence_check.h"
 
 namespace orrery::script {
 
@@ -69,10 +69,10 @@ std::vector<Channel> channels_of(const sim::World& world, const Ends& ends, std:
   return {Channel::Append, Channel::General, Channel::Snapshot};
 }
 
-Result<HeldParts> channels_held(const sim::World& world, const Arguments& arguments) {
+Result<invariants::HeldParts> channels_held(const sim::World& world, const Arguments& arguments) {
   const auto ends = ends_of(world, link_of(arguments.text("LINK")));
   if (!ends) return fail(ends.error());
-  HeldParts out;
+  invariants::HeldParts out;
   for (const Channel channel : channels_of(world, *ends, arguments.text("TYPE"))) {
     out.emplace_back(sim::ChannelId{ends->from, ends->to, channel});
   }
@@ -81,13 +81,13 @@ Result<HeldParts> channels_held(const sim::World& world, const Arguments& argume
 
 // Finds the lanes that LANE names: "apply", "handler" (all handlers), "stream-send#1" (all three of its select cases)
 // or "stream-send#1.event".
-Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments) {
+Result<invariants::HeldParts> lanes_held(const sim::World& world, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
   const std::string lane_name = arguments.text("LANE");
   const auto member = member_of(world, name);
   if (!member) return fail(member.error());
   if (!world.member(*member).up()) return fail(Errc::InvalidState, name + " is not up");
-  HeldParts out;
+  invariants::HeldParts out;
   std::string known;
   for (const server::LaneId& lane : sim::member_lanes(world.member(*member))) {
     const std::string one = server::to_text(lane);
@@ -103,10 +103,10 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
 }
 
 // Returns what the arguments name, or everything that is held if there are none.
-Result<HeldParts> named_or_all(const sim::World& world, const Arguments& arguments) {
+Result<invariants::HeldParts> named_or_all(const sim::World& world, const Arguments& arguments) {
   if (arguments.has("LANE")) return lanes_held(world, arguments);
   if (arguments.has("LINK")) return channels_held(world, arguments);
-  return all_held(world);
+  return invariants::all_held(world);
 }
 
 template <class Action>
@@ -128,7 +128,7 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
   constexpr bool kHolds = std::is_same_v<Action, sim::Hold>;
   const auto selected = named_or_all(world, arguments);
   if (!selected) return fail(selected.error());
-  const HeldParts held = all_held(world);
+  const invariants::HeldParts held = invariants::all_held(world);
   Actions out{.all = {},
               .already = kHolds ? "those links or goroutines (lanes) are already held"
                                 : "none of those links or goroutines (lanes) is held"};

@@ -5,14 +5,12 @@
 
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
+#include "script/console/commands/why.h"
 #include "script/console/interpreter.h"
 #include "script/console/replay_searches.h"
-#include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/state_exploration.h"
 #include "script/console/syntax/parser.h"
-#include "sim/narration/step_granularity.h"
-#include "sim/narration/why/why.h"
 
 namespace orrery::script {
 
@@ -112,53 +110,12 @@ Result<void> futures(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// Replays to the same moment without the fault, repeating the user's later actions where possible.
-Result<void> without(Interpreter& on, const Arguments& arguments) {
-  const std::size_t position = on.timeline().position();
-  const std::size_t step = arguments.count("N", position);
-  const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
-  if (step == 0 || step > length) {
-    return fail(
-        Errc::InvalidArgument,
-        text("expected a step number from 1 to {}, the last step of this timeline branch", length));
-  }
-  const sim::World before = on.world_at(step - 1);
-  const sim::Action left_out = on.timeline().action_before(step);
-  if (!narration::is_fault(left_out)) {
-    return fail(Errc::InvalidArgument,
-                text("step {} ({}) is not an injected fault; `without` replays the run with one "
-                     "fault left out, so give the step number of a fault, such as a crash",
-                     step, describe(before, left_out)));
-  }
-  // If the cursor is before the fault, use the moment of the fault.
-  if (step > position) {
-    const auto there = on.go_to(step);
-    if (!there) return there;
-  }
-  std::vector<sim::Action> actions = narration::without(on.timeline(), step, before);
-  const auto gone = on.go_to(step - 1);
-  if (!gone) return gone;
-  const std::string name = text("without-{}", step);
-  const auto& branches = on.timeline().branches();
-  const bool is_taken =
-      std::ranges::any_of(branches, [&](const sim::Branch& branch) { return branch.name == name; });
-  const auto begun = on.start_branch(is_taken ? std::string() : name);
-  if (!begun) return begun;
-  for (const sim::Action& action : actions) {
-    const auto done = on.perform(action);
-    if (!done) return done;
-  }
-  if (!actions.empty()) return {};
-  // Nothing has happened since the fault, so advance to what happens instead of it.
-  for (std::size_t left = narration::look_ahead(on.world(), narration::Rank::Story, on.programs(),
-                                                narration::StepPress::CrashWindows::Pass)
-                              .steps();
-       left > 0; --left) {
-    const auto done = on.perform(*on.world().next());
-    if (!done) return done;
-  }
-  return {};
-}
+constexpr std::array kWithoutFlags{
+    FlagRow{"fix", '\0', "NAME", "",
+            "omit no fault, but from step N on fix these bugs or missing safety rules, or `all`"},
+    FlagRow{"to-end", '\0', "", "",
+            "replay to the end of the branch, not only to the current step"},
+};
 
 constexpr std::array kSearchCommands{
     CommandRow{
@@ -176,12 +133,14 @@ constexpr std::array kSearchCommands{
                        "simulations from each. It prints how many end in that outcome",
                .example = "futures leader.version(\"hello\") == 0",
                .act = futures},
-    CommandRow{.name = "without",
-               .usage = "[N]",
-               .help = "replays the run on a new timeline branch, omitting the fault injected at "
-                       "step N (default: the last step)",
-               .example = "without 133",
-               .act = without},
+    CommandRow{
+        .name = "without",
+        .usage = "[N]",
+        .flags = kWithoutFlags,
+        .help = "replays the run on a new timeline branch, omitting the fault or client command of "
+                "step N (default: the last step), and says what ends differently",
+        .example = "without 133",
+        .act = without_command},
 };
 
 }  // namespace

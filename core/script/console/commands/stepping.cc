@@ -9,13 +9,12 @@
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
-#include "script/console/show/leader_quorum.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
+#include "sim/invariants/quiescence_check.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/step_granularity.h"
 
@@ -214,8 +213,10 @@ Result<void> quietly(Interpreter& on, const Arguments& arguments) {
 
 // What `settle election` or `settle quorum` still waits for in an idle cluster.
 std::optional<std::string> why_waiting(const sim::World& world, const Arguments& arguments) {
-  if (arguments.has("quorum") && !has_leader_with_quorum(world)) return "no leader has a quorum";
-  return arguments.has("quorum") || arguments.has("election") ? why_electing(world) : std::nullopt;
+  if (arguments.has("quorum") && !invariants::has_leader_with_quorum(world))
+    return "no leader has a quorum";
+  return arguments.has("quorum") || arguments.has("election") ? invariants::why_electing(world)
+                                                              : std::nullopt;
 }
 
 // Settles, and settles again after each tick for as long as there is an election to wait for.
@@ -240,10 +241,10 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
   const auto stop = settled(on, arguments);
   if (!stop) return fail(stop.error());
   if (*stop == RunStop::TimeUp || *stop == RunStop::NothingLeft || *stop == RunStop::Budget) {
-    return fail(
-        Errc::Budget,
-        text("the cluster did not settle (become idle) within {}: {}", duration_text(kSettleTime),
-             why_unsettled(on.world()).value_or(why_waiting(on.world(), arguments).value_or(""))));
+    return fail(Errc::Budget, text("the cluster did not settle (become idle) within {}: {}",
+                                   duration_text(kSettleTime),
+                                   invariants::why_unsettled(on.world())
+                                       .value_or(why_waiting(on.world(), arguments).value_or(""))));
   }
   on.note(text("settled after {}, the clock shows {}",
                narration::count_text(on.world().steps() - before, "step"),

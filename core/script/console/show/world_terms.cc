@@ -9,7 +9,6 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/show_program.h"
 #include "script/console/show/stored_log.h"
@@ -18,6 +17,7 @@
 #include "script/language/expression/term_suggestions.h"
 #include "sim/external_node/reported_state.h"
 #include "sim/invariants/member_status.h"
+#include "sim/invariants/quiescence_check.h"
 
 namespace orrery::script {
 
@@ -265,7 +265,7 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
   if (name == "members" || name == "clients" || name == "watches") return names_of(world, name);
   if (name == "now") return number_of(world.now());
   if (name == "steps") return count_of(world.steps());
-  if (name == "settled") return Value(is_settled(world));
+  if (name == "settled") return Value(invariants::is_settled(world));
   if (name == "victims") return victims_term(world);
   if (name == "messages") return messages_term(world, arguments);
   return std::nullopt;
@@ -292,16 +292,7 @@ std::uint32_t client_number(std::string_view name) {
 }
 
 std::uint32_t leader_number(const sim::World& world) {
-  std::uint32_t leader = 0;
-  Term term;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Member& member = world.member(no);
-    if (!member.up() || !member.running().raft.is_leader()) continue;
-    if (leader != 0 && member.running().raft.term() < term) continue;
-    term = member.running().raft.term();
-    leader = no;
-  }
-  return leader;
+  return invariants::leader_number(world);
 }
 
 std::string member_text(std::uint32_t number) {

@@ -153,10 +153,6 @@ void add_named_members(DirectCause& reason, const sim::World& world) {
 
 }  // namespace
 
-bool is_fault(const sim::Action& action) {
-  return !describe_what_if(action).empty();
-}
-
 Answer why(const sim::Timeline& timeline, std::size_t position) {
   if (position == 0) {
     return {.text = "This is the initial state: nothing has happened yet.",
@@ -194,37 +190,6 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
       out.what_if.push_back(std::move(other));
     }
   }
-  return out;
-}
-
-std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step,
-                                 sim::World before) {
-  std::vector<sim::Action> out;
-  const auto perform = [&](const sim::Action& action) {
-    sim::World after = before;
-    if (!after.perform(action)) return false;
-    before = std::move(after);
-    out.push_back(action);
-    return true;
-  };
-  // Runs every event that is due by `until`, then advances the clock to it.
-  const auto go_on = [&](Nanos until) {
-    while (before.next_due() && *before.next_due() <= until && perform(*before.next())) {
-    }
-    if (before.now() < until) perform(sim::Wait{.until = until});
-  };
-  CausalChain trail(timeline);
-  std::size_t at = step + 1;
-  if (holds_alternative<sim::Cut>(trail.action(step))) {
-    while (at <= timeline.position() && holds_alternative<sim::Cut>(trail.action(at))) ++at;
-  }
-  for (; at <= timeline.position(); ++at) {
-    const sim::Action& action = trail.action(at);
-    if (!is_act_of_people(action) || holds_alternative<sim::Wait>(action)) continue;
-    go_on(trail.at(at).now());
-    perform(action);
-  }
-  go_on(timeline.world().now());
   return out;
 }
 

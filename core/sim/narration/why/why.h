@@ -40,12 +40,4 @@ struct Answer {
 // requires: position <= the length of the timeline's branch
 Answer why(const sim::Timeline& timeline, std::size_t position);
 
-// Whether the action is a fault that "What if?" can leave out.
-bool is_fault(const sim::Action& action);
-
-// Returns the actions from `step` up to the timeline's cursor when that step is left out. Other user actions happen
-// at their original times if they are still possible. `before` is the world before the step.
-std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step,
-                                 sim::World before);
-
 }  // namespace orrery::narration

@@ -13,6 +13,7 @@
 
 #include "base/text.h"
 #include "script/console/show/describe.h"
+#include "sim/explain/counterfactual.h"
 #include "sim/narration/why/direct_cause.h"
 #include "tests/script/console/console_fixture.h"
 #include "tests/sim/cluster.h"
@@ -72,12 +73,10 @@ std::vector<script::StateLine> moment_of(const sim::World& world) {
 }
 
 // "without 133"
-bool is_another_moment(sim::Timeline run, const std::string& line) {
+bool is_another_moment(const sim::Timeline& run, const std::string& line) {
   const std::size_t step = std::strtoull(line.substr(line.rfind(' ') + 1).c_str(), nullptr, 10);
-  const sim::World before = run.world_at(step - 1);
-  sim::World world = before;
-  for (const sim::Action& action : without(run, step, before)) EXPECT_TRUE(world.perform(action));
-  return moment_of(world) != moment_of(run.world());
+  const auto other = explain::what_if_without(run, step);
+  return other && moment_of(explain::with_branch(run, *other).world()) != moment_of(run.world());
 }
 
 // A partition is several cuts in a row, and "without" names the first.

@@ -3,13 +3,20 @@
 // behind and no compaction is running. Anything partitioned or held is ignored, because waiting would not change it.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/world.h"
 
-namespace orrery::script {
+namespace orrery::invariants {
+
+// The running leader with the highest term, or 0.
+std::uint32_t leader_number(const sim::World& world);
+// Whether that leader reaches a majority, and no member that it reaches is about to depose it. After a partition, a
+// leader may only believe that it leads.
+bool has_leader_with_quorum(const sim::World& world);
 
 // The held channels and lanes, in the form that the Hold and ReleaseHold actions take.
 using HeldParts = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
@@ -33,4 +40,4 @@ Index judged_from(const sim::World& world);
 // Ignores removed members. A paused member does not count as up.
 bool are_all_up(const sim::World& world);
 
-}  // namespace orrery::script
+}  // namespace orrery::invariants

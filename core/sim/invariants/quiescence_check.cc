@@ -1,14 +1,12 @@
-#include "script/console/show/quiescence_check.h"
+#include "sim/invariants/quiescence_check.h"
 
 #include <algorithm>
 
 #include "base/text.h"
-#include "script/console/show/leader_quorum.h"
-#include "script/console/show/world_terms.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::script {
+namespace orrery::invariants {
 
 namespace {
 
@@ -192,10 +190,23 @@ bool is_left_behind(const sim::World& world, const server::Member& member) {
 
 }  // namespace
 
+std::uint32_t leader_number(const sim::World& world) {
+  std::uint32_t leader = 0;
+  Term term;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (!member.up() || !member.running().raft.is_leader()) continue;
+    if (leader != 0 && member.running().raft.term() < term) continue;
+    term = member.running().raft.term();
+    leader = no;
+  }
+  return leader;
+}
+
 bool are_all_up(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    if (!member.up() && !invariants::was_removed(member) && !is_left_behind(world, member)) {
+    if (!member.up() && !was_removed(member) && !is_left_behind(world, member)) {
       return false;
     }
     if (member.faults().paused) return false;
@@ -283,4 +294,4 @@ std::optional<std::string> why_unsettled(const sim::World& world) {
   return std::nullopt;
 }
 
-}  // namespace orrery::script
+}  // namespace orrery::invariants

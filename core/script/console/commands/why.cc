@@ -1,0 +1,243 @@
+#include "script/console/commands/why.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/strings/excerpt.h"
+#include "base/text.h"
+#include "script/console/client_submission.h"
+#include "script/console/hidden_rule.h"
+#include "script/console/interpreter.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/show/describe.h"
+#include "sim/narration/step_granularity.h"
+#include "sim/narration/why/why.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::script {
+namespace {
+
+enum class AnswerFormat : std::uint8_t { Text, Json, Report };
+
+// A higher term overrides every other check on a message, since even a leader steps down for it.
+bool is_higher_term(const GuardRecord& guard) {
+  return guard.description.starts_with("term ") &&
+         guard.description.find(" is higher than ") != std::string::npos;
+}
+
+std::string guard_lines(const std::vector<GuardRecord>& guards) {
+  std::string out;
+  for (const GuardRecord& guard : guards) out += "  " + to_text(guard) + "\n";
+  return out;
+}
+
+std::string explained(std::string_view what, const sim::Explanation& explanation) {
+  std::string out = std::string(what) + "\n";
+  if (!explanation.outcome) out += "  not possible: " + explanation.outcome.error().detail + "\n";
+  for (const std::string& note : explanation.notes) out += "  - " + note + "\n";
+  std::vector<GuardRecord> guards = explanation.guards;
+  std::ranges::stable_partition(guards, is_higher_term);
+  out += guard_lines(guards);
+  return out;
+}
+
+// The sentence, its reason, and the steps that led there. For an error, the reason comes first.
+std::string step_lines(const sim::Timeline& timeline, std::size_t step) {
+  const narration::Answer answer = narration::why(timeline, step);
+  if (answer.causes.empty()) return {};
+  const std::string& cause_text = answer.causes.back().text;
+  std::string out = answer.names_fact ? text("\n  {} {}", answer.text, cause_text)
+                                      : text("\n  {} {}", cause_text, answer.text);
+  for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
+    const narration::Cause& one = answer.causes[i];
+    out += text("\n    step {}: {}", one.position, one.text);
+  }
+  for (const narration::WhatIf& one : answer.what_if)
+    out += text("\n  {} {}", one.question, one.line);
+  return out;
+}
+
+// Puts an answer below the line of its step.
+std::string indented_answer(const explain::WhyAnswer& answer) {
+  std::string out = "\n  " + explain::to_text(answer);
+  out.pop_back();
+  return out;
+}
+
+Result<explain::WhyAnswer> tested_answer(Interpreter& on, explain::WhyQuestion question) {
+  explain::WhyAnswer answer = explain::answer_why(on.timeline(), std::move(question),
+                                                  why_options(on), on.progress_callback());
+  if (!answer.is_complete) return on.stopped();
+  return answer;
+}
+
+Result<void> print_answer(Interpreter& on, explain::WhyQuestion question, AnswerFormat format) {
+  const auto answer = tested_answer(on, std::move(question));
+  if (!answer) return fail(answer.error());
+  if (format == AnswerFormat::Json) {
+    on.print(explain::to_json(*answer));
+  } else if (format == AnswerFormat::Report) {
+    // A lab's script would name the rule that it hides.
+    const std::string script =
+        on.in_lab() ? "" : run_as_script(on.timeline(), on.progress_callback());
+    on.say_prose(Piece::Wording::Free, explain::to_markdown(*answer, script));
+  } else {
+    on.say_prose(Piece::Wording::Explanation, explain::to_text(*answer));
+  }
+  return {};
+}
+
+// Whether the step violates an invariant or gives a client an error, as opposed to ending something in the usual way.
+bool has_gone_wrong(const explain::WhyQuestion& question, const sim::World& after) {
+  using Kind = explain::WhyOutcome::Kind;
+  if (question.outcome.kind == Kind::Violation || question.outcome.kind == Kind::WatchEnded)
+    return true;
+  const client::Client* caller = sim::find_client(after, question.topic.client);
+  if (question.topic.kind != explain::WhyTopic::Kind::Request || caller == nullptr) return false;
+  const client::Call* call =
+      caller->calls().find(static_cast<std::uint64_t>(question.topic.number));
+  return call != nullptr && call->answer && call->answer->error;
+}
+
+Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
+  const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
+  if (step == 0 || step > length) {
+    return fail(
+        Errc::InvalidArgument,
+        text("expected a step number from 1 to {}, the last step of this timeline branch", length));
+  }
+  auto question = explain::ask_why(on.timeline(), {.step = step});
+  if (!question) return fail(question.error());
+  if (format != AnswerFormat::Text) return print_answer(on, *std::move(question), format);
+  const sim::World before = on.world_at(step - 1);
+  const sim::Action action = on.timeline().action_before(step);
+  std::string what = text("step {}: {}", step, describe(before, action));
+  if (has_gone_wrong(*question, on.world_at(step))) {
+    const auto answer = tested_answer(on, *std::move(question));
+    if (!answer) return fail(answer.error());
+    what += indented_answer(*answer);
+  } else {
+    what += step_lines(on.timeline(), step);
+  }
+  on.say_prose(Piece::Wording::Explanation, explained(what, as_shown(on, before.explain(action))));
+  return {};
+}
+
+// Explains an action or a lane, given by name: what it would do, or what it is waiting for.
+Result<void> why_action(Interpreter& on, const std::string& query) {
+  const std::string line = action_text(query);
+  for (const sim::BlockedAction& one : on.world().blocked()) {
+    if (one.subject != line && "run " + one.subject != line) continue;
+    on.say_prose(Piece::Wording::Explanation,
+                 text("{} is blocked:\n", one.subject) + guard_lines(one.reasons));
+    return {};
+  }
+  auto action = parse_any_action(line, on.world());
+  if (!action) action = parse_any_action("run " + line, on.world());
+  if (!action) {
+    return fail(Errc::InvalidArgument, text("expected a step number, a thing (w1, r12, key a, "
+                                            "violation), an action (deliver n1->n2 append#3) "
+                                            "or a member's goroutine (n1 apply), found {}",
+                                            excerpt(query)));
+  }
+  const sim::Explanation explanation = as_shown(on, on.world().explain(*action));
+  const bool is_free = explanation.guards.empty() && explanation.outcome;
+  on.say_prose(Piece::Wording::Explanation,
+               explained(sim::to_text(*action), explanation) +
+                   (is_free ? "  this action has no preconditions\n" : ""));
+  return {};
+}
+
+// A thing's name takes the rest of the line, including the flags.
+bool takes_flag(std::string& words, const Arguments& arguments, const std::string& flag) {
+  if (!words.ends_with(" " + flag)) return arguments.is_on(flag);
+  words.resize(words.size() - flag.size() - 1);
+  return true;
+}
+
+// A replay adds a flag to `lease grant`. A saved run needs the line as the parser would have written it.
+Result<sim::Action> as_parsed(const sim::Action& action, const sim::World& world) {
+  const auto* call = sim::submitted<client::BeginCall>(action);
+  const bool is_grant = call != nullptr && call->line.starts_with("lease grant");
+  return is_grant ? parse_any_action(sim::to_text(action), world) : Result<sim::Action>(action);
+}
+
+Result<void> enter_branch(Interpreter& on, const explain::Counterfactual& other) {
+  if (const auto gone = on.go_to(other.fork); !gone) return gone;
+  const bool is_taken =
+      std::ranges::count(on.timeline().branches(), other.branch, &sim::Branch::name) > 0;
+  if (const auto begun = on.start_branch(is_taken ? std::string() : other.branch); !begun)
+    return begun;
+  for (const sim::Action& recorded : other.actions) {
+    // The interpreter asks the programs for their replies itself.
+    if (holds_alternative<sim::Reply>(recorded)) continue;
+    const auto action = as_parsed(recorded, on.world());
+    if (!action) return fail(action.error());
+    if (const auto done = on.perform(*action); !done) return done;
+  }
+  return on.process_program_replies();
+}
+
+Result<void> go_to_next_event(Interpreter& on) {
+  const auto ahead = narration::look_ahead(on.world(), narration::Rank::Story, on.programs(),
+                                           narration::StepPress::CrashWindows::Pass);
+  for (std::size_t left = ahead.steps(); left > 0; --left) {
+    if (const auto done = on.perform(*on.world().next()); !done) return done;
+  }
+  return {};
+}
+
+}  // namespace
+
+explain::WhyOptions why_options(const Interpreter& run) {
+  return {.programs = run.programs(), .finds_faulty_line = !run.in_lab()};
+}
+
+Result<void> why_command(Interpreter& on, const Arguments& arguments) {
+  std::string words = arguments.text("ACTION");
+  const bool is_json = takes_flag(words, arguments, "--json");
+  const bool is_report = takes_flag(words, arguments, "--report");
+  if (is_json && is_report)
+    return fail(Errc::InvalidArgument, "give either --json or --report, not both");
+  const AnswerFormat format = is_json     ? AnswerFormat::Json
+                              : is_report ? AnswerFormat::Report
+                                          : AnswerFormat::Text;
+  if (words.empty()) {
+    if (arguments.has("N") || on.timeline().position() > 0) {
+      return why_step(on, arguments.count("N", on.timeline().position()), format);
+    }
+    return fail(Errc::InvalidState,
+                "there is no step to explain, because the simulation has not taken one yet");
+  }
+  if (format == AnswerFormat::Text && !explain::is_topic(on.timeline(), words)) {
+    return why_action(on, words);
+  }
+  const auto topic = explain::parse_topic(on.timeline(), words);
+  if (!topic) return fail(topic.error());
+  auto question = explain::ask_why(on.timeline(), *topic);
+  if (!question) return fail(question.error());
+  return print_answer(on, *std::move(question), format);
+}
+
+Result<void> without_command(Interpreter& on, const Arguments& arguments) {
+  const std::size_t position = on.timeline().position();
+  const std::size_t step = arguments.count("N", position);
+  explain::WhatIfOptions options{.programs = on.programs()};
+  if (!arguments.is_on("--to-end")) options.end = position;
+  if (arguments.has("--fix") && on.in_lab()) {
+    return fail(Errc::Unsupported,
+                "--fix is not available in a lab, where finding the flaw is the task");
+  }
+  const auto other =
+      arguments.has("--fix")
+          ? explain::what_if_fixed(on.timeline(), step, arguments.text("--fix"), options)
+          : explain::what_if_without(on.timeline(), step, nullptr, options);
+  if (!other) return fail(other.error());
+  if (const auto entered = enter_branch(on, *other); !entered) return entered;
+  // Nothing has happened since the fault, so advance to what happens instead of it.
+  if (other->actions.empty()) return go_to_next_event(on);
+  on.note(other->sentence);
+  return {};
+}
+
+}  // namespace orrery::script

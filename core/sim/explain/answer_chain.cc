@@ -1,0 +1,351 @@
+#include "sim/explain/answer_chain.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "sim/explain/step_link.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/list_format.h"
+
+namespace orrery::explain {
+namespace {
+
+// Which links stay when there are too many, in increasing order.
+enum class LinkWeight : std::uint8_t {
+  Background,
+  Restart,
+  Setup,
+  Mechanics,
+  Violation,
+  Essential
+};
+
+struct WeightedLink {
+  WhyLink link = {};
+  LinkWeight weight = LinkWeight::Background;
+};
+
+constexpr std::size_t kMaxTriggerLinks = 4;
+constexpr std::size_t kMaxSetupLinks = 2;
+
+// "a, b, c and 4 more"
+std::string short_list(std::vector<std::string> names) {
+  constexpr std::size_t kMaxNames = 6;
+  if (names.size() > kMaxNames) {
+    const std::size_t more = names.size() - (kMaxNames - 1);
+    names.resize(kMaxNames - 1);
+    names.push_back(text("{} more", more));
+  }
+  return narration::format_list(names);
+}
+
+std::string name_with_step(const Intervention& one) {
+  return text("{} (step {})", one.name, one.step());
+}
+
+std::string listed(const std::vector<Intervention>& some) {
+  std::vector<std::string> names;
+  names.reserve(some.size());
+  for (const Intervention& one : some)
+    names.push_back(one.is_fault ? name_with_step(one) : one.name);
+  return short_list(std::move(names));
+}
+
+WhatIfOffer offer_of(const Intervention& one) {
+  return {.step = one.step(), .question = one.question, .command = text("without {}", one.step())};
+}
+
+class ChainBuilder {
+ public:
+  ChainBuilder(sim::Timeline& timeline, const WhyAnswer& untested, const CauseFindings& findings)
+      : timeline_(timeline), untested_(untested), findings_(findings) {}
+
+  std::vector<WhyLink> build() {
+    if (findings_.faulty) add_faulty_line(*findings_.faulty);
+    findings_.violations.empty() ? add(untested_.links.back(), LinkWeight::Essential)
+                                 : add_ending();
+    add_triggers();
+    add_commands();
+    add_untested_links();
+    add_restarts();
+    return trimmed();
+  }
+
+ private:
+  void add(WhyLink link, LinkWeight weight) { links_.push_back({std::move(link), weight}); }
+
+  bool has_link_at(std::size_t step) const {
+    return std::ranges::any_of(links_,
+                               [&](const WeightedLink& one) { return one.link.step == step; });
+  }
+
+  std::size_t faulty_step() const { return findings_.faulty ? findings_.faulty->link.step : 0; }
+
+  void add_faulty_line(const FaultyExecution& faulty) {
+    WhyLink link = faulty.link;
+    link.test = text("With the fix from here on, {}.", findings_.with_fix);
+    add(std::move(link), LinkWeight::Essential);
+  }
+
+  void add_ending() {
+    const std::size_t harm_step = std::max(findings_.harm_step, faulty_step());
+    std::string noticed_later;
+    for (const FoundViolation& one : findings_.violations) {
+      if (findings_.harm && findings_.harm->client != 0 && one.step > harm_step) {
+        noticed_later += text(" This violates {}.", invariant_text(one.what.invariant));
+      } else {
+        const bool is_last = &one == &findings_.violations.back();
+        add(violation_link(timeline_, one),
+            is_last ? LinkWeight::Essential : LinkWeight::Violation);
+      }
+    }
+    if (!findings_.harm) return;
+    const ClientDifference& harm = *findings_.harm;
+    WhyLink link{.role = LinkRole::Harm,
+                 .step = harm_step,
+                 .sentence = as_sentence(harm.here) + noticed_later,
+                 .label = "harm",
+                 .panel = harm.client == 0 ? "cluster" : "clients",
+                 .test = text("With the fix, {}.", harm.there)};
+    link.about.client = harm.client;
+    if (harm.member != 0) link.about.members = {harm.member};
+    add(std::move(link), LinkWeight::Essential);
+  }
+
+  // The mechanics may already have a sentence for it, which says what it did to the topic.
+  WhyLink link_of(const TestedTrigger& trigger, LinkRole role) const {
+    const Intervention& what = trigger.what;
+    const auto known =
+        std::ranges::find_if(untested_.links.begin(), untested_.links.end() - 1,
+                             [&](const WhyLink& one) { return what.has_step(one.step); });
+    WhyLink link = known != untested_.links.end() - 1
+                       ? *known
+                       : link_of_step(timeline_, what.steps.back(), role);
+    if (!what.is_fault && what.steps.size() > 1)
+      link.sentence = text("A client runs {}.", what.name);
+    link.role = role;
+    link.test = trigger.test;
+    return link;
+  }
+
+  // One link for several triggers, at the last of them.
+  WhyLink merged_link(std::span<const TestedTrigger> some, LinkRole role) const {
+    WhyLink link = link_of(some.back(), role);
+    if (some.size() == 1) return link;
+    std::vector<std::string> names;
+    for (const TestedTrigger& one : some.first(some.size() - 1)) {
+      names.push_back(one.what.is_fault ? name_with_step(one.what) : one.what.name);
+    }
+    link.sentence += text(" Also needed before it: {}.", some.back().what.is_fault
+                                                             ? narration::format_list(names)
+                                                             : short_list(std::move(names)));
+    return link;
+  }
+
+  // The earliest share a link if there are too many.
+  void add_tested(std::span<const TestedTrigger> all, std::size_t room, LinkRole role,
+                  LinkWeight weight) {
+    if (all.empty()) return;
+    const std::size_t shared = all.size() - std::min(all.size(), room) + 1;
+    add(merged_link(all.first(shared), role), weight);
+    for (const TestedTrigger& one : all.subspan(shared)) add(link_of(one, role), weight);
+  }
+
+  std::size_t room_left() const { return kMaxLinks - std::min(kMaxLinks - 1, links_.size()); }
+
+  void add_triggers() {
+    // A tested command should keep one link.
+    const std::size_t spared = findings_.commands.triggers.empty() || room_left() == 1 ? 0 : 1;
+    add_tested(findings_.faults.triggers, std::min(kMaxTriggerLinks, room_left() - spared),
+               LinkRole::Trigger, LinkWeight::Essential);
+  }
+
+  void add_commands() {
+    std::span<const TestedTrigger> all = findings_.commands.triggers;
+    if (all.empty()) return;
+    if (findings_.faults.triggers.empty()) {
+      add(link_of(all.back(), LinkRole::Trigger), LinkWeight::Essential);
+      all = all.first(all.size() - 1);
+    }
+    add_tested(all, std::min(kMaxSetupLinks, room_left()), LinkRole::Setup, LinkWeight::Setup);
+  }
+
+  bool was_tested(std::size_t step) const {
+    const auto has_it = [&](const Intervention& one) { return one.has_step(step); };
+    const auto has_trigger = [&](const TriggerFindings& some) {
+      return std::ranges::any_of(some.triggers, has_it, &TestedTrigger::what);
+    };
+    return has_trigger(findings_.faults) || has_trigger(findings_.commands) ||
+           std::ranges::any_of(findings_.faults.non_causes, has_it);
+  }
+
+  void add_untested_links() {
+    // For a violation with a faulty line, they only lead to the step at which it was noticed.
+    const bool is_background = findings_.faulty && !findings_.violations.empty();
+    for (const WhyLink& one : std::span(untested_.links).first(untested_.links.size() - 1)) {
+      const bool is_rule = one.role == LinkRole::Rule && one.step != faulty_step();
+      if (was_tested(one.step) || (has_link_at(one.step) && !is_rule)) continue;
+      if (is_background && one.step < faulty_step()) continue;
+      add(one, is_background ? LinkWeight::Background : LinkWeight::Mechanics);
+    }
+  }
+
+  // A crash does its damage through what the member finds when it starts again.
+  void add_restarts() {
+    const std::size_t end = findings_.violations.empty() ? 0 : findings_.violations.back().step;
+    for (const TestedTrigger& trigger : findings_.faults.triggers) {
+      const sim::Action action = timeline_.action_before(trigger.what.steps.back());
+      const auto* crash = get_if<sim::Crash>(&action);
+      for (std::size_t step = trigger.what.steps.back(); crash != nullptr && step <= end; ++step) {
+        const sim::Action later = timeline_.action_before(step);
+        const auto* restart = get_if<sim::Restart>(&later);
+        if (restart == nullptr || restart->member != crash->member) continue;
+        if (!has_link_at(step))
+          add(link_of_step(timeline_, step, LinkRole::Spread), LinkWeight::Restart);
+        break;
+      }
+    }
+  }
+
+  std::vector<WhyLink> trimmed() {
+    while (links_.size() > kMaxLinks) {
+      links_.erase(std::ranges::min_element(links_, {}, [](const WeightedLink& one) {
+        return std::pair(one.weight, one.link.step);
+      }));
+    }
+    std::ranges::stable_sort(links_, {}, [](const WeightedLink& one) {
+      return std::pair(one.link.step, one.link.role);
+    });
+    std::vector<WhyLink> out;
+    for (WeightedLink& one : links_) {
+      complete_link(timeline_, one.link);
+      out.push_back(std::move(one.link));
+    }
+    return out;
+  }
+
+  sim::Timeline& timeline_;        // not state
+  const WhyAnswer& untested_;      // not state
+  const CauseFindings& findings_;  // not state
+  std::vector<WeightedLink> links_;
+};
+
+std::string faulty_line_name(const FaultyExecution& faulty) {
+  const std::string place = place_text(faulty.link);
+  if (faulty.flaw.is_rule) return text("the missing rule {} ({})", faulty.flaw.name(), place);
+  return text("the faulty line {}", place);
+}
+
+// "The causes are the crash of n1 (step 213) and the faulty line store_restore.cc:42."
+std::string causes_sentence(const CauseFindings& findings) {
+  std::vector<std::string> names;
+  for (const TestedTrigger& one : findings.faults.triggers)
+    names.push_back(name_with_step(one.what));
+  if (findings.faulty) names.push_back(faulty_line_name(*findings.faulty));
+  if (names.empty()) return {};
+  return text("The {} {}.", names.size() == 1 ? "cause is" : "causes are",
+              narration::format_list(names));
+}
+
+// Whether the untested answer blamed a fault that the replays have cleared.
+bool is_refuted(const WhyAnswer& untested, const CauseFindings& findings) {
+  return std::ranges::any_of(findings.faults.non_causes, [&](const Intervention& cleared) {
+    return std::ranges::any_of(untested.links,
+                               [&](const WhyLink& link) { return cleared.has_step(link.step); });
+  });
+}
+
+void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
+  std::vector<Intervention> cleared = findings.faults.non_causes;
+  for (const Intervention& one : findings.commands.non_causes) {
+    const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
+    if (std::ranges::none_of(answer.links, is_its)) cleared.push_back(one);
+  }
+  answer.notes = findings.faults.notes;
+  for (const Intervention& one : cleared) answer.non_causes.push_back({one.step(), one.name});
+  if (!cleared.empty()) {
+    answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
+                                listed(cleared), cleared.size() == 1 ? "it" : "them"));
+  }
+  if (!findings.faults.untested.empty()) {
+    answer.notes.push_back(
+        text("The replays did not decide about {}.", listed(findings.faults.untested)));
+  }
+  if (findings.faulty && !findings.violations.empty() &&
+      (!findings.harm || findings.harm->client == 0)) {
+    answer.notes.emplace_back(
+        "No client has noticed yet: each got the same results as in the run with the fix.");
+  }
+}
+
+}  // namespace
+
+WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation) {
+  const Violation& what = violation.what;
+  const bool is_panic = what.invariant == kPanicInvariant;
+  WhyLink out{
+      .role = is_panic ? LinkRole::Harm : LinkRole::Violation,
+      .step = violation.step,
+      .sentence = as_sentence(
+          is_panic ? "A member panics. " + what.sentence
+                   : text("{} is violated: {}", invariant_text(what.invariant), what.sentence)),
+      .label = is_panic ? "panic" : narration::cut(what.invariant),
+      .panel = timeline.config().program.empty() ? panel_for(what.invariant) : ""};
+  for (const std::string_view word : split_fields(what.sentence, " ,.:'")) {
+    const auto no =
+        word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
+    if (no && *no >= 1 && *no <= timeline.world_at(violation.step).member_count()) {
+      out.about.members.push_back(*no);
+    }
+  }
+  complete_link(timeline, out);
+  // The last step of an idle cluster has nothing to do with it.
+  if (violation.is_of_state) out.file.clear(), out.line = 0;
+  return out;
+}
+
+WhyAnswer untested_chain(sim::Timeline& timeline, WhyQuestion question) {
+  UntestedAnswer found = untested_answer(timeline, question);
+  WhyAnswer out;
+  out.question = std::move(question);
+  out.sentence = std::move(found.sentence);
+  const std::size_t surplus = found.links.size() - std::min(found.links.size(), kMaxLinks);
+  for (WhyLink& link : std::span(found.links).subspan(surplus)) {
+    complete_link(timeline, link);
+    out.links.push_back(std::move(link));
+  }
+  const auto is_fault_link = [&](const WhyLink& link) {
+    return link.step != 0 && is_injected_fault(timeline.action_before(link.step));
+  };
+  if (std::ranges::none_of(out.links, is_fault_link)) return out;
+  for (const Intervention& one : interventions_of(timeline, out.question.position)) {
+    const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
+    if (one.is_fault && std::ranges::any_of(out.links, is_its))
+      out.what_if.push_back(offer_of(one));
+  }
+  return out;
+}
+
+WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFindings& findings) {
+  if (is_refuted(answer, findings) && findings.violations.empty()) {
+    answer.sentence = answer.links.back().sentence;
+  }
+  answer.links = ChainBuilder(timeline, answer, findings).build();
+  if (const std::string causes = causes_sentence(findings); !causes.empty()) {
+    answer.sentence += " " + causes;
+  }
+  answer.what_if.clear();
+  for (const TestedTrigger& one : findings.faults.triggers)
+    answer.what_if.push_back(offer_of(one.what));
+  if (findings.faulty) {
+    (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
+    answer.first_difference = findings.faulty->difference;
+  }
+  add_notes(answer, findings);
+  return answer;
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,33 @@
+// Puts what the replays have shown into a chain of at most seven links, together with the untested links that fit.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/explain/answer.h"
+#include "sim/explain/client_difference.h"
+#include "sim/explain/flaw_search.h"
+#include "sim/explain/trigger_search.h"
+
+namespace orrery::explain {
+
+struct CauseFindings {
+  std::optional<FaultyExecution> faulty = {};
+  std::string with_fix = {};  // what happens then, as a clause
+  // The violation that was asked about and, if the damage spread, the last one before the harm.
+  std::vector<FoundViolation> violations = {};
+  std::optional<ClientDifference> harm = {};
+  std::size_t harm_step = 0;
+  TriggerFindings faults = {};
+  TriggerFindings commands = {};
+};
+
+// The answer before any replay.
+WhyAnswer untested_chain(sim::Timeline& timeline, WhyQuestion question);
+// `answer` is the untested one.
+WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFindings& findings);
+
+WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation);
+
+}  // namespace orrery::explain

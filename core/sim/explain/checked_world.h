@@ -1,0 +1,58 @@
+// CheckedWorld is a world that checks the built-in invariants as it is stepped. A copy is a checkpoint.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/violation.h"
+#include "sim/invariants/world_checks.h"
+#include "sim/world.h"
+
+namespace orrery::explain {
+
+inline constexpr std::string_view kPanicInvariant = "NobodyPanics";
+
+struct FoundViolation {
+  std::size_t step = 0;
+  Violation what = {};
+  // It is a property of the state at `step`, such as an idle cluster's, and that step did not bring it about.
+  bool is_of_state = false;
+};
+
+class CheckedWorld {
+ public:
+  // Checking needs every step since the beginning. Without it, this is a plain world that notices only panics.
+  CheckedWorld(sim::World start, bool is_checking);
+
+  // Returns false if the action is not possible. Throws ContractViolation as World does.
+  bool perform(const sim::Action& action, const Guards& guards = {});
+
+  const sim::World& world() const { return world_; }
+  void record_bugs(switches::BugRecorder* recorder) { world_.record_bugs(recorder); }
+
+  // The first violation of each invariant so far.
+  const std::vector<FoundViolation>& found() const { return found_; }
+  // What the last action violated.
+  const Violations& latest() const { return latest_; }
+  bool has_violated(std::string_view invariant) const;
+
+  // Whether all members are up and only heartbeats remain, which the invariants of stores and histories require.
+  bool is_idle() const;
+  // Checks those invariants if the cluster is idle, and liveness if it has no leader.
+  Violations state_violations() const;
+
+ private:
+  sim::World world_;
+  std::optional<invariants::WorldChecks> checks_;
+  std::vector<FoundViolation> found_;
+  Violations latest_;
+};
+
+// An invariant's name as part of a sentence. Some names are sentences themselves, and get quotes.
+std::string invariant_text(std::string_view name);
+
+}  // namespace orrery::explain

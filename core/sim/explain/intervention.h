@@ -1,0 +1,37 @@
+// An intervention is one thing that was done to a run from outside, and that a replay can leave out: a fault or a
+// client's command. A partition is one fault, however many links it cuts. Repairs are not interventions, because they do
+// nothing once their fault is left out.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "sim/timeline.h"
+
+namespace orrery::explain {
+
+struct Intervention {
+  bool is_fault = false;
+  std::vector<std::size_t> steps = {};  // ascending
+  std::string name = {};                // "the crash of n1", "`del k1`"
+  std::string question = {};            // "What if n1 hadn't crashed?"
+
+  // The step that stands for it. A partition is narrated at its last cut.
+  std::size_t step() const { return is_fault ? steps.back() : steps.front(); }
+  bool has_step(std::size_t step) const;
+};
+
+// Whether the action injects a fault, as opposed to repairing one.
+bool is_injected_fault(const sim::Action& action);
+
+// The interventions of the current branch up to `position`, ordered by their first steps.
+std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position);
+
+// Merges each long series of like commands into one intervention, so that testing them takes few replays. A command
+// with a step in `kept_apart` stays as it is.
+std::vector<Intervention> with_series_merged(const sim::Timeline& timeline,
+                                             const std::vector<Intervention>& all,
+                                             const std::vector<std::size_t>& kept_apart);
+
+}  // namespace orrery::explain

@@ -1,0 +1,75 @@
+// Benchmarks Why?: the time to its first sentence, and the time until its causes are tested.
+#include <fstream>
+#include <sstream>
+#include <string>
+
+#include <benchmark/benchmark.h>
+
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/console/syntax/script.h"
+#include "sim/explain/why_job.h"
+#include "source_dir.h"
+
+namespace orrery::explain {
+namespace {
+
+sim::Timeline played(const std::string& lines) {
+  script::Interpreter console;
+  const auto read = script::read_script("", lines);
+  for (const script::ScriptBlock& block : read.value().blocks) {
+    for (const script::Command& command : block.commands) console.execute(command);
+  }
+  return console.timeline();
+}
+
+std::string museum_script(const std::string& name) {
+  std::stringstream out;
+  out << std::ifstream(ORRERY_SOURCE_DIR "/labs/museum/" + name + ".crank").rdbuf();
+  return out.str();
+}
+
+// About 50,000 steps with 18 harmless faults, and then the hold and the crash with which etcd #13766 loses a write.
+std::string long_script() {
+  std::string out =
+      "cluster 3 --bug ci_hook_uses_applying_entry --seed 2\nuntil leader != none within 5s\n";
+  for (int round = 0; round < 9; ++round) {
+    const std::string puts = text("repeat 40 put k{}-% v --endpoints=n1\n", round);
+    out += text("crash n2\n{0}restart n2\nrun 1s\ncut n1->n2\nrun 300ms\nheal\n{0}run 1s\n", puts);
+  }
+  return out +
+         "settle\nhold n3 apply\nput b 1\nrun 5ms\nperform run n3 apply\nrun 200ms\ncrash n3\n"
+         "release\nrestart n3\nsettle\nput c 1\nsettle\n";
+}
+
+void measure_why(benchmark::State& state, const std::string& lines, bool tests_causes) {
+  const sim::Timeline run = played(lines);
+  WhyAnswer answer;
+  for (auto _ : state) {
+    WhyJob job(run, ask_why(run, {.kind = WhyTopic::Kind::Violation}).value());
+    while (tests_causes && !job.is_done()) job.advance(2'000);
+    answer = job.answer();
+  }
+  if (tests_causes && answer.bug.empty()) state.SkipWithError("the faulty line was not found");
+  state.counters["steps"] = static_cast<double>(run.position());
+  state.counters["replays"] = static_cast<double>(answer.replays);
+}
+
+void BM_WhyFirstSentence(benchmark::State& state, const std::string& lines) {
+  measure_why(state, lines, false);
+}
+BENCHMARK_CAPTURE(BM_WhyFirstSentence, 19179, museum_script("A1-lost-delete"))
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(BM_WhyFirstSentence, long_run, long_script())->Unit(benchmark::kMillisecond);
+
+void BM_WhyTestedCauses(benchmark::State& state, const std::string& lines) {
+  measure_why(state, lines, true);
+}
+BENCHMARK_CAPTURE(BM_WhyTestedCauses, 19179, museum_script("A1-lost-delete"))
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(BM_WhyTestedCauses, 11651, museum_script("A2-three-years"))
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(BM_WhyTestedCauses, long_run, long_script())->Unit(benchmark::kMillisecond);
+
+}  // namespace
+}  // namespace orrery::explain

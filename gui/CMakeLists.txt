@@ -9,7 +9,7 @@ add_library(orrery_gui STATIC
   qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
   qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc
-  qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_panel.cc
+  qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_driver.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
   qt/controls/save_dialog.cc qt/controls/background_widget.cc
   qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc

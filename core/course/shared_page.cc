@@ -13,6 +13,7 @@
 #include "script/console/violation_log.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/duration.h"
+#include "sim/explain/why_job.h"
 #include "sim/invariants/member_status.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -190,8 +191,29 @@ std::string invariants_of(const script::Report& report, const Violations& all) {
   return out + "</ul>\n";
 }
 
+// Why? about the first violation; empty if there is none.
+std::string why_section(const sim::Timeline& timeline) {
+  auto question = explain::ask_why(timeline, {.kind = explain::WhyTopic::Kind::Violation});
+  if (!question) return {};
+  const explain::WhyAnswer answer = explain::answer_why(timeline, *std::move(question));
+  std::string out = text("<h2>{}</h2>\n<p>{}</p>\n<ol>\n", html_text(answer.question.text),
+                         html_text(answer.sentence));
+  for (const explain::WhyLink& link : answer.links) {
+    out += text("<li><b>{}</b>, step {}: {}", explain::to_text(link.role), link.step,
+                html_text(link.sentence));
+    if (link.role == explain::LinkRole::FaultyLine)
+      out += text(" <code>core/{}:{} {}</code>", html_text(link.file), link.line,
+                  html_text(link.values));
+    out += link.is_tested() ? text(" <i>Tested. {}</i></li>\n", html_text(link.test)) : "</li>\n";
+  }
+  out += "</ol>\n";
+  for (const std::string& note : answer.notes) out += text("<p>{}</p>\n", html_text(note));
+  return out;
+}
+
 // All but the run itself. `level`: of its headlines.
-std::string describe_run(const script::SavedRun& run, const sim::Timeline& timeline, int level) {
+std::string describe_run(const script::SavedRun& run, const sim::Timeline& timeline, int level,
+                         std::string_view why = {}) {
   script::ViolationLog ledger;
   const Violations all = ledger.violations(timeline);
   const script::Report report = ledger.report(timeline, false);
@@ -210,6 +232,7 @@ std::string describe_run(const script::SavedRun& run, const sim::Timeline& timel
            settings_text(run));
   out += headline("Violated invariants");
   out += all.empty() ? remarks_in(run) : invariants_of(report, all);
+  out += why;
   out += headline("The members") + picture_of(timeline, broken);
   out += headline("What happened") + story_of(run, timeline);
   return out + headline("What was typed") + "<pre>" + html_text(script) + "</pre>\n";
@@ -256,16 +279,16 @@ std::string run_html(const sim::Timeline& timeline, int level) {
 
 std::string shared_page(const std::string& title, const sim::Timeline& timeline) {
   const script::SavedRun run = script::record(timeline);
-  return whole_page(title, describe_run(run, timeline, 2) + std::string(kGoOn) +
-                               script::embed_run(script::to_text(run)));
+  return whole_page(title, describe_run(run, timeline, 2, why_section(timeline)) +
+                               std::string(kGoOn) + script::embed_run(script::to_text(run)));
 }
 
 Result<std::string> living_page(std::string_view shell, const std::string& title,
                                 const sim::Timeline& timeline, std::size_t at) {
   const script::SavedRun run = script::record(timeline);
-  const std::string shared =
-      text("<section id=\"shared\" data-at=\"{}\">\n<h1>{}</h1>\n{}</section>\n", at,
-           html_text(title), describe_run(run, timeline, 2) + std::string(kGoOn));
+  const std::string shared = text(
+      "<section id=\"shared\" data-at=\"{}\">\n<h1>{}</h1>\n{}</section>\n", at, html_text(title),
+      describe_run(run, timeline, 2, why_section(timeline)) + std::string(kGoOn));
   std::string page(shell);
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&

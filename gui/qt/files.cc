@@ -330,9 +330,7 @@ void MainWindow::recover_runs(const QStringList& files) {
 
 // Plays the script to its end, so that the banner shows any violation.
 void MainWindow::play_script(const QString& path) {
-  if (!open(path)) return;
-  while (session_->lab_player().continue_lab()) {
-  }
+  if (open(path)) session_->play_to_harm();
 }
 
 // Both functions agree up to that step, so the stage shows what the student's function did.

@@ -3,7 +3,7 @@
 //     Opens a lab, run, script, snapshot, history or data directories (also --scenario PATH), or the start page.
 //   orrery-gui --render OUT.png [PATH...] [--at STEP] [--part N]
 //              [--view start|overview|debugger|requests|storage|source|lecture|result|symptoms] [--panel NAME]
-//              [--size WxH] [--theme light|dark] [--text PERCENT] [--select n2]
+//              [--size WxH] [--theme light|dark] [--text PERCENT] [--select n2] [--why LINK]
 //     Saves a screenshot.
 //   orrery-gui --pictures FOLDER LAB
 //     Saves a screenshot of each text, question and task of the lab, with the same options.
@@ -29,6 +29,7 @@
 #include "gui/qt/classroom_client.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/render.h"
+#include "host/bug_catalog/museum_scripts.h"
 #include "platform/disk_quota.h"
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
@@ -74,6 +75,8 @@ void add_options(QCommandLineParser& parser) {
       {{u"text"_s, u"scale"_s}, phrase("text size in percent, 80 to 200"), u"PERCENT"_s, u"100"_s},
       {u"layout"_s, phrase("like --view, for layouts only"), u"LAYOUT"_s},
       {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
+      {u"why"_s, phrase("with --render, open Why? and show this link of its answer; 0 for none"),
+       u"LINK"_s},
       {u"seat"_s,
        phrase("run as a student's window for `orrery classroom`; the student can use only this "
               "folder"),
@@ -137,6 +140,8 @@ QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
   if (!fine) return phrase("--at: expected a step number");
   if (parser.isSet(u"part"_s)) order.stop = parser.value(u"part"_s).toULongLong(&fine);
   if (!fine) return phrase("--part: expected a number");
+  if (parser.isSet(u"why"_s)) order.why = parser.value(u"why"_s).toULongLong(&fine);
+  if (!fine) return phrase("--why: expected the number of a link, or 0");
   return read_look(parser, order);
 }
 
@@ -203,6 +208,9 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
   // A path on the command line that cannot be opened is a fatal error.
   if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
+  const bool is_bug =
+      given.size() == 1 && bug_catalog::is_issue_reference(given.front().toStdString());
+  if (is_bug && !order.stop) session.play_to_harm();
   const QString home = q(platform::data_home());
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.lab_player().begin_part(*order.stop - 1);

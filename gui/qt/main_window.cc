@@ -125,6 +125,10 @@ void MainWindow::connect_tools() {
   connect(runs_, &QAbstractButton::clicked, this, &MainWindow::show_open_runs);
   const auto to_main_part = [this] { main_part()->setFocus(); };
   connect(tools_->search(), &SearchBox::chosen, this, to_main_part);
+  connect(tools_->search(), &SearchBox::bug_chosen, this, [this](const QString& name) {
+    show_view(WindowView::Source);
+    shell().show_source(name);
+  });
   connect(tools_->search(), &SearchBox::left, this, to_main_part);
   connect(player_, &Player::changed, this, [this] { tools_->show_playing(player_->is_playing()); });
 }

@@ -7,10 +7,12 @@
 #include <QApplication>
 #include <QStringList>
 
+#include "base/text.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/shell/timeline_bar.h"
+#include "gui/session/explainer.h"
 
 namespace orrery::gui {
 namespace {
@@ -66,6 +68,14 @@ WindowView view_to_render(const RenderOrder& order, const MainWindow& window) {
   return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Overview;
 }
 
+void answer_why(Session& session, std::size_t link) {
+  Explainer& explainer = session.explainer();
+  if (!explainer.is_open()) explainer.open();
+  while (explainer.has_work()) explainer.advance();
+  session.execute(q(explainer.apply(text("why link {}", link))));
+  settle_events();
+}
+
 void show(MainWindow& window, const RenderOrder& order) {
   const WindowView view = view_to_render(order, window);
   window.resize(order.size);
@@ -110,6 +120,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     const auto opened = session.open(order.scenario.split(QLatin1Char('\n')));
     if (!opened) return fail(opened.error());
     play_scenario(session, order);
+    if (order.why && !order.stop) session.play_to_harm();
   }
   if (order.at) session.scrub(*order.at);
   if (order.view == WindowView::Debugger) highlight_last_command(session);
@@ -134,6 +145,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   if (order.panel.isEmpty()) {
     window.report_findings();
     show(window, order);
+    if (order.why) answer_why(session, *order.why);
     take(window);
     return {};
   }
@@ -147,6 +159,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   window.show_view(WindowView::Debugger);
   window.show();
   settle_events();
+  if (order.why || order.panel == q(kWhyPanel)) answer_why(session, order.why.value_or(0));
   shell.raise_panel(order.panel);
   panel->setParent(nullptr);
   // A panel with a fixed height in the window gets the whole image here.

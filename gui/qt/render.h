@@ -26,6 +26,8 @@ struct RenderOrder {
   std::optional<WindowView> view = {};
   QString focus = {};  // a panel to bring to the front
   QString select;      // "n2": what is selected; empty = nothing
+  // Opens Why? and shows this link, counted from 1; 0 = none. A script is then shown at its harm.
+  std::optional<std::size_t> why = {};
 };
 
 // Plays the open lab as far as `order` says, answering its questions.

@@ -12,7 +12,7 @@ add_library(orrery_scene STATIC
   views/clients_view.cc views/write_visibility_view.cc views/http2_frames_view.cc
   views/v2_watch_view.cc views/view_registry.cc
   views/external_nodes_view.cc views/metrics_view.cc
-  cluster/cause_markers.cc cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
+  cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
   cluster/cluster_view.cc cluster/draw_clients.cc cluster/draw_links.cc cluster/draw_members.cc cluster/draw_messages.cc
   cluster/fault_lines.cc cluster/start_page_demo.cc cluster/votes.cc
   views/scroll_window.cc
@@ -24,17 +24,18 @@ add_library(orrery_scene STATIC
   source/step_functions_view.cc
   member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc
   member_detail/disk_view.cc member_detail/pages_view.cc member_detail/storage_view.cc
-  timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc
+  timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc
   timeline/key_events.cc timeline/divergence_picture.cc timeline/message_sequence.cc
-  views/branch_comparison_view.cc views/message_sequence_view.cc timeline/report_picture.cc
+  views/message_sequence_view.cc timeline/report_picture.cc
   queries/program_lights.cc
   program/program_code_view.cc program/program_event_view.cc program/program_state_views.cc
   program/program_goroutines_view.cc program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
-  views/debugger_lists.cc base/picture_svg.cc)
+  views/debugger_lists.cc base/picture_svg.cc
+  why/side_by_side_view.cc why/why_model.cc why/why_topic.cc why/why_view.cc)
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_scene
-  PUBLIC orrery_sim orrery_invariants orrery_narration orrery_diagnose orrery_robustness orrery_console
+  PUBLIC orrery_sim orrery_invariants orrery_narration orrery_explain orrery_diagnose orrery_robustness orrery_console
   PRIVATE orrery_warnings)
 orrery_precompiled(orrery_scene)
 add_subdirectory(requests)

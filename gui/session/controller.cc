@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/creating_step.h"
+#include "gui/session/explainer.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
@@ -13,6 +14,7 @@ namespace orrery::gui {
 Controller::Controller(Policy policy)
     : policy_(policy),
       work_([this](std::uint64_t done, std::uint64_t all) { report_progress(done, all); }),
+      explainer_(std::make_unique<Explainer>(*this)),
       base_(world()) {
   index_.follow();
 }
@@ -52,7 +54,7 @@ bool Controller::perform(const std::string& line) {
   show(outcome);
   for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
   if (is_new_run) return !outcome.error.has_value();
-  moved(before);
+  moved(before, skips_ahead(*command, line));
   announce_runs();
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
@@ -152,7 +154,17 @@ Controller::Place Controller::place() const {
           .length = branch().length()};
 }
 
-void Controller::moved(const Place& before) {
+// Whether the command let many steps run without aiming at the last one, as Continue, Settle and a request do.
+bool Controller::skips_ahead(const script::Command& command, const std::string& line) const {
+  const bool aims = course::is_command(
+      command.body, {"step", "forward", "jump", "switch", "next-execution", "counterexample"});
+  if (aims || line.starts_with("continue steps") || interpreter().break_met()) return false;
+  // `until` stops at the step that made its condition true, which is news unless that was the clock.
+  return !line.starts_with("until ") || position() == 0 ||
+         scene::mark_of(timeline().action_before(position())).kind == scene::StepKind::Tick;
+}
+
+void Controller::moved(const Place& before, bool reports_main_event) {
   lab_player_.check_task_later();
   // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
   const bool is_another_run =
@@ -179,10 +191,13 @@ void Controller::moved(const Place& before) {
   follower_.follow(pinned_ ? before.world : base_, world(),
                    is_hit ? last.owner : default_member(world()));
   forget_derived();
+  if (reports_main_event && !is_another_run && now.position > before.position + 1)
+    skipped_from_ = before.position;
+  explainer_->follow_cursor();
   if (const std::size_t headline = cursor_narration().position; headline != 0 && !is_hit) {
     follower_.follow_action(timeline().action_before(headline));
   }
-  if (selection_.drop_if_gone(world())) notify(Change::Selection);
+  if (selection_.drop_if_gone(world())) announce_selection();
   if (grown) notify(Change::History);
   notify(Change::Cursor);
 }
@@ -201,10 +216,12 @@ void Controller::forget_timeline() {
   timelines_ = interpreter().timelines();
   index_.reset();
   follower_ = {};
+  explainer_->reset();
 }
 
 void Controller::forget_derived() {
   tells_exact_step_ = false;
+  skipped_from_.reset();
   cursor_narration_.reset();
   index_.forget_checks();
 }
@@ -219,12 +236,17 @@ void Controller::announce_branch() {
 }
 
 void Controller::select(const scene::Ref& ref) {
-  if (selection_.select(ref)) notify(Change::Selection);
+  if (selection_.select(ref)) announce_selection();
+}
+
+void Controller::announce_selection() {
+  explainer_->follow_selection(selected());
+  notify(Change::Selection);
 }
 
 bool Controller::look_again(int by) {
   if (!selection_.move(by, world())) return false;
-  notify(Change::Selection);
+  announce_selection();
   return true;
 }
 
@@ -265,6 +287,8 @@ std::uint32_t Controller::shown_member() const {
 
 std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
                                      std::uint32_t pinned) const {
+  const std::uint32_t of_link = explainer_->shown_member();
+  if (of_link != 0 && of_link <= world().member_count()) return of_link;
   return follower_.member_for(topic, world(), {default_member(world()), pinned, selected});
 }
 

@@ -6,8 +6,8 @@
 // replayed. Notifications carry no data: views read world() and base() themselves. A long command polls the
 // front end, which may repaint or stop it; other actions are refused until it ends.
 //
-// The other jobs have a class each: RunList (open runs), LabPlayer, Selection, RunIndex (facts about the whole run)
-// and LongWork.
+// The other jobs have a class each: RunList (open runs), LabPlayer, Selection, RunIndex (facts about the whole run),
+// LongWork, and Explainer (Why? and side by side).
 //
 // in: controller.cc (commands), controller_time.cc (step, play, undo), controller_open.cc (files) and
 // controller_runs.cc (changing the current run).
@@ -32,7 +32,13 @@
 #include "gui/session/run_list.h"
 #include "gui/session/selection.h"
 
+namespace orrery::scene {
+struct SourceLink;
+}  // namespace orrery::scene
+
 namespace orrery::gui {
+
+class Explainer;
 
 class Controller : public scene::RunFacts {
  public:
@@ -85,6 +91,8 @@ class Controller : public scene::RunFacts {
                         const std::string& record_file = {});
   // Reopens a lab and replays the recorded commands of the bookmarked part.
   Result<void> return_to(const LabBookmark& left, const std::string& record_file = {});
+  // Plays the open script to its end, and goes back to where a client first saw the harm of its violation.
+  void play_to_harm();
   // Opens an autosaved run, as edited and without a file.
   Result<void> recover(const std::string& file);
   // Opens a run that exists nowhere else, such as a shrunk one.
@@ -113,6 +121,9 @@ class Controller : public scene::RunFacts {
   // -- Labs
   LabPlayer& lab_player() { return lab_player_; }
   const LabPlayer& lab_player() const { return lab_player_; }
+
+  // -- Why?, What if? and side by side
+  Explainer& explainer() const { return *explainer_; }
 
   // -- Long work
   bool is_busy() const { return work_.is_running(); }
@@ -153,7 +164,11 @@ class Controller : public scene::RunFacts {
   const LabState& lab() const { return document().lab; }
   // The item's menu, without the actions that the lab's task forbids.
   scene::Choices choices_for(const scene::Ref& item) const;
+  // What the headline says: the chosen link of Why?, the main event of the last command, or the step at the cursor.
   const CursorNarration& cursor_narration() const;
+  // The code of that same step.
+  scene::SourceLink headline_source() const;
+  std::size_t headline_source_step() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Covers the current branch. After a long command it catches up in deferred slices.
   const narration::BranchSummary& branch_summary() const override {
@@ -194,9 +209,10 @@ class Controller : public scene::RunFacts {
     Console,
     Selection,
     Lab,
-    Runs,       // open_runs() has changed
-    Idled,      // a step let time pass, and nothing more will happen without input
-    WorkBegan,  // a command or other long work starts
+    Explanation,  // the explainer has something else to show
+    Runs,         // open_runs() has changed
+    Idled,        // a step let time pass, and nothing more will happen without input
+    WorkBegan,    // a command or other long work starts
     WorkEnded,
   };
 
@@ -235,6 +251,7 @@ class Controller : public scene::RunFacts {
   Lesson* lesson() { return document().lesson.get(); }
 
  private:
+  friend class Explainer;
   friend class LabPlayer;
   friend class RunIndex;
 
@@ -258,14 +275,18 @@ class Controller : public scene::RunFacts {
   void complain(const Error& error);
   bool refuse(std::string description);
   Place place() const;
-  void moved(const Place& before);
+  void moved(const Place& before, bool reports_main_event = false);
+  bool skips_ahead(const script::Command& command, const std::string& line) const;
   bool forget_old_timeline();
   void forget_timeline();
   void forget_derived();
   void announce_branch();
+  void announce_selection();
 
   // -- controller_time.cc
   bool play_phases(std::size_t phases);
+  CursorNarration narrate_cursor() const;
+  void follow_summary();
 
   // -- controller_open.cc
   void become_busy(std::string description = {});
@@ -293,6 +314,7 @@ class Controller : public scene::RunFacts {
   Selection selection_;
   mutable RunIndex index_{*this};
   scene::MemberFollower follower_;
+  std::unique_ptr<Explainer> explainer_;
 
   std::unique_ptr<course::FileSession> left_;      // the student's own run, after the lab moved on
   std::unique_ptr<course::FileSession> replaced_;  // the run that the running command has replaced
@@ -310,6 +332,8 @@ class Controller : public scene::RunFacts {
   scene::StepGranularity detail_ = scene::StepGranularity::Engineer;
   // Narrate the step at the cursor even if it is minor; cleared when the cursor moves.
   bool tells_exact_step_ = false;
+  // Where the last command began, if the headline reports its main event; cleared likewise.
+  std::optional<std::size_t> skipped_from_;
   mutable std::optional<CursorNarration> cursor_narration_;
 };
 

@@ -8,6 +8,7 @@
 #include "course/lab_catalog.h"
 #include "course/lab_completion.h"
 #include "gui/session/controller.h"
+#include "gui/session/explainer.h"
 #include "host/importer/find_data_dirs.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
@@ -185,6 +186,16 @@ Result<void> Controller::open_run(const std::string& file) {
     document().findings = lines.back().line.substr(2);
   }
   return {};
+}
+
+void Controller::play_to_harm() {
+  while (lab_player_.continue_lab()) {
+  }
+  if (is_busy()) return;
+  if (const auto harm = explainer_->find_harm()) {
+    scrub(*harm);
+    notify(Change::Cursor);
+  }
 }
 
 Result<void> Controller::recover(const std::string& file) {

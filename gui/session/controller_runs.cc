@@ -32,8 +32,8 @@ void Controller::enter_run() {
   forget_derived();
   lab_player_.check_task_later();
   announce_runs();
-  for (const Change one :
-       {Change::Lab, Change::Selection, Change::History, Change::Cursor, Change::Console}) {
+  for (const Change one : {Change::Lab, Change::Selection, Change::History, Change::Cursor,
+                           Change::Console, Change::Explanation}) {
     notify(one);
   }
 }

@@ -3,7 +3,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
+#include "gui/session/explainer.h"
+#include "gui/session/main_event.h"
 #include "sim/narration/step_granularity.h"
 
 namespace orrery::gui {
@@ -89,14 +92,52 @@ void Controller::end_play() {
 }
 
 const CursorNarration& Controller::cursor_narration() const {
-  const narration::Rank limit = tells_exact_step_ ? narration::Rank::Quiet : limit_of(detail_);
-  if (!cursor_narration_)
-    cursor_narration_ = narration_at_cursor(timeline(), branch_summary(), limit);
+  if (!cursor_narration_) cursor_narration_ = narrate_cursor();
   return *cursor_narration_;
 }
 
+CursorNarration Controller::narrate_cursor() const {
+  using narration::Rank;
+  if (const explain::WhyLink* link = explainer_->headline_link()) {
+    CursorNarration out = narration_of_step(timeline(), branch_summary(), position(), Rank::Quiet);
+    narration::Sentence& sentence = out.telling.sentence;
+    if (sentence.text != link->sentence) sentence.why.clear();
+    if (scene::is_alarming(*link)) sentence.tone = narration::Tone::Lost;
+    sentence.text = link->sentence;
+    return out;
+  }
+  const Rank limit = tells_exact_step_ ? Rank::Quiet : limit_of(detail_);
+  // The summary of a long command catches up in slices, and the headline follows then.
+  const bool is_summarized = branch_summary().ranks().size() >= position();
+  if (tells_exact_step_ || !skipped_from_ || !is_summarized)
+    return narration_at_cursor(timeline(), branch_summary(), limit);
+  const std::size_t step = main_event(branch_summary(), *skipped_from_, position());
+  return narration_of_step(timeline(), branch_summary(), step, limit);
+}
+
+// The branch summary has caught up.
+void Controller::follow_summary() {
+  cursor_narration_.reset();
+  if (skipped_from_) explainer_->follow_cursor();
+  notify(Change::History);
+}
+
+scene::SourceLink Controller::headline_source() const {
+  if (const explain::WhyLink* link = explainer_->headline_link()) {
+    scene::SourceLink own = scene::source_link(link->file, link->line);
+    if (!own.text.empty()) return own;
+  }
+  return scene::source_link(interpreter(), headline_source_step());
+}
+
+// A breakpoint's line is what the user has asked to see, and a program's handler runs in a minor step of its own.
+std::size_t Controller::headline_source_step() const {
+  const bool is_program_step = !world().config().program.empty() && !skipped_from_;
+  return interpreter().break_met() || is_program_step ? position() : cursor_narration().position;
+}
+
 std::vector<SmallerStep> Controller::smaller_steps() const {
-  return steps_along(timeline(), branch_summary(), limit_of(detail_));
+  return steps_along(timeline(), branch_summary(), cursor_narration().position, limit_of(detail_));
 }
 
 bool Controller::jump(std::size_t position) {

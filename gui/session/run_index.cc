@@ -45,7 +45,7 @@ void RunIndex::defer_summary() {
     is_slice_skipped_ = host_.is_busy();
     if (is_slice_skipped_) return;
     follow_summary();
-    if (!is_slice_due_) host_.notify(Controller::Change::History);
+    if (!is_slice_due_) host_.follow_summary();
   });
 }
 

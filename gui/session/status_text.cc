@@ -48,6 +48,12 @@ CursorNarration narration_at_cursor(const sim::Timeline& timeline,
                                     const narration::BranchSummary& branch_summary,
                                     narration::Rank limit) {
   const std::size_t at = last_narrated_step(timeline.position(), branch_summary, limit);
+  return narration_of_step(timeline, branch_summary, at, limit);
+}
+
+CursorNarration narration_of_step(const sim::Timeline& timeline,
+                                  const narration::BranchSummary& branch_summary, std::size_t at,
+                                  narration::Rank limit) {
   if (at == 0) return {.telling = beginning(timeline.world())};
   sim::Timeline copy = timeline;
   const sim::World before = copy.world_at(at - 1);
@@ -63,10 +69,9 @@ CursorNarration narration_at_cursor(const sim::Timeline& timeline,
 
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
                                      const narration::BranchSummary& branch_summary,
-                                     narration::Rank limit) {
+                                     std::size_t end, narration::Rank limit) {
   std::vector<SmallerStep> out;
   const auto& ranks = branch_summary.ranks();
-  const std::size_t end = last_narrated_step(timeline.position(), branch_summary, limit);
   sim::Timeline copy = timeline;
   for (std::size_t i = branch_summary.stop_before(end, limit); i + 1 < end; ++i) {
     if (i < ranks.size() && ranks[i] == narration::Rank::Quiet) continue;

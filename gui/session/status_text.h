@@ -44,10 +44,14 @@ struct SmallerStep {
 CursorNarration narration_at_cursor(const sim::Timeline& timeline,
                                     const narration::BranchSummary& branch_summary,
                                     narration::Rank limit = narration::Rank::Story);
-// Lists the steps that CursorNarration::smaller counts.
+// Narrates the step that leads to `at`, or the beginning if that is 0.
+CursorNarration narration_of_step(const sim::Timeline& timeline,
+                                  const narration::BranchSummary& branch_summary, std::size_t at,
+                                  narration::Rank limit);
+// Lists the steps that CursorNarration::smaller counts for the narrated step `end`.
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
                                      const narration::BranchSummary& branch_summary,
-                                     narration::Rank limit = narration::Rank::Story);
+                                     std::size_t end, narration::Rank limit);
 
 // -- lines
 

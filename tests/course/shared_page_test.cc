@@ -36,11 +36,13 @@ TEST(SharedPage, TheExportedHtmlReferencesNoExternalResources) {
   EXPECT_NE(page.find("All invariants hold."), std::string::npos);
 }
 
-TEST(SharedPage, NamesTheViolatedInvariant) {
+TEST(SharedPage, NamesTheViolatedInvariantAndItsFaultyLine) {
   const std::string page = shared_page(
       "run", played({"cluster 1 --bug compact_drops_tombstone_at_rev",
                      "until leader != none within 5s", "put k 1", "del k", "compact 3", "settle"}));
   EXPECT_NE(page.find("<b>WatchResumable</b>"), std::string::npos);
+  EXPECT_NE(page.find("<b>Faulty line</b>"), std::string::npos);
+  EXPECT_NE(page.find("key_index.cc"), std::string::npos);
 }
 
 // No invariant covers an external program's results, so the user who saved the run supplies the description.

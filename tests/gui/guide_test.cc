@@ -11,7 +11,6 @@
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/inline_code.h"
-#include "gui/qt/panels/why_panel.h"
 #include "gui/scene/cluster/cluster_summary.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "tests/gui/hands.h"

@@ -48,10 +48,10 @@ async function listen(page) {
 async function askWhy(page) {
   await page.clickUntil(says('#told', 'n3 crashes'), '#back');
   await page.click('#why');
-  assert.match(await page.text('#because'), /only n3 had it/);
-  await page.click('#cause-list button', 'c1 sends n3');
+  await page.click('#panel-why .things button', 'c1 sends n3');
   assert.match(await page.text('#told'), /c1 sends n3/);
-  await page.click('#what-if button', "hadn't crashed");
+  await page.click('#panel-why .things button', "hadn't crashed");
+  await page.click('#panel-compare .things button', 'Switch to this run');
   assert.equal(await page.text('#refused'), '');
   assert.match(await page.text('#where'), /^(\d+) of \1$/);
   assert.doesNotMatch(await page.text('#told'), /crashes/);

@@ -151,8 +151,8 @@ Json source_action(PageSession& session, const Json& question) {
 }
 
 Json source_link(PageSession& session, const Json& /*question*/) {
-  const scene::SourceLink link = scene::source_link(session.interpreter());
-  return {{"text", link.text}, {"tooltip", link.tooltip}};
+  const scene::SourceLink link = session.headline_source();
+  return {{"text", link.text}, {"tooltip", link.tooltip}, {"step", session.headline_source_step()}};
 }
 
 constexpr std::array kDebuggerFacts{FactRow{"source_action", source_action},

@@ -83,6 +83,13 @@ Result<void> load_beside(PageSession& session, const std::string& path) {
   return fail(Errc::InvalidArgument, why);
 }
 
+// Opens a script of the museum at its harm.
+Result<void> open_bug(PageSession& session, const std::string& path) {
+  auto opened = load_beside(session, path);
+  if (opened) session.play_to_harm();
+  return opened;
+}
+
 constexpr std::array kDocumentFacts{
     FactRow{"save", save_document}, FactRow{"draft", draft_document},
     FactRow{"script", script_document}, FactRow{"branches", branch_list}};
@@ -111,12 +118,14 @@ Result<void> change_runs(PageSession& session, const Json& question) {
   const auto path = question.value("path", std::string());
   if (operation == "recover") return session.recover(path);
   if (operation == "open") return load_beside(session, path);
+  if (operation == "bug") return open_bug(session, path);
   if (operation == "explore") {
     session.explore();
   } else if (operation == "new") {
     session.begin_again();
   } else if (operation != "switch" && operation != "close") {
-    return fail(Errc::InvalidArgument, "`do` must be explore, new, open, recover, switch or close");
+    return fail(Errc::InvalidArgument,
+                "`do` must be explore, new, open, bug, recover, switch or close");
   } else if (!(operation == "switch" ? session.switch_run(id)
                                      : session.close_run(id, gui::Unsaved::Discard))) {
     return fail(Errc::NotFound, text("no open run has the id {}", id));

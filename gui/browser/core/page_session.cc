@@ -33,12 +33,6 @@ std::vector<PageLine> PageSession::take_lines() {
   return {std::make_move_iterator(lines.begin()), std::make_move_iterator(lines.end())};
 }
 
-const narration::Answer& PageSession::explain(bool is_requested) {
-  explanation_ =
-      is_requested ? narration::why(timeline(), cursor_narration().position) : narration::Answer();
-  return explanation_;
-}
-
 void PageSession::print(gui::LineKind kind, const std::string& text) {
   constexpr std::size_t kMaxLines = 2'000;  // as many as the page's console keeps
   if (lines_.size() == kMaxLines) lines_.pop_front();

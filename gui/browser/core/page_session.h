@@ -14,7 +14,6 @@
 #include "gui/scene/base/view_state.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
-#include "sim/narration/why/why.h"
 
 namespace orrery::browser {
 
@@ -38,9 +37,6 @@ class PageSession : public gui::Controller {
   // Returns the files that `save` has written since the last call, for the page to download.
   std::vector<std::string> take_saved_files() { return std::exchange(saved_files_, {}); }
 
-  // Explains the narrated step, or forgets the explanation. The cluster view numbers its causes while it is kept.
-  const narration::Answer& explain(bool is_requested);
-  const narration::Answer& explanation() const { return explanation_; }
   // The filter, zoom and scroll position of the panel with this name.
   scene::ViewState& view_state(const std::string& panel) { return view_states_[panel]; }
   scene::SourceWorkspace& source() { return source_; }
@@ -60,7 +56,6 @@ class PageSession : public gui::Controller {
   std::deque<std::function<void()>> deferred_;
   std::deque<PageLine> lines_;
   std::vector<std::string> saved_files_;
-  narration::Answer explanation_;
   std::map<std::string, scene::ViewState> view_states_;
   scene::SourceWorkspace source_;
   std::uint64_t viewed_run_ = 0;  // runs() when view_states_ was last reset

@@ -68,12 +68,15 @@ Json complete(PageSession& session, const Json& question) {
 Json find(PageSession& session, const Json& question) {
   constexpr std::size_t kMaxMatches = 12;
   Json out = Json::array();
+  const auto words = question.at("words").get<std::string>();
   for (const scene::NameMatch& one :
-       scene::find_things(session.world(), question.value("member", 1U),
-                          question.at("words").get<std::string>(), kMaxMatches)) {
+       scene::find_things(session.world(), question.value("member", 1U), words, kMaxMatches)) {
     out.push_back({{"words", one.label}, {"ref", json_of(one.ref)}});
   }
-  return {{"found", std::move(out)}};
+  Json bugs = Json::array();
+  for (const scene::BugMatch& one : scene::find_bug_lines(words))
+    bugs.push_back({{"words", one.label}, {"bug", one.name}});
+  return {{"found", std::move(out)}, {"bugs", std::move(bugs)}};
 }
 
 Json goals(PageSession& session, const Json& question) {
@@ -150,7 +153,7 @@ Json look(PageSession&, const Json&) {
   }
   Json help = Json::object();
   for (const char* panel :
-       {"breakpoints", "pinned", "next-steps", "server-log", "checks", "inspector", "lab"}) {
+       {"breakpoints", "pinned", "next-steps", "server-log", "checks", "inspector", "lab", "why"}) {
     help[panel] = scene::part_description(panel);
   }
   return {{"light", colors(scene::Mode::Light)},
@@ -166,24 +169,10 @@ Json look(PageSession&, const Json&) {
           {"solid", static_cast<int>(scene::Icon::Play)}};
 }
 
-// Explains the narrated step. The cluster view numbers the causes until a request with "close".
-Json why(PageSession& session, const Json& question) {
-  const narration::Answer& answer = session.explain(!question.value("close", false));
-  Json causes = Json::array();
-  for (const narration::Cause& one : answer.causes) {
-    causes.push_back({{"step", one.position}, {"text", one.text}});
-  }
-  Json what_if = Json::array();
-  for (const narration::WhatIf& one : answer.what_if) {
-    what_if.push_back({{"words", one.question}, {"command", one.line}});
-  }
-  return {{"text", answer.text}, {"causes", std::move(causes)}, {"what_if", std::move(what_if)}};
-}
-
 constexpr std::array kFacts{
     FactRow{"choices", choices}, FactRow{"complete", complete}, FactRow{"find", find},
     FactRow{"look", look},       FactRow{"smaller", smaller},   FactRow{"goals", goals},
-    FactRow{"thing", thing},     FactRow{"claims", invariants}, FactRow{"why", why},
+    FactRow{"thing", thing},     FactRow{"claims", invariants},
 };
 
 }  // namespace

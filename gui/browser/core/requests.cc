@@ -18,6 +18,7 @@
 #include "gui/browser/core/program_json.h"
 #include "gui/browser/core/queries.h"
 #include "gui/browser/core/views.h"
+#include "gui/browser/core/why_json.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
@@ -73,6 +74,7 @@ Json stand_json(PageSession& session) {
           {"branch", gui::branch_of(timeline).name},
           {"clock", script::clock_text(timeline.world().now())},
           {"told", narration_json(session)},
+          {"why", explainer_json(session)},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
           {"members", roles_json(timeline.world())},
           {"runs", open_runs_json(session)},
@@ -248,8 +250,8 @@ std::string answer(const Json& question) {
   if (name == "picture") return picture_answer(session(), question);
   if (name == "figure") return figure_answer(question);
   if (name == "moment") return moment_answer(question);
-  for (const std::span<const FactRow> some :
-       {std::span<const FactRow>(kActs), facts(), debugger_facts(), document_facts()}) {
+  for (const std::span<const FactRow> some : {std::span<const FactRow>(kActs), facts(),
+                                              debugger_facts(), document_facts(), why_facts()}) {
     const auto found = std::ranges::find(some, name, &FactRow::name);
     if (found != some.end()) return json_text(found->answer(session(), question));
   }

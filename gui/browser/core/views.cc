@@ -10,10 +10,11 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/panel_help.h"
-#include "gui/scene/cluster/cause_markers.h"
 #include "gui/scene/cluster/start_page_demo.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/view_registry.h"
+#include "gui/scene/why/why_view.h"
+#include "gui/session/explainer.h"
 
 namespace orrery::browser {
 namespace {
@@ -37,7 +38,11 @@ Picture draw_election(const Scene& of_run, int millis) {
 // Earlier releases had a second picture of some views under this prefix, and requests may still use it.
 constexpr std::string_view kEach = "all-";
 
+// And this view action chose the other branch.
+constexpr std::string_view kChooseBranch = "only branch ";
+
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
+  if (name == gui::kWhyPanel) return scene::draw_why(scene);
   if (name == "timeline") {
     return scene::draw_landmarks(session.timeline(), session.branch_summary(), session.steps(),
                                  scene);
@@ -63,13 +68,17 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.selected = ref_of(question.value("chosen", Json()));
   scene.member = member_of(session, question);
   scene.detail = session.detail();
-  scene::ViewState& state = session.view_state(question.at("view").get<std::string>());
-  scene::apply_view_action(state, question.value("view_action", std::string()));
+  const auto view = question.at("view").get<std::string>();
+  const auto action = question.value("view_action", std::string());
+  if (view == gui::kSideBySidePanel && action.starts_with(kChooseBranch))
+    session.explainer().compare_with(action.substr(kChooseBranch.size()));
+  scene::ViewState& state = session.view_state(view);
+  scene::apply_view_action(state, action);
   scene.view = state;
   scene.steps = &session.steps();
   scene.hides_commit = session.lab_player().hides_commit();
   scene.hidden_faults = session.lab_player().hidden_faults();
-  scene.causes = scene::marks_of(session.explanation(), session.position());
+  session.explainer().complete(scene, view);
   scene.metrics = measurer.metrics();
   scene.viewport_size = viewport_size;
   scene.visible = scene::Rect({}, viewport_size);

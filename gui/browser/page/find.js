@@ -15,7 +15,8 @@ class Find {
 
   async look() {
     const words = at('find').value.trim();
-    const { found } = words ? await this.run.core.ask('find', { words, member: this.run.member }) : { found: [] };
+    const answer = words ? await this.run.core.ask('find', { words, member: this.run.member }) : { found: [], bugs: [] };
+    const found = [...answer.bugs, ...answer.found];
     if (at('find').value.trim() !== words) return;
     const none = words ? [make('p', {}, `Nothing matches "${words}".`)] : [];
     at('found').replaceChildren(...(found.length ? found.map((one) => this.row(one)) : none));
@@ -37,8 +38,15 @@ class Find {
       ...answer.matches.map(({ step, text }) => make('button', { type: 'button', onclick: () => go(step) }, make('small', {}, String(step)), text)));
   }
 
-  row({ words, ref }) {
-    return make('button', { type: 'button', onclick: () => this.take(ref) }, words);
+  row({ words, ref, bug }) {
+    return make('button', { type: 'button', onclick: () => (bug ? this.showBug(bug) : this.take(ref)) }, words);
+  }
+
+  async showBug(name) {
+    const { toolbar, host } = this.itemMenu.page;
+    at('found').hidden = true;
+    await toolbar.switchTo('source');
+    await host.panels.get('source').draw(`open ${name}`);
   }
 
   take(ref) {

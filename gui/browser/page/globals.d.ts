@@ -12,6 +12,7 @@
 /// <reference path="./router.js" />
 /// <reference path="./toolbar.js" />
 /// <reference path="./view_controls.js" />
+/// <reference path="./why.js" />
 /// <reference path="./zip.js" />
 type Ref = [kind: number, member: number, number: string, text: string];
 type Area = [left: number, top: number, width: number, height: number];
@@ -40,6 +41,7 @@ interface LayoutNode { kind: 'stack' | 'row' | 'column'; share: number; panels: 
 interface Layout { name: string; root: LayoutNode; host: string; focus: string; granularity: string; text_percent: number; has_program: boolean }
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
 interface Sentence { text: string; why: string; tone: number }
+interface WhyState { open: boolean; working: boolean; featured: string[]; of_violation: boolean; tick_after: number }
 interface Field { name: string; value: string; inside: Field[] }
 interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }
 interface MenuRow { words: string; icon?: string; then?: string; key?: string; act?: () => unknown; more?: MenuRow[] }
@@ -73,7 +75,7 @@ interface CoreApi {
 
 interface RunApi extends EventTarget {
   core: CoreApi;
-  stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number }; runs: OpenRun[]; saved?: string[] };
+  stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number }; why: WhyState; runs: OpenRun[]; saved?: string[] };
   chosen: Ref | null;
   member: number;
   pinned: number;
@@ -109,6 +111,7 @@ interface PageApi {
   documents: Documents;
   toolbar: Toolbar;
   itemMenu: ItemMenu;
+  why: Why;
   router?: Router;
   program?: ProgramSheet;
   painter: PainterApi;

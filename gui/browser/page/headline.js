@@ -14,10 +14,12 @@ class Headline {
     this.requests = 0;
     /** The step of the violation that the banner shows. */
     this.since = 0;
+    /** The step that the source link belongs to, which may lie before the cursor. */
+    this.sourceStep = 0;
     run.addEventListener('stand', () => this.show());
     run.addEventListener('trouble', (event) => this.complain(/** @type {CustomEvent} */ (event).detail));
     at('smaller').onclick = () => this.showMinorSteps();
-    at('source-link').onclick = () => page.toolbar.switchTo('source');
+    at('source-link').onclick = () => this.showSource();
     at('invariants').onclick = () => host.reveal('checks');
     at('to-violation').onclick = () => run.goToViolation(this.since);
     at('shrink').onclick = () => documents.shrink(this.since);
@@ -45,8 +47,15 @@ class Headline {
     if (request !== this.requests || !answers?.[1].claims) return;
     const [link, { claims, summary, violated }] = answers;
     Object.assign(at('source-link'), { textContent: link.text, title: link.tooltip, hidden: !link.text });
+    this.sourceStep = link.step;
     this.showInvariants(summary, violated);
-    this.showViolation(this.page.guide.keepsSecret ? [] : claims);
+    this.showViolation(this.page.guide.keepsSecret || run.stand.why.of_violation ? [] : claims);
+  }
+
+  async showSource() {
+    const { run, host, toolbar } = this.page;
+    if (this.sourceStep !== run.stand.step) await run.execute(`jump ${this.sourceStep}`);
+    await (host.featured.includes('source') ? host.reveal('source') : toolbar.switchTo('source'));
   }
 
   async showMinorSteps() {

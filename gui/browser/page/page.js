@@ -16,7 +16,7 @@ class Page {
     addListPanels(this, look.help);
     this.documents = new Documents(this, !Shared.isThere() && !Beside.isThere());
     this.guide = new Guide(run, draft, this.host, look.help.lab);
-    this.why = new Why(run, this.host);
+    this.why = new Why(this, look.help.why);
     this.headline = new Headline(this);
     this.timeline = new Timeline(this);
     this.crank = new Crank(run, this.menu, draft, this.host);
@@ -65,7 +65,7 @@ class Page {
     const deeds = { F10: press('step'), ArrowRight: press('step'), 'Shift+F10': press('back'), ArrowLeft: press('back'), ' ': press('play'),
       F11: () => crank.turn('execute', { line: 'step' }), F5: press('resume'), F8: press('resume'), 'Shift+F5': press('reverse'), 'Shift+F8': press('reverse'),
       Home: () => run.execute('jump 0'), End: () => run.execute(`jump ${run.stand.steps}`), 'Ctrl+Enter': () => this.guide.isOpen && this.guide.goOn(),
-      'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
+      F4: press('why'), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
       Escape: () => (at('busy').hidden ? this.why.close() : at('stop').click()) };
     const inRun = Object.entries(deeds).map(([name, deed]) => [name, () => !at('run').hidden && deed()]);
     listenToKeys({ ...Object.fromEntries(inRun), F1: press('help'), 'Ctrl+o': () => this.open() });

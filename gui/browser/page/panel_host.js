@@ -8,6 +8,8 @@
 // These share the lab guide's column, so that they never cover the picture that they talk about.
 const kSidePanels = ['lab', 'narration', 'why'];
 const kMostStacksBelow1280 = 3;
+// Of the width of the other panels.
+const kWhyShare = 0.42;
 
 class Panel {
   /**
@@ -78,6 +80,8 @@ class PanelHost {
     this.side = new Set();
     /** @type {string[]} The panels that were brought to the front, the latest last. */
     this.raised = [];
+    /** @type {string[]} The panels that replace the layout for a link of Why? or for side by side, from the top. */
+    this.featured = [];
     this.isMaximized = false;
     this.rendered = '';
     this.requests = 0;
@@ -137,6 +141,21 @@ class PanelHost {
     this.render();
   }
 
+  /**
+   * @param {boolean} showsWhy
+   * @param {string[]} featured
+   */
+  explain(showsWhy, featured) {
+    const known = featured.filter((name) => this.panels.has(name));
+    if (showsWhy === this.side.has('why') && String(known) === String(this.featured)) return;
+    if (showsWhy) this.side.add('why');
+    else this.side.delete('why');
+    this.featured = known;
+    // Where the panels share one stack, the list of links stays in front, unless What if? has opened side by side.
+    this.raised.push(showsWhy && String(known) !== 'compare' ? 'why' : known[0]);
+    this.render();
+  }
+
   /** @param {string} name */
   remove(name) {
     this.side.delete(name);
@@ -153,16 +172,25 @@ class PanelHost {
   /** @returns {LayoutNode} The layout with the user's additions, folded to fit the window. */
   tree() {
     const { root, host } = structuredClone(/** @type {Layout} */ (this.layout));
-    const [main, side] = root.parts;
+    /** @type {(panels: string[], share: number) => LayoutNode} */
+    const stack = (panels, share) => ({ kind: 'stack', share, panels, parts: [] });
+    const [own, side] = root.parts;
+    // The view needs more height than the few lines of code below it.
+    const featured = this.featured.map((name, i) => stack([name], i === 0 ? 5 : 4));
+    /** @type {LayoutNode} */
+    const main = featured.length ? { kind: 'column', share: own.share, panels: [], parts: featured } : own;
     const stacks = PanelHost.stacksIn(main);
-    (stacks.find(({ panels }) => panels.includes(host)) ?? stacks[0]).panels.push(...this.added);
+    (stacks.find(({ panels }) => panels.includes(host)) ?? stacks[0]).panels.push(...[...this.added].filter((name) => !this.featured.includes(name)));
     side.panels = kSidePanels.filter((name) => this.side.has(name));
     /** @type {(node: LayoutNode) => LayoutNode} */
-    const folded = (node) => ({ kind: 'stack', share: node.share, panels: PanelHost.namesIn(node), parts: [] });
+    const folded = (node) => stack(PanelHost.namesIn(node), node.share);
     const { classList } = document.documentElement;
-    if (this.isMaximized || !classList.contains('wide')) return folded(root);
+    if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side] });
     const fits = classList.contains('roomy') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
-    return { ...root, parts: [fits ? main : folded(main), ...side.panels.length ? [side] : []] };
+    const shown = fits ? main : folded(main);
+    // Why? has a column at the left, unless the lab guide or a shared run's narration has one already.
+    if (String(side.panels) === 'why') return { ...root, parts: [stack(['why'], main.share * kWhyShare), shown] };
+    return { ...root, parts: [shown, ...side.panels.length ? [side] : []] };
   }
 
   render() {

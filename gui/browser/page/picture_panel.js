@@ -77,6 +77,7 @@ class PicturePanel extends Panel {
   press(item, button, isDouble) {
     const isDirect = item.button || isDouble || (!item.ref && !item.view_action);
     if (item.command && isDirect) return this.run.execute(item.command);
+    if (item.view_action?.startsWith('why ')) return this.page.why.apply(item.view_action);
     if (item.view_action) this.draw(item.view_action);
     if (!item.ref) return null;
     const opensMenu = this.name === 'cluster' || JSON.stringify(item.ref) === JSON.stringify(this.run.chosen);

@@ -11,7 +11,7 @@ class Timeline {
     const { run } = page;
     Object.assign(this, { page, run, turned: 0, isBusy: false, taken: null });
     this.place = at('timeline');
-    this.board = new Board(this.place, (item) => item.command && run.execute(item.command));
+    this.board = new Board(this.place, (item) => (item.view_action ? page.why.apply(item.view_action) : item.command && run.execute(item.command)));
     run.addEventListener('stand', () => this.draw());
     at('branches').onclick = () => this.showBranches();
     new ResizeObserver(() => this.draw()).observe(this.place);
@@ -35,13 +35,10 @@ class Timeline {
   }
 
   async showBranches() {
-    const { run, page: { menu, host } } = this;
+    const { run, page: { menu } } = this;
     const answer = await run.wait(run.core.ask('branches'));
     if (!answer?.branches) return;
-    const compare = async (name) => {
-      await host.reveal('compare');
-      await host.panels.get('compare').draw(`only branch ${name}`);
-    };
+    const compare = (name) => this.page.why.apply(`why compare ${name}`);
     const others = answer.branches.filter(({ current }) => !current);
     menu.open('Branches', [
       ...answer.branches.map(({ name, parent, fork, length, first, current }) => ({ words: name, icon: current ? 'check' : 'branch',

@@ -1,62 +1,84 @@
-// "Why?": the steps that led to what is told, as a list and numbered on the cluster, and how it would have gone without one
-// of them.
-//   used by: page.js    uses: run.js, panel_host.js
+// Why?, What if? and side by side. The core keeps their state and draws them (gui/session/explainer.h). This class passes
+// actions on, runs the tests of causes between repaints, and shows the panels that the core asks for.
+/// <reference path="./globals.d.ts" />
+/* global at, make, openSheet, PicturePanel */
+/* exported Why */
 'use strict';
 
 class Why {
-  constructor(run, host) {
-    Object.assign(this, { run, host, causes: [], branch: '' });
-    host.add(new Panel({ name: 'why', title: 'Why?' }, at('causes'))).onClose = () => this.close();
-    run.addEventListener('stand', () => this.follow());
-    at('why').onclick = () => (at('causes').offsetParent ? this.close() : this.open());
+  /**
+   * @param {PageApi} page
+   * @param {string} help
+   */
+  constructor(page, help) {
+    const { run, host } = page;
+    this.page = page;
+    this.panel = host.add(new PicturePanel({ name: 'why', title: 'Why?', help, of_one: false }, page));
+    this.panel.onClose = () => this.close();
+    // The selection is what Why? is about, so a click beside a link must keep it.
+    this.panel.board.canvas.onclick = null;
+    this.isAdvancing = false;
+    this.timer = 0;
+    run.addEventListener('stand', () => this.follow(run.stand.why));
+    run.addEventListener('chosen', () => this.apply('select'));
+    run.addEventListener('layout', () => run.stand?.why.featured.length && this.apply('why uncompare'));
+    at('why').onclick = () => this.toggle();
   }
 
-  get isOpen() {
-    return this.host.side.has('why');
+  toggle() {
+    return this.panel.isVisible ? this.close() : this.open();
   }
 
   async open() {
-    await this.ask();
-    await this.host.reveal('why');
-    at('because').focus();
-  }
-
-  async ask() {
-    const answer = await this.run.wait(this.run.core.ask('why'));
-    if (!answer) return;
-    Object.assign(this, { causes: answer.causes, branch: this.run.stand.branch });
-    at('because').textContent = answer.text;
-    at('cause-list').replaceChildren(...answer.causes.map((one, i) => this.row(one, i)));
-    at('what-if').replaceChildren(...answer.what_if.map(({ words, command }) => make('button', { type: 'button',
-      onclick: () => this.run.execute(command) }, Icons.make('branch'), words)));
-    this.markHere();
-    await this.host.refresh();
-  }
-
-  row({ step, text }, i) {
-    return make('li', {}, make('button', { type: 'button', onclick: () => this.run.execute(`jump ${step}`) },
-      make('b', {}, String(i + 1)), make('span', {}, make('small', {}, `step ${step}`), ' ', text)));
-  }
-
-  // While one walks from cause to cause the answer stays.
-  follow() {
-    if (!this.isOpen) return null;
-    const { step, branch } = this.run.stand;
-    if (branch !== this.branch || this.causes.every((one) => one.step !== step)) return this.ask();
-    return this.markHere();
-  }
-
-  markHere() {
-    [...at('cause-list').children].forEach((one, i) => {
-      one.firstChild.toggleAttribute('aria-current', this.causes[i].step === this.run.stand.step);
-    });
+    await this.apply('open');
+    await this.page.host.reveal('why');
+    this.panel.body.focus({ preventScroll: true });
   }
 
   async close() {
-    if (!this.isOpen) return;
-    this.host.remove('why');
+    const { why } = this.page.run.stand ?? {};
+    if (!why?.open && !why?.featured.length) return;
+    await this.apply('close');
     at('why').focus();
-    await this.run.core.ask('why', { close: true });
-    await this.host.refresh();
+  }
+
+  /** @param {string} action A view action that starts with "why", or open, close or select. */
+  async apply(action) {
+    const { run } = this.page;
+    /** @type {WhyState & {command: string, report: string} | null} */
+    const answer = await run.wait(run.core.ask('why_action', { action, chosen: run.chosen }));
+    if (!answer || (action === 'select' && !answer.open)) return;
+    if (answer.report) await Why.copy(answer.report);
+    // The headline and every panel may show something else now, and they all redraw for a new stand.
+    await (answer.command ? run.execute(answer.command) : run.act('stand'));
+  }
+
+  /** @param {string} report */
+  static async copy(report) {
+    // The clipboard is missing on plain HTTP, and the user may refuse it.
+    if (await navigator.clipboard?.writeText(report).then(() => true, () => false)) return;
+    const text = make('textarea', { id: 'report', readOnly: true, rows: 16, value: report, 'aria-label': 'Report' });
+    openSheet('Copy as a report', make('p', {}, 'This browser did not allow copying. Press Ctrl+C.'), text);
+    text.select();
+  }
+
+  /** @param {WhyState} state */
+  follow({ open, working, featured, tick_after: tickAfter }) {
+    this.page.host.explain(open, featured);
+    clearTimeout(this.timer);
+    if (tickAfter) this.timer = setTimeout(() => this.apply('why tick'), tickAfter);
+    if (working && !this.isAdvancing) this.advance();
+  }
+
+  /** Each slice is a request of its own, so that the user's requests are answered in between. */
+  async advance() {
+    const { run } = this.page;
+    this.isAdvancing = true;
+    const slice = () => run.wait(run.core.ask('why_action', { action: 'advance' }));
+    /** @type {WhyState | null} */
+    let state = await slice();
+    for (; state?.working; state = await slice()) if (this.panel.isVisible) await this.panel.draw();
+    this.isAdvancing = false;
+    if (state) await run.act('stand');
   }
 }

@@ -6,6 +6,7 @@
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/program_lights.h"
+#include "gui/session/explainer.h"
 #include "gui/session/violation_script.h"
 #include "platform/files.h"
 
@@ -39,6 +40,7 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
   connect(rerun_, &QAbstractButton::clicked, this, [this] { session_->execute(u"rerun"_s); });
   connect(session_, &Session::cursor_moved, this, &ViolationBanner::mark);
   connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
+  connect(session_, &Session::explanation_changed, this, &ViolationBanner::mark);
   hide();
   mark();
 }
@@ -53,7 +55,7 @@ void ViolationBanner::mark() {
 void ViolationBanner::look() {
   posted_ = false;
   if (session_->is_busy()) return;
-  if (session_->lab().keeps_secret()) return hide();
+  if (session_->lab().keeps_secret() || session_->explainer().explains_violation()) return hide();
   // The earliest violation is shown, because later ones are usually its consequences.
   const std::size_t now = session_->position();
   const CheckStatus* earliest = nullptr;

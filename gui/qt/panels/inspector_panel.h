@@ -31,7 +31,6 @@ class InspectorPanel : public QTabWidget {
   QListWidget* guards() { return guards_; }
   QLabel* why_label() { return why_; }
   QPlainTextEdit* bytes() { return bytes_; }
-  void show_why() { setCurrentIndex(1); }
 
  Q_SIGNALS:
   // The item and how much of it changed: "n1: 3 fields changed".

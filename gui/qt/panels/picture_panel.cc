@@ -23,6 +23,7 @@
 #include "gui/qt/panels/choice_menu.h"
 #include "gui/scene/actions/value_actions.h"
 #include "gui/scene/base/animation.h"
+#include "gui/session/explainer.h"
 
 namespace orrery::gui {
 
@@ -91,6 +92,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
   });
   connect(session_, &Session::history_changed, this, &PicturePanel::stale);
   connect(session_, &Session::lab_changed, this, &PicturePanel::stale);
+  connect(session_, &Session::explanation_changed, this, &PicturePanel::stale);
   connect(session_, &Session::selection_changed, this, [this] {
     // Once the selection is cleared, Enter has nothing to act on.
     if (is_cluster_ && session_->selected().kind == Ref::Kind::Nothing) focused_ = -1;
@@ -181,6 +183,7 @@ void PicturePanel::refresh() {
     Scene scene = scene_of(*session_, *theme_, viewport_size, QRectF(origin(), viewport_size));
     scene.view = view_;
     scene.member = member_;
+    session_->explainer().complete(scene, name_);
     picture_ = draw_(*session_, scene);
     const QPointF before = origin();
     update_bars();
@@ -293,8 +296,8 @@ void PicturePanel::focus(int item) {
   refresh();
   focused_ = item;
   if (item < 0 && is_cluster_) session_->select({});
-  // A click on nothing clears the highlight but leaves the shown member as it is.
-  if (item < 0 && fits_ && session_->selected().kind != Ref::Kind::Nothing) {
+  // A click on nothing clears the highlight but leaves the shown member as it is. Why? keeps its topic.
+  if (item < 0 && fits_ && name_ != kWhyPanel && session_->selected().kind != Ref::Kind::Nothing) {
     session_->select({.kind = Ref::Kind::Nothing, .member = session_->chosen_member()});
   }
   if (item >= 0) {

@@ -39,6 +39,8 @@ class PicturePanel : public QAbstractScrollArea {
 
   // Scrolls to the bottom after each step, as a growing log needs.
   void follow_bottom() { follows_bottom_ = true; }
+  // The explainer adds to the scene what the panel of this name needs.
+  void set_name(std::string name) { name_ = std::move(name); }
   void hide_bars();
   // For a view whose picture is exactly as large as the panel and scrolls through its ViewState.
   void set_fits() {
@@ -121,6 +123,7 @@ class PicturePanel : public QAbstractScrollArea {
   Session* session_;
   const Theme* theme_;
   Draw draw_;
+  std::string name_;
   Picture picture_;
   ViewState view_;
   bool fits_ = false;  // the view scrolls through view_, not through the scroll bars

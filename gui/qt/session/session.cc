@@ -112,6 +112,7 @@ void Session::notify(Change change) {
     case Change::Console: Q_EMIT console_changed(); break;
     case Change::Selection: Q_EMIT selection_changed(); break;
     case Change::Lab: Q_EMIT lab_changed(); break;
+    case Change::Explanation: Q_EMIT explanation_changed(); break;
     case Change::Runs: Q_EMIT runs_changed(); break;
     case Change::Idled: Q_EMIT idled(); break;
     case Change::WorkBegan: since_look_.start(); break;

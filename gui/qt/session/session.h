@@ -94,6 +94,8 @@ class Session : public QObject, public Controller {
   void console_changed();
   void selection_changed();
   void lab_changed();
+  // The explainer has something else to show.
+  void explanation_changed();
   void api_changed();
   // The list of open runs, a name or an edited mark has changed.
   void runs_changed();

@@ -33,7 +33,10 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   connect(minor_steps_, &QAbstractButton::clicked, this, &Headline::show_minor_steps);
   connect(source_, &QAbstractButton::clicked, this, &Headline::source_requested);
   connect(why_, &QAbstractButton::clicked, this, &Headline::why_requested);
-  new RefreshCoalescer(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
+  new RefreshCoalescer(
+      this, session_,
+      {&Session::cursor_moved, &Session::history_changed, &Session::explanation_changed},
+      [this] { refresh(); });
 }
 
 void Headline::refresh() {
@@ -53,7 +56,7 @@ void Headline::refresh() {
   if (is_new && isVisible()) announce(sentence_);
 
   if (session_->is_busy()) return;
-  const scene::SourceLink link = scene::source_link(session_->interpreter());
+  const scene::SourceLink link = session_->headline_source();
   source_->setVisible(!link.text.empty());
   source_->set_label(Icon::None, q(link.text));
   source_->setToolTip(q(link.tooltip));

@@ -1,5 +1,5 @@
-// The Headline says what the last step did and why it matters. It links to the code that did the work and to the minor
-// steps before it, and offers "Why?".
+// The Headline says what the last step or command did and why it matters. It links to the code that did the work and
+// to the minor steps before it, and offers "Why?".
 #pragma once
 
 #include <QWidget>

@@ -1,6 +1,7 @@
 #include "gui/qt/shell/search_box.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -39,7 +40,8 @@ SearchBox::SearchBox(Session* session, const Theme* theme, QWidget* parent)
   list_->setFocusPolicy(Qt::NoFocus);
   list_->hide();
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setToolTip(phrase("Search keys, entries, steps, faults, messages and errors (Ctrl+F)"));
+  setToolTip(
+      phrase("Search keys, entries, steps, faults, messages, errors and etcd issues (Ctrl+F)"));
   setCursor(Qt::IBeamCursor);
   setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
   connect(line_, &QLineEdit::textEdited, this, &SearchBox::look);
@@ -89,6 +91,9 @@ void SearchBox::look() {
     found_ =
         find_things(session_->world(), session_->shown_member(), query.toStdString(), kShownAtOnce);
   }
+  bugs_ = find_bug_lines(query.toStdString());
+  for (const BugMatch& bug : bugs_ | std::views::reverse)
+    found_.insert(found_.begin(), {bug.label, {}});
   offer_step(query);
   offer_history(query);
   show_results();
@@ -161,6 +166,7 @@ void SearchBox::search_history() {
   });
   history_row_ = -1;
   found_.clear();
+  bugs_.clear();
   add_matches(result);
   show_results();
 }
@@ -170,7 +176,9 @@ void SearchBox::take(int row) {
   if (row == history_row_) return search_history();
   const Ref ref = found_[static_cast<std::size_t>(row)].ref;
   fold();
-  if (ref.kind == Ref::Kind::Step) {
+  if (row < std::ssize(bugs_)) {
+    Q_EMIT bug_chosen(q(bugs_[static_cast<std::size_t>(row)].name));
+  } else if (ref.kind == Ref::Kind::Step) {
     session_->jump(ref.number);
   } else {
     session_->select(ref);

@@ -31,6 +31,8 @@ class SearchBox : public QWidget {
 
  Q_SIGNALS:
   void chosen();
+  // The Source panel should show the line of the bug with this name.
+  void bug_chosen(const QString& name);
   void left();
   // A collapsed box needs space until a result is chosen or it loses the focus.
   void expansion_requested(bool wants);
@@ -58,8 +60,9 @@ class SearchBox : public QWidget {
   QLineEdit* line_;
   QListWidget* list_;  // over the window, below the box
   std::vector<NameMatch> found_;
-  int history_row_ = -1;      // the row that starts a search of a long run, if any
-  std::size_t unlisted_ = 0;  // matching steps beyond those in found_
+  std::vector<BugMatch> bugs_;  // they are the first rows of found_
+  int history_row_ = -1;        // the row that starts a search of a long run, if any
+  std::size_t unlisted_ = 0;    // matching steps beyond those in found_
   bool bare_ = false;
 };
 

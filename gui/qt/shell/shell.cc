@@ -12,9 +12,9 @@
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/refresh_coalescer.h"
-#include "gui/qt/panels/why_panel.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
+#include "gui/session/explainer.h"
 
 namespace orrery::gui {
 
@@ -36,6 +36,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   add_all(bars, {timeline_, console_});
   column->addLayout(bars);
   make_picture_panels();
+  make_why_panel();
   make_other_panels();
   connect_parts();
   has_guide_ = session_->lab().has_guide();
@@ -44,10 +45,11 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
 }
 
 void WindowShell::connect_parts() {
-  new RefreshCoalescer(this, session_,
-                       {&Session::cursor_moved, &Session::history_changed,
-                        &Session::selection_changed, &Session::console_changed},
-                       [this] { write_headers(); });
+  new RefreshCoalescer(
+      this, session_,
+      {&Session::cursor_moved, &Session::history_changed, &Session::selection_changed,
+       &Session::console_changed, &Session::explanation_changed},
+      [this] { write_headers(); });
   for (const auto signal :
        {&Session::history_changed, &Session::runs_changed, &Session::cursor_moved}) {
     connect(session_, signal, this, &WindowShell::follow_program);
@@ -56,27 +58,31 @@ void WindowShell::connect_parts() {
   connect(inspector_, &InspectorPanel::shows, this,
           [this](const QString& item) { dock_area_->set_subtitle(u"inspector"_s, item); });
   connect(dock_area_, &DockArea::link_clicked, this, &WindowShell::follow_link);
-  connect(dock_area_, &DockArea::rearranged, this, [this] { rearranged_.insert(layout_); });
-  connect(headline_, &Headline::source_requested, this, &WindowShell::source_requested);
+  connect(dock_area_, &DockArea::rearranged, this, [this] {
+    if (!covered_plan_) rearranged_.insert(layout_);
+    follow_closed_panels();
+  });
+  connect(headline_, &Headline::source_requested, this, [this] {
+    const std::size_t step = session_->headline_source_step();
+    if (step != session_->position()) session_->jump(step);
+    if (featured_.empty() || featured_.back() != "source") Q_EMIT source_requested();
+  });
   connect(headline_, &Headline::why_requested, this, &WindowShell::toggle_why);
   connect(timeline_, &TimelineBar::comparison_requested, this, &WindowShell::compare_with);
-  connect(why_, &WhyPanel::changed, cluster_, &PicturePanel::stale);
-  connect(why_, &WhyPanel::conditions_requested, this, [this] {
-    raise_panel(u"inspector"_s);
-    inspector_->show_why();
+  for (const auto signal : {&Session::explanation_changed, &Session::history_changed})
+    connect(session_, signal, this, &WindowShell::follow_explainer);
+  // Queued, because the dock area also hides a panel while it moves it.
+  on_events(why_, {QEvent::Hide}, [this] {
+    QMetaObject::invokeMethod(this, &WindowShell::follow_closed_panels, Qt::QueuedConnection);
   });
 }
 
 void WindowShell::toggle_why() {
-  why_->isVisible() ? dock_area_->close_panel(u"why"_s) : raise_panel(u"why"_s);
+  why_->isVisible() ? session_->explainer().close() : raise_panel(q(kWhyPanel));
 }
 
 void WindowShell::compare_with(const QString& branch) {
-  auto* comparison = qobject_cast<PicturePanel*>(panel(u"compare"_s));
-  feature_panel(u"compare"_s);
-  // A panel forgets its view state when it first draws a run, so it must draw before the branch is chosen.
-  comparison->picture();
-  comparison->change_view("only branch " + branch.toStdString());
+  session_->explainer().apply("why compare " + branch.toStdString());
 }
 
 void WindowShell::set_motion(Motion motion) {
@@ -86,8 +92,8 @@ void WindowShell::set_motion(Motion motion) {
 }
 
 bool WindowShell::leave_overlay() {
-  if (why_->isVisible()) {
-    toggle_why();
+  if (why_->isVisible() || covered_plan_) {
+    session_->explainer().close();
   } else if (!dock_area_->maximized().isEmpty()) {
     dock_area_->toggle_maximized(QString(dock_area_->maximized()));
   } else if (console_->shows_transcript()) {

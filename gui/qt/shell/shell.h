@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 
 #include <QVariantMap>
@@ -22,7 +23,6 @@ class LabPanel;
 class NextStepsPanel;
 class TimelineBar;
 class ViolationBanner;
-class WhyPanel;
 
 class WindowShell : public QWidget {
   Q_OBJECT
@@ -68,7 +68,7 @@ class WindowShell : public QWidget {
   NextStepsPanel* next_steps() { return next_steps_; }
   LabPanel* lab() { return lab_; }
   InspectorPanel* inspector() { return inspector_; }
-  WhyPanel* why() { return why_; }
+  PicturePanel* why() { return why_; }
 
   // -- The keyboard
   // The widget that has the focus by default.
@@ -79,7 +79,7 @@ class WindowShell : public QWidget {
   void show_source(const QString& place);
   // Puts a command into the console for editing, and selects its arguments.
   void type_in_console(const QString& text);
-  // Closes "Why?", restores a maximized panel or hides the transcript. Returns false if there was nothing to leave.
+  // Closes "Why?" or side by side, restores a maximized panel or hides the transcript. Returns false if none is open.
   bool leave_overlay();
 
  Q_SIGNALS:
@@ -94,9 +94,14 @@ class WindowShell : public QWidget {
   QString current_name(const QString& panel) const;
   DockLayout default_plan(const QString& focus) const;
   void show_plan(DockLayout plan);
+  void dock(DockLayout plan);
+  DockLayout own_plan() const;
+  void follow_explainer();
+  void follow_closed_panels();
   void follow_lab();
   // -- shell_panels.cc
   void make_picture_panels();
+  void make_why_panel();
   void make_other_panels();
   void add_panel(const QString& name, const char* title, PanelFace face);
   void follow_link(const QString& panel, QPoint place);
@@ -114,11 +119,15 @@ class WindowShell : public QWidget {
   NextStepsPanel* next_steps_ = nullptr;
   LabPanel* lab_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
-  WhyPanel* why_ = nullptr;
+  PicturePanel* why_ = nullptr;
   const LayoutSpec* layout_ = &layouts().front();
   std::map<const LayoutSpec*, DockLayout> plans_;  // of the layouts that are not shown
   std::set<const LayoutSpec*> rearranged_;         // by the user
   bool has_guide_ = false;
+  // While the explainer features its own panels, these are they, and the user's arrangement waits.
+  std::vector<std::string> featured_;
+  std::optional<DockLayout> covered_plan_;
+  bool shows_why_ = false;
   // An external program has other panels than etcd, so it has layouts of its own, which are not saved. These are the
   // layouts of the kind of member that is not shown.
   bool has_program_ = false;

@@ -4,6 +4,7 @@
 
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/shell/shell.h"
+#include "gui/session/explainer.h"
 #include "sim/external_node/go_raft.h"
 
 namespace orrery::gui {
@@ -12,7 +13,9 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr double kGuideRatio = 1.0 / 3;  // its width relative to the other panels
+// Their widths relative to the other panels.
+constexpr double kGuideRatio = 1.0 / 3;
+constexpr double kWhyRatio = 0.42;
 
 bool has_place(const DockLayout& plan, const QString& panel) {
   return plan.windows.contains(panel) || find_stack(plan.root, panel) != nullptr;
@@ -22,6 +25,12 @@ void add_guide(DockLayout& plan) {
   if (has_place(plan, q(kGuidePanel))) return;
   plan.root.share = 1;
   plan.root = row_of({std::move(plan.root), stack_of({q(kGuidePanel)}, kGuideRatio)});
+  drop_what_is_empty(plan.root);
+}
+
+void add_why(DockLayout& plan) {
+  plan.root.share = 1;
+  plan.root = row_of({stack_of({q(kWhyPanel)}, kWhyRatio), std::move(plan.root)});
   drop_what_is_empty(plan.root);
 }
 
@@ -55,14 +64,60 @@ DockLayout WindowShell::default_plan(const QString& focus) const {
 }
 
 void WindowShell::show_plan(DockLayout plan) {
+  featured_.clear();
+  covered_plan_.reset();
+  session_->explainer().stop_featuring();
+  dock(std::move(plan));
+}
+
+// Why? has a column at the left. Beside a lab's guide and a whole layout there is no room for one, so it is a tab.
+void WindowShell::dock(DockLayout plan) {
+  shows_why_ = session_->explainer().is_open();
+  const bool is_why_a_tab = has_guide_ && !covered_plan_;
+  if (has_place(plan, q(kWhyPanel))) take_out(plan, q(kWhyPanel));
+  if (shows_why_ && !is_why_a_tab) add_why(plan);
   has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
   dock_area_->set_host(q(host_of(*layout_, has_program_)));
   dock_area_->set_plan(std::move(plan));
+  if (shows_why_ && is_why_a_tab) dock_area_->raise_panel(q(kWhyPanel));
+}
+
+// The user's arrangement, without what the explainer has put over it.
+DockLayout WindowShell::own_plan() const {
+  DockLayout plan = covered_plan_.value_or(dock_area_->plan());
+  if (has_place(plan, q(kWhyPanel))) take_out(plan, q(kWhyPanel));
+  return plan;
+}
+
+void WindowShell::follow_explainer() {
+  const Explainer& explainer = session_->explainer();
+  if (shows_why_ == explainer.is_open() && featured_ == explainer.featured_panels()) return;
+  featured_ = explainer.featured_panels();
+  DockLayout plan = own_plan();
+  covered_plan_.reset();
+  std::vector<Area> stacks;
+  for (const std::string& name : featured_) {
+    // The view needs more height than the few lines of code below it.
+    const double share = stacks.empty() ? 1.25 : 1;
+    if (panel(q(name)) != nullptr) stacks.push_back(stack_of({current_name(q(name))}, share));
+  }
+  if (!stacks.empty()) {
+    covered_plan_ = std::exchange(plan, {.root = column_of(std::move(stacks))});
+    drop_what_is_empty(plan.root);
+  }
+  dock(std::move(plan));
+}
+
+// The user may close the explainer's panels like any other.
+void WindowShell::follow_closed_panels() {
+  if (shows_why_ && !has_place_for(q(kWhyPanel))) return session_->explainer().close();
+  const auto is_open = [this](const std::string& name) { return has_place_for(q(name)); };
+  if (std::ranges::none_of(featured_, is_open)) session_->explainer().stop_featuring();
 }
 
 void WindowShell::show_layout(const LayoutSpec& layout) {
-  if (layout_ == &layout) return;
-  plans_[std::exchange(layout_, &layout)] = dock_area_->plan();
+  if (layout_ == &layout) return session_->explainer().stop_featuring();
+  plans_[std::exchange(layout_, &layout)] = own_plan();
   auto kept = plans_.extract(layout_);
   show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
 }
@@ -73,7 +128,10 @@ void WindowShell::reset_layout() {
 }
 
 void WindowShell::raise_panel(const QString& name) {
-  if (panel(name) != nullptr) dock_area_->raise_panel(current_name(name));
+  if (name == q(kWhyPanel) && !shows_why_) return session_->explainer().open();
+  if (panel(name) == nullptr) return;
+  if (!has_place_for(name)) session_->explainer().stop_featuring();
+  dock_area_->raise_panel(current_name(name));
 }
 
 void WindowShell::add_to_layout(const QString& name) {
@@ -92,18 +150,18 @@ void WindowShell::follow_lab() {
   if (std::exchange(has_guide_, lab.has_guide()) != lab.has_guide()) {
     // The panels that another lab featured go with it.
     std::erase_if(plans_, [this](const auto& one) { return !rearranged_.contains(one.first); });
-    show_plan(rearranged_.contains(layout_) ? dock_area_->plan() : default_plan({}));
+    show_plan(rearranged_.contains(layout_) ? own_plan() : default_plan({}));
   }
   // A question must be visible while it waits for an answer.
   const PanelStack* card = dock_area_->card_of(q(kGuidePanel));
   if (!lab.waits_for_answer() || (card != nullptr && card->front() == q(kGuidePanel))) return;
-  card == nullptr ? show_plan(dock_area_->plan()) : raise_panel(q(kGuidePanel));
+  card == nullptr ? show_plan(own_plan()) : raise_panel(q(kGuidePanel));
 }
 
 void WindowShell::follow_program() {
   const bool has_program = !session_->world().config().program.empty();
   if (std::exchange(has_program_, has_program) == has_program) return;
-  plans_[layout_] = dock_area_->plan();
+  plans_[layout_] = own_plan();
   std::erase_if(plans_, [this](const auto& one) { return !rearranged_.contains(one.first); });
   plans_.swap(other_plans_);
   rearranged_.swap(other_rearranged_);
@@ -118,7 +176,7 @@ QVariantMap WindowShell::saved_layouts() const {
     return saved;
   }
   for (const LayoutSpec* layout : rearranged_) {
-    saved[q(layout->name)] = to_bytes(layout == layout_ ? dock_area_->plan() : plans_.at(layout));
+    saved[q(layout->name)] = to_bytes(layout == layout_ ? own_plan() : plans_.at(layout));
   }
   return saved;
 }

@@ -12,12 +12,14 @@
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/source_panels.h"
-#include "gui/qt/panels/why_panel.h"
+#include "gui/qt/panels/why_driver.h"
 #include "gui/qt/shell/shell.h"
+#include "gui/qt/shell/timeline_bar.h"
 #include "gui/scene/actions/value_actions.h"
-#include "gui/scene/cluster/cause_markers.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/views/view_registry.h"
+#include "gui/scene/why/why_view.h"
+#include "gui/session/explainer.h"
 
 namespace orrery::gui {
 
@@ -47,7 +49,8 @@ void WindowShell::add_panel(const QString& name, const char* title, PanelFace fa
   face.widget->setObjectName(name + u"-panel"_s);
   if (face.widget->accessibleName().isEmpty()) face.widget->setAccessibleName(face.title);
   dock_area_->add(name, face);
-  if (const auto* picture = qobject_cast<PicturePanel*>(face.widget)) {
+  if (auto* picture = qobject_cast<PicturePanel*>(face.widget)) {
+    picture->set_name(name.toStdString());
     connect(picture, &PicturePanel::subtitle_changed, this,
             [this, name](const QString& subtitle) { dock_area_->set_subtitle(name, subtitle); });
   }
@@ -55,11 +58,7 @@ void WindowShell::add_panel(const QString& name, const char* title, PanelFace fa
 
 void WindowShell::make_picture_panels() {
   for (const PictureRow& row : picture_rows()) {
-    const auto draw = [this, &row](const Session& shown, Scene scene) {
-      if (why_->isVisible()) scene.causes = marks_of(why_->answer(), shown.position());
-      return row.draw(shown, scene);
-    };
-    auto* picture = new PicturePanel(session_, theme_, draw, this);
+    auto* picture = new PicturePanel(session_, theme_, row.draw, this);
     picture->set_fits();
     picture->follow_topic(row.topic);
     add_panel(q(row.name), row.title, {.widget = picture});
@@ -77,13 +76,21 @@ void WindowShell::show_source(const QString& place) {
   Q_EMIT qobject_cast<PicturePanel*>(panel(u"source"_s))->view_action_given(u"open "_s + place);
 }
 
+void WindowShell::make_why_panel() {
+  const auto draw = [](const Session& /*shown*/, const Scene& scene) { return draw_why(scene); };
+  why_ = new PicturePanel(session_, theme_, draw, this);
+  why_->set_fits();
+  add_panel(q(kWhyPanel), "Why?", {.widget = why_, .is_sidebar = true});
+  auto* driver = new WhyDriver(session_, why_, this);
+  driver->take_actions_of(qobject_cast<PicturePanel*>(panel(q(kSideBySidePanel))));
+  driver->take_actions_of(timeline_->landmarks());
+}
+
 void WindowShell::make_other_panels() {
   next_steps_ = new NextStepsPanel(session_, theme_, this);
   add_panel(u"next-steps"_s, "Next steps", {.widget = next_steps_});
   lab_ = new LabPanel(session_, theme_, this);
   add_panel(q(kGuidePanel), "Lab guide", {.widget = lab_, .is_pinned = true});
-  why_ = new WhyPanel(session_, theme_, this);
-  add_panel(u"why"_s, "Why?", {.widget = why_, .is_sidebar = true});
   inspector_ = new InspectorPanel(session_, theme_, this);
   add_panel(u"inspector"_s, "Inspector", {.widget = inspector_, .is_sidebar = true});
   add_panel(u"checks"_s, "Invariants",

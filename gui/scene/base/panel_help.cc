@@ -31,8 +31,8 @@ constexpr std::array kParts{
         "headline",
         "What the last step did, with a link to the code that did it. \"Why?\" lists its causes."},
     PartRow{"why",
-            "The steps that caused the last one, and what would have happened without a crash or a "
-            "partition."},
+            "The causes of what is selected, or of what the headline says, each tested by a "
+            "replay. Click a link to go there."},
     PartRow{"landmarks",
             "The timeline: leaders, client requests and faults. Drag along it to go to any time."},
     PartRow{"history",
@@ -49,7 +49,8 @@ constexpr std::array kParts{
     PartRow{"messages", "A sequence diagram of the messages that led to this step."},
     PartRow{"storage", "One member's write path: requests, log and store, in memory and on disk."},
     PartRow{"metrics", "The members' metrics side by side, and charted over time."},
-    PartRow{"compare", "What differs between the current branch and another one."},
+    PartRow{"compare",
+            "Any view of two branches at the same moment, with the differences outlined."},
     PartRow{"raft-logs", "Each member's Raft log, aligned by index to show where the logs match."},
     PartRow{"revisions",
             "One member's MVCC history, with a row per key and a column per revision."},

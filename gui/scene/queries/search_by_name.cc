@@ -2,12 +2,14 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/bug_lookup.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "script/console/debugger/source_file.h"
 
 namespace orrery::scene {
 namespace {
@@ -139,6 +141,20 @@ class Finder {
 std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member,
                                    const std::string& query, std::size_t max_results) {
   return Finder(world, member, query, max_results).find();
+}
+
+std::vector<BugMatch> find_bug_lines(const std::string& query) {
+  std::vector<BugMatch> out;
+  if (!server::issue_number_in(query)) return out;
+  for (const server::BugRow* bug :
+       server::find_bugs(query).value_or(std::vector<const server::BugRow*>())) {
+    const auto place = script::find_bug_line(bug->name);
+    if (!place) continue;
+    out.push_back({text("etcd {}: the bug is at {}:{}", bug->issue,
+                        script::short_file_name(place->file->path()), place->line),
+                   std::string(bug->name)});
+  }
+  return out;
 }
 
 }  // namespace orrery::scene

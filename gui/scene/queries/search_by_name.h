@@ -19,4 +19,12 @@ struct NameMatch {
 std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member,
                                    const std::string& query, std::size_t max_results);
 
+struct BugMatch {
+  std::string label;  // "etcd #19179: the bug is at store_restore.cc:40"
+  std::string name;   // the Source panel's action `open NAME` shows the line
+};
+
+// The bugs of an etcd issue or of the pull request that fixed it, given by its number or URL.
+std::vector<BugMatch> find_bug_lines(const std::string& query);
+
 }  // namespace orrery::scene

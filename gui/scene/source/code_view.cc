@@ -22,6 +22,7 @@ constexpr double kCodeRowHeight = 20;
 constexpr double kCodeGutter = 58;
 constexpr double kCodeHeading = 30;
 constexpr double kMemberStrip = 64;
+constexpr double kBugCaption = 28;
 constexpr double kExecutionLinksWidth = 270;
 
 // The fold that shows the file as it is written. The fold of a switch is named FILE:LINE.
@@ -32,11 +33,12 @@ constexpr std::size_t kMaxOutcomesShown = 3;
 
 // One row on screen: a line of code or the rest of a wrapped one, or an annotation below a traced line.
 struct CodeRow {
-  enum class Kind : std::uint8_t { Code, Outcome, Executions, BreakOutcome, BreakMember };
+  enum class Kind : std::uint8_t { Code, Faulty, Outcome, Executions, BreakOutcome, BreakMember };
   Kind kind = Kind::Code;
   const SourceSite* site = nullptr;
-  std::size_t indent = 0;                // units: characters
-  bool is_shown = false;                 // it is part of the statement that the view points at
+  std::size_t indent = 0;  // units: characters
+  bool is_shown = false;   // it is part of the statement that the view points at
+  bool is_faulty = false;
   const PlainLine* code = nullptr;       // Code
   const GuardRecord* outcome = nullptr;  // Outcome
   std::size_t more_outcomes = 0;         // Outcome: how many later ones are left out
@@ -137,9 +139,18 @@ class CodePainter {
     const SourceSite* shown = file_.site_at(model_.shown.line);
     const bool is_shown = (first <= model_.shown.line && model_.shown.line <= last) ||
                           std::ranges::count(sites, shown) > 0;
+    const script::SourcePlace& faulty = model_.faulty.place;
+    const bool is_faulty = faulty.file == &file_ && first <= faulty.line && faulty.line <= last;
     for (const PlainLine& part : parts) {
-      rows_.push_back(
-          {.site = sites.empty() ? nullptr : sites.front(), .is_shown = is_shown, .code = &part});
+      rows_.push_back({.site = sites.empty() ? nullptr : sites.front(),
+                       .is_shown = is_shown,
+                       .is_faulty = is_faulty,
+                       .code = &part});
+    }
+    if (is_faulty) {
+      rows_.push_back({.kind = CodeRow::Kind::Faulty,
+                       .indent = file_.line(first).find_first_not_of(' ') + 2,
+                       .is_faulty = true});
     }
     for (const SourceSite* site : sites) {
       if (site->last_line > last) continue;
@@ -199,10 +210,12 @@ class CodePainter {
 
   void draw_row(const CodeRow& row, const Rect& at) {
     const SourceSite* site = row.site;
-    if (row.is_shown) canvas_.picture().box(at, kRelatedTint);
+    if (row.is_shown || row.is_faulty)
+      canvas_.picture().box(at, row.is_faulty ? Color::RemovedTint : kRelatedTint);
     const Rect rest = from_x(at, column_x(row.indent));
     switch (row.kind) {
       case CodeRow::Kind::Code: return draw_code_row(row, at);
+      case CodeRow::Kind::Faulty: return draw_faulty_mark(rest);
       case CodeRow::Kind::Outcome: return draw_outcome(row, rest, *site);
       case CodeRow::Kind::Executions: return draw_executions(rest, *site);
       case CodeRow::Kind::BreakOutcome: return draw_outcome_choices(rest, *site);
@@ -273,6 +286,19 @@ class CodePainter {
     if (row.is_shown) item.name += "; shown";
     item.is_button = !item.command.empty();
     canvas_.picture().item(std::move(item));
+  }
+
+  void draw_faulty_mark(const Rect& at) {
+    const FaultyLineMark& mark = model_.faulty;
+    const double wide = canvas_.text_width(mark.label, Face::DenseStrong) + canvas_.px(20);
+    const Rect pill(at.left(), at.top() + 1, std::min(wide, at.width()), at.height() - 2);
+    canvas_.picture().round(pill, Color::Bad, Color::None, 1, pill.height() / 2);
+    canvas_.write(pill, mark.label, Color::Card, Face::DenseStrong, Align::Centre);
+    canvas_.write(from_x(at, std::min(at.right(), pill.right() + canvas_.px(10))), mark.values,
+                  Color::Bad, Face::MonoDense);
+    canvas_.picture().item({.area = at,
+                            .name = text("{} is {}{}{}", place_text(mark.place), mark.label,
+                                         mark.values.empty() ? "" : ": ", mark.values)});
   }
 
   void draw_outcome(const CodeRow& row, const Rect& at, const SourceSite& site) {
@@ -373,7 +399,7 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
   canvas.field({.area = from_x(line, line.right() - field),
                 .verb = "lookup",
                 .text = scene.view.lookup,
-                .placeholder = "Go to a function or file"},
+                .placeholder = "Function, file or etcd issue"},
                {});
   line.set_width(std::max(0.0, line.width() - field - canvas.px(10)));
   if (model.shown.file != nullptr) {
@@ -438,15 +464,26 @@ void draw_member_strip(Canvas& canvas, const CodeModel& model, const Scene& scen
   }
 }
 
+void draw_bug_caption(Canvas& canvas, const std::string& caption) {
+  const double top = canvas.height() - canvas.px(kBugCaption);
+  const Rect line = canvas.line_at(top + 1, canvas.px(kBugCaption) - 2);
+  canvas.rule(top);
+  canvas.write(line, caption, Color::Muted);
+  canvas.picture().item({.area = line, .name = caption});
+}
+
 }  // namespace
 
 Picture draw_code(const CodeModel& model, const Scene& scene) {
   Canvas canvas(scene);
   draw_code_heading(canvas, model, scene);
-  const bool has_strip = model.trace.member != 0 && canvas.height() >= canvas.px(5 * kMemberStrip);
+  const bool has_caption =
+      model.faulty.place.file == model.shown.file && !model.faulty.caption.empty();
+  const bool has_strip =
+      !has_caption && model.trace.member != 0 && canvas.height() >= canvas.px(5 * kMemberStrip);
+  const double footer = canvas.px(has_caption ? kBugCaption : has_strip ? kMemberStrip : 0);
   const double top = canvas.px(kCodeHeading + 3);
-  const Rect area(0, top, canvas.width(),
-                  std::max(0.0, canvas.height() - top - (has_strip ? canvas.px(kMemberStrip) : 0)));
+  const Rect area(0, top, canvas.width(), std::max(0.0, canvas.height() - top - footer));
   if (model.shown.file == nullptr) {
     canvas.empty_state(area, "No code has run here.",
                        "Take a step, choose a safety rule, or go to a function by its name.");
@@ -454,6 +491,7 @@ Picture draw_code(const CodeModel& model, const Scene& scene) {
   }
   CodePainter(model, scene, canvas).draw(area);
   if (has_strip) draw_member_strip(canvas, model, scene);
+  if (has_caption) draw_bug_caption(canvas, model.faulty.caption);
   return canvas.finish(model.shown.file->path());
 }
 

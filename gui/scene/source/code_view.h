@@ -13,6 +13,14 @@
 
 namespace orrery::scene {
 
+// A line that is to blame: the test of a bug's switch, or of a safety rule that is off.
+struct FaultyLineMark {
+  script::SourcePlace place = {};  // its file is null if no line is marked
+  std::string label = {};          // "the bug"
+  std::string values = {};         // of the execution that did the damage
+  std::string caption = {};        // the etcd issue and the releases that have it
+};
+
 struct CodeModel {
   const script::Interpreter& run;
   const script::StepTrace& trace;  // of the step that led to the cursor
@@ -20,6 +28,7 @@ struct CodeModel {
   const sim::World& before_step;
   script::SourcePlace shown;  // its file is null if there is nothing to show
   std::string lookup_error = {};
+  FaultyLineMark faulty = {};
 };
 
 Picture draw_code(const CodeModel& model, const Scene& scene);

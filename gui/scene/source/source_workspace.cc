@@ -9,10 +9,12 @@
 #include "base/safety_rules.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/bug_lookup.h"
 #include "gui/scene/program/program_workspace.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
+#include "gui/scene/why/why_model.h"
 #include "script/console/hidden_rule.h"
 
 namespace orrery::scene {
@@ -57,6 +59,42 @@ SourceLink program_link(const script::Interpreter& run) {
           step.trace.note};
 }
 
+std::string bug_caption(std::string_view name) {
+  const auto bugs = server::find_bugs(name);
+  if (!bugs) return {};
+  const server::BugRow& bug = *bugs->front();
+  const std::string fix = bug.fix.starts_with('#') ? text(", fixed by {}", bug.fix) : "";
+  return text("etcd {}{}. Affects {}.", bug.issue, fix, bug.affected);
+}
+
+// The values belong to one execution, so at any other step the mark says where that is.
+FaultyLineMark faulty_line_of(const explain::WhyAnswer& answer, std::size_t position) {
+  const auto link =
+      std::ranges::find(answer.links, explain::LinkRole::FaultyLine, &explain::WhyLink::role);
+  if (link == answer.links.end()) return {};
+  return {.place = place_of_line(link->file, link->line),
+          .label = answer.rule.empty() ? "the bug" : "the rule that is off",
+          .values = link->step == position ? link->values : text("at step {}", link->step),
+          .caption = answer.bug.empty() ? "" : bug_caption(answer.bug)};
+}
+
+SourceLink link_to(const script::SourcePlace& place) {
+  if (place.file == nullptr) return {};
+  const script::SourceFunction* function = place.file->function_at(place.line);
+  return {place_text(place), function == nullptr ? "" : function->name};
+}
+
+SourceLink link_to_trace(const script::StepTrace& trace, const script::TracedLine* stopped) {
+  const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace);
+  SourceLink out = line == nullptr ? SourceLink() : link_to(place_of_line(line->file, line->line));
+  if (out.text.empty()) return out;
+  if (line->condition) out.tooltip += ": " + describe_guard(*line->condition);
+  if (stopped == nullptr) return out;
+  out.text = text("breakpoint: {}{}", out.text,
+                  line->condition ? text(" is {}", line->condition->held) : "");
+  return out;
+}
+
 bool continues_run(const sim::Timeline& timeline, const sim::Timeline& recorded) {
   const std::size_t length = recorded.position();
   if (timeline.branches()[timeline.branch()].length() < length) return false;
@@ -84,6 +122,7 @@ class SourceWorkspace::State {
   void follow_switches(const script::Interpreter& run);
   void show(const script::SourcePlace& place);
   void look_up(std::string_view name);
+  void follow_link(const WhyModel* why);
   void choose(SafetyRule rule);
   void open_rule(std::string_view name);
   const Result<script::CounterexampleRun>& counterexample(RuleState state);
@@ -105,6 +144,8 @@ class SourceWorkspace::State {
 
   script::SourcePlace shown_;
   std::string lookup_error_;
+  FaultyLineMark found_bug_;              // the last one that the user looked up
+  std::optional<explain::WhyLink> link_;  // of Why?, once its line has been shown
   std::map<std::string, ViewState> views_;
 
   SafetyRule rule_ = SafetyRule::CommitOwnTerm;
@@ -126,6 +167,7 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
   if (!was || std::get<0>(*was) != run_id) begin_run(run);
   if (runs_program(run)) return program_.follow(run);
   follow_switches(run);
+  link_.reset();
   trace_ = {};
   if (position > 0) {
     before_step_ = sim::Timeline(timeline).world_at(position - 1);
@@ -178,9 +220,22 @@ void SourceWorkspace::State::show(const script::SourcePlace& place) {
 void SourceWorkspace::State::look_up(std::string_view name) {
   lookup_error_.clear();
   if (name.empty()) return;
-  const auto place = script::find_place(name);
+  auto place = script::find_place(name);
+  if (const auto bugs = server::find_bugs(name); bugs && !place) {
+    place = script::find_bug_line(bugs->front()->name);
+    if (place) found_bug_ = {*place, "the bug", {}, bug_caption(bugs->front()->name)};
+  }
   if (place) return show(*place);
   lookup_error_ = place.error().detail;
+}
+
+// A link names the line that matters, which is seldom the one where its step did most work.
+void SourceWorkspace::State::follow_link(const WhyModel* why) {
+  const explain::WhyLink* link = why == nullptr ? nullptr : why->chosen_link();
+  if (link == nullptr || link_ == *link) return;
+  link_ = *link;
+  const script::SourcePlace place = place_of_line(link->file, link->line);
+  if (place.file != nullptr) show(place);
 }
 
 void SourceWorkspace::State::choose(SafetyRule rule) {
@@ -286,10 +341,14 @@ Picture SourceWorkspace::State::draw(std::string_view panel, const script::Inter
     return draw_notice(scene, "This panel shows a program of your own.",
                        "These members run etcd. The Inspector shows their fields and messages.");
   }
+  follow_link(scene.why);
   scene.view = view_of(panel);
   if (panel == "safety-rules") return draw_rule_list(rule_model(run), scene);
   if (panel == "counterexample") return draw_counterexample(rule_model(run), scene);
-  const CodeModel model{run, trace_, counts_, before_step_, shown_, lookup_error_};
+  CodeModel model{run, trace_, counts_, before_step_, shown_, lookup_error_};
+  if (scene.why != nullptr)
+    model.faulty = faulty_line_of(scene.why->answer, run.timeline().position());
+  if (model.faulty.place.file != shown_.file) model.faulty = found_bug_;
   if (panel == "step-functions") return draw_step_functions(model, scene);
   is_counting_ = !counts_.follow(run.timeline(), kStepsCountedAtOnce);
   return draw_code(model, scene);
@@ -321,18 +380,21 @@ bool SourceWorkspace::is_counting() const {
 SourceLink source_link(const script::Interpreter& run) {
   if (runs_program(run)) return program_link(run);
   const script::StepTrace trace = script::as_shown(run, script::trace_last_step(run.timeline()));
-  const script::TracedLine* stopped = stopped_line(run, trace);
-  const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace);
-  const script::SourcePlace place =
-      line == nullptr ? script::SourcePlace() : place_of_line(line->file, line->line);
-  if (place.file == nullptr) return {};
-  const script::SourceFunction* function = place.file->function_at(place.line);
-  SourceLink out{place_text(place), function == nullptr ? "" : function->name};
-  if (line->condition) out.tooltip += ": " + describe_guard(*line->condition);
-  if (stopped == nullptr) return out;
-  out.text = text("breakpoint: {}{}", out.text,
-                  line->condition ? text(" is {}", line->condition->held) : "");
-  return out;
+  return link_to_trace(trace, stopped_line(run, trace));
+}
+
+SourceLink source_link(const script::Interpreter& run, std::size_t step) {
+  const sim::Timeline& timeline = run.timeline();
+  if (step == timeline.position()) return source_link(run);
+  // A program's lines are known only for the event at the cursor.
+  if (step == 0 || runs_program(run)) return {};
+  const sim::World before = sim::Timeline(timeline).world_at(step - 1);
+  return link_to_trace(
+      script::as_shown(run, script::trace_step(before, timeline.action_before(step))), nullptr);
+}
+
+SourceLink source_link(std::string_view path, unsigned line) {
+  return link_to(place_of_line(path, line));
 }
 
 }  // namespace orrery::scene

@@ -58,6 +58,10 @@ struct SourceLink {
   std::string tooltip = {};
 };
 
+// For the step at the cursor, or for an earlier `step` that the headline reports instead.
 SourceLink source_link(const script::Interpreter& run);
+SourceLink source_link(const script::Interpreter& run, std::size_t step);
+// For a link of Why?, which names its own line. `path` is relative to core/.
+SourceLink source_link(std::string_view path, unsigned line);
 
 }  // namespace orrery::scene

@@ -11,6 +11,8 @@
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/timeline/key_events.h"
+#include "gui/scene/why/why_model.h"
+#include "gui/scene/why/why_view.h"
 
 namespace orrery::scene {
 namespace {
@@ -118,6 +120,8 @@ class LandmarkPainter {
     draw_line();
     for (const WorkloadSpan& span : events_.workloads) draw_workload(span);
     for (const narration::Bar& bar : events_.calls) draw_call(bar);
+    // Their bars are in the row that the links' labels need.
+    if (scene_.why != nullptr && !scene_.why->answer.links.empty()) events_.concurrent.clear();
     for (const ConcurrentCalls& group : events_.concurrent) draw_concurrent(group);
     for (const narration::Landmark& mark : events_.marks) draw_mark(mark);
     // All faults get their icons before a label can take the room.
@@ -126,6 +130,7 @@ class LandmarkPainter {
     for (const FaultGroup& group : groups | std::views::reverse) label_faults(group);
     draw_cursor();
     draw_branches();
+    if (scene_.why != nullptr) draw_links(*scene_.why);
     if (has_labels_) draw_labels();
     draw_legend();
     return std::move(picture_);
@@ -411,6 +416,34 @@ class LandmarkPainter {
     picture_.item({.area = label_rect.adjusted(-4, 0, 4, 4),
                    .name = text("the branch {}: where it diverges from this one", name),
                    .command = "switch " + name});
+  }
+
+  // The links of Why? are numbered as in its list, and take the row of labels. Close ones move apart.
+  void draw_links(const WhyModel& why) {
+    const std::vector<explain::WhyLink>& links = why.answer.links;
+    if (!links.empty()) labels_.clear();
+    const double radius = 9 * factor_;
+    const double height = measurer_.height(Face::Label);
+    double x = -radius;
+    for (std::size_t i = 0; i < links.size(); ++i) {
+      x = std::max(scale_.x_of(links[i].step), x + 2 * radius + 1);
+      if (x + radius > scene_.viewport_size.width()) return;
+      draw_link_number(picture_, why, i, {x, middle_}, radius);
+      picture_.item({.area = Rect::around({x, middle_}, radius + 1),
+                     .name = text("link {} of Why?: {}", i + 1, links[i].sentence),
+                     .view_action = text("why link {}", i + 1)});
+      const std::string label = text("{} {}", i + 1, links[i].label);
+      const double width = measurer_.width(label, Face::Label) + 2;
+      if (!has_labels_ || links[i].label.empty()) continue;
+      for (const double left : {x + radius - width, x - radius}) {
+        const bool fits = left >= 0 && left + width <= scene_.viewport_size.width();
+        if (!fits || !above_.is_free(left - 6, left + width)) continue;
+        above_.take(left, left + width);
+        picture_.text(Rect(left, middle_ - 11 * factor_ - height, width, height), label,
+                      is_alarming(links[i]) ? Color::Bad : Color::Text, Face::Label);
+        break;
+      }
+    }
   }
 
   void draw_cursor() {

@@ -5,7 +5,6 @@
 
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
-#include "gui/scene/timeline/branch_comparison.h"
 #include "gui/scene/timeline/message_sequence.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/timeline.h"
@@ -27,13 +26,11 @@ class RunFacts {
   // After a long command it may lag behind the timeline.
   virtual RequestFacts& requests() const = 0;
 
-  // These keep what they have replayed from one picture to the next.
+  // It keeps what it has replayed from one picture to the next.
   SequenceReader& sequence_reader() const { return sequence_reader_; }
-  BranchComparer& branch_comparer() const { return branch_comparer_; }
 
  private:
   mutable SequenceReader sequence_reader_;
-  mutable BranchComparer branch_comparer_;
 };
 
 }  // namespace orrery::scene

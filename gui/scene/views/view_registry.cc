@@ -7,6 +7,7 @@
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
 #include "gui/scene/views/scroll_window.h"
+#include "gui/scene/why/side_by_side_view.h"
 
 namespace orrery::scene {
 namespace {
@@ -77,7 +78,7 @@ constexpr std::array kPictureRows{
     of_member("disk", "Disk", of_etcd<of_scene<draw_disk>>),
     of_member("pages", "Pages", of_etcd<of_scene<draw_pages>>),
     of_cluster("metrics", "Metrics", of_etcd<metrics_of>),
-    of_cluster("compare", "Compare branches", draw_branch_comparison),
+    of_member("compare", "Side by side", draw_side_by_side, MemberTopic::Store),
     of_member("frames", "Frames", of_etcd<scrolled<of_scene<draw_frames>>>, MemberTopic::Watchers),
     of_member("old-watch", "v2 watch", of_etcd<scrolled<of_scene<draw_old_watch>>>),
     of_cluster("events", "Events", of_requests<draw_events>),

@@ -36,7 +36,5 @@ Picture draw_programs(const Scene& scene);
 
 // A sequence diagram of the messages around the cursor.
 Picture draw_message_sequence(const RunFacts& run, const Scene& scene);
-// What differs between the current branch and the one that the fold "branch NAME" names.
-Picture draw_branch_comparison(const RunFacts& run, const Scene& scene);
 
 }  // namespace orrery::scene

@@ -6,7 +6,6 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
-#include "gui/qt/panels/why_panel.h"
 #include "platform/files.h"
 #include "tests/gui/hands.h"
 
@@ -35,7 +34,7 @@ void follow_promise(WindowDriver& driver, const QString& invariant, const QStrin
 
   driver.press(Qt::Key_F4);
   ASSERT_TRUE(driver.window().shell().why()->isVisibleTo(&driver.window()));
-  EXPECT_FALSE(driver.window().shell().why()->answer().text.empty());
+  EXPECT_TRUE(driver.window().shell().why()->picture().text_twin().starts_with("Why "));
   driver.press(Qt::Key_F4);
   EXPECT_EQ(driver.session().position(), moment);
 

@@ -6,7 +6,6 @@
 #include "gui/qt/panels/checks_panel.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
-#include "gui/qt/panels/why_panel.h"
 #include "gui/qt/shell/headline.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
@@ -193,7 +192,7 @@ TEST_F(Workspace, TheWhyButtonExplainsTheLastStepAndTheSourceLinkOpensTheSourceP
   run({"until leader != none"});
   click(shell().headline()->why());
   EXPECT_TRUE(shell().why()->isVisible());
-  EXPECT_FALSE(shell().why()->causes().empty());
+  EXPECT_TRUE(text_of(u"why"_s).contains(u"\n1. "_s));
   click(shell().headline()->source());
   EXPECT_TRUE(shell().panel(u"source"_s)->isVisible());
 }

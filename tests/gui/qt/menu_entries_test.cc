@@ -6,7 +6,6 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/pages/form_dialog.h"
-#include "gui/qt/panels/why_panel.h"
 #include "script/console/syntax/parser.h"
 #include "tests/gui/hands.h"
 

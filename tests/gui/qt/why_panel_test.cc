@@ -1,12 +1,14 @@
-// Tests "Why?": the answer, its numbered causes in the cluster view, and the same step without the fault.
-#include "gui/qt/panels/why_panel.h"
-
+// Tests how the window shows Why?: its tests run from the event loop, and a link replaces the layout until Escape.
+// tests/gui/session/explainer_test.cc tests what it says.
 #include <algorithm>
 
+#include <QClipboard>
 #include <gtest/gtest.h>
 
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/shell.h"
+#include "gui/session/explainer.h"
+#include "host/bug_catalog/museum_scripts.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -14,74 +16,69 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-class WhyInOverview : public ::testing::Test {
+class WhyAboutABug : public ::testing::Test {
  protected:
-  WhyInOverview() {
-    shell_.resize(1100, 700);
+  WhyAboutABug() {
+    shell_.resize(1440, 800);
     shell_.show();
-    for (const QString& line :
-         {u"until leader != none within 5s"_s, u"settle"_s, u"as c1: put hello world2 &"_s,
-          u"until leader.last > leader.commit within 1s"_s}) {
-      EXPECT_TRUE(session_.execute(line)) << line.toStdString();
-    }
-    for (std::uint32_t no = 1; no <= 3; ++no) {
-      if (session_.world().member(no).running().raft.is_leader()) leader_ = no;
-    }
-    session_.execute(u"crash n"_s + q(leader_));
+    EXPECT_TRUE(session_.open(QString::fromStdString(*bug_catalog::find_museum_script("19179"))));
+    session_.play_to_harm();
+    shell_.headline()->why()->click();
+    while (session_.explainer().has_work()) QApplication::processEvents();
   }
 
-  bool has_mark(const char* number) {
-    const auto& parts = shell_.cluster()->picture().parts;
-    return std::ranges::any_of(
-        parts, [&](const ShapeGroup& part) { return part.name == std::string("cause ") + number; });
+  void press(std::string_view words) {
+    const std::vector<Item>& items = shell_.why()->picture().items;
+    const auto found = std::ranges::find_if(
+        items, [&](const Item& one) { return one.name.find(words) != std::string::npos; });
+    ASSERT_NE(found, items.end()) << shell_.why()->picture().text_twin();
+    shell_.why()->act_on(static_cast<int>(found - items.begin()));
+    QApplication::processEvents();
+  }
+
+  bool shows(const QString& panel) { return shell_.panel(panel)->isVisible(); }
+
+  bool has_marker() {
+    return std::ranges::count(shell_.cluster()->picture().parts, "cause 1", &ShapeGroup::name) > 0;
   }
 
   QApplication& application_ = testing::application();
   Session session_;
   Theme theme_;
   WindowShell shell_{&session_, &theme_, nullptr};
-  std::uint32_t leader_ = 0;
 };
 
-TEST_F(WhyInOverview, ClickingACauseJumpsToItsStepAndTheWhyPanelKeepsItsExplanation) {
-  const std::size_t crashed = session_.position();
-  shell_.headline()->why()->click();
-  ASSERT_TRUE(shell_.why()->isVisible());
-  EXPECT_FALSE(shell_.why()->answer().text.empty());
-  ASSERT_GE(shell_.why()->causes().size(), 3U);
-  EXPECT_TRUE(has_mark("1"));
+TEST_F(WhyAboutABug, ALinkMovesTheWholeWindowAndEscapeBringsTheLayoutBack) {
+  EXPECT_TRUE(shows(u"why"_s) && shows(u"messages"_s) && has_marker());
 
-  shell_.why()->causes().front()->click();
+  press("Faulty line");
 
-  EXPECT_EQ(session_.position(), shell_.why()->answer().causes.front().position);
-  EXPECT_EQ(shell_.why()->answer().causes.back().position, crashed);
+  EXPECT_TRUE(shows(u"why"_s) && shows(u"compare"_s) && shows(u"source"_s));
+  EXPECT_FALSE(shows(u"messages"_s));
+  EXPECT_TRUE(shell_.headline()->source()->text().startsWith(u"store_restore.cc"_s));
+  EXPECT_TRUE(shell_.saved_layouts().isEmpty());
 
-  shell_.headline()->why()->click();
-  EXPECT_FALSE(shell_.why()->isVisible());
-  EXPECT_FALSE(has_mark("1"));
+  EXPECT_TRUE(shell_.leave_overlay());
+
+  EXPECT_FALSE(shows(u"why"_s) || shows(u"compare"_s) || has_marker());
+  EXPECT_TRUE(shows(u"messages"_s));
 }
 
-TEST_F(WhyInOverview, LongAnswersWrapInsteadOfLeavingThePanel) {
-  shell_.headline()->why()->click();
+TEST_F(WhyAboutABug, TheAnswerGoesAlongToAnotherLayoutAndEndsWhenItsPanelIsClosed) {
+  press("Faulty line");
+  shell_.show_layout(*find_layout("storage")->layout);
   QApplication::processEvents();
+  EXPECT_TRUE(shows(u"why"_s) && shows(u"storage"_s));
+  EXPECT_FALSE(shows(u"compare"_s));
 
-  const WhyPanel& panel = *shell_.why();
-  ASSERT_FALSE(panel.causes().empty());
-  for (const CauseRow* row : panel.causes()) {
-    EXPECT_LE(row->mapTo(&panel, QPoint(row->width(), 0)).x(), panel.width());
-  }
+  shell_.dock_area()->close_panel(u"why"_s);
+  QApplication::processEvents();
+  EXPECT_FALSE(session_.explainer().is_open());
 }
 
-TEST_F(WhyInOverview, TheWhatIfButtonReplaysWithoutTheCrashOnANewBranch) {
-  shell_.headline()->why()->click();
-  ASSERT_EQ(shell_.why()->what_if().size(), 1U);
-
-  shell_.why()->what_if().front()->click();
-
-  EXPECT_EQ(session_.timeline().branch(), 1U);
-  EXPECT_TRUE(session_.world().member(leader_).up());
-  EXPECT_TRUE(session_.undo());
-  EXPECT_FALSE(session_.world().member(leader_).up());
+TEST_F(WhyAboutABug, CopyPutsTheReportOnTheClipboard) {
+  press("Copy as a report");
+  EXPECT_TRUE(QApplication::clipboard()->text().contains(u"store_restore.cc"_s));
 }
 
 }  // namespace

@@ -13,7 +13,6 @@
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/picture_panel.h"
-#include "gui/qt/panels/why_panel.h"
 #include "gui/qt/render.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "tests/gui/application.h"
@@ -139,15 +138,12 @@ TEST_F(WindowTest, TabCompletesInTheConsole) {
   EXPECT_EQ(line->text(), u"partition "_s);
 }
 
-TEST_F(WindowTest, F4OpensTheWhyPanelWhichLinksToTheDecidingConditionsInTheCode) {
+TEST_F(WindowTest, F4OpensTheWhyPanelAndTheInspectorListsTheDecidingConditions) {
   session_->execute(u"until leader != none within 5s"_s);
   key(Qt::Key_F4);
   ASSERT_TRUE(window_->shell().why()->isVisible());
-  const auto buttons = window_->shell().why()->findChildren<QAbstractButton*>();
-  const auto conditions =
-      std::ranges::find(buttons, u"The conditions in the code"_s, &QAbstractButton::text);
-  ASSERT_NE(conditions, buttons.end());
-  QTest::mouseClick(*conditions, Qt::LeftButton);
+  window_->shell().raise_panel(u"inspector"_s);
+  window_->shell().inspector()->setCurrentIndex(1);
   QCoreApplication::processEvents();
   QCoreApplication::processEvents();
   EXPECT_TRUE(window_->shell().inspector()->why_label()->text().contains(u"decided by"_s));

@@ -1,4 +1,4 @@
-// Tests the rules that all registered views share, and the Messages, Compare and Metrics views, the timeline's
+// Tests the rules that all registered views share, and the Messages and Metrics views, the timeline's
 // grouping, and what the views show of crashed members and learners.
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/invariant_status.h"
@@ -176,32 +176,6 @@ TEST(MessagesView, ShowsFaultsAndMessagesInFlightOrLost) {
   ASSERT_TRUE(names(sent, "c1 to n1: put a 1 (put a 1), in flight"));
   run.run("perform drop " + item_named(sent, "in flight")->ref.text);
   EXPECT_TRUE(names(run.draw("messages"), "put a 1), lost at step"));
-}
-
-TEST(CompareView, ShowsTheCrashThatOnlyOneBranchHasAndOmitsSharedSteps) {
-  ShownRun run;
-  run.run("repeat 8 put k %\nsettle");
-  const std::size_t fork = run.timeline().position();
-  run.run(text("compact 8 --batch-limit 2\nrun 1s\njump {}", fork));
-  run.run("compact 8 --batch-limit 2 --crash n1\nrestart n1\nrun 1s");
-  const Picture picture = run.draw("compare", {900, 400});
-  EXPECT_TRUE(shows(picture, "|crash n1 at compactBefore"));
-  EXPECT_TRUE(shows(picture, "|n1 restarts|1|n1 restarts|0|"));
-  EXPECT_TRUE(shows(picture, "|n1 crashes"));
-  EXPECT_FALSE(shows(picture, "c1 sends n1 a request")) << "both branches begin with it";
-}
-
-TEST(CompareView, ShowsDifferingRecordsFollowsNewStepsAndOffersEveryBranch) {
-  ShownRun run;
-  EXPECT_TRUE(names(run.draw("compare"), "only one branch"));
-  const std::size_t fork = run.timeline().position();
-  run.run(text("put k one\njump {0}\nput k two\njump {0}\nput k three", fork));
-  EXPECT_TRUE(shows(run.draw("compare"), "|n1 record 2|k = three|n1 record 2|k = two|"));
-  run.run("crash n2");
-  EXPECT_TRUE(shows(run.draw("compare"), "|n2 role|down|"));
-  apply_view_action(run.view, item_named(run.draw("compare"), "Compare with main")->view_action);
-  EXPECT_TRUE(shows(run.draw("compare"), "|k = one|"));
-  EXPECT_EQ(item_named(run.draw("compare"), "Switch to")->command, "switch main");
 }
 
 TEST(MetricsView, MarksMetricsThatDifferBetweenMembersAndShowsTheAlert) {

@@ -1,0 +1,259 @@
+#include "gui/scene/why/side_by_side_view.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/word_wrap.h"
+#include "gui/scene/views/view_registry.h"
+
+namespace orrery::scene {
+namespace {
+
+// units: pixels at 100 %
+constexpr double kSideHeading = 24;
+constexpr double kViewTabs = 26;
+
+constexpr const char* kAllViews = "all-views";  // the fold that lists every view
+
+// What an item says, without what differs between any two branches: step numbers and highlights.
+std::string comparable(std::string name) {
+  for (const std::string_view suffix : {kTouchedSuffix, kRelatedSuffix}) {
+    if (const std::size_t at = name.find(suffix); at != std::string::npos)
+      name.erase(at, suffix.size());
+  }
+  for (const std::string_view word : {"step ", "Step ", "steps "}) {
+    for (std::size_t at = name.find(word); at != std::string::npos; at = name.find(word, at)) {
+      at += word.size();
+      name.erase(at, name.find_first_not_of("0123456789,", at) - at);
+    }
+  }
+  return name;
+}
+
+bool is_control(const Item& item) {
+  return item.ref.kind == Ref::Kind::Nothing && (item.is_button || !item.view_action.empty());
+}
+
+std::vector<Item*> differing_items(Picture& picture, const Picture& other) {
+  std::set<std::string> known;
+  for (const Item& item : other.items) known.insert(comparable(item.name));
+  std::vector<Item*> out;
+  for (Item& item : picture.items) {
+    if (!is_control(item) && !known.contains(comparable(item.name))) out.push_back(&item);
+  }
+  return out;
+}
+
+// Where differing items nest, only the outer one gets an outline.
+void mark_items(Picture& picture, const std::vector<Item*>& items) {
+  const Rect bounds(Point(), picture.size);
+  for (Item* item : items) {
+    item->name += kDiffersSuffix;
+    const auto covers = [&](const Item* outer) {
+      return outer->area != item->area && outer->area.contains(item->area);
+    };
+    if (item->area.empty() || std::ranges::any_of(items, covers)) continue;
+    picture.round(item->area.intersected(bounds), Color::None, Color::Warn, 2, 5);
+  }
+}
+
+class SideBySidePainter {
+ public:
+  SideBySidePainter(const RunFacts& run, const Scene& scene)
+      : run_(run),
+        scene_(scene),
+        other_(*scene.other_run),
+        view_(picture_row(other_.view)),
+        canvas_(scene) {}
+
+  Picture draw() {
+    y_ = px(6);
+    paragraph(other_.sentence, Color::Text, Face::LabelStrong);
+    paragraph(other_.difference, Color::Bad, Face::Dense);
+    draw_view_tabs();
+    const auto [left, right] = halves();
+    const Size size(left.width(), left.height() - px(kSideHeading));
+    const bool fits = size.width() >= px(kSmallestPanel.width() / 2) && size.height() >= px(40);
+    if (!fits) return canvas_.finish({});
+    Picture own = view_.draw(run_, own_scene(size));
+    Picture theirs = view_.draw(*other_.facts, other_scene(size));
+    const std::vector<Item*> only_own = differing_items(own, theirs);
+    const std::vector<Item*> only_theirs = differing_items(theirs, own);
+    const bool differs = !only_own.empty() || !only_theirs.empty();
+    mark_items(own, only_own);
+    mark_items(theirs, only_theirs);
+    // Both sides have one ViewState, so they scroll and zoom together.
+    canvas_.picture().gestures = own.gestures;
+    draw_heading(left, other_.own_title, run_.timeline().position(), {});
+    draw_heading(right, other_.title, other_.facts->timeline().position(), other_.switch_command);
+    place(std::move(own), left, other_.own_title);
+    place(without_commands(std::move(theirs)), right, other_.title);
+    return canvas_.finish(
+        text("{}{}; {}", view_.title, view_.of_one ? text(" of n{}", scene_.member) : "",
+             differs ? "differences are outlined" : "no difference at this step"));
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+
+  // The views need the room more than a third line does. The item has the whole text.
+  void paragraph(const std::string& words, Color color, Face face) {
+    if (words.empty()) return;
+    Rect line = canvas_.line_at(y_, px(18));
+    std::vector<std::string> lines =
+        wrapped(*scene_.metrics.measurer, words, face, line.width() - 2);
+    if (lines.size() > 2) lines = {lines[0], lines[1] + " " + lines[2]};
+    const double height = line.height() * static_cast<double>(lines.size());
+    canvas_.picture().item({.area = canvas_.line_at(y_, height), .name = words});
+    for (const std::string& one : lines) {
+      canvas_.write(line, one, color, face);
+      line.translate(0, line.height());
+    }
+    y_ += height + px(2);
+  }
+
+  // Returns false if the tab does not fit into `line`.
+  bool draw_tab(Rect& line, const WhyButton& tab, bool is_chosen) {
+    const double width = canvas_.text_width(tab.label, Face::DenseStrong) + px(14);
+    if (width > line.width()) return false;
+    const Rect at(line.left(), line.top() + px(2), width, line.height() - px(4));
+    if (is_chosen) canvas_.picture().round(at, Color::Faint);
+    canvas_.write(at, tab.label, is_chosen ? Color::Text : Color::Accent,
+                  is_chosen ? Face::DenseStrong : Face::Dense, Align::Centre);
+    canvas_.picture().item({.area = at, .name = tab.label, .view_action = tab.action});
+    line = from_x(line, at.right());
+    return true;
+  }
+
+  // One row with the shown view and as many others as fit. The fold adds the rest, and the other branches.
+  void draw_view_tabs() {
+    const bool shows_all = scene_.view.opened.contains(kAllViews);
+    Rect line = canvas_.line_at(y_, px(kViewTabs));
+    canvas_.link(line, "Close", {.name = "Close side by side", .view_action = "why uncompare"});
+    canvas_.link(line, shows_all ? "Fewer" : "More",
+                 {.name = shows_all ? "Fewer views" : "More views and branches",
+                  .view_action = text("toggle {}", kAllViews)});
+    std::vector<WhyButton> tabs;
+    for (const PictureRow& row : picture_rows()) {
+      if (row.draw != draw_side_by_side) tabs.push_back({row.title, text("why view {}", row.name)});
+    }
+    tabs.insert(tabs.end(), other_.other_branches.begin(), other_.other_branches.end());
+    double reserved = canvas_.text_width(view_.title, Face::DenseStrong) + px(14);
+    for (const WhyButton& tab : tabs) {
+      const bool is_shown = tab.label == view_.title;
+      if (is_shown) reserved = 0;
+      const double width = canvas_.text_width(tab.label, Face::DenseStrong) + px(14);
+      if (!shows_all && width + reserved > line.width()) continue;
+      if (draw_tab(line, tab, is_shown) || y_ + px(2 * kViewTabs) > canvas_.height()) continue;
+      y_ += px(kViewTabs);
+      line = canvas_.line_at(y_, px(kViewTabs));
+      draw_tab(line, tab, is_shown);
+    }
+    y_ += px(kViewTabs + 1);
+  }
+
+  // In a narrow panel the two sides are above each other.
+  std::pair<Rect, Rect> halves() {
+    const double width = canvas_.width();
+    const double height = std::max(0.0, canvas_.height() - y_);
+    if (width < 2 * px(kSmallestPanel.width())) {
+      return {Rect(0, y_, width, height / 2), Rect(0, y_ + height / 2, width, height / 2)};
+    }
+    canvas_.picture().box(Rect(width / 2 - 1, y_, 2, height), Color::Line);
+    return {Rect(0, y_, width / 2 - 1, height), Rect(width / 2 + 1, y_, width / 2 - 1, height)};
+  }
+
+  Scene own_scene(Size size) const {
+    Scene out = scene_;
+    out.viewport_size = size;
+    out.visible = Rect(Point(), size);
+    out.causes.clear();
+    out.badges.clear();
+    return out;
+  }
+
+  Scene other_scene(Size size) const {
+    const sim::World& now = other_.facts->timeline().world();
+    return {.now = now,
+            .before = other_.before,
+            .selected = scene_.selected,
+            .member = std::min(scene_.member, now.member_count()),
+            .detail = scene_.detail,
+            .metrics = scene_.metrics,
+            .viewport_size = size,
+            .visible = Rect(Point(), size),
+            .view = scene_.view,
+            .steps = other_.steps,
+            .hides_commit = scene_.hides_commit,
+            .hidden_faults = scene_.hidden_faults};
+  }
+
+  void draw_heading(const Rect& side, const std::string& title, std::size_t position,
+                    const std::string& switch_command) {
+    const Rect band(side.left(), side.top(), side.width(), px(kSideHeading));
+    canvas_.picture().box(band, Color::Faint);
+    Rect line = band.adjusted(px(12), 0, -px(12), 0);
+    const std::string step = "step " + with_commas(position);
+    canvas_.picture().item({.area = band, .name = text("{}, {}", title, step)});
+    if (!switch_command.empty()) {
+      const std::string label =
+          canvas_.fitting({"Switch to this run", "Switch"}, line.width() / 3, Face::DenseStrong);
+      canvas_.link(line, label, {.name = "Switch to this run", .command = switch_command});
+    }
+    const double end = canvas_.write(line, title, Color::Text, Face::LabelStrong);
+    canvas_.write(from_x(line, std::min(line.right(), end + px(8))), step, Color::Muted);
+  }
+
+  // Commands and selections refer to the current branch, where the same number may mean something else.
+  static Picture without_commands(Picture picture) {
+    for (Item& item : picture.items) {
+      item.ref = {};
+      item.command.clear();
+      item.is_button = false;
+    }
+    picture.fields.clear();
+    return picture;
+  }
+
+  void place(Picture picture, const Rect& side, const std::string& title) {
+    const Point by = side.top_left() + Point(0, px(kSideHeading));
+    for (Shape& shape : picture.shapes) {
+      shape.at.translate(by);
+      shape.part = -1;
+      canvas_.picture().shapes.push_back(std::move(shape));
+    }
+    for (Item& item : picture.items) {
+      if (!item.area.is_null()) item.area.translate(by);
+      if (!item.along.is_null()) item.along = item.along.translated(by);
+      item.name = text("{}: {}", title, item.name);
+      canvas_.picture().item(std::move(item));
+    }
+    for (TextField& field : picture.fields) {
+      field.area.translate(by);
+      canvas_.picture().fields.push_back(std::move(field));
+    }
+  }
+
+  const RunFacts& run_;
+  const Scene& scene_;
+  const OtherRun& other_;
+  const PictureRow& view_;
+  Canvas canvas_;
+  double y_ = 0;
+};
+
+}  // namespace
+
+Picture draw_side_by_side(const RunFacts& run, const Scene& scene) {
+  if (scene.other_run != nullptr) return SideBySidePainter(run, scene).draw();
+  Canvas canvas(scene);
+  canvas.empty_state(Rect(Point(), scene.viewport_size), "There is only one branch.",
+                     "Go back and do something else, or ask Why? and then What if? This panel "
+                     "shows any view of two branches, with their differences.");
+  return canvas.finish({});
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,33 @@
+// Draws one view twice, for the current branch and for another one at the same moment, and marks what differs. It
+// compares the two pictures' items, so it works for every view and knows none.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "gui/scene/views/run_facts.h"
+#include "gui/scene/why/why_model.h"
+
+namespace orrery::scene {
+
+// Item names end with this where the other side has no such item.
+inline constexpr const char* kDiffersSuffix = "; differs";
+
+struct OtherRun {
+  const RunFacts* facts = nullptr;  // its cursor is at the moment of Scene::now
+  const StepIndex* steps = nullptr;
+  sim::World before;  // at the moment of Scene::before
+  std::string own_title = {};
+  std::string title = {};
+  std::string sentence = {};    // the changed outcome
+  std::string difference = {};  // the first state that differs; may be empty
+  std::string view = {};        // the name of the view that both sides show
+  std::string switch_command = {};
+  std::vector<WhyButton> other_branches = {};
+};
+
+// Shows Scene::other_run at the right.
+Picture draw_side_by_side(const RunFacts& run, const Scene& scene);
+
+}  // namespace orrery::scene

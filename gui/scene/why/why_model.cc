@@ -1,0 +1,26 @@
+#include "gui/scene/why/why_model.h"
+
+namespace orrery::scene {
+
+bool is_alarming(const explain::WhyLink& link) {
+  using enum explain::LinkRole;
+  return link.role == Trigger || link.role == FaultyLine || link.role == Violation ||
+         link.role == Harm;
+}
+
+std::vector<CauseMarker> cause_markers(const WhyModel& model) {
+  std::vector<CauseMarker> out;
+  for (std::size_t i = 0; i < model.answer.links.size(); ++i) {
+    const narration::About& about = model.answer.links[i].about;
+    server::Address at;
+    if (!about.members.empty()) {
+      at = server::member_address(about.members.front());
+    } else if (about.client != 0) {
+      at = server::client_address(about.client);
+    }
+    if (at.no != 0) out.push_back({at, i + 1, model.chosen == i});
+  }
+  return out;
+}
+
+}  // namespace orrery::scene

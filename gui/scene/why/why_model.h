@@ -1,0 +1,45 @@
+// WhyModel is what the window shows of Why?: the answer, how far its tests are, and the link that the user has chosen.
+// The Why? panel lists it, and the cluster, the timeline and the Source panel mark its links.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "sim/explain/answer.h"
+
+namespace orrery::scene {
+
+// A button. Its view action starts with "why", and gui/session/explainer.h lists them all.
+struct WhyButton {
+  std::string label;
+  std::string action;
+};
+
+struct WhyModel {
+  enum class Tests : std::uint8_t { Done, Running, Canceled };
+
+  explain::WhyAnswer answer = {};
+  std::string problem = {};  // why there is no answer; empty if there is one
+  Tests tests = Tests::Done;
+  unsigned percent_done = 0;
+  std::optional<std::size_t> chosen =
+      {};  // an index into the links, while the cursor is at its step
+  std::vector<WhyButton> other_questions = {};
+  bool is_playing = false;
+  bool is_copied = false;
+
+  // Null if none is chosen.
+  const explain::WhyLink* chosen_link() const { return chosen ? &answer.links[*chosen] : nullptr; }
+};
+
+// Whether the link is about something that went wrong, and is drawn in the color of a fault.
+bool is_alarming(const explain::WhyLink& link);
+
+// The markers for Scene::causes, numbered like the links.
+std::vector<CauseMarker> cause_markers(const WhyModel& model);
+
+}  // namespace orrery::scene

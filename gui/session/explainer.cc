@@ -1,0 +1,227 @@
+#include "gui/session/explainer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/scene/why/why_topic.h"
+#include "gui/session/controller.h"
+#include "gui/session/side_by_side.h"
+#include "script/console/runs/run_file.h"
+
+namespace orrery::gui {
+namespace {
+
+using explain::WhyTopic;
+using Tests = scene::WhyModel::Tests;
+
+// About 10 ms, so that the window keeps up with the mouse.
+constexpr std::size_t kStepsTestedAtOnce = 1'500;
+
+}  // namespace
+
+Explainer::Explainer(Controller& host) : host_(host) {}
+Explainer::~Explainer() = default;
+
+void Explainer::open() {
+  if (host_.is_busy()) return;
+  is_open_ = true;
+  ask(choose_question());
+}
+
+void Explainer::close() {
+  if (!is_open_ && featured_.empty()) return;
+  is_open_ = false;
+  is_stale_ = false;
+  model_ = {};
+  job_.reset();
+  link_.reset();
+  featured_.clear();
+  if (other_ && !other_->branch()) other_.reset();
+  changed();
+}
+
+// The earliest step whose violation still stands, which the banner shows.
+std::optional<std::size_t> Explainer::violation_step() const {
+  std::optional<std::size_t> out;
+  if (host_.lab().keeps_secret()) return out;
+  for (const scene::CheckStatus& one : host_.checks()) {
+    if (one.state != scene::CheckStatus::State::Broken || one.invariant.empty()) continue;
+    out = std::min(out.value_or(SIZE_MAX), one.since.value_or(host_.position()));
+  }
+  return out;
+}
+
+Result<explain::WhyQuestion> Explainer::choose_question() const {
+  if (host_.lab_player().hidden_faults().until != 0) {
+    return fail(Errc::InvalidState,
+                "this part of the lab asks you to find the faults, so Why? waits until you have");
+  }
+  if (host_.position() == 0) return fail(Errc::NotFound, "nothing has happened yet; take a step");
+  const sim::Timeline& timeline = host_.timeline();
+  // Users select a member to keep the panels on it, and that says nothing about a later step.
+  const bool is_pin = selected_.kind == scene::Ref::Kind::Member &&
+                      (selected_at_ != host_.stand() || host_.tells_exact_step_);
+  if (const auto topic = is_pin ? std::nullopt : scene::topic_of(selected_)) {
+    if (auto question = explain::ask_why(timeline, *topic)) return question;
+  }
+  if (harm_ && harm_->at == host_.stand()) return harm_->answer.question;
+  // A banner that the last command raised is bigger news than the headline above it.
+  const std::size_t since = violation_step().value_or(0);
+  if (since > host_.base().steps() && since < host_.position()) {
+    if (auto question = explain::ask_why(timeline, {.kind = WhyTopic::Kind::Violation}))
+      return question;
+  }
+  const std::size_t told = since == host_.position() ? since : host_.cursor_narration().position;
+  const WhyTopic step{.step = told == 0 ? host_.position() : told};
+  // ask_why() would check the invariants of the whole run again, which the banner has done.
+  return since == 0 ? explain::question_about(timeline, step) : explain::ask_why(timeline, step);
+}
+
+// A lab that asks the student to find a bug or a missing rule must not have Why? point at the line.
+explain::WhyOptions Explainer::options() const {
+  return {.programs = host_.session().interpreter().programs(),
+          .finds_faulty_line = !host_.lab().keeps_secret()};
+}
+
+void Explainer::ask(Result<explain::WhyQuestion> question) {
+  is_stale_ = false;
+  is_held_ = false;
+  asked_at_ = host_.stand();
+  asked_length_ = host_.branch().length();
+  link_.reset();
+  model_ = {};
+  job_.reset();
+  if (question && harm_ && harm_->length == asked_length_ && harm_->at.branch == asked_at_.branch &&
+      harm_->answer.question == *question) {
+    model_.answer = harm_->answer;
+  } else if (question) {
+    job_.emplace(host_.timeline(), *std::move(question), options());
+    take_answer();
+  } else {
+    model_.problem = text("Why? cannot answer here: {}.", question.error().detail);
+  }
+  changed();
+}
+
+// The tests replace the links, so the chosen one is found again by its step.
+void Explainer::take_answer() {
+  const std::size_t step = link_ ? model_.answer.links[*link_].step : 0;
+  model_.answer = job_->answer();
+  model_.tests = job_->is_done() ? Tests::Done : Tests::Running;
+  if (job_->is_done()) job_.reset();
+  const auto& links = model_.answer.links;
+  const auto same = std::ranges::find(links, step, &explain::WhyLink::step);
+  const bool is_kept = link_ && same != links.end();
+  link_ = is_kept ? std::optional(static_cast<std::size_t>(same - links.begin())) : std::nullopt;
+}
+
+bool Explainer::has_work() const {
+  return is_open_ && (is_stale_ || (job_ && model_.tests == Tests::Running));
+}
+
+void Explainer::advance() {
+  if (!has_work() || host_.is_busy()) return;
+  if (is_stale_) return ask(choose_question());
+  job_->advance(kStepsTestedAtOnce);
+  model_.percent_done = job_->percent_done();
+  if (!job_->is_done()) return;
+  take_answer();
+  changed();
+}
+
+void Explainer::offer_questions() {
+  model_.other_questions.clear();
+  if (!is_open_ || is_stale_) return;
+  if (is_held_ && !model_.chosen) {
+    const bool has_topic = scene::topic_of(selected_).has_value();
+    model_.other_questions.push_back(
+        {has_topic ? "Ask about the selection instead" : "Ask about this step instead", "why ask"});
+  }
+  if (!explains_violation() && violation_step())
+    model_.other_questions.push_back({"Why was an invariant violated?", "why violation"});
+}
+
+void Explainer::changed() {
+  const bool is_there = link_ && model_.answer.links[*link_].step == host_.position();
+  model_.chosen = is_there ? link_ : std::nullopt;
+  offer_questions();
+  host_.cursor_narration_.reset();
+  host_.notify(Controller::Change::Explanation);
+}
+
+void Explainer::follow_cursor() {
+  follow_branch();
+  if (!is_open_) return;
+  const bool is_same_run =
+      asked_at_.branch == host_.branch().name && asked_length_ == host_.branch().length();
+  if (!is_same_run) {
+    link_.reset();
+    is_held_ = false;
+  }
+  is_stale_ = !is_held_;
+  if (link_ && model_.answer.links[*link_].step != host_.position()) model_.is_playing = false;
+  changed();
+}
+
+void Explainer::follow_selection(const scene::Ref& item) {
+  selected_at_ = host_.stand();
+  if (std::exchange(selected_, item) == item && item.kind != scene::Ref::Kind::Member) return;
+  if (item.member != 0) member_ = 0;
+  if (!is_open_) return;
+  is_stale_ = !is_held_;
+  changed();
+}
+
+void Explainer::reset() {
+  other_.reset();
+  harm_.reset();
+  selected_ = {};
+  job_.reset();
+  link_.reset();
+  model_ = {};
+  is_held_ = false;
+  is_stale_ = is_open_;
+  featured_.clear();
+  branch_ = host_.timeline().branch();
+}
+
+// The harm is what differs from the run with the fix, so finding it takes the whole answer.
+std::optional<std::size_t> Explainer::find_harm() {
+  auto question = explain::ask_why(host_.timeline(), {.kind = WhyTopic::Kind::Violation});
+  if (!question) return std::nullopt;
+  explain::WhyAnswer answer;
+  host_.work("Looking for the harm.", [&](const ProgressCallback& progress_callback) {
+    answer = explain::answer_why(host_.timeline(), *question, options(), progress_callback);
+  });
+  if (!answer.is_complete || answer.links.empty()) return question->position;
+  const std::size_t step = answer.links.back().step;
+  harm_ = {{host_.branch().name, step}, host_.branch().length(), std::move(answer)};
+  host_.cursor_narration_.reset();
+  return step;
+}
+
+const explain::WhyLink* Explainer::headline_link() const {
+  if (link_ && model_.answer.links[*link_].step == host_.position())
+    return &model_.answer.links[*link_];
+  return harm_ && harm_->at == host_.stand() ? &harm_->answer.links.back() : nullptr;
+}
+
+bool Explainer::explains_violation() const {
+  return is_open_ && model_.answer.question.topic.kind == WhyTopic::Kind::Violation;
+}
+
+std::string Explainer::report() {
+  if (!is_open_ || !model_.problem.empty() || host_.is_busy()) return {};
+  sim::Timeline whole = host_.timeline();
+  (void)whole.jump(host_.branch().length());
+  std::string script;
+  host_.work("Writing the report.", [&](const ProgressCallback& progress_callback) {
+    script = script::run_as_script(whole, progress_callback);
+  });
+  model_.is_copied = true;
+  changed();
+  return explain::to_markdown(model_.answer, script);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,126 @@
+// Explainer is Why?, What if? and side by side for both front ends: it chooses the question, runs its tests in slices,
+// and says what the window shows for the link that the user has chosen. It never changes the run. An action that must
+// move the cursor returns the command for that.
+//
+// A front end passes every view action that starts with "why" to apply(), calls advance() between repaints while
+// has_work(), and shows the Why? panel and featured_panels() whenever it is notified.
+//   why link N       show link N, counted from 1     why without STEP   What if?, side by side
+//   why play, pause  go through the links            why compare NAME   another branch, side by side
+//   why tick         the next link, while playing    why view NAME      the view on both sides
+//   why cancel, test stop or resume the tests        why uncompare      close side by side
+//   why ask          ask about the cursor again      why violation      ask about the first violation
+// The front end handles `why copy` itself, with report().
+//   also in: explainer_actions.cc
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "gui/scene/why/why_model.h"
+#include "gui/session/status_text.h"
+#include "sim/explain/why_job.h"
+
+namespace orrery::gui {
+
+class Controller;
+class SideBySide;
+
+inline constexpr std::string_view kWhyPanel = "why";
+inline constexpr std::string_view kSideBySidePanel = "compare";
+// While the links play, the front end applies "why tick" at this interval.
+inline constexpr int kLinkTickMillis = 3'000;
+
+class Explainer {
+ public:
+  explicit Explainer(Controller& host);
+  ~Explainer();
+
+  // -- Actions
+  // Asks about the selected item, or else about what the headline says.
+  void open();
+  void close();
+  // Returns a console command to run, or nothing. Unknown actions change nothing.
+  std::string apply(std::string_view action);
+  // Does one slice of work: asks again if the question is stale, or else tests causes.
+  void advance();
+  // Returns false if there is no such branch other than the current one.
+  bool compare_with(std::string_view branch);
+  // Gives the window back to the user's layout, and keeps the answer.
+  void stop_featuring();
+  // The answer in Markdown, with a script that reproduces the run.
+  std::string report();
+  // Finds the step at which a client first saw the harm of the branch's first violation. The headline reports the
+  // harm there, and Why? asks about it.
+  std::optional<std::size_t> find_harm();
+
+  // -- Queries
+  bool is_open() const { return is_open_; }
+  bool has_work() const;
+  const scene::WhyModel& model() const { return model_; }
+  // The panels that replace the user's layout, from the top; usually none.
+  const std::vector<std::string>& featured_panels() const { return featured_; }
+  // The link that the headline reports, or null.
+  const explain::WhyLink* headline_link() const;
+  // The member that the chosen link is about, or 0.
+  std::uint32_t shown_member() const { return headline_link() == nullptr ? 0 : member_; }
+  // Whether the open answer is about a violation, which makes the violation's banner redundant.
+  bool explains_violation() const;
+  // Adds the answer to the scene of a panel, and the other run if that is the side-by-side panel.
+  void complete(scene::Scene& scene, std::string_view panel);
+
+  // -- For the controller
+  void follow_cursor();
+  // The web app keeps its own selection, and passes it in too.
+  void follow_selection(const scene::Ref& item);
+  // Another timeline has replaced the one that was explained.
+  void reset();
+
+ private:
+  struct Harm {
+    CursorPosition at;
+    std::size_t length = 0;  // of the branch
+    explain::WhyAnswer answer;
+  };
+
+  // -- explainer.cc
+  Result<explain::WhyQuestion> choose_question() const;
+  std::optional<std::size_t> violation_step() const;
+  explain::WhyOptions options() const;
+  void ask(Result<explain::WhyQuestion> question);
+  void take_answer();
+  void offer_questions();
+  void changed();
+
+  // -- explainer_actions.cc
+  std::string show_link(std::size_t index);
+  void feature_link(const explain::WhyLink& link);
+  std::string play_next_link();
+  std::string what_if(std::size_t step);
+  void follow_branch();
+
+  Controller& host_;
+  bool is_open_ = false;
+  scene::WhyModel model_;
+  std::optional<explain::WhyJob> job_;
+  bool is_stale_ = false;
+  // Once the user has clicked into an answer, it stays while they look around. Until then it follows the cursor.
+  bool is_held_ = false;
+  CursorPosition asked_at_;
+  std::size_t asked_length_ = 0;  // of the branch
+
+  scene::Ref selected_;
+  CursorPosition selected_at_;
+  std::optional<Harm> harm_;
+
+  std::optional<std::size_t> link_;  // the last one that the user chose
+  std::uint32_t member_ = 0;
+  std::vector<std::string> featured_;
+  std::unique_ptr<SideBySide> other_;
+  sim::BranchId branch_ = 0;  // the user's, as `other_` knows it
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,159 @@
+// Carries out what the user clicks in Why? and in side by side, and decides which panels show it.
+#include <algorithm>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/session/controller.h"
+#include "gui/session/explainer.h"
+#include "gui/session/side_by_side.h"
+
+namespace orrery::gui {
+namespace {
+
+// Returns an empty name unless there is such a view, and two of it can be shown side by side.
+std::string comparable_view(std::string_view name) {
+  const scene::PictureRow* row = scene::find_picture_row(name);
+  return row == nullptr || row->name == kSideBySidePanel ? "" : row->name;
+}
+
+// The current branch's parent, or else the newest branch.
+sim::BranchId nearest_branch(const sim::Timeline& timeline) {
+  return timeline.branch() != 0 ? branch_of(timeline).parent : timeline.branches().size() - 1;
+}
+
+std::uint32_t member_of(const explain::WhyLink& link) {
+  return link.about.members.empty() ? 0 : link.about.members.front();
+}
+
+}  // namespace
+
+std::string Explainer::apply(std::string_view action) {
+  const std::vector<std::string_view> words = split_fields(action);
+  if (words.size() < 2 || words[0] != kWhyPanel || host_.is_busy()) return {};
+  const std::string_view verb = words[1];
+  const std::string_view argument = words.size() > 2 ? words[2] : std::string_view();
+  if (verb == "tick") return model_.is_playing ? play_next_link() : "";
+  model_.is_playing = verb == "play" && model_.answer.links.size() > 1;
+  if (verb == "play") return show_link(0);
+  if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
+  if (verb == "without") return what_if(leading_number<std::size_t>(argument));
+  if (verb == "ask") open();
+  if (verb == "violation" && is_open_)
+    ask(explain::ask_why(host_.timeline(), {.kind = explain::WhyTopic::Kind::Violation}));
+  if (verb == "cancel" && job_) model_.tests = scene::WhyModel::Tests::Canceled;
+  if (verb == "test" && job_) model_.tests = scene::WhyModel::Tests::Running;
+  if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
+  if (verb == "uncompare") featured_.clear();
+  if (verb == "view" && other_ && !comparable_view(argument).empty())
+    other_->show_view(comparable_view(argument));
+  changed();
+  return {};
+}
+
+void Explainer::stop_featuring() {
+  if (featured_.empty()) return;
+  featured_.clear();
+  model_.is_playing = false;
+  changed();
+}
+
+// -- links
+
+std::string Explainer::show_link(std::size_t index) {
+  if (index >= model_.answer.links.size() || is_stale_) return {};
+  const explain::WhyLink& link = model_.answer.links[index];
+  is_held_ = true;
+  link_ = index;
+  member_ = member_of(link);
+  feature_link(link);
+  const std::string command = link.step == host_.position() ? "" : text("jump {}", link.step);
+  changed();
+  return command;
+}
+
+// From the faulty line on, the link's view is shown beside the same run with the fix.
+void Explainer::feature_link(const explain::WhyLink& link) {
+  const explain::WhyAnswer& answer = model_.answer;
+  const auto& difference = answer.first_difference;
+  const bool shows_difference = difference && link.role == explain::LinkRole::FaultyLine;
+  const std::string view = comparable_view(
+      shows_difference && !difference->panel.empty() ? difference->panel : link.panel);
+  featured_ = {link.panel.empty() ? "cluster" : link.panel};
+  if (answer.with_fix && link.step > answer.with_fix->fork && !view.empty()) {
+    if (!other_ || other_->switch_command() != answer.with_fix->command)
+      other_ = std::make_unique<SideBySide>(host_, *answer.with_fix);
+    other_->show_view(view);
+    other_->show_difference(shows_difference ? difference->sentence : "");
+    featured_ = {std::string(kSideBySidePanel)};
+  }
+  const bool has_code = !link.file.empty() || !host_.world().config().program.empty();
+  if (has_code && featured_.front() != "source") featured_.emplace_back("source");
+}
+
+std::string Explainer::play_next_link() {
+  const std::size_t next = link_ ? *link_ + 1 : 0;
+  model_.is_playing = next + 1 < model_.answer.links.size();
+  return show_link(next);
+}
+
+// -- side by side
+
+// Goes to the outcome, because that is where the two runs are meant to differ.
+std::string Explainer::what_if(std::size_t step) {
+  if (!is_open_ || is_stale_ || model_.answer.links.empty()) return {};
+  Result<explain::Counterfactual> other;
+  host_.work("Replaying the run.", [&](const ProgressCallback& /*progress_callback*/) {
+    other = explain::what_if_without(host_.timeline(), step, &model_.answer.question,
+                                     {.programs = options().programs});
+  });
+  if (!other) {
+    host_.refuse(other.error().detail);
+    return {};
+  }
+  const explain::WhyLink& outcome = model_.answer.links.back();
+  other_ = std::make_unique<SideBySide>(host_, *other);
+  const bool is_request = model_.answer.question.topic.kind == explain::WhyTopic::Kind::Request;
+  const std::string view = comparable_view(outcome.panel);
+  if (!is_request && !view.empty()) other_->show_view(view);
+  is_held_ = true;
+  link_ = model_.answer.links.size() - 1;
+  member_ = member_of(outcome);
+  featured_ = {std::string(kSideBySidePanel)};
+  const std::string command = outcome.step == host_.position() ? "" : text("jump {}", outcome.step);
+  changed();
+  return command;
+}
+
+bool Explainer::compare_with(std::string_view branch) {
+  for (const BranchRow& row : host_.branches()) {
+    if (row.name != branch || row.is_current) continue;
+    if (!other_ || other_->branch() != row.no) other_ = std::make_unique<SideBySide>(host_, row.no);
+    return true;
+  }
+  return false;
+}
+
+// After a switch, the branch that the user has left takes the other side.
+void Explainer::follow_branch() {
+  const sim::BranchId left = std::exchange(branch_, host_.timeline().branch());
+  if (left == branch_ || !other_) return;
+  const std::string view = other_->view();
+  other_ = std::make_unique<SideBySide>(host_, left);
+  other_->show_view(view);
+}
+
+void Explainer::complete(scene::Scene& scene, std::string_view panel) {
+  // A repaint during a long command may see a timeline that the answer is not about.
+  if (host_.is_busy() && panel != kWhyPanel) return;
+  if (is_open_) {
+    scene.why = &model_;
+    scene.causes = scene::cause_markers(model_);
+  }
+  if (panel != kSideBySidePanel) return;
+  if (!other_ && host_.timeline().branches().size() > 1)
+    other_ = std::make_unique<SideBySide>(host_, nearest_branch(host_.timeline()));
+  if (other_) scene.other_run = &other_->follow();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,46 @@
+#include "gui/session/main_event.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+namespace orrery::gui {
+namespace {
+
+// In ascending order. Of two equally important steps, the later one is reported.
+enum class Importance : std::uint8_t {
+  None,
+  Landmark,
+  Setback,  // a leader loses its quorum, or an election fails
+  NewLeader,
+  Result,  // of the user's request, or a fault that was waiting for its moment
+  Panic,
+};
+
+Importance importance_of(const narration::Landmark& mark) {
+  if (mark.kind == "panics" || mark.kind == "cannot-start") return Importance::Panic;
+  const bool is_elected = mark.kind == "leads" || mark.kind == "two-lead" ||
+                          mark.kind == "program-leads" || mark.kind == "program-leads-too";
+  if (is_elected) return Importance::NewLeader;
+  return mark.tone == narration::Tone::Lost ? Importance::Setback : Importance::Landmark;
+}
+
+}  // namespace
+
+std::size_t main_event(const narration::BranchSummary& summary, std::size_t from, std::size_t to) {
+  std::pair best(Importance::None, std::size_t{0});
+  const auto offer = [&](Importance importance, std::size_t step) {
+    if (step > from && step <= to) best = std::max(best, {importance, step});
+  };
+  for (const narration::Landmark& mark : summary.landmarks())
+    offer(importance_of(mark), mark.position);
+  for (const narration::Landmark& fault : summary.faults())
+    offer(std::max(importance_of(fault), Importance::Result), fault.position);
+  for (const narration::Bar& call : summary.calls()) {
+    const bool is_awaited = call.from > from || call.tone == narration::Tone::Lost;
+    offer(is_awaited ? Importance::Result : Importance::Setback, call.to);
+  }
+  return best.first != Importance::None ? best.second : summary.stop_before(to + 1);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,266 @@
+// Tests Why?, What if? and side by side as both front ends drive them: by the items of their pictures.
+#include "gui/session/explainer.h"
+
+#include <algorithm>
+
+#include "gui/scene/queries/search_by_name.h"
+#include "gui/scene/source/source_workspace.h"
+#include "gui/scene/why/why_view.h"
+#include "host/bug_catalog/museum_scripts.h"
+#include "tests/gui/session/headless_controller.h"
+
+namespace orrery::gui {
+namespace {
+
+using ::testing::ContainsRegex;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+class WhyInTheWindow : public ::testing::Test {
+ protected:
+  Explainer& why() { return on_.explainer(); }
+
+  void open_bug(std::string_view issue) {
+    ASSERT_TRUE(on_.open({bug_catalog::find_museum_script(issue).value()}));
+    on_.play_to_harm();
+  }
+
+  // n3 is the example's leader.
+  void time_out_a_put() {
+    on_.explore();
+    on_.type("partition n3");
+    on_.execute("put /registry/nodes/node-1 v9 --endpoints=n3");
+  }
+
+  void finish() {
+    while (on_.run_deferred() || why().has_work()) why().advance();
+  }
+
+  void ask() {
+    finish();
+    why().open();
+    finish();
+  }
+
+  scene::Picture draw(std::string_view panel, scene::Size size = {1000, 900}) {
+    scene::Scene scene{.now = on_.world(),
+                       .before = on_.base(),
+                       .selected = on_.selected(),
+                       .member = on_.member_for(scene::MemberTopic::Store),
+                       .viewport_size = size,
+                       .view = view_,
+                       .steps = &on_.steps()};
+    why().complete(scene, panel);
+    if (panel == kWhyPanel) return scene::draw_why(scene);
+    if (panel == "source") return source_.draw(panel, on_.interpreter(), on_.runs(), scene);
+    return scene::picture_row(panel).draw(on_, scene);
+  }
+
+  std::string shown(std::string_view panel) { return draw(panel).text_twin(); }
+
+  void click(std::string_view panel, std::string_view words) {
+    for (const scene::Item& item : draw(panel).items) {
+      if (item.name.find(words) == std::string::npos) continue;
+      if (item.view_action.empty() && !item.is_button) {
+        if (item.ref.kind == scene::Ref::Kind::Nothing) continue;
+        return on_.select(item.ref);
+      }
+      on_.execute(item.is_button ? item.command : why().apply(item.view_action));
+      return;
+    }
+    ADD_FAILURE() << "no " << words << " in:\n" << shown(panel);
+  }
+
+  HeadlessController on_;
+  scene::ViewState view_;
+  scene::SourceWorkspace source_;
+};
+
+TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixedRun) {
+  open_bug("19179");
+  const std::string run = contents_of(on_);
+  ask();
+  EXPECT_EQ(contents_of(on_), run) << "the tests replay a copy";
+  EXPECT_THAT(shown("why"), ContainsRegex("Trigger[^\n]*crash[^\n]*Tested: without"));
+
+  click("why", "Faulty line");
+
+  EXPECT_EQ(on_.cursor_narration().telling.sentence.text, why().model().chosen_link()->sentence);
+  EXPECT_THAT(on_.headline_source().text, HasSubstr("store_restore.cc"));
+  EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
+  EXPECT_THAT(shown("source"),
+              ContainsRegex(
+                  "row.tombstone\\) return;; shown\nstore_restore.cc:[0-9]+ is the bug: [^\n]*k1"));
+  EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
+  EXPECT_EQ(on_.branches().size(), 1U);
+}
+
+TEST_F(WhyInTheWindow, Bug11651OpensAtItsHarmAndWhyMarksItsLine) {
+  open_bug("11651");
+  EXPECT_EQ(on_.cursor_narration().telling.sentence.tone, narration::Tone::Lost);
+  const std::size_t opened_at = on_.position();
+  ask();
+  EXPECT_EQ(why().model().answer.links.back().step, opened_at);
+  EXPECT_THAT(shown("why"), ContainsRegex("Trigger[^\n]*n3"));
+
+  click("why", "Faulty line");
+
+  EXPECT_THAT(shown("source"), ContainsRegex("apply_lane.cc:[0-9]+ is the bug"));
+  EXPECT_THAT(shown("source"), HasSubstr("etcd #11651"));
+}
+
+TEST_F(WhyInTheWindow, SearchingForAnIssueNumberFindsTheLineOfItsBug) {
+  for (const char* query : {"11651", "#11651"}) {
+    ASSERT_FALSE(scene::find_bug_lines(query).empty()) << query;
+    EXPECT_THAT(scene::find_bug_lines(query).front().label, HasSubstr("apply_lane.cc"));
+  }
+  EXPECT_TRUE(scene::find_bug_lines("12").empty());
+  source_.apply("source", "lookup 19179", on_.interpreter(), on_.runs());
+  EXPECT_THAT(shown("source"), ContainsRegex("store_restore.cc:[0-9]+ is the bug\n"));
+}
+
+TEST_F(WhyInTheWindow, ASelectedWatcherIsTheTopicAndItsSilenceLeadsToThePartition) {
+  time_out_a_put();
+  on_.type("watch /registry/nodes/node-1 --endpoints=n3 &|run 100ms");
+  on_.type("put /registry/nodes/node-1 v12 --endpoints=n2");
+  click("events", "watch /registry/nodes/node-1");
+  ask();
+  EXPECT_EQ(why().model().answer.question.topic.kind, explain::WhyTopic::Kind::Watch);
+  EXPECT_THAT(shown("why"), ContainsRegex("Trigger[^\n]*partition[^\n]*Tested: without"));
+}
+
+TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides) {
+  time_out_a_put();
+  ask();
+
+  click("why", "What if");
+
+  const scene::Picture sides = draw("compare");
+  EXPECT_THAT(sides.items.front().name, ContainsRegex("^Without the partition.*put.*succeeds"));
+  EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*v9[^\n]*deadline[^\n]*; differs"));
+  EXPECT_THAT(sides.text_twin(),
+              ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*revision[^\n]*; differs"));
+  EXPECT_THAT(sides.text_twin(), Not(ContainsRegex("web-2[^\n]*; differs")));
+  ASSERT_EQ(on_.branches().size(), 1U);
+
+  const auto& links = why().model().answer.links;
+  const auto trigger =
+      std::ranges::find(links, explain::LinkRole::Trigger, &explain::WhyLink::role);
+  ASSERT_NE(trigger, links.end());
+  const std::string name = text("without-{}", trigger->step);
+  click("compare", "Switch to this run");
+
+  EXPECT_EQ(on_.branch().name, name);
+  EXPECT_THAT(shown("compare"), ContainsRegex("main: [^\n]*v9"));
+  EXPECT_THAT(shown("compare"), ContainsRegex(name + ": [^\n]*v9"));
+  EXPECT_LE(on_.cursor_narration().telling.sentence.rank, narration::Rank::Story);
+}
+
+TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) {
+  on_.type("cluster 5|until leader != none|settle");
+  on_.type("partition " + std::string(trimmed(on_.output_of("print leader"))).substr(1, 2));
+  on_.type("continue within 10s");
+  ask();
+  EXPECT_EQ(why().model().answer.question.topic.kind, explain::WhyTopic::Kind::Election);
+  EXPECT_THAT(shown("why"), HasSubstr("timeout"));
+}
+
+TEST_F(WhyInTheWindow, ScrollingNeverLeavesThePanelBlankAndNothingLeavesThePanel) {
+  open_bug("19179");
+  ask();
+  for (const scene::Size size :
+       {scene::Size(240, 120), scene::Size(300, 260), scene::Size(420, 700)}) {
+    for (const std::int64_t row : {0, 7, 100'000}) {
+      view_.row = row;
+      const scene::Picture picture = draw("why", size);
+      const scene::Rect bounds = scene::Rect({}, size).adjusted(-1, -1, 1, 1);
+      for (const scene::Shape& shape : picture.shapes)
+        EXPECT_TRUE(bounds.contains(shape.at.top_left()) &&
+                    bounds.contains(shape.at.bottom_right()))
+            << shape.text;
+      EXPECT_TRUE(std::ranges::any_of(picture.shapes,
+                                      [&](const scene::Shape& shape) {
+                                        return !shape.text.empty() &&
+                                               shape.at.bottom() < size.height() - 44;
+                                      }))
+          << size.width() << " wide, row " << row;
+    }
+  }
+}
+
+TEST_F(WhyInTheWindow, TheQuestionComesAtOnceAndCanceledTestsMarkNothingAsTested) {
+  time_out_a_put();
+  finish();
+  why().open();
+  EXPECT_THAT(shown("why"), ContainsRegex("^Why [^\n]*put"));
+  EXPECT_THAT(shown("why"), HasSubstr("Testing the causes"));
+
+  click("why", "Cancel");
+  EXPECT_FALSE(why().has_work());
+  EXPECT_THAT(shown("why"), Not(HasSubstr("Tested")));
+
+  click("why", "Test the causes");
+  finish();
+  EXPECT_THAT(shown("why"), HasSubstr("Tested"));
+}
+
+TEST_F(WhyInTheWindow, TheAnswerStaysWhileTheUserLooksAroundAndFollowsTheNextCommand) {
+  time_out_a_put();
+  ask();
+  const std::string question = why().model().answer.question.text;
+  click("why", "1. ");
+  on_.type("back 3");
+  finish();
+  EXPECT_EQ(why().model().answer.question.text, question);
+  EXPECT_THAT(shown("why"), HasSubstr("Ask about this step"));
+
+  on_.type("crash n1");
+  finish();
+  EXPECT_NE(why().model().answer.question.text, question);
+}
+
+TEST_F(WhyInTheWindow, PlayVisitsEveryLinkAndTheReportHasTheWholeScript) {
+  open_bug("19179");
+  ask();
+  click("why", "Play from 1");
+  std::size_t visited = 1;
+  EXPECT_THAT(why().report(),
+              ::testing::AllOf(HasSubstr("store_restore.cc"), HasSubstr("restart n1")));
+  for (; why().model().is_playing; ++visited) on_.execute(why().apply("why tick"));
+  EXPECT_EQ(visited, why().model().answer.links.size());
+  EXPECT_EQ(on_.position(), why().model().answer.links.back().step);
+}
+
+TEST_F(WhyInTheWindow, AnyTwoBranchesShowInAnyViewInStepWithTheirDifferences) {
+  EXPECT_THAT(shown("compare"), HasSubstr("only one branch"));
+  on_.type("until leader != none|settle|mark fork|put k one|settle|jump fork|put k two|settle");
+  why().apply("why compare main");
+  why().apply("why view revisions");
+  EXPECT_THAT(shown("compare"), ContainsRegex("main: [^\n]*one[^\n]*; differs"));
+  EXPECT_THAT(shown("compare"), ContainsRegex("two[^\n]*; differs"));
+
+  on_.type("back 20|jump 40");
+  for (const scene::PictureRow& row : scene::picture_rows()) {
+    why().apply(text("why view {}", row.name));
+    EXPECT_THAT(shown("compare"), Not(HasSubstr("; differs"))) << row.name << ", before the fork";
+  }
+}
+
+TEST_F(WhyInTheWindow, MalformedActionsAndAnEmptyRunChangeNothing) {
+  ask();
+  EXPECT_THAT(shown("why"), HasSubstr("nothing has happened yet"));
+  time_out_a_put();
+  ask();
+  const std::string run = contents_of(on_);
+  for (const char* action :
+       {"why", "why link", "why link 0", "why link 99", "why without 0", "why without 999999",
+        "why compare none", "why view none", "why tick"}) {
+    EXPECT_EQ(why().apply(action), "") << action;
+  }
+  EXPECT_EQ(contents_of(on_), run);
+  EXPECT_TRUE(why().featured_panels().empty());
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,97 @@
+#!/usr/bin/env node
+// Uses Why?, What if? and side by side in Chromium: on two bugs of the museum, and on a partitioned leader.
+//   use: use_why.mjs CHROMIUM SITE [FOLDER]      SITE is a folder or a URL; FOLDER receives screenshots
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Browser } from './browser.mjs';
+
+const [program, site, screenshots] = process.argv.slice(2);
+const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
+const page = await Browser.open(program, address);
+
+/** @type {(panel: string) => Promise<string>} */
+const namesIn = (panel) => page.ask(`[...document.querySelectorAll('#panel-${panel} .things button')].map((one) => one.title).join('\\n')`);
+/** @type {(panel: string, words: string) => Promise<void>} */
+const click = (panel, words) => page.click(`#panel-${panel} .things button`, words);
+
+/** @param {string} name */
+async function screenshot(name) {
+  if (screenshots) writeFileSync(join(screenshots, `why-${name}.png`), await page.driver.shot());
+}
+
+async function askWhy() {
+  await page.click('#why');
+  await page.until(async () => (await namesIn('why')).includes('Copy'));
+  await page.settle();
+}
+
+async function followAPartition() {
+  await page.click('#ways button', 'Explore a cluster');
+  for (const line of ['mark calm', 'partition n3']) await page.type(line);
+  await page.click('#resume');
+  assert.match(await page.text('#told'), /becomes leader/);
+  await askWhy();
+  assert.match(await namesIn('why'), /timeout/);
+  await screenshot('election');
+  await page.press('Escape');
+  await page.type('jump calm');
+}
+
+async function askWhatIf() {
+  for (const line of ['partition n3', 'put /registry/nodes/node-1 v9 --endpoints=n3']) await page.type(line);
+  await askWhy();
+  await click('why', 'What if');
+  const sides = await namesIn('compare');
+  assert.match(sides, /^Without the partition.*succeeds/);
+  assert.equal(sides.match(/v9.*; differs/g)?.length, 2);
+  await screenshot('what-if');
+  await page.press('Escape');
+}
+
+async function askAboutAWatcher() {
+  for (const line of ['watch /registry/nodes/node-1 --endpoints=n3 &', 'run 100ms', 'put /registry/nodes/node-1 v12 --endpoints=n2']) await page.type(line);
+  await page.click('#to-requests');
+  await click('events', 'watch /registry/nodes/node-1');
+  await askWhy();
+  assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/);
+  await screenshot('watcher');
+  await page.press('Escape');
+}
+
+/** @type {(issue: number, file: string) => Promise<void>} */
+async function findTheFaultyLine(issue, file) {
+  await page.go(`${address}#bug=${issue}`);
+  await page.until('document.querySelector("#headline").className === "lost"');
+  await page.settle();
+  await screenshot(`${issue}-harm`);
+  await askWhy();
+  await click('why', 'Faulty line');
+  assert.match(await page.text('#source-link'), new RegExp(file));
+  assert.match(await namesIn('source'), new RegExp(`${file}:\\d+ is the bug`));
+  assert.match(await namesIn('compare'), /With the fix/);
+  await screenshot(`${issue}`);
+  await page.press('Escape');
+}
+
+async function searchForAnIssue() {
+  await page.click('#find');
+  await page.driver.insert('18089');
+  await page.click('#found button', 'etcd #18089');
+  assert.match(await namesIn('source'), /key_index\.cc:\d+ is the bug/);
+}
+
+try {
+  await page.driver.resize(1440, 900);
+  await followAPartition();
+  await askWhatIf();
+  await askAboutAWatcher();
+  await findTheFaultyLine(19179, 'store_restore.cc');
+  await findTheFaultyLine(11651, 'apply_lane.cc');
+  await searchForAnIssue();
+  assert.deepEqual(page.faults, []);
+} finally {
+  await page.close();
+}
+console.log('Why? finds and tests the causes, and What if? shows the other run beside this one.');

@@ -17,8 +17,8 @@ add_library(orrery_gui STATIC
   qt/lab_guide/answer_reveal.cc qt/lab_guide/question.cc qt/lab_guide/task_card.cc
   qt/lab_guide/condition_list.cc qt/lab_guide/hint_list.cc
   qt/reports/history_page.cc qt/reports/divergence_page.cc qt/reports/report_page.cc
-  qt/start_page/cards.cc qt/start_page/election_demo.cc qt/start_page/lab_grid.cc qt/start_page/start_page.cc
-  qt/start_page/symptoms_page.cc
+  qt/start_page/bug_gallery.cc qt/start_page/cards.cc qt/start_page/figure_pane.cc qt/start_page/lab_grid.cc
+  qt/start_page/opening_replay.cc qt/start_page/rewind_slider.cc qt/start_page/start_figure.cc qt/start_page/start_page.cc
   qt/code_editor/code_card.cc qt/code_editor/code_editor.cc
   qt/pages/form_dialog.cc qt/pages/program_prompt.cc qt/pages/result_text.cc
   qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/result_page.cc
@@ -29,6 +29,9 @@ add_library(orrery_gui STATIC
   qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc qt/progress.cc qt/main_window.cc
   qt/notices.cc qt/open_dialog.cc qt/open_runs.cc
   qt/saved_settings.cc qt/render.cc qt/run_commands.cc qt/classroom_client.cc)
+file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/figures/start.figure)
+configure_file(qt/start_page/start_figure_source.h.in ${PROJECT_BINARY_DIR}/generated/start_figure_source.h @ONLY)
 set_target_properties(orrery_gui PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF)
 orrery_unity(orrery_gui)
 # Two thirds of a unit's time would go to these.

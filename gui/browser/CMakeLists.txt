@@ -2,12 +2,13 @@ enable_language(C)
 
 # The core as a module for browsers: docs/web-app.md says what it can be asked.
 set(lab ${PROJECT_SOURCE_DIR}/core/course)
+file(GLOB catalog CONFIGURE_DEPENDS ${lab}/../host/bug_catalog/*.cc)
 add_library(orrery_page_lab STATIC
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${lab}/script_player.cc
   ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/file_session.cc ${lab}/program_gate.cc ${lab}/script_files.cc
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
   ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc ${lab}/tracks.cc
-  ${lab}/../host/bug_catalog/museum_scripts.cc
+  ${lab}/faq.cc ${catalog}
   ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc)
 target_link_libraries(orrery_page_lab PUBLIC orrery_console orrery_fuzz PRIVATE orrery_warnings)
 orrery_unity(orrery_page_lab)
@@ -34,7 +35,7 @@ target_compile_definitions(orrery_exceptions PRIVATE NDEBUG _LIBCPP_BUILDING_LIB
   _LIBUNWIND_HIDE_SYMBOLS)
 target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLVM}/libunwind/include ${ORRERY_LLVM}/libcxx/src)
 
-add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/debugger_json.cc
+add_executable(orrery-page core/browser_text_measurer.cc core/bugs_json.cc core/exports.cc core/queries.cc core/debugger_json.cc
   core/document_json.cc core/layout_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
   core/page_session.cc core/platform_stubs.cc core/program_json.cc core/figure_json.cc core/why_json.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)

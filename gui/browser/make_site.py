@@ -35,11 +35,11 @@ addEventListener('load', () => {
 
 def texts() -> dict[str, str]:
     """Labs and questions, as the core finds them: by path."""
-    kinds = ["labs/*/*.crank", "labs/*/*.md", "labs/*/hand-out/*.*"]
+    kinds = ["labs/*/*.crank", "labs/museum/reports/*.crank", "labs/*/*.md", "labs/*/hand-out/*.*"]
     kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
     kinds += ["labs/*/hand-out/python/*", "labs/*/hand-out/javascript/*"]
     found = sorted(path for kind in kinds for path in ROOT.glob(kind) if path.is_file())
-    found = [path for path in found if path.parent.name != "museum"]  # not a lab: site/runs.py publishes it
+    found = [path for path in found if not (path.parent.name == "museum" and path.stem.endswith("-fixed"))]
     return {str(path.relative_to(ROOT)): path.read_text("utf-8") for path in found}
 
 

@@ -11,6 +11,7 @@
 #include "gui/qt/reports/report_page.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
+#include "gui/qt/start_page/bug_gallery.h"
 #include "gui/scene/base/panel_help.h"
 
 namespace orrery::gui {
@@ -226,7 +227,7 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
     return out;
   }
   if (view_ == WindowView::Symptoms) {
-    part(&symptoms(), u"symptoms"_s);
+    part(&gallery(), u"symptoms"_s);
     return out;
   }
   if (view_ == WindowView::History) {

@@ -24,6 +24,9 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/reports/report_page.h"
+#include "gui/qt/start_page/bug_gallery.h"
+#include "gui/qt/start_page/opening_replay.h"
+#include "gui/qt/start_page/start_figure.h"
 #include "gui/scene/timeline/imported_members.h"
 #include "host/importer/run_to_script.h"
 #include "platform/user_directories.h"
@@ -114,8 +117,10 @@ void MainWindow::explore() {
   player_->stop();
   session_->explore();
   show_view(WindowView::Debugger);
+  if (motion_ == Motion::Moves) play_opening_replay(session_, player_);
   notices_->show_notice(
-      {.message = phrase("This cluster has a leader, a few keys and range watchers."),
+      {.message = phrase("Follow one put through the Raft logs, into a new revision, and out to "
+                         "the watchers whose ranges contain its key."),
        .act = phrase("Start with an empty cluster"),
        .on_act = [this] { new_cluster(); }});
 }
@@ -363,24 +368,22 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   player_->play_until(session_->steps().marks().size());
 }
 
-void MainWindow::take_way(const QString& way) {
-  if (way == u"script"_s) return ask_what_to_open();
-  if (way == u"defect"_s) return open_lab(u"17"_s, 0);
-  if (way == u"symptoms"_s) return show_view(WindowView::Symptoms);
-  if (way == u"terminal"_s) {
-    notices_->show_notice(
-        {.message = phrase("In a terminal, orrery console runs this cluster without the "
-                           "GUI, and orrery help lists the other commands.")});
-    return;
+void MainWindow::take_way(StartPage::Way way) {
+  using Way = StartPage::Way;
+  if (way == Way::NewCluster) return new_cluster();
+  if (way != Way::Etcdctl) {
+    gallery().query()->setText(way == Way::Questions ? u"questions"_s : QString());
+    return show_view(WindowView::Symptoms);
   }
-  show_view(way == u"door"_s ? WindowView::Overview : WindowView::Debugger);
-  if (way == u"door"_s) {
-    if (!session_->execute(u"door open"_s)) return;
-    notices_->show_notice({.message = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
-                                          .arg(session_->api_endpoints().join(u","_s))});
-  } else {
-    shell().type_in_console({});
-  }
+  show_view(WindowView::Overview);
+  if (!session_->execute(u"listen"_s)) return;
+  notices_->show_notice({.message = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
+                                        .arg(session_->api_endpoints().join(u","_s))});
+}
+
+void MainWindow::continue_start_figure() {
+  session_->open_beside(start().figure().timeline(), "Start page cluster");
+  show_view(WindowView::Overview);
 }
 
 }  // namespace orrery::gui

@@ -116,8 +116,8 @@ std::optional<bool> MainWindow::on_key_while_typing(int key, bool is_text) {
 }
 
 std::optional<bool> MainWindow::on_plain_key(int key) {
-  if (key == Qt::Key_Escape) return on_escape();
   if (view_ == WindowView::Start && start().on_key(key)) return true;
+  if (key == Qt::Key_Escape) return on_escape();
   if (view_ == WindowView::Lecture && on_lecture_key(key)) return true;
   if (key == Qt::Key_Return) return on_enter();
   if (key >= Qt::Key_1 && key <= Qt::Key_9 && shows_shell()) return on_digit(key - Qt::Key_0);

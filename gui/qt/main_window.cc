@@ -11,6 +11,8 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/reports/report_page.h"
+#include "gui/qt/start_page/bug_gallery.h"
+#include "gui/qt/start_page/start_figure.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 
 namespace orrery::gui {
@@ -181,16 +183,28 @@ StartPage& MainWindow::start() {
           [this](const QString& file) { open(file.split(u'\n')); });
   connect(start_, &StartPage::lab_chosen, this, &MainWindow::open_lab);
   connect(start_, &StartPage::way_chosen, this, &MainWindow::take_way);
+  connect(start_, &StartPage::bug_chosen, this, &MainWindow::play_script);
+  StartFigure* figure = &start_->figure();
+  figure->set_animated(motion_ == Motion::Moves);
+  connect(figure, &StartFigure::debugger_requested, this, &MainWindow::continue_start_figure);
+  connect(figure, &StartFigure::why_requested, this, [this] {
+    continue_start_figure();
+    const std::uint32_t leader = script::leader_number(session_->world());
+    if (leader != 0) session_->select({.kind = Ref::Kind::Member, .member = leader});
+    shell().toggle_why();
+  });
   return *start_;
 }
 
-SymptomsPage& MainWindow::symptoms() {
-  if (symptoms_ != nullptr) return *symptoms_;
-  symptoms_ = new SymptomsPage(&theme_, this);
-  pages_->addWidget(symptoms_);
-  connect(symptoms_, &SymptomsPage::left, this, [this] { show_view(WindowView::Start); });
-  connect(symptoms_, &SymptomsPage::script_chosen, this, &MainWindow::play_script);
-  return *symptoms_;
+BugGallery& MainWindow::gallery() {
+  if (gallery_ != nullptr) return *gallery_;
+  gallery_ = new BugGallery(&theme_, this);
+  pages_->addWidget(gallery_);
+  connect(gallery_, &BugGallery::left, this, [this] { show_view(WindowView::Start); });
+  connect(gallery_, &BugGallery::bug_chosen, this, &MainWindow::play_script);
+  connect(gallery_, &BugGallery::question_chosen, this,
+          [this](const QString& script) { open(script); });
+  return *gallery_;
 }
 
 WindowShell& MainWindow::shell() {
@@ -257,7 +271,7 @@ ReportPage& MainWindow::report() {
 
 QWidget* MainWindow::page_in_view() {
   if (view_ == WindowView::Start) return &start();
-  if (view_ == WindowView::Symptoms) return &symptoms();
+  if (view_ == WindowView::Symptoms) return &gallery();
   if (view_ == WindowView::History) return &history();
   if (view_ == WindowView::Diverged) return &diverged();
   if (view_ == WindowView::Report) return &report();
@@ -268,7 +282,7 @@ QWidget* MainWindow::main_part() {
   switch (view_) {
     case WindowView::Start: return start().invitations().front();
     case WindowView::Result: return &result();
-    case WindowView::Symptoms: return symptoms().seen().front();
+    case WindowView::Symptoms: return gallery().query();
     case WindowView::History: return history().panel();
     case WindowView::Diverged: return diverged().logs();
     case WindowView::Report: return report().panel();
@@ -298,7 +312,10 @@ void MainWindow::show_view(WindowView view) {
   }
   if (resizes_text) apply_look();
   pages_->setCurrentWidget(page_in_view());
-  if (view == WindowView::Start) show_record();
+  if (view == WindowView::Start) {
+    start().show_labs(false);
+    show_record();
+  }
   if (view == WindowView::Result) views_->setCurrentWidget(&result());
   give_space_to_current(*views_);
   refresh_title();
@@ -348,6 +365,7 @@ void MainWindow::apply_look() {
 void MainWindow::set_motion(Motion motion) {
   motion_ = motion;
   if (shell_ != nullptr) shell_->set_motion(motion);
+  if (start_ != nullptr) start_->figure().set_animated(motion == Motion::Moves);
 }
 
 // -- signals from the session

@@ -24,11 +24,10 @@
 #include "gui/qt/shell/shell.h"
 #include "gui/qt/shell/tool_bar.h"
 #include "gui/qt/start_page/start_page.h"
-#include "gui/qt/start_page/symptoms_page.h"
 
 namespace orrery::gui {
 
-// A page of the window, or a layout of the shell. Result shows a lab's score, Symptoms suggests matching bugs, and
+// A page of the window, or a layout of the shell. Result shows a lab's score, Symptoms is the gallery of bugs, and
 // History shows an imported client history. A classroom seat stores the number, so new values go after Requests.
 enum class WindowView : std::uint8_t {
   Start,
@@ -53,6 +52,7 @@ WindowView view_of(const LayoutSpec& layout);
 // The size of a first window on a screen with this much room. It leaves space for the window's frame.
 QSize first_window_size(QSize screen_size);
 
+class BugGallery;
 class ReportPage;
 
 class MainWindow : public QMainWindow {
@@ -80,7 +80,7 @@ class MainWindow : public QMainWindow {
   WindowShell& shell();
   ResultPage& result();
   StartPage& start();
-  SymptomsPage& symptoms();
+  BugGallery& gallery();
   HistoryPage& history();
   DivergencePage& diverged();
   ReportPage& report();
@@ -214,7 +214,9 @@ class MainWindow : public QMainWindow {
   void copy_run();
   // Plays the lab up to the part.
   void open_lab(const QString& folder, std::size_t part);
-  void take_way(const QString& way);
+  void take_way(StartPage::Way way);
+  // Opens the start page's run in the debugger.
+  void continue_start_figure();
   void play_script(const QString& path);
   // Plays a run up to the first step at which the student's function is wrong.
   void watch_function(const QString& run, const QString& why);
@@ -241,7 +243,7 @@ class MainWindow : public QMainWindow {
   UiTour* tour_;
   QMenu* goals_ = nullptr;
   StartPage* start_ = nullptr;
-  SymptomsPage* symptoms_ = nullptr;
+  BugGallery* gallery_ = nullptr;
   WindowShell* shell_ = nullptr;
   QPointer<QDialog> form_;
   ResultPage* result_ = nullptr;

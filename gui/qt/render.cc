@@ -17,9 +17,6 @@
 namespace orrery::gui {
 namespace {
 
-// How far the start page's election has run in a screenshot. units: milliseconds
-constexpr int kIntoTheShow = 1'600;
-
 bool go_on(Session& session) {
   if (session.lab().waits_for_answer())
     session.lab_player().answer_lab(session.lab().question->right);
@@ -85,11 +82,6 @@ void show(MainWindow& window, const RenderOrder& order) {
   // The lab has now opened its own layout, which an explicit option overrides.
   if (order.view && window.view() != view) window.show_view(view);
   if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
-  if (view == WindowView::Start) {
-    Election& election = window.start().election();
-    election.set_playing(false);
-    for (int i = 0; i < kIntoTheShow; i += 50) election.go_on(50);
-  }
   settle_events();
 }
 

@@ -14,7 +14,7 @@ add_library(orrery_scene STATIC
   views/external_nodes_view.cc views/metrics_view.cc
   cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
   cluster/cluster_view.cc cluster/draw_clients.cc cluster/draw_links.cc cluster/draw_members.cc cluster/draw_messages.cc
-  cluster/fault_lines.cc cluster/start_page_demo.cc cluster/votes.cc
+  cluster/fault_lines.cc
   views/scroll_window.cc
   base/canvas.cc queries/entry_effects.cc debugger/folded_tree.cc
   debugger/interval_tree_view.cc debugger/key_axis.cc base/key_labels.cc debugger/log_window.cc

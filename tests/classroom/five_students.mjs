@@ -45,6 +45,7 @@ async function doPartOne(page) {
 }
 
 async function writeFunction(page, code) {
+  await page.click('#ways button', 'All labs');
   await page.click('.lab', 'Leader election');
   await page.click('.links button', 'text');
   await page.click('#sheet button', 'Write the function here');
@@ -132,7 +133,7 @@ try {
   // Everybody is brought to the teacher's cluster, and goes back.
   await desk.go(`${teacher}0/`);
   assert.equal((await fetch(`${teacher}gather`, { method: 'POST' })).status, 503);
-  await desk.click('#ways button', 'Explore');
+  await desk.explore();
   await desk.type('crash n1');
   await until('the class knows where the teacher is', async () => (await (await fetch(`${teacher}news`)).json()).own === 'a cluster');
   // The page uploads its lines after a short delay, and the students get what the server has.

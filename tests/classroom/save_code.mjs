@@ -31,6 +31,7 @@ class Student {
     context.after(() => student.leave());
     student.seat = (await come(student.lesson.door, 'Student')).seat;
     student.page = await Browser.open(chromium, student.seat);
+    await student.page.click('#ways button', 'All labs');
     await student.page.click('.lab', exercise.title);
     await student.openEditor();
     return student;

@@ -296,7 +296,7 @@ BENCHMARK_CAPTURE(start, debugger, WindowView::Debugger)
     ->Iterations(5)
     ->Unit(benchmark::kMillisecond);
 
-// Of one core, while the election goes on.
+// Of one core, while the user does nothing.
 void idle_start_page(benchmark::State& state) {
   constexpr int kIdle = 10'000;  // units: milliseconds
   Person person(WindowView::Start);
@@ -384,6 +384,8 @@ struct Doing {
 };
 
 void open_a_lab(Person& person) {
+  person.window().start().show_labs(true);
+  person.wait(50);
   person.click(person.window().start().labs().front());
   person.wait(300);
 }

@@ -91,6 +91,12 @@ export class Browser {
     return this.settle();
   }
 
+  // Opens the example cluster from the start page. Any key skips its opening replay.
+  async explore() {
+    await this.click('#ways button', 'Explore a cluster');
+    return this.press('Escape');
+  }
+
   // Again and again, until the page is as `condition` says.
   async clickUntil(condition, selector) {
     for (let i = 0; !await this.ask(condition); ++i) {

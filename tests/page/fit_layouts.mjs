@@ -67,7 +67,7 @@ try {
   await page.ask(`Kept.set('size', ${Number(percent)})`);
   await page.go(address);
   for (const [width, height] of kSizes) await check('start', width, height);
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   for (const line of ['workload --keys 200 --watchers 50', 'partition n1', 'put /registry/pods/a-key-with-quite-a-long-name running &', 'step 12']) await page.type(line);
   await page.ask('document.getElementById("hide-said").click()');
   await checkLayouts('');

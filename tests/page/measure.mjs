@@ -25,7 +25,7 @@ try {
     first.push(await page.ask('performance.getEntriesByName("first-picture")[0].startTime'));
   }
   console.log(`First picture after ${share(first, 0.5)} ms`);
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   await page.click('#to-overview');
   // From the press to the first thing that is painted in the cluster view.
   const pressed = await page.ask(`(async () => {

@@ -45,7 +45,7 @@ async function openBadFiles(page) {
 
 // What takes too much is not done; the run is as before, and goes on.
 async function fillMemory(page) {
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   const before = await page.text('#where');
   await page.type('step 100000000');
   const said = await page.text('#refused');

@@ -25,7 +25,7 @@ async function submit(command) {
 }
 
 async function useForms() {
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   assert.equal(await visiblePanels(), 8);
   await page.type('workload --keys 20 --watchers 8');
   await page.type('break key hello');

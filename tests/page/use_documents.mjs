@@ -48,7 +48,7 @@ async function workShown() {
 }
 
 async function typeWithoutClicking() {
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   assert.doesNotMatch(await page.text('#name'), /edited/);
   for (const key of 'put hello world') await page.driver.key(key);
   await page.press('Enter');
@@ -75,12 +75,13 @@ async function branchAndCompare() {
 /** @param {string[]} work */
 async function keepWorkThroughEverything(work) {
   await choose('#file-menu', 'Explore a cluster');
+  await page.press('Escape');
   assert.match(await page.text('#name'), /2 open/);
   await choose('#name', 'edited');
   assert.deepEqual(await workShown(), work, 'after another run was opened');
   await page.until('Documents.drafts().length === 1');
   await page.go(address);
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   await page.type('put another visit');
   await choose('#name', 'not saved');
   assert.deepEqual(await workShown(), work, 'in a later visit that has edited another run');

@@ -129,6 +129,7 @@ const byKeys = {
 try {
   const student = hand === 'mouse' ? byMouse : byKeys;
   await page.driver.resize(1280, 800);
+  await page.click('#ways button', 'All labs');
   await page.click('.lab', 'Slow watchers');
   await predict('It makes it unsynced');
   await expectNoSecondPrediction();

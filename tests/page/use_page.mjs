@@ -100,6 +100,8 @@ async function doFirstLab(page) {
   const { points, of: most } = JSON.parse(grade);
   assert.deepEqual([points, most], [13, 13], grade);
   await page.go(address);
+  await page.click('#ways button', 'All labs');
+  await page.until(isThere('.lab'));
   assert.equal(await page.ask('document.querySelectorAll(".lab")[0].querySelectorAll(".done").length'), 4);
 }
 

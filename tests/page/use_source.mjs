@@ -24,7 +24,7 @@ async function screenshot(name) {
 }
 
 async function breakOnTheCommitRule() {
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   await page.click('#source-link');
   assert.equal(await page.ask('document.getElementById("to-source").getAttribute("aria-pressed")'), 'true');
   await click('safety-rules', 'Commit own term only. Without');

@@ -28,7 +28,7 @@ async function askWhy() {
 }
 
 async function followAPartition() {
-  await page.click('#ways button', 'Explore a cluster');
+  await page.explore();
   for (const line of ['mark calm', 'partition n3']) await page.type(line);
   await page.click('#resume');
   assert.match(await page.text('#told'), /becomes leader/);

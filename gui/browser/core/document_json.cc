@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "gui/browser/core/page_files.h"
+#include "gui/session/example_cluster.h"
 #include "gui/session/violation_script.h"
 #include "host/importer/run_to_script.h"
 #include "script/language/text/scanner.h"
@@ -121,6 +122,7 @@ Result<void> change_runs(PageSession& session, const Json& question) {
   if (operation == "bug") return open_bug(session, path);
   if (operation == "explore") {
     session.explore();
+    if (question.value("rewind", false)) session.scrub(gui::before_last_put(session.branch()));
   } else if (operation == "new") {
     session.begin_again();
   } else if (operation != "switch" && operation != "close") {

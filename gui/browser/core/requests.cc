@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "course/script_player.h"
+#include "gui/browser/core/bugs_json.h"
 #include "gui/browser/core/debugger_json.h"
 #include "gui/browser/core/document_json.h"
 #include "gui/browser/core/figure_json.h"
@@ -227,6 +228,7 @@ constexpr std::array kActs{
     FactRow{"drag", drag},
     FactRow{"lab", lab},
     FactRow{"labs", labs},
+    FactRow{"bugs", bugs_answer},
     FactRow{"stand", stand},
     FactRow{"keep", keep},
     FactRow{"file", file},

@@ -10,7 +10,6 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/panel_help.h"
-#include "gui/scene/cluster/start_page_demo.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
@@ -21,19 +20,6 @@ namespace {
 
 using scene::Picture;
 using scene::Scene;
-
-// The start page's election, advanced by this much real time. Its narration is the subtitle.
-Picture draw_election(const Scene& of_run, int millis) {
-  static scene::StartPageDemo demo;
-  demo.go_on(std::clamp(millis, 0, 1'000));
-  Picture out = scene::draw_cluster({.now = demo.world(),
-                                     .before = demo.world(),
-                                     .metrics = of_run.metrics,
-                                     .viewport_size = of_run.viewport_size});
-  out.subtitle = demo.sentence();
-  out.items.clear();
-  return out;
-}
 
 // Earlier releases had a second picture of some views under this prefix, and requests may still use it.
 constexpr std::string_view kEach = "all-";
@@ -50,6 +36,7 @@ std::optional<Picture> draw_view(PageSession& session, std::string_view name, co
   if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {
     return session.source().draw(name, session.interpreter(), session.runs(), scene);
   }
+  if (name == "election") name = "cluster";  // the start page's view in earlier releases
   if (name.starts_with(kEach)) name.remove_prefix(kEach.size());
   const scene::PictureRow* row = scene::find_picture_row(name);
   if (row == nullptr) return {};
@@ -109,7 +96,6 @@ std::string picture_answer(PageSession& session, const Json& question) {
   const int percent = std::clamp(question.value("percent", 100), 50, 400);
   const BrowserTextMeasurer measurer(percent);
   const Scene scene = scene_of(session, question, measurer);
-  if (name == "election") return json_of(draw_election(scene, question.value("millis", 0)));
   const auto picture = draw_view(session, name, scene);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});
   const bool moves = question.value("moves", false) && take_next(*picture);

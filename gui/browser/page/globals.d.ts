@@ -1,5 +1,6 @@
 // Declares, for tsc --checkJs, the messages of the core and what the typed scripts use from the untyped ones.
 /// <reference path="./address.js" />
+/// <reference path="./bugs.js" />
 /// <reference path="./documents.js" />
 /// <reference path="./editor.js" />
 /// <reference path="./figure.js" />
@@ -122,7 +123,8 @@ interface PageApi {
   guide: { lab: { part: number; task: string; question: object | null } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
     open(lab: object, record?: string, part?: number): Promise<boolean> };
-  showStart(): Promise<void>;
+  start: { gallery: BugGallery };
+  showStart(place?: 'front' | 'lab-map' | 'gallery', query?: string): Promise<void>;
   beginFree(isEmpty?: boolean): Promise<boolean>;
   goOn(key: string): Promise<boolean>;
   enter(begin: () => Promise<boolean>, layout?: string): Promise<boolean>;

@@ -36,7 +36,7 @@ class Page {
     at('run').style.setProperty('--layout-text', percent / 100);
     this.usualPainter = this.look.painter(look);
     this.painter = this.look.painter(look, percent);
-    return Promise.all([this.host.refresh(), this.timeline.draw(), this.start.draw()]);
+    return Promise.all([this.host.refresh(), this.timeline.draw()]);
   }
 
   listen() {
@@ -82,7 +82,8 @@ class Page {
     if (isShown) this.start.pause();
   }
 
-  async showStart() {
+  // `place` and `query`: see Start.show.
+  async showStart(place = 'front', query = '') {
     await this.documents.keep();
     if (!at('run').hidden) await this.router?.update();
     this.router?.push();
@@ -90,9 +91,8 @@ class Page {
     await this.guide.leave();
     this.showRun(false);
     if (this.router) document.title = 'Orrery';
-    await this.start.show();
-    if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.start.play();
-    else this.start.pause();
+    if (place === 'lab-map') this.router?.showPlace('labs');
+    await this.start.show(place, query);
   }
 
   // `begin()` opens a run, beside those that are open.
@@ -108,8 +108,11 @@ class Page {
     return went;
   }
 
-  beginFree(isEmpty = false) {
-    return this.enter(() => this.run.act('runs', { do: isEmpty ? 'new' : 'explore' }), 'debugger');
+  async beginFree(isEmpty = false) {
+    const rewind = !isEmpty && LiveFigure.mayMove();
+    const went = await this.enter(() => this.run.act('runs', { do: isEmpty ? 'new' : 'explore', rewind }), 'debugger');
+    if (went && rewind) this.start.playOpening();
+    return went;
   }
 
   // `record`: from a file; otherwise the one that was kept.
@@ -177,6 +180,7 @@ function sentenceOf({ message }) {
     : `The simulator could not start: ${message}`;
 }
 
+Start.prepare();
 if (lacking()) {
   at('trouble').textContent = lacking();
 } else {

@@ -6,6 +6,7 @@
 'use strict';
 
 const kAddressDelayMillis = 300;
+const kLongestLinkedQuery = 80; // characters
 
 class Router {
   /** @param {PageApi} page */
@@ -33,6 +34,15 @@ class Router {
     if (this.isRestoring) return;
     this.entry += 1;
     history.pushState(null, '', location.href.split('#')[0]);
+  }
+
+  /**
+   * Puts the map of labs or the gallery into the address. A pasted log stays out of the browser's history.
+   * @param {'labs' | 'bugs'} place
+   */
+  showPlace(place, query = '') {
+    const isShort = query !== '' && query.length <= kLongestLinkedQuery;
+    if (at('run').hidden) history.replaceState(null, '', `#${place}${isShort ? `=${encodeURIComponent(query)}` : ''}`);
   }
 
   updateSoon() {
@@ -74,6 +84,9 @@ class Router {
     const { page } = this;
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     if (state.lab) return this.openLab(state);
+    if (state.bug) return page.start.gallery.open(state.bug);
+    if (state.bugs !== undefined) return page.showStart('gallery', state.bugs);
+    if (state.labs) return page.showStart('lab-map');
     return state.run || state.kept ? this.openRun(state) : page.showStart();
   }
 
@@ -83,7 +96,7 @@ class Router {
     /** @type {{labs: {name: string, number: number}[]}} */
     const { labs } = await page.run.core.ask('labs');
     const lab = labs.find((one) => one.name === name);
-    if (!lab) throw new Error(`There is no lab named ${name}. The labs are listed below.`);
+    if (!lab) throw new Error(`There is no lab named ${name}. Choose All labs to see them.`);
     // In the student's own history, the place that the guide has kept is newer than the address.
     await page.enter(() => page.guide.open(lab, undefined, part && !history.state ? part - 1 : undefined), view ?? 'overview');
   }

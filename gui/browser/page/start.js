@@ -1,36 +1,114 @@
-// The start page: what this is, three ways in, and the labs by track.
-//   used by: page.js    uses: run.js, guide.js (where a lab was left), board.js
+// The start page: a cluster that answers a click, and the three uses. The map of labs and the gallery of bugs replace it on request.
+//   used by: page.js    uses: run.js, guide.js (where a lab was left), figure.js, bugs.js
 'use strict';
 
-const kFrame = 80; // milliseconds between two pictures of the election
-
 class Start {
+  // The page is painted long before the core has loaded. A choice made in that time is carried out afterward.
+  static prepare() {
+    at('start').hidden = location.hash.length > 1 || Beside.isThere() || Shared.isThere();
+    document.documentElement.dataset.mode = Kept.get('mode') ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
+    // Only the site has the tour. orrery.html and a classroom have the app alone.
+    if (!at('texts')) Object.assign(at('to-tour'), { textContent: 'Common questions about etcd' }).dataset.way = 'questions';
+    at('start').onclick = ({ target }) => { Start.early = target.closest('[data-way]'); };
+  }
+
   constructor(page) {
-    Object.assign(this, { page, run: page.run, timer: 0 });
-    this.board = new Board(at('election'), () => page.beginFree());
-    new ResizeObserver(() => this.isShown && this.draw()).observe(at('election'));
-    at('pause').onclick = () => (this.timer ? this.pause() : this.play());
+    Object.assign(this, { page, run: page.run, gallery: new BugGallery(page), figure: null, labs: [] });
+    at('start').onclick = ({ target }) => this.take(target.closest('[data-way]'));
   }
 
-  get isShown() {
-    return !at('start').hidden;
-  }
-
-  async show() {
-    const { labs, tracks } = await this.run.core.ask('labs', { records: Kept.get('labs', {}) });
-    const last = Kept.get('last');
-    const card = (icon, words, then, onclick, isFirst) => make('button', { type: 'button', className: isFirst ? 'way first' : 'way', onclick },
-      make('i', {}, Icons.make(icon)), make('span', {}, make('b', {}, words), make('small', {}, then)));
+  take(button) {
     const { page } = this;
+    const ways = {
+      lab: () => page.beginLab(Kept.get('last') ?? this.labs[0]),
+      tour: () => location.assign('tour/index.html'),
+      raft: () => page.beginLab(this.labs.find((one) => one.name === 'it-answers')),
+      labs: () => page.showStart('lab-map'),
+      bug: () => this.gallery.open(button.value),
+      bugs: () => page.showStart('gallery'),
+      questions: () => page.showStart('gallery', 'questions'),
+      explore: () => page.beginFree(),
+      open: () => page.open(),
+      reopen: () => page.goOn(Documents.drafts()[0][0]),
+      drafts: () => page.documents.showList(button),
+      empty: () => page.beginFree(true),
+      front: () => page.showStart(),
+    };
+    return ways[button?.dataset.way]?.();
+  }
+
+  // `place`: 'front', 'lab-map' or 'gallery'.
+  async show(place, query) {
+    const { labs, tracks } = await this.run.core.ask('labs', { records: Kept.get('labs', {}) });
+    this.labs = labs;
+    for (const id of ['front', 'lab-map', 'gallery']) at(id).hidden = id !== place;
+    if (place === 'gallery') {
+      at('bug-query').focus();
+      return this.gallery.search(query);
+    }
+    if (place === 'lab-map') {
+      await this.showTracks(tracks);
+      return at('lab-map').querySelector('h1').focus();
+    }
+    return this.showFront();
+  }
+
+  async showFront() {
+    const last = Kept.get('last');
     const next = last && Guide.place(last.name);
-    const first = last ? card('play', `Continue lab ${last.number}${next ? `, part ${next.part + 1}` : ''}`, 'Your progress is saved in this browser', () => page.beginLab(last), true)
-      : card('play', 'Start the first lab', '25 minutes, no code', () => page.beginLab(labs[0]), true);
-    const [newest, ...older] = Documents.drafts();
-    const more = card('clock', `${older.length + 1} unsaved runs`, 'Kept in this browser', () => page.documents.showList(more));
-    at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Raft logs, revisions and watchers in the debugger', () => page.beginFree()),
-      newest ? card('restart', 'Reopen your cluster', 'As you left it', () => page.goOn(newest[0])) : '', older.length ? more : '',
-      card('folder', 'Open a run or a script', 'Or drop it on this page', () => page.open()));
-    await this.showTracks(tracks);
+    if (last) at('next-lab').textContent = `Continue lab ${last.number}${next ? `, part ${next.part + 1}` : ''}`;
+    const drafts = Documents.drafts().length;
+    at('reopen').hidden = drafts === 0;
+    Object.assign(at('drafts'), { hidden: drafts < 2, textContent: `${drafts} unsaved runs` });
+    await (this.figure ? this.figure.draw() : this.startFigure());
+    const early = Start.early;
+    Start.early = null;
+    // After the router has finished with the address that led here.
+    setTimeout(() => this.take(early));
+  }
+
+  async startFigure() {
+    const element = at('front').querySelector('.live');
+    this.figure = new LiveFigure(element, this.run.core, (run) => this.debug(run));
+    await this.figure.ready;
+    performance.mark('first-picture');
+    element.querySelector('.controls').append(make('button', { type: 'button', id: 'ask-why', className: 'link', onclick: () => this.askWhy() }, 'Ask why'));
+  }
+
+  // Continues the figure's run in the debugger.
+  debug({ text }) {
+    const { page } = this;
+    return page.enter(async () => await page.loadText('start.orrery', text) && (page.documents.rename('Start page cluster'), true), 'overview');
+  }
+
+  async askWhy() {
+    await this.debug(await this.figure.ask({ do: 'run' }));
+    const leader = this.run.stand.members.findIndex((one) => one.is === 'leader') + 1;
+    if (leader) this.run.pin(leader);
+    return this.page.why.open();
+  }
+
+  pause() {
+    return this.figure?.pause();
+  }
+
+  // Plays the example cluster's last put. The user's first click or key skips to the end, because a command in the middle
+  // of the replay would start a branch that the user did not ask for.
+  playOpening() {
+    const { run, page: { crank } } = this;
+    const playing = new AbortController();
+    const end = () => {
+      playing.abort();
+      crank.pause();
+    };
+    const skip = () => {
+      end();
+      run.execute(`jump ${run.stand.steps}`);
+    };
+    for (const name of ['pointerdown', 'keydown']) addEventListener(name, skip, { capture: true, signal: playing.signal });
+    addEventListener('popstate', end, { signal: playing.signal });
+    run.addEventListener('stand', () => run.stand.step >= run.stand.steps && end(), { signal: playing.signal });
+    crank.play();
   }
 
   async showTracks(tracks) {
@@ -51,34 +129,5 @@ class Start {
     return make('button', { type: 'button', className: 'lab', onclick: () => this.page.beginLab({ number: lab.number, name: lab.name }) },
       make('b', {}, String(lab.number)), make('span', { className: 'name' }, lab.title), make('small', {}, about),
       make('span', { className: 'parts', role: 'img', 'aria-label': `${count} of ${parts} parts done` }, ...marks));
-  }
-
-  // -- a live election, by the real engine
-
-  play() {
-    clearTimeout(this.timer);
-    at('pause').textContent = 'Pause';
-    const timer = this.timer = setTimeout(async () => {
-      await this.draw(kFrame);
-      if (this.timer === timer) this.play();
-    }, kFrame);
-  }
-
-  pause() {
-    clearTimeout(this.timer);
-    this.timer = 0;
-    at('pause').textContent = 'Play';
-  }
-
-  // The election has a world of its own, so the open runs stay as they are.
-  async draw(millis = 0) {
-    const painter = this.page.usualPainter;
-    const width = at('election').clientWidth;
-    if (!width) return;
-    const picture = await this.run.core.ask('picture', { view: 'election', width, height: 330, percent: painter.percent, millis });
-    this.board.show(painter, picture, width);
-    if (!this.picture) performance.mark('first-picture');
-    this.picture = picture;
-    if (at('election-told').textContent !== picture.subtitle) at('election-told').textContent = picture.subtitle;
   }
 }

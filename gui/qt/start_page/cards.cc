@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include <QFileInfo>
 #include <QFontMetricsF>
 #include <QKeyEvent>
 #include <QPainter>
 
+#include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
@@ -19,8 +19,9 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr qsizetype kFilesShown = 3;
-constexpr double kTextLeft = 84;  // of an invitation, behind its icon
+constexpr double kRowHeight = 38;
+constexpr double kRowMargin = 14;
+constexpr double kRowArrow = 14;
 constexpr double kLabWidth = 220;
 constexpr double kLabName = 30;  // from a lab's edge to its name
 constexpr double kLabSide = 4;
@@ -30,13 +31,6 @@ constexpr double kLabFoot = 8;  // a lab's height without its name
 QSizeF wrapped(const Theme& theme, Face face, const QString& text, double width) {
   const QRectF bounds(0, 0, width, 10'000);
   return QFontMetricsF(theme.font(face)).boundingRect(bounds, Qt::TextWordWrap, text).size();
-}
-
-void paint_disc(QPainter& painter, const Theme& theme, Icon icon, double middle, bool first) {
-  const QPointF centre(scaled(theme, 44), middle);
-  paint_circle(painter, centre, scaled(theme, 22),
-               theme.color(first ? Color::OnAccent : Color::SelectedTint));
-  paint_icon(painter, icon, square_at(centre, scaled(theme, 18)), theme.color(Color::Accent));
 }
 
 }  // namespace
@@ -69,95 +63,65 @@ void Card::paint_frame(QPainter& painter, Color fill) {
                  marked ? 2 : 1));
 }
 
-// -- Invitation
+// -- StartCard
 
-StartCard::StartCard(const Theme* theme, Icon icon, bool first, QWidget* parent)
-    : Card(theme, parent), icon_(icon), first_(first) {
-  setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+StartCard::StartCard(const Theme* theme, bool first, QWidget* parent)
+    : Card(theme, parent), first_(first) {
+  setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 }
 
-void StartCard::set_text(const QString& title, const QString& more) {
+void StartCard::set_text(const QString& title) {
   setText(title);
-  more_ = more;
   setAccessibleName(title);
-  setAccessibleDescription(more);
   updateGeometry();
-  update();
-}
-
-QSizeF StartCard::text_size(double width) const {
-  const double available_width = width - scaled(*theme_, kTextLeft) - scaled(*theme_, 14);
-  const QSizeF title = wrapped(*theme_, Face::Name, text(), available_width);
-  const QSizeF below = wrapped(*theme_, Face::Body, more_, available_width);
-  return {std::max(title.width(), below.width()), title.height() + below.height() + 4};
 }
 
 QSize StartCard::sizeHint() const {
-  return {whole(*theme_, 384), minimumSizeHint().height()};
-}
-
-QSize StartCard::minimumSizeHint() const {
-  const double width = scaled(*theme_, 300);
-  const double height =
-      std::max(text_size(width).height() + scaled(*theme_, 24), scaled(*theme_, 68));
-  return {static_cast<int>(width), static_cast<int>(height)};
+  const double title = QFontMetricsF(theme_->font(Face::BodyMedium)).horizontalAdvance(text());
+  return {static_cast<int>(title) + whole(*theme_, 2 * kRowMargin + kRowArrow + 4),
+          whole(*theme_, kRowHeight)};
 }
 
 void StartCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  paint_frame(painter, first_ ? Color::Accent : Color::Card);
-  paint_disc(painter, *theme_, icon_, height() / 2.0, first_);
-  const double left = scaled(*theme_, kTextLeft);
-  const double wide = width() - left - scaled(*theme_, 14);
-  const double title = wrapped(*theme_, Face::Name, text(), wide).height();
-  const double top = (height() - text_size(width()).height()) / 2;
-  paint_text(painter, *theme_, {Face::Name, first_ ? Color::OnAccent : Color::Text},
-             QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
-  paint_text(painter, *theme_, {Face::Body, first_ ? Color::OnAccent : Color::Muted},
-             QRectF(left, top + title + 4, wide, height()), Qt::TextWordWrap, more_);
+  paint_frame(painter, first_ ? Color::Accent : Color::Page);
+  const double margin = scaled(*theme_, kRowMargin);
+  const double arrow = scaled(*theme_, kRowArrow);
+  paint_text(painter, *theme_, {Face::BodyMedium, first_ ? Color::OnAccent : Color::Text},
+             QRectF(rect()).adjusted(margin, 0, -margin - arrow, 0), Qt::AlignVCenter, text());
+  paint_icon(painter, Icon::Forward,
+             square_at(QPointF(width() - margin - arrow / 2, height() / 2.0), arrow),
+             theme_->color(first_ ? Color::OnAccent : Color::Muted));
 }
 
-// -- RecentCard
+// -- UseCard
 
-RecentCard::RecentCard(const Theme* theme, QWidget* parent)
+UseCard::UseCard(const Theme* theme, const QString& title, const QString& about, QWidget* parent)
     : BackgroundWidget(theme, kBoard, parent),
-      column_(new QVBoxLayout(this)),
-      new_cluster_(
-          new Button(theme, Button::Kind::Link, Icon::None, phrase("Explore a cluster"), this)) {
-  column_->setSpacing(0);
-  auto* head = new QHBoxLayout;
-  auto* title = new Label(theme, Face::Name, Color::Text, this, phrase("Recent"));
-  title->setIndent(4);
-  head->addWidget(title, 1);
-  head->addWidget(new_cluster_);
-  column_->addStretch();
-  column_->addLayout(head);
-  column_->addStretch();
-  connect(new_cluster_, &QAbstractButton::clicked, this, &RecentCard::cluster_chosen);
+      rows_(new_column(nullptr, 6)),
+      links_(new QWidget(this)) {
+  auto* column = new_column(this, 2, {18, 14, 18, 8});
+  add_all(column, {new Label(theme, Face::Name, Color::Text, this, title),
+                   new WrappedLabel(theme, Face::Body, Color::Muted, this, about)});
+  column->addSpacing(8);
+  column->addLayout(rows_);
+  column->addSpacing(4);
+  links_->setLayout(new Flow(nullptr, 12, 0));
+  column->addWidget(links_);
+  column->addStretch();
 }
 
-void RecentCard::show_files(const QStringList& files) {
-  column_->setContentsMargins(whole(*theme_, kTextLeft) - 4, 10, 10, 10);
-  for (Button* old : files_) delete old;
-  files_.clear();
-  const QFontMetricsF metrics(theme_->font(Face::BodyMedium));
-  for (const QString& path : files.mid(0, kFilesShown)) {
-    const QString name =
-        metrics.elidedText(QFileInfo(path).fileName(), Qt::ElideMiddle, scaled(*theme_, 190));
-    auto* file = new Button(theme_, Button::Kind::Link, Icon::None, name, this);
-    file->setToolTip(path);
-    file->setAccessibleName(path);
-    // Above the last stretch.
-    column_->insertWidget(column_->count() - 1, file, 0, Qt::AlignLeft);
-    connect(file, &QAbstractButton::clicked, this, [this, path] { Q_EMIT chosen(path); });
-    files_.push_back(file);
-  }
+StartCard* UseCard::add_row(const QString& title, bool first) {
+  auto* row = new StartCard(theme_, first, this);
+  row->set_text(title);
+  rows_->addWidget(row);
+  return row;
 }
 
-void RecentCard::paintEvent(QPaintEvent* event) {
-  BackgroundWidget::paintEvent(event);
-  QPainter painter(this);
-  paint_disc(painter, *theme_, Icon::Clock, height() / 2.0, false);
+Button* UseCard::add_link(const QString& label) {
+  auto* link = new Button(theme_, Button::Kind::Link, Icon::None, label, links_);
+  links_->layout()->addWidget(link);
+  return link;
 }
 
 // -- LabCard

@@ -1,4 +1,4 @@
-// Provides the start page's cards: the large entry points, the recent files and a row for each lab.
+// Provides the start page's cards: one for each use of Orrery with its rows, and a row for each lab.
 #pragma once
 
 #include <vector>
@@ -28,50 +28,34 @@ class Card : public Pressable {
   bool by_key_ = false;
 };
 
+// A row of a UseCard: one line of text and an arrow.
 class StartCard : public Card {
  public:
-  // `first` highlights the card recommended to new users.
-  StartCard(const Theme* theme, Icon icon, bool first, QWidget* parent);
+  // `first` highlights the row recommended to new users.
+  StartCard(const Theme* theme, bool first, QWidget* parent);
 
-  void set_text(const QString& title, const QString& more);
-  const QString& more() const { return more_; }
+  void set_text(const QString& title);
   QSize sizeHint() const override;
-  // Allows the text to wrap onto a second line.
-  QSize minimumSizeHint() const override;
+  QSize minimumSizeHint() const override { return sizeHint(); }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  QSizeF text_size(double width) const;
-
-  Icon icon_;
   bool first_;
-  QString more_;
 };
 
-// Lists the recently opened files, and offers a new cluster.
-class RecentCard : public BackgroundWidget {
-  Q_OBJECT
-
+// One use of Orrery: a title, a line about it, rows that start something, and links below them.
+class UseCard : public BackgroundWidget {
  public:
-  RecentCard(const Theme* theme, QWidget* parent);
+  UseCard(const Theme* theme, const QString& title, const QString& about, QWidget* parent);
 
-  void show_files(const QStringList& files);
-  const std::vector<Button*>& files() const { return files_; }
-  Button* new_cluster() { return new_cluster_; }
-
- Q_SIGNALS:
-  void chosen(const QString& path);
-  void cluster_chosen();
-
- protected:
-  void paintEvent(QPaintEvent* event) override;
+  StartCard* add_row(const QString& title, bool first = false);
+  Button* add_link(const QString& label);
 
  private:
-  std::vector<Button*> files_;
-  QVBoxLayout* column_;
-  Button* new_cluster_;
+  QVBoxLayout* rows_;
+  QWidget* links_;
 };
 
 struct LabCardText {

@@ -3,167 +3,170 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/qt/controls/flow_layout.h"
+#include <QFileInfo>
+#include <QFontMetricsF>
+
+#include "base/switches/bugs.h"
+#include "compat/bug_switches.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/start_page/start_figure.h"
+#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr double kBeside = 900;   // below this width, the cards go above the demo
-constexpr double kHighest = 520;  // the demo's maximum height
-constexpr int kNextDigit = 700;   // milliseconds to wait for a second digit
+constexpr double kUsesBeside = 940;  // below this width, the three uses are stacked
+constexpr int kNextDigit = 700;      // milliseconds to wait for a second digit
+constexpr qsizetype kFilesShown = 2;
 
-struct Way {
-  const char* name;
-  const char* description;
-};
-
-constexpr std::array kWays{Way{"script", "Reproduce a bug from a script"},
-                           Way{"defect", "Replay a historical bug"},
-                           Way{"symptoms", "Find a bug by its symptoms"},
-                           Way{"door", "Connect etcdctl"},
-                           Way{"console", "Console"},
-                           Way{"terminal", "Command line"}};
+constexpr std::array kFeaturedBugs{server::Bug::MvccRestoreIgnoresLoneTombstone,
+                                   server::Bug::AuthOpsSkipCiSave,
+                                   server::Bug::ReadindexReusesRequestId};
 
 std::size_t parts_done(const Bookmarks& record, const QString& folder) {
   const auto at = std::ranges::find(record.done, folder, &std::pair<QString, std::size_t>::first);
   return at == record.done.end() ? 0 : at->second;
 }
 
-// The election with its sentence below it.
-class ShowBoard : public BackgroundWidget {
- public:
-  ShowBoard(const Theme* theme, QWidget* parent) : BackgroundWidget(theme, kBoard, parent) {}
-
-  void set_foot(const QWidget* foot) { foot_ = foot; }
-
- protected:
-  void paintEvent(QPaintEvent* event) override {
-    BackgroundWidget::paintEvent(event);
-    QPainter(this).fillRect(QRect(1, foot_->y(), width() - 2, 1), theme_->color(Color::Line));
-  }
-
- private:
-  const QWidget* foot_ = nullptr;
-};
-
 }  // namespace
 
 StartPage::StartPage(const Theme* theme, QWidget* parent)
-    : ScrollPage(theme, {.widest = 1440, .top = 24, .bottom = 20}, parent),
-      row_(new QBoxLayout(QBoxLayout::LeftToRight)),
-      election_(new Election(theme, page_)),
-      sentence_(new WrappedLabel(theme, Face::Sentence, Color::Text, page_)),
-      pause_(new Button(theme, Button::Kind::Plain, Icon::Pause, phrase("Pause"), page_)),
+    : ScrollPage(theme, {.widest = 1440, .top = 20, .bottom = 20}, parent),
+      uses_(new QBoxLayout(QBoxLayout::LeftToRight)),
+      figure_(new StartFigure(theme, page_)),
       shelf_(new LabGrid(theme, page_)) {
   setFocusPolicy(Qt::NoFocus);
   number_ends_.setSingleShot(true);
   number_ends_.setInterval(kNextDigit);
   connect(&number_ends_, &QTimer::timeout, this, &StartPage::open_numbered);
-  shelf_->setObjectName(u"labs"_s);
-  build();
+  front_ = make_front();
+  map_ = make_map();
+  column_->addWidget(front_, 1);
+  column_->addWidget(map_, 1);
+  map_->hide();
   show_record({});
   fit();
 }
 
-void StartPage::build() {
-  column_->setSpacing(4);
-  auto* title = new WrappedLabel(theme_, Face::Headline, Color::Text, page_,
-                                 phrase("See how Raft and etcd work"));
-  auto* below = new WrappedLabel(theme_, Face::Lead, Color::Muted, page_,
-                                 phrase("A simulated etcd cluster that you step forward and "
-                                        "backward. You decide what happens next."));
-  column_->addWidget(title);
-  column_->addWidget(below);
-  column_->addSpacing(18);
-  row_->setSpacing(24);
-  row_->addWidget(make_show(), 21);
-  row_->addWidget(make_invitations(), 10);
-  column_->addLayout(row_, 1);
-  column_->addSpacing(10);
-  column_->addWidget(shelf_);
-  column_->addSpacing(10);
-  column_->addWidget(make_ways());
-  column_->addStretch();
+QWidget* StartPage::make_front() {
+  auto* front = new QWidget(page_);
+  auto* column = new_column(front, 4);
+  add_all(column,
+          {new WrappedLabel(theme_, Face::Headline, Color::Text, front,
+                            phrase("Break an etcd cluster, then rewind and ask why")),
+           new WrappedLabel(theme_, Face::Lead, Color::Muted, front,
+                            phrase("etcd is the replicated key-value store behind Kubernetes. "
+                                   "This one runs on your computer, one step at a time."))});
+  column->addSpacing(10);
+  figure_->setObjectName(u"start-figure"_s);
+  column->addWidget(figure_, 1);
+  column->addSpacing(12);
+  uses_->setSpacing(18);
+  for (UseCard* use : {make_learn(), make_bugs(), make_explore()}) uses_->addWidget(use, 1);
+  column->addLayout(uses_);
+  column->addStretch();
+  return front;
+}
+
+QWidget* StartPage::make_map() {
+  auto* map = new QWidget(page_);
+  auto* column = new_column(map, 8);
+  auto* back = new Button(theme_, Button::Kind::Link, Icon::Back, phrase("Start page"), map);
+  connect(back, &QAbstractButton::clicked, this, [this] { show_labs(false); });
+  column->addWidget(back, 0, Qt::AlignLeft);
+  shelf_->setObjectName(u"labs"_s);
+  add_all(column,
+          {new WrappedLabel(theme_, Face::Headline, Color::Text, map, phrase("Labs")), shelf_});
+  column->addStretch();
   connect(shelf_, &LabGrid::chosen, this,
           [this](const QString& lab) { Q_EMIT lab_chosen(lab, 0); });
+  return map;
 }
 
-QWidget* StartPage::make_show() {
-  election_->setObjectName(u"election"_s);
-  auto* board = new ShowBoard(theme_, page_);
-  auto* column = new_column(board, 0, {1, 1, 1, 1});
-  column->addWidget(election_, 1);
-  auto* foot = new QWidget(board);
-  auto* caption_row = new QHBoxLayout(foot);
-  caption_row->setContentsMargins(28, 14, 24, 14);
-  caption_row->addWidget(sentence_, 1);
-  caption_row->addWidget(pause_);
-  column->addWidget(foot);
-  board->set_foot(foot);
-  sentence_->setText(q(election_->show_of_votes().sentence()));
-  connect(election_, &Election::narrated, sentence_, &QLabel::setText);
-  connect(pause_, &QAbstractButton::clicked, this, [this] {
-    election_->set_playing(!election_->is_playing());
-    const bool plays = election_->is_playing();
-    pause_->set_label(plays ? Icon::Pause : Icon::Play, plays ? phrase("Pause") : phrase("Play"));
-  });
-  return board;
-}
-
-QWidget* StartPage::make_invitations() {
-  auto* place = new QWidget(page_);
-  place->setObjectName(u"invitations"_s);
-  auto* column = new_column(place, 16);
-  const std::array icons{Icon::Play, Icon::Hand, Icon::Folder};
-  for (std::size_t i = 0; i < icons.size(); ++i) {
-    invitations_.push_back(new StartCard(theme_, icons[i], i == 0, place));
-    column->addWidget(invitations_.back(), 1);
-  }
-  recent_ = new RecentCard(theme_, place);
-  column->insertWidget(2, recent_, 1);
-  invitations_[1]->set_text(phrase("Explore a cluster"),
-                            phrase("Three members with keys and watchers"));
-  invitations_[2]->set_text(phrase("Open a run or a data directory"),
-                            phrase("Or drop it on this window"));
-  connect(invitations_[0], &QAbstractButton::clicked, this,
+UseCard* StartPage::make_learn() {
+  auto* card = new UseCard(theme_, phrase("Learn"),
+                           phrase("%1 labs on Raft and etcd").arg(shelf_labs().size()), page_);
+  card->setObjectName(u"learn"_s);
+  invitations_.push_back(card->add_row({}, true));
+  connect(invitations_.back(), &QAbstractButton::clicked, this,
           [this] { Q_EMIT lab_chosen(goal_.lab, goal_.part); });
-  connect(invitations_[1], &QAbstractButton::clicked, this, &StartPage::cluster_chosen);
-  connect(invitations_[2], &QAbstractButton::clicked, this, &StartPage::opening_chosen);
-  connect(recent_, &RecentCard::chosen, this, &StartPage::file_chosen);
-  connect(recent_, &RecentCard::cluster_chosen, this, &StartPage::cluster_chosen);
-  return place;
+  lead_to(card->add_row(phrase("Common questions about etcd")), Way::Questions);
+  connect(card->add_row(phrase("Write your own Raft")), &QAbstractButton::clicked, this,
+          [this] { Q_EMIT lab_chosen(u"it-answers"_s, 0); });
+  connect(card->add_link(phrase("All labs")), &QAbstractButton::clicked, this,
+          [this] { show_labs(true); });
+  return card;
 }
 
-QWidget* StartPage::make_ways() {
-  auto* place = new QWidget(page_);
-  place->setObjectName(u"ways"_s);
-  auto* row = new Flow(place, 14, 4);
-  auto* heading = new Label(theme_, Face::BodyMedium, Color::Muted, place, phrase("For engineers"));
-  row->addWidget(heading);
-  for (const Way& way : kWays) {
-    auto* link = new Button(theme_, Button::Kind::Link, Icon::None, phrase(way.description), place);
-    connect(link, &QAbstractButton::clicked, this,
-            [this, name = QString::fromLatin1(way.name)] { Q_EMIT way_chosen(name); });
-    row->addWidget(link);
-    ways_.push_back(link);
+UseCard* StartPage::make_bugs() {
+  auto* card =
+      new UseCard(theme_, phrase("Replay a real bug"),
+                  phrase("%1 bugs from etcd's history").arg(server::bug_table().size()), page_);
+  card->setObjectName(u"bugs"_s);
+  for (const server::Bug bug : kFeaturedBugs) {
+    const bug_catalog::CatalogEntry entry = bug_catalog::entry_of(server::row_of(bug));
+    StartCard* row = card->add_row(q(entry.title));
+    row->setToolTip(phrase("etcd %1. %2").arg(q(entry.issue), q(entry.summary)));
+    connect(row, &QAbstractButton::clicked, this,
+            [this, script = q(entry.script)] { Q_EMIT bug_chosen(script); });
   }
-  return place;
+  lead_to(card->add_link(phrase("All bugs")), Way::Bugs);
+  return card;
+}
+
+UseCard* StartPage::make_explore() {
+  explore_ = new UseCard(theme_, phrase("Explore"),
+                         phrase("Logs, revisions, watchers and the interval tree"), page_);
+  explore_->setObjectName(u"explore"_s);
+  invitations_.push_back(explore_->add_row(phrase("Explore a cluster at work")));
+  connect(invitations_.back(), &QAbstractButton::clicked, this, &StartPage::cluster_chosen);
+  lead_to(explore_->add_row(phrase("Connect your etcdctl")), Way::Etcdctl);
+  invitations_.push_back(explore_->add_row(phrase("Open a run or a data directory")));
+  connect(invitations_.back(), &QAbstractButton::clicked, this, &StartPage::opening_chosen);
+  lead_to(explore_->add_link(phrase("New cluster")), Way::NewCluster);
+  return explore_;
+}
+
+void StartPage::lead_to(QAbstractButton* button, Way way) {
+  connect(button, &QAbstractButton::clicked, this, [this, way] { Q_EMIT way_chosen(way); });
 }
 
 void StartPage::show_record(const Bookmarks& record) {
   invite(record);
-  recent_->show_files(record.files);
-  recent_->setVisible(!record.files.isEmpty());
-  invitations_[1]->setVisible(record.files.isEmpty());
+  show_recent(record.files);
   shelf_->show_done(record.done);
 }
 
+void StartPage::show_labs(bool is_shown) {
+  front_->setVisible(!is_shown);
+  map_->setVisible(is_shown);
+  if (!is_shown) return invitations_.front()->setFocus();
+  if (!labs().empty()) labs().front()->setFocus();
+}
+
+void StartPage::show_recent(const QStringList& files) {
+  discard_all(recent_files_);
+  const QFontMetricsF metrics(theme_->font(Face::BodyMedium));
+  for (const QString& path : files.mid(0, kFilesShown)) {
+    const QString name =
+        metrics.elidedText(QFileInfo(path).fileName(), Qt::ElideMiddle, scaled(*theme_, 160));
+    Button* file = explore_->add_link(name);
+    file->set_label(Icon::Clock, name);
+    file->setToolTip(path);
+    file->setAccessibleName(path);
+    connect(file, &QAbstractButton::clicked, this, [this, path] { Q_EMIT file_chosen(path); });
+    recent_files_.push_back(file);
+  }
+}
+
 std::vector<QWidget*> StartPage::parts() const {
-  return {invitations_[0]->parentWidget(), election_, shelf_, ways_.front()->parentWidget()};
+  if (front_->isHidden()) return {shelf_};
+  std::vector<QWidget*> out{figure_};
+  for (int i = 0; i < uses_->count(); ++i) out.push_back(uses_->itemAt(i)->widget());
+  return out;
 }
 
 // Offers to continue the last lab, or to start the next one if it is done.
@@ -173,9 +176,8 @@ void StartPage::invite(const Bookmarks& record) {
   if (labs.empty() || at == labs.end()) {
     goal_ = {.lab = labs.empty() ? u"1"_s : labs.front().path};
     const QString duration = labs.empty() ? QString() : labs.front().duration;
-    invitations_[0]->set_text(
-        phrase("Start the first lab"),
-        duration.isEmpty() ? phrase("No code") : phrase("%1, no code").arg(duration));
+    invitations_[0]->set_text(duration.isEmpty() ? phrase("Start the first lab")
+                                                 : phrase("Start the first lab, %1").arg(duration));
     return;
   }
   std::size_t part = std::max(record.part, parts_done(record, at->folder));
@@ -187,12 +189,16 @@ void StartPage::invite(const Bookmarks& record) {
     if (at == labs.end()) at = labs.begin();
   }
   goal_ = {.lab = at->path, .part = part};
-  invitations_[0]->set_text(phrase("Continue: lab %1, part %2").arg(at->number).arg(part + 1),
-                            at->name);
+  invitations_[0]->set_text(phrase("Continue: lab %1, part %2").arg(at->number).arg(part + 1));
+  invitations_[0]->setToolTip(at->name);
 }
 
 // "1" could become "17".
 bool StartPage::on_key(int key) {
+  if (key == Qt::Key_Escape && front_->isHidden()) {
+    show_labs(false);
+    return true;
+  }
   if (key < Qt::Key_0 || key > Qt::Key_9) return false;
   number_ = number_ * 10 + (key - Qt::Key_0);
   const bool could_go_on = std::ranges::any_of(
@@ -215,11 +221,11 @@ void StartPage::open_numbered() {
 // -- sizes
 
 void StartPage::fit() {
-  if (recent_ == nullptr) return;  // the page is still under construction
+  if (map_ == nullptr) return;  // the page is still under construction
   ScrollPage::fit();
-  row_->setDirection(fits_width(kBeside) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
-  election_->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));
-  invitations_[0]->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));
+  const bool is_wide = fits_width(kUsesBeside);
+  uses_->setDirection(is_wide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+  figure_->set_wide(is_wide);
 }
 
 }  // namespace orrery::gui

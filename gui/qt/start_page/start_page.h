@@ -1,6 +1,5 @@
-// StartPage introduces Orrery and offers its entry points, each one click or key away (a lab by its number). It only
-// emits signals for what was chosen. In a narrow window or with large text, its columns stack with the entry points
-// first.
+// StartPage introduces Orrery with a cluster that answers a click, and offers its three uses: learn, replay a real
+// bug, explore. The map of labs replaces all that on request. The page only emits signals for what was chosen.
 #pragma once
 
 #include <vector>
@@ -11,10 +10,11 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/start_page/cards.h"
-#include "gui/qt/start_page/election_demo.h"
 #include "gui/qt/start_page/lab_grid.h"
 
 namespace orrery::gui {
+
+class StartFigure;
 
 // The student's progress in the labs, and the recently opened files.
 struct Bookmarks {
@@ -28,53 +28,59 @@ class StartPage : public ScrollPage {
   Q_OBJECT
 
  public:
+  enum class Way : std::uint8_t { Bugs, Questions, Etcdctl, NewCluster };
+
   StartPage(const Theme* theme, QWidget* parent);
 
   void show_record(const Bookmarks& record);
-  // Digits choose a lab.
+  // Shows the map of labs, or the front page again.
+  void show_labs(bool is_shown);
+  // Digits choose a lab, and Escape leaves the map of labs.
   bool on_key(int key);
 
-  Election& election() { return *election_; }
-  Button* pause() { return pause_; }
+  StartFigure& figure() { return *figure_; }
+  // The first row of Learn, and the rows that open the example cluster and a file.
   const std::vector<StartCard*>& invitations() const { return invitations_; }
-  RecentCard& recent() { return *recent_; }
+  const std::vector<Button*>& recent_files() const { return recent_files_; }
   const std::vector<LabCard*>& labs() const { return shelf_->cards(); }
-  const std::vector<Button*>& ways() const { return ways_; }
   // The widgets that have a description, identified by their object names.
   std::vector<QWidget*> parts() const;
 
  Q_SIGNALS:
   // A lab's folder, and the part to go on with.
   void lab_chosen(const QString& folder, std::size_t part);
+  void bug_chosen(const QString& script);
   void cluster_chosen();
   void opening_chosen();
   void file_chosen(const QString& path);
-  // "script", "defect", "symptoms", "door", "console", "terminal"
-  void way_chosen(const QString& way);
+  void way_chosen(orrery::gui::StartPage::Way way);
 
  private:
-  // What the first card leads to.
+  // What the first row of Learn leads to.
   struct Goal {
     QString lab;
     std::size_t part = 0;
   };
 
-  void build();
-  QWidget* make_show();
-  QWidget* make_invitations();
-  QWidget* make_ways();
+  QWidget* make_front();
+  QWidget* make_map();
+  UseCard* make_learn();
+  UseCard* make_bugs();
+  UseCard* make_explore();
+  void lead_to(QAbstractButton* button, Way way);
   void invite(const Bookmarks& record);
+  void show_recent(const QStringList& files);
   void open_numbered();
   void fit() override;
 
-  QBoxLayout* row_;  // the show and the invitations
-  Election* election_;
-  Label* sentence_;
-  Button* pause_;
-  std::vector<StartCard*> invitations_;
-  RecentCard* recent_ = nullptr;
+  QBoxLayout* uses_;
+  StartFigure* figure_;
   LabGrid* shelf_;
-  std::vector<Button*> ways_;
+  QWidget* front_ = nullptr;
+  QWidget* map_ = nullptr;
+  UseCard* explore_ = nullptr;
+  std::vector<StartCard*> invitations_;
+  std::vector<Button*> recent_files_;
   Goal goal_;
   int number_ = 0;  // the lab number typed so far
   QTimer number_ends_;

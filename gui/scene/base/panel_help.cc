@@ -14,16 +14,18 @@ struct PartRow {
 };
 
 constexpr std::array kParts{
-    PartRow{"invitations", "Start a guided lab, explore a cluster, or open a saved run."},
-    PartRow{"election", "A live simulation of repeated leader elections, in slow motion."},
+    PartRow{"start-figure",
+            "A live etcd cluster. Click a member to crash it, and drag the slider back to rewind."},
+    PartRow{"learn", "Start a guided lab, or play the answer to a common question."},
+    PartRow{"bugs", "Open one of etcd's historical bugs at the step where it does its harm."},
+    PartRow{"explore", "Open an example cluster, an empty one, or a saved run in the debugger."},
     PartRow{"labs",
             "The labs by track, in teaching order. The bars below a name are its parts, green when "
             "done. Type a lab's "
             "number to open it."},
-    PartRow{"ways", "Tools for reproducing a bug or testing your own program."},
     PartRow{"symptoms",
-            "Answer six questions about your cluster to list the etcd bugs that match. Click a bug "
-            "to replay it."},
+            "Search etcd's bugs by symptom, issue number, release or log text. Click a bug to "
+            "replay it."},
     PartRow{"tools",
             "The toolbar. Step runs the next event and Back undoes it. The layouts and the "
             "search box are on the right."},

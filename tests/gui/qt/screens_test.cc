@@ -9,6 +9,7 @@
 
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/start_page/bug_gallery.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "platform/files.h"
 #include "tests/gui/application.h"
@@ -84,8 +85,7 @@ const std::vector<Screen>& screens() {
       {"15-symptoms", [](Session&) {},
        [](MainWindow& window) {
          window.show_view(WindowView::Symptoms);
-         window.symptoms().seen()[1]->click();
-         window.symptoms().release()->setText(u"v3.5.4"_s);
+         window.gallery().query()->setText(u"lost write on v3.5.4"_s);
        }},
       {"02-overview",
        [](Session& session) {

@@ -6,6 +6,9 @@
 #include <gtest/gtest.h>
 
 #include "course/tracks.h"
+#include "gui/qt/start_page/bug_gallery.h"
+#include "gui/qt/start_page/start_figure.h"
+#include "script/console/show/world_terms.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/texts.h"
 
@@ -16,7 +19,12 @@ using namespace Qt::Literals::StringLiterals;
 
 using testing::WindowDriver;
 
-constexpr int kFrame = 100;  // units: milliseconds
+QAbstractButton* start_button(WindowDriver& driver, const QString& label) {
+  for (QAbstractButton* one : driver.window().start().findChildren<QAbstractButton*>()) {
+    if (one->isVisible() && one->text().startsWith(label)) return one;
+  }
+  throw std::runtime_error("the start page has no button " + label.toStdString());
+}
 
 TEST(StartPage, NothingIsClippedOrOverlapsAtAnyWindowOrTextSize) {
   testing::application();
@@ -66,8 +74,9 @@ TEST(StartPage, FitsWithoutScrollingAtTheDefaultWindowSize) {
   EXPECT_LE(page.widget()->height(), page.viewport()->height());
 }
 
-TEST(StartPage, ShowsEveryLabInTeachingOrderWithItsPrerequisites) {
+TEST(StartPage, OneClickShowsEveryLabInTeachingOrderWithItsPrerequisites) {
   WindowDriver driver;
+  driver.click(start_button(driver, u"All labs"_s));
   const std::vector<LabCard*>& cards = driver.window().start().labs();
   const std::vector<course::Lab> labs = course::in_teaching_order(course::all_labs());
   ASSERT_EQ(cards.size(), labs.size());
@@ -76,39 +85,82 @@ TEST(StartPage, ShowsEveryLabInTeachingOrderWithItsPrerequisites) {
     EXPECT_FALSE(cards[i]->visibleRegion().isEmpty()) << labs[i].name;
   }
   EXPECT_TRUE(cards[1]->toolTip().endsWith(u"Take first: lab 1"_s));
+  EXPECT_EQ(testing::find_text_problems(*driver.window().start().widget()), QStringList());
+  driver.press(Qt::Key_Escape);
+  EXPECT_TRUE(driver.window().start().figure().isVisible());
 }
 
-TEST(StartPage, TheDemoStartsWithAnElectionAndKeepsItsVotesShownUntilTheNextOne) {
-  StartPageDemo show;
-  std::size_t elections = 1;
-  std::size_t won = 0;
-  Ballot last = show.ballot();
-  EXPECT_NE(last.candidate, 0U);
-  EXPECT_GE(last.yes(), 1U) << "it votes for itself";
-  for (int lasted = kFrame; lasted < 40'000; lasted += kFrame) {
-    show.go_on(kFrame);
-    const Ballot& now = show.ballot();
-    ASSERT_EQ(now.votes.size(), 3U);
-    if (now.term != last.term) {
-      ++elections;
-    } else {
-      EXPECT_EQ(now.candidate, last.candidate);
-      EXPECT_GE(now.yes(), last.yes()) << "no vote is taken back";
-    }
-    if (now.won && !last.won) ++won;
-    last = now;
-    EXPECT_EQ(show.sentence().find("entry"), std::string::npos) << show.sentence();
-  }
-  EXPECT_GE(elections, 2U) << "the leader crashed";
-  EXPECT_GE(won, 2U);
-  show.go_on(kFrame);
-  EXPECT_FALSE(show.ballot().won) << "it begins anew";
+TEST(StartPage, OneClickCrashesTheLeaderAndTheSliderRewindsIt) {
+  WindowDriver driver;
+  StartFigure& figure = driver.window().start().figure();
+  const std::uint32_t leader = script::leader_number(figure.timeline().world());
+
+  driver.click(figure.cluster().member(leader));
+
+  EXPECT_FALSE(figure.timeline().world().member(leader).up());
+  const std::uint32_t next = script::leader_number(figure.timeline().world());
+  EXPECT_TRUE(figure.caption().startsWith(u"You crashed the leader. n%1 took over"_s.arg(next)))
+      << figure.caption().toStdString();
+  EXPECT_EQ(driver.session().position(), 0U) << "the open run is untouched";
+  driver.click_at(figure.slider().mapTo(&driver.window(), QPoint(2, 20)));
+  EXPECT_TRUE(figure.timeline().world().member(leader).up());
+}
+
+TEST(StartPage, TheKeyboardCrashesAndRestartsAMember) {
+  WindowDriver driver;
+  StartFigure& figure = driver.window().start().figure();
+  figure.cluster().member(1)->setFocus();
+  driver.press(Qt::Key_Return);
+  EXPECT_TRUE(figure.caption().startsWith(u"You crashed"_s));
+  driver.press(Qt::Key_Return);
+  EXPECT_TRUE(figure.caption().startsWith(u"You restarted n1."_s));
+}
+
+TEST(StartPage, AClickIsPlayedEventByEventUpToItsCaption) {
+  WindowDriver driver;
+  driver.window().set_motion(Motion::Moves);
+  StartFigure& figure = driver.window().start().figure();
+  driver.click(start_button(driver, u"Write a key"_s));
+  EXPECT_FALSE(figure.timeline().at_tip());
+  EXPECT_TRUE(QTest::qWaitFor([&] { return figure.timeline().at_tip(); }, 60'000));
+  EXPECT_TRUE(figure.caption().startsWith(u"You wrote"_s));
+}
+
+TEST(StartPage, TheDebuggerContinuesTheFiguresRun) {
+  WindowDriver driver;
+  driver.click(start_button(driver, u"Crash the leader"_s));
+  driver.click(start_button(driver, u"Continue this run"_s));
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
+  EXPECT_EQ(driver.world().digest(), driver.window().start().figure().timeline().world().digest());
+}
+
+TEST(StartPage, AFeaturedBugOpensWithItsViolationAndAllBugsLeadsToTheGallery) {
+  WindowDriver driver;
+  driver.click(start_button(driver, u"The corruption that hid"_s));
+  EXPECT_TRUE(
+      driver.session().execute(u"expect violations > 0 and n3.auth_revision > n1.auth_revision"_s));
+  driver.window().show_view(WindowView::Start);
+  WindowDriver::settle();
+  driver.click(start_button(driver, u"All bugs"_s));
+  EXPECT_EQ(driver.window().view(), WindowView::Symptoms);
+  EXPECT_TRUE(driver.window().gallery().query()->hasFocus());
+}
+
+TEST(StartPage, ExploreOpensInMotionAndTheFirstCommandFollowsTheWholeExample) {
+  WindowDriver driver;
+  driver.window().set_motion(Motion::Moves);
+  driver.click(start_button(driver, u"Explore a cluster"_s));
+  EXPECT_TRUE(driver.window().player().is_playing());
+  EXPECT_FALSE(driver.session().timeline().at_tip());
+  driver.enter(u"put a 1"_s);
+  EXPECT_EQ(driver.session().branches().size(), 1U);
+  EXPECT_TRUE(driver.session().execute(u"expect leader.exists(\"a\")"_s));
 }
 
 TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
   WindowDriver driver;
   StartPage& page = driver.window().start();
-  EXPECT_EQ(page.invitations()[0]->text(), u"Start the first lab"_s);
+  EXPECT_TRUE(page.invitations()[0]->text().startsWith(u"Start the first lab"_s));
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
   EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 1, part 3"_s);
   driver.press(Qt::Key_Return);
@@ -140,7 +192,7 @@ TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
   EXPECT_TRUE(QTest::qWaitFor([&] { return driver.session().lab().number == 1; }));
 }
 
-TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) {
+TEST(StartPage, ARecentFileReopensAndAMissingOneIsDropped) {
   WindowDriver driver;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
@@ -150,30 +202,24 @@ TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) 
   driver.session().begin_again();
   driver.window().show_view(WindowView::Start);
   WindowDriver::settle();
-  RecentCard& recent = driver.window().start().recent();
-  ASSERT_EQ(recent.files().size(), 1U);
-  EXPECT_EQ(recent.files()[0]->text(), u"a.orrery"_s);
-  driver.click(recent.files()[0]);
+  const std::vector<Button*>& recent = driver.window().start().recent_files();
+  ASSERT_EQ(recent.size(), 1U);
+  EXPECT_EQ(recent[0]->text(), u"a.orrery"_s);
+  driver.click(recent[0]);
   EXPECT_EQ(driver.window().view(), WindowView::Overview);
   EXPECT_EQ(driver.session().position(), 20U);
-
-  driver.window().show_view(WindowView::Start);
-  WindowDriver::settle();
-  driver.click(recent.new_cluster());
-  EXPECT_TRUE(driver.session().execute(u"expect leader != none and n1.watchers > 0"_s));
-  driver.click(driver.window().tools().views()->part(0));
 
   // Gone: it says so, and is offered no longer.
   QFile::remove(run);
   EXPECT_FALSE(driver.window().open(run));
-  EXPECT_TRUE(recent.files().empty());
+  EXPECT_TRUE(recent.empty());
 }
 
 TEST(StartPage, F1StartsTheGuidedTourAndEscapeClosesIt) {
   WindowDriver driver;
   driver.press(Qt::Key_F1);
   EXPECT_TRUE(driver.window().tour().isVisible());
-  EXPECT_TRUE(driver.window().tour().text().startsWith(u"Start a guided lab"_s));
+  EXPECT_TRUE(driver.window().tour().text().startsWith(u"A live etcd cluster"_s));
   driver.press(Qt::Key_Escape);
   EXPECT_FALSE(driver.window().tour().isVisible());
 }

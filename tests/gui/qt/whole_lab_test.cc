@@ -200,6 +200,8 @@ class WholeLab : public ::testing::Test {
 };
 
 TEST_F(WholeLab, Lab9IsCompletedByMouseAlone) {
+  user_.window().start().show_labs(true);
+  testing::WindowDriver::settle();
   const auto& cards = user_.window().start().labs();
   click(*std::ranges::find(cards, 9, [](const LabCard* card) { return card->content().number; }));
   ASSERT_NO_FATAL_FAILURE(click_to_task());

@@ -1,7 +1,6 @@
 // Tests drawing a world without Qt, as the web app does.
 #include <gtest/gtest.h>
 
-#include "gui/scene/cluster/votes.h"
 #include "gui/scene/views/view_registry.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
@@ -65,25 +64,6 @@ TEST(Drawing, EveryViewFillsItsPanelAndHasATextForm) {
     EXPECT_EQ(picture.size, Size(500, 300)) << row.name;
     EXPECT_FALSE(picture.shapes.empty() || picture.text_twin().empty()) << row.name;
   }
-}
-
-TEST(Drawing, TheVoteTallyShowsTheCandidateTheCountAndTheOutcome) {
-  using Mark = Vote::Mark;
-  Ballot ballot{.candidate = 2,
-                .votes = {{.member = 1, .mark = Mark::No},
-                          {.member = 2, .mark = Mark::Yes},
-                          {.member = 3, .mark = Mark::Waiting}}};
-  const Picture open = draw_votes(ballot, {}, {232, 216}, VotesPlace::BesideMembers);
-  for (const char* expected : {"Votes for n2", "1 of 3, it needs 2", "n3", "timeout"}) {
-    EXPECT_TRUE(writes(open, expected)) << expected;
-  }
-  ballot.votes[2].mark = Mark::Yes;
-  ballot.won = ballot.leads = true;
-  const Picture won = draw_votes(ballot, {}, {600, 80}, VotesPlace::BelowMembers);
-  EXPECT_TRUE(writes(won, "2 of 3: elected"));
-  EXPECT_FALSE(writes(won, "timeout")) << "there is no room for it";
-  ballot.leads = false;
-  EXPECT_EQ(result_of(ballot), "2 of 3: was elected") << "it has crashed since";
 }
 
 }  // namespace

@@ -7,7 +7,6 @@
 
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/cluster/cluster_model.h"
-#include "gui/scene/cluster/votes.h"
 #include "gui/scene/views/views.h"
 #include "sim/narration/narration.h"
 #include "tests/gui/scene/glance.h"
@@ -258,19 +257,6 @@ TEST(ViewsMatchState, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
       EXPECT_EQ(is_offered, !hand.execute(*campaign).error) << "step " << i << as;
     }
   }
-}
-
-TEST(ViewsMatchState, TheVoteTallySaysWasElectedOnceTheWinnerNoLongerLeads) {
-  Ballot ballot{.candidate = 3,
-                .term = 2,
-                .votes = {{.member = 3, .mark = Vote::Mark::Yes},
-                          {.member = 1, .mark = Vote::Mark::Yes},
-                          {.member = 2}},
-                .won = true,
-                .leads = true};
-  EXPECT_EQ(result_of(ballot), "2 of 3: elected");
-  ballot.leads = false;
-  EXPECT_EQ(result_of(ballot), "2 of 3: was elected");
 }
 
 }  // namespace

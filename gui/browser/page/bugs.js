@@ -1,0 +1,65 @@
+// The gallery of etcd's bugs and common questions, with its search box. The core does the searching.
+/// <reference path="./globals.d.ts" />
+/* global at, make */
+/* exported BugGallery */
+'use strict';
+
+/** @typedef {{kind: 'bug' | 'report' | 'question', name: string, title: string, label: string, summary: string, note: string, script: string}} BugHit */
+
+class BugGallery {
+  /** @param {PageApi} page */
+  constructor(page) {
+    this.page = page;
+    this.box = /** @type {HTMLInputElement} */ (at('bug-query'));
+    this.box.oninput = () => this.search(this.box.value);
+    at('bug-search').onsubmit = (event) => {
+      event.preventDefault();
+      at('bug-list').querySelector('button')?.click();
+    };
+  }
+
+  /** @param {string} query */
+  async search(query) {
+    if (this.box.value !== query) this.box.value = query;
+    const asked = this.box.value;
+    /** @type {{heading: string, hits: BugHit[], examples: string[]}} */
+    const { heading, hits, examples } = await this.page.run.core.ask('bugs', { query: asked });
+    if (asked !== this.box.value) return;
+    if (!at('bug-examples').hasChildNodes()) {
+      at('bug-examples').append(...examples.map((one) => make('button', { type: 'button', onclick: () => this.search(one) }, one)));
+    }
+    at('bug-heading').textContent = heading;
+    at('bug-list').replaceChildren(...hits.map((hit) => this.card(hit)));
+    this.page.router?.showPlace('bugs', asked);
+  }
+
+  /** @param {BugHit} hit */
+  card(hit) {
+    const address = { bug: `bugs/${hit.name}.html`, question: `questions.html#${hit.name}`, report: '' }[hit.kind];
+    // Only the site has the text pages. orrery.html and a classroom have the app alone.
+    const read = address && at('texts') ? make('a', { href: address, 'aria-label': `Read about: ${hit.title}` }, 'Read about it') : '';
+    return make('li', {}, make('button', { type: 'button', onclick: () => this.play(hit) },
+      make('b', {}, hit.title), make('small', {}, hit.label), make('span', {}, hit.summary), hit.note ? make('strong', {}, hit.note) : ''), read);
+  }
+
+  /**
+   * Opens the bug with this issue number or name.
+   * @param {string} name
+   */
+  async open(name) {
+    /** @type {{heading: string, hits: BugHit[]}} */
+    const { heading, hits } = await this.page.run.core.ask('bugs', { query: name });
+    if (hits.length === 0) throw new Error(heading);
+    return this.play(hits[0]);
+  }
+
+  /** @param {BugHit} hit */
+  play({ kind, title, script }) {
+    const { page, page: { run } } = this;
+    return page.enter(async () => {
+      const isOpen = await run.act('runs', { do: kind === 'question' ? 'open' : 'bug', path: script });
+      if (isOpen) page.documents.rename(title);
+      return isOpen && (kind !== 'question' || run.execute('jump here'));
+    }, 'overview');
+  }
+}

@@ -1,0 +1,12 @@
+// Plays the example cluster's last put when it opens. The user's first click or key skips to the end, because a command
+// in the middle of the replay would start a branch that the user did not ask for.
+#pragma once
+
+namespace orrery::gui {
+
+class Player;
+class Session;
+
+void play_opening_replay(Session* session, Player* player);
+
+}  // namespace orrery::gui

@@ -1,0 +1,50 @@
+#!/usr/bin/env node
+// The start page in a real browser: its cluster answers a click and rewinds, the gallery searches, and a bug is on screen
+// with its cause in two clicks.
+//   use: use_start.mjs BROWSER SITE
+import assert from 'node:assert/strict';
+import { Browser } from './browser.mjs';
+import { serve } from './server.mjs';
+
+const [program, site] = process.argv.slice(2);
+const { address, close } = await serve(site, '/a/class/');
+const page = await Browser.open(program, `${address}index.html`);
+
+/** @type {(selector: string, words: string) => Promise<void>} */
+const untilText = (selector, words) => page.until(`document.querySelector(${JSON.stringify(selector)})?.textContent.includes(${JSON.stringify(words)})`);
+
+async function crashTheLeaderAndRewind() {
+  await page.click('#start .things button', ', leader of term');
+  await untilText('#start .caption', 'You crashed the leader.');
+  await page.ask('document.querySelector("#start .time input").focus()');
+  await page.press('Home');
+  await page.until('!document.querySelector("#start .things [aria-label*=Restart]")');
+}
+
+async function searchTheGallery() {
+  const featured = await page.ask('[...document.querySelectorAll("[data-way=bug]")].map((one) => one.textContent)');
+  await page.click('#ways button', 'All bugs');
+  for (const title of featured) await untilText('#bug-list', title);
+  await page.driver.insert('panic: failed to nodeToMember <b>');
+  await untilText('#bug-list li', '#20340');
+  await page.reload();
+  await untilText('#bug-list li', '#20340');
+  await page.click('#gallery button', 'Start page');
+}
+
+async function findACauseInTwoClicks() {
+  await page.click('#ways button', 'A watch that lost a delete');
+  await page.click('#why');
+  await page.until('Boolean(document.querySelector("#run [aria-label*=\'Faulty line\']"))');
+}
+
+try {
+  await crashTheLeaderAndRewind();
+  await searchTheGallery();
+  await findACauseInTwoClicks();
+  assert.deepEqual(page.faults, []);
+} finally {
+  await page.close();
+  close();
+}
+console.log('The start page crashes a leader, rewinds, searches the bugs and explains one.');

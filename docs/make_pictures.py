@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Regenerates the manual's screenshots and its animation from the real debugger.
 
-usage: docs/make_pictures.py [PATH_TO_ORRERY_GUI]
+usage: docs/make_pictures.py [--animation] [PATH_TO_ORRERY_GUI]
 
-Needs Go, and Pillow 10.1 or later. The animation also needs Xvfb and xdotool, because `--render` cannot press "Why?".
+Needs Pillow 10.1 or later, and Go unless --animation asks for the animation alone. window_test, which must be beside
+orrery-gui, records the animation and asserts what each frame shows (tests/gui/qt/readme_animation_test.cc).
 """
 
 import os
@@ -11,16 +12,13 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
-from PIL import Image, ImageDraw, ImageFont, ImageGrab
+from PIL import Image, ImageDraw, ImageFont
 
 DOCS = Path(__file__).resolve().parent
-WIDTH, HEIGHT = 1280, 720
-CAPTION_HEIGHT = 44
+CAPTION_HEIGHT = 56
+MAX_ANIMATION_BYTES = 2_000_000
 
 WORKSPACE = """
 cluster 5
@@ -90,18 +88,6 @@ continue
 back
 """
 
-# Creates a cluster in the Overview layout, and runs until n3 is the leader.
-SETUP = [["key", "ctrl+n"], ["type", "settle\n"]]
-
-# Each frame's caption, xdotool arguments, and duration in milliseconds.
-FRAMES = [
-    ("Type a command", ["type", "crash n3"], 1600),
-    ("Enter: the leader crashes", ["key", "Return"], 1800),
-    *[("F10: step", ["key", "F10"], 1100)] * 8,
-    ("Ctrl+F10: step back", ["key", "ctrl+F10"], 1800),
-    ("F4: why?", ["key", "F4"], 5000),
-]
-
 
 def render(gui: str, folder: Path, name: str, script: str, options: list[str]) -> None:
     """Renders the last step of a script to docs/NAME.png."""
@@ -130,71 +116,35 @@ def render_go_raft(gui: str, folder: Path) -> None:
     subprocess.run(picture, cwd=folder, env=env, check=True)
 
 
-@contextmanager
-def running(command: list[str], env: dict[str, str] | None = None) -> Iterator[subprocess.Popen[str]]:
-    with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as process:
-        try:
-            yield process
-        finally:
-            process.terminate()
-
-
-def stable_screenshot(display: str) -> Image.Image:
-    """Waits for animations to end, then returns the screen."""
-    previous = b""
-    for _ in range(30):
-        time.sleep(1.0)  # one period of the console's blinking cursor
-        image = ImageGrab.grab(xdisplay=display)
-        if image.tobytes() == previous:
-            return image
-        previous = image.tobytes()
-    raise TimeoutError("the debugger's window did not stop changing")
-
-
 def with_caption(image: Image.Image, caption: str) -> Image.Image:
-    frame = Image.new("RGB", (WIDTH, HEIGHT + CAPTION_HEIGHT), "#1b1f24")
-    frame.paste(image)
-    center = (WIDTH / 2, HEIGHT + CAPTION_HEIGHT / 2)
-    ImageDraw.Draw(frame).text(center, caption, fill="white", font=ImageFont.load_default(22), anchor="mm")
-    return frame
-
-
-def record(gui: str, folder: Path, display: str) -> list[Image.Image]:
-    """Operates the debugger on an X display and returns one image for each of FRAMES."""
-    # Temporary XDG folders keep the user's settings and autosaved runs out of the recording.
-    env = os.environ | {"DISPLAY": display, "QT_QPA_PLATFORM": "xcb"}
-    env |= {"XDG_CONFIG_HOME": str(folder), "XDG_DATA_HOME": str(folder)}
-
-    def xdotool(arguments: list[str]) -> None:
-        subprocess.run(["xdotool", *arguments], env=env, check=True, timeout=60)
-
-    frames = []
-    with running([gui, "--size", f"{WIDTH}x{HEIGHT}"], env):
-        xdotool(["search", "--sync", "--onlyvisible", "--class", "orrery", "windowfocus"])
-        for arguments in SETUP:
-            xdotool(arguments)
-            stable_screenshot(display)
-        for caption, arguments, _ in FRAMES:
-            xdotool(arguments)
-            frames.append(with_caption(stable_screenshot(display), caption))
-    return frames
+    frame = Image.new("RGB", (image.width, image.height + CAPTION_HEIGHT), "#1b1f24")
+    frame.paste(image, (0, CAPTION_HEIGHT))
+    center = (image.width / 2, CAPTION_HEIGHT / 2)
+    ImageDraw.Draw(frame).text(center, caption, fill="white", font=ImageFont.load_default(30), anchor="mm")
+    return frame.quantize(dither=Image.Dither.NONE)
 
 
 def animate(gui: str, folder: Path) -> None:
-    # With -displayfd, Xvfb picks a free display and prints its number once it is ready.
-    with running(["Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", f"{WIDTH}x{HEIGHT}x24"]) as server:
-        number = server.stdout.readline().strip() if server.stdout else ""
-        if not number:
-            raise RuntimeError("Xvfb did not start")
-        first, *rest = record(gui, folder, f":{number}")
-    durations = [duration for _, _, duration in FRAMES]
-    first.save(DOCS / "time-travel.gif", save_all=True, append_images=rest, duration=durations, loop=0)
+    """Writes the animation only if every frame's assertions hold."""
+    test = [str(Path(gui).with_name("window_test")), "--gtest_filter=ReadmeAnimation.*"]
+    subprocess.run(test, env=os.environ | {"ORRERY_FRAMES": str(folder)}, check=True)
+    rows = [line.split("\t") for line in (folder / "frames.tsv").read_text().splitlines()]
+    first, *rest = (with_caption(Image.open(folder / name), caption) for name, _, caption in rows)
+    animation = folder / "time-travel.gif"
+    first.save(animation, save_all=True, append_images=rest, duration=[int(row[1]) for row in rows], loop=0)
+    if animation.stat().st_size > MAX_ANIMATION_BYTES:
+        raise SystemExit(f"the animation has {animation.stat().st_size} bytes; the limit is {MAX_ANIMATION_BYTES}")
+    shutil.copy(animation, DOCS)
 
 
 def main() -> None:
-    gui = sys.argv[1] if len(sys.argv) > 1 else str(DOCS.parent / "build/bin/orrery-gui")
+    paths = [word for word in sys.argv[1:] if word != "--animation"]
+    gui = paths[0] if paths else str(DOCS.parent / "build/bin/orrery-gui")
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
+        animate(gui, folder)
+        if "--animation" in sys.argv:
+            return
         render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900"])
         lab = ["--scenario", "4", "--part", "1", "--size", "1440x900"]
         subprocess.run([gui, "--render", str(DOCS / "overview.png"), *lab], check=True)
@@ -202,7 +152,6 @@ def main() -> None:
         render(gui, folder, "source", SOURCE, ["--view", "source", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
         render_go_raft(gui, folder)
-        animate(gui, folder)
 
 
 if __name__ == "__main__":

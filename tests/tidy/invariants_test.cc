@@ -99,8 +99,8 @@ std::string literal_after(const std::string& text, std::size_t at) {
 // Finds the places where a check reports a violation. Whitespace is ignored because clang-format may break any line.
 TEST(Invariants, EveryReportedNameIsInTheCatalog) {
   static const std::array<std::string, 8> beginnings{
-      "push_back({\"", "judge({{\"",        "return{{\"",           ".what={\"",
-      "broken(\"",     "invariants.holds(", "expect_not_fallen(\"", "report_missing(\""};
+      "push_back({\"", "check_violations({{\"", "return{{\"",           ".what={\"",
+      "broken(\"",     "invariants.holds(",     "expect_not_fallen(\"", "report_missing(\""};
   std::set<std::string> known;
   for (const InvariantGroup& group : kInvariantGroups) {
     for (const Invariant& invariant : group.invariants)

@@ -58,6 +58,15 @@ WhatIfOffer offer_of(const Intervention& one) {
   return {.step = one.step(), .question = one.question, .command = text("without {}", one.step())};
 }
 
+bool has_client_noticed(const CauseFindings& findings) {
+  return findings.harm && findings.harm->client != 0;
+}
+
+bool ends_in_panic(const CauseFindings& findings) {
+  return !findings.violations.empty() &&
+         findings.violations.back().what.invariant == kPanicInvariant;
+}
+
 class ChainBuilder {
  public:
   ChainBuilder(sim::Timeline& timeline, const WhyAnswer& untested, const CauseFindings& findings)
@@ -92,9 +101,13 @@ class ChainBuilder {
 
   void add_ending() {
     const std::size_t harm_step = std::max(findings_.harm_step, faulty_step());
+    // An acknowledgment turns out to be wrong only through a later crash.
+    const bool is_complete =
+        std::ranges::none_of(findings_.faults.triggers,
+                             [&](const TestedTrigger& one) { return one.what.step() > harm_step; });
     std::string noticed_later;
     for (const FoundViolation& one : findings_.violations) {
-      if (findings_.harm && findings_.harm->client != 0 && one.step > harm_step) {
+      if (has_client_noticed(findings_) && is_complete && one.step > harm_step) {
         noticed_later += text(" This violates {}.", invariant_text(one.what.invariant));
       } else {
         const bool is_last = &one == &findings_.violations.back();
@@ -102,7 +115,7 @@ class ChainBuilder {
             is_last ? LinkWeight::Essential : LinkWeight::Violation);
       }
     }
-    if (!findings_.harm) return;
+    if (!findings_.harm || (ends_in_panic(findings_) && !has_client_noticed(findings_))) return;
     const ClientDifference& harm = *findings_.harm;
     WhyLink link{.role = LinkRole::Harm,
                  .step = harm_step,
@@ -124,8 +137,9 @@ class ChainBuilder {
     WhyLink link = known != untested_.links.end() - 1
                        ? *known
                        : link_of_step(timeline_, what.steps.back(), role);
-    if (!what.is_fault && what.steps.size() > 1)
-      link.sentence = text("A client runs {}.", what.name);
+    if (!what.is_fault && known == untested_.links.end() - 1 && link.about.client != 0) {
+      link.sentence = text("c{} runs {}.", link.about.client, what.name);
+    }
     link.role = role;
     link.test = trigger.test;
     return link;
@@ -188,7 +202,8 @@ class ChainBuilder {
     for (const WhyLink& one : std::span(untested_.links).first(untested_.links.size() - 1)) {
       const bool is_rule = one.role == LinkRole::Rule && one.step != faulty_step();
       if (was_tested(one.step) || (has_link_at(one.step) && !is_rule)) continue;
-      if (is_background && one.step < faulty_step()) continue;
+      const bool is_past_harm = has_client_noticed(findings_) && one.step > findings_.harm_step;
+      if (is_background && (one.step < faulty_step() || is_past_harm)) continue;
       add(one, is_background ? LinkWeight::Background : LinkWeight::Mechanics);
     }
   }
@@ -220,10 +235,8 @@ class ChainBuilder {
       return std::pair(one.link.step, one.link.role);
     });
     std::vector<WhyLink> out;
-    for (WeightedLink& one : links_) {
-      complete_link(timeline_, one.link);
-      out.push_back(std::move(one.link));
-    }
+    out.reserve(links_.size());
+    for (WeightedLink& one : links_) out.push_back(std::move(one.link));
     return out;
   }
 
@@ -270,12 +283,17 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
     answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
                                 listed(cleared), cleared.size() == 1 ? "it" : "them"));
   }
+  for (const FoundViolation& one : findings.other_violations) {
+    answer.notes.push_back(
+        text("{} is violated at step {} even with this fix; `why {}` explains that.",
+             invariant_text(one.what.invariant), one.step, one.step));
+  }
   if (!findings.faults.untested.empty()) {
     answer.notes.push_back(
         text("The replays did not decide about {}.", listed(findings.faults.untested)));
   }
-  if (findings.faulty && !findings.violations.empty() &&
-      (!findings.harm || findings.harm->client == 0)) {
+  if (findings.faulty && !findings.violations.empty() && !has_client_noticed(findings) &&
+      !ends_in_panic(findings)) {
     answer.notes.emplace_back(
         "No client has noticed yet: each got the same results as in the run with the fix.");
   }

@@ -17,6 +17,7 @@ struct CauseFindings {
   std::string with_fix = {};  // what happens then, as a clause
   // The violation that was asked about and, if the damage spread, the last one before the harm.
   std::vector<FoundViolation> violations = {};
+  std::vector<FoundViolation> other_violations = {};  // later ones that the fix does not prevent
   std::optional<ClientDifference> harm = {};
   std::size_t harm_step = 0;
   TriggerFindings faults = {};

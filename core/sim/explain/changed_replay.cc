@@ -181,8 +181,8 @@ bool ChangedReplay::follow_intervention(const sim::Action& action) {
   if (!is_omitted && !is_in_step_ && !catches_up(time)) return false;
   if (const auto* submit = get_if<sim::Submit>(&action)) {
     renumberings_.push_back({.client = submit->client,
-                             .recorded = source_->object(next_),
-                             .replayed = is_omitted ? StepObject{} : object_of(world(), action)});
+                             .recorded = source_->object(next_).next_call,
+                             .replayed = is_omitted ? 0 : object_of(world(), action).next_call});
   }
   if (is_omitted) return true;
   // It may have become impossible, such as the restart of a member that has not crashed.
@@ -231,17 +231,29 @@ bool ChangedReplay::run_on(Nanos until) {
   return !has_failed_;
 }
 
-std::uint64_t ChangedReplay::number_of(std::uint32_t client, std::uint64_t recorded,
-                                       bool is_watch) const {
-  const auto next_of = [&](const StepObject& one) {
-    return is_watch ? one.next_watch : one.next_call;
-  };
+std::uint64_t ChangedReplay::call_number(std::uint32_t client, std::uint64_t recorded) const {
   for (const Renumbering& one : std::views::reverse(renumberings_)) {
-    if (one.client != client || next_of(one.recorded) > recorded) continue;
-    const bool is_omitted = next_of(one.replayed) == 0;
-    return is_omitted ? 0 : recorded - next_of(one.recorded) + next_of(one.replayed);
+    if (one.client != client || one.recorded > recorded) continue;
+    return one.replayed == 0 ? 0 : recorded - one.recorded + one.replayed;
   }
   return recorded;
+}
+
+// A watch that resumes uses up a number, so watches are matched by name. Those of programs have none, and go by order.
+std::uint64_t ChangedReplay::watch_number(std::uint32_t client, std::uint64_t recorded) const {
+  const client::Client* before = sim::find_client(source_->at_end().world(), client);
+  const client::Client* now = sim::find_client(world(), client);
+  const client::Watch* watch = before == nullptr ? nullptr : before->watches().find(recorded);
+  if (watch == nullptr) return recorded;  // a real client's
+  if (now == nullptr) return 0;
+  std::size_t earlier = 0;
+  for (const auto& [number, one] : before->watches()) {
+    if (number < recorded && one.name == watch->name) ++earlier;
+  }
+  for (const auto& [number, one] : now->watches()) {
+    if (one.name == watch->name && earlier-- == 0) return number;
+  }
+  return 0;
 }
 
 }  // namespace orrery::explain

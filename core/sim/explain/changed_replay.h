@@ -55,13 +55,14 @@ class ChangedReplay {
   // With keep_actions(): those from the change's first step on.
   const std::vector<sim::Action>& actions() const { return actions_; }
   // The number that a recorded call or watch has in this replay, or 0 if its command was left out.
-  std::uint64_t number_of(std::uint32_t client, std::uint64_t recorded, bool is_watch) const;
+  std::uint64_t call_number(std::uint32_t client, std::uint64_t recorded) const;
+  std::uint64_t watch_number(std::uint32_t client, std::uint64_t recorded) const;
 
  private:
   struct Renumbering {
     std::uint32_t client = 0;
-    StepObject recorded = {};
-    StepObject replayed = {};  // zero if the command was left out
+    std::uint64_t recorded = 0;  // the number of its next call
+    std::uint64_t replayed = 0;  // 0 if the command was left out
   };
 
   bool lets_program_reply();

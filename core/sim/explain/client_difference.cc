@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "sim/explain/intervention.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -76,16 +77,9 @@ std::string revision_text(const client::Call& call) {
   return header == nullptr ? "" : text("is answered at revision {}", header->revision);
 }
 
-// A replay may have added the lease's ID (changed_replay.cc).
-std::string typed_line(const client::Call& call) {
-  constexpr std::size_t kMaxLength = 60;
-  const std::size_t end = std::min(call.line.find(" --id="), call.line.find('\n'));
-  return narration::cut(call.line.substr(0, end), kMaxLength);
-}
-
 std::optional<RankedDifference> compare_calls(const client::Call& here, const client::Call& there) {
   const auto worded = [&](Clarity clarity, const std::string& own, const std::string& other) {
-    const std::string name = text("`{}`", typed_line(here));
+    const std::string name = text("`{}`", short_line(here.line));
     return RankedDifference{
         .clarity = clarity,
         .when = here.returned.value_or(here.deadline),
@@ -104,12 +98,12 @@ void add_call_differences(const client::Client& here, const client::Client& ther
                           std::vector<RankedDifference>& out) {
   std::multimap<std::string, const client::Call*> twins;
   for (const auto& [number, call] : there.calls()) {
-    if (call.program == 0 && call.watches_on == 0) twins.emplace(typed_line(call), &call);
+    if (call.program == 0 && call.watches_on == 0) twins.emplace(short_line(call.line), &call);
   }
   for (const auto& [number, call] : here.calls()) {
     if (call.program != 0 || call.watches_on != 0) continue;
-    const auto twin = twins.lower_bound(typed_line(call));
-    if (twin == twins.end() || twin->first != typed_line(call)) continue;
+    const auto twin = twins.lower_bound(short_line(call.line));
+    if (twin == twins.end() || twin->first != short_line(call.line)) continue;
     if (auto found = compare_calls(call, *twin->second)) {
       found->what.client = here.no();
       found->what.call = number;
@@ -236,6 +230,9 @@ std::string leader_clause(const sim::World& world) {
 }
 
 std::optional<ClientDifference> compare_clusters(const sim::World& here, const sim::World& there) {
+  const ClientDifference leaders{.here = leader_clause(here), .there = leader_clause(there)};
+  if ((invariants::leader_number(here) == 0) != (invariants::leader_number(there) == 0))
+    return leaders;
   const std::uint32_t members = std::min(here.member_count(), there.member_count());
   for (std::uint32_t no = 1; no <= members && here.config().program.empty(); ++no) {
     if (!here.member(no).up() || !there.member(no).up()) continue;
@@ -247,8 +244,7 @@ std::optional<ClientDifference> compare_clusters(const sim::World& here, const s
                             .there = status_clause(there.member(no)),
                             .member = no};
   }
-  if (leader_clause(here) == leader_clause(there)) return std::nullopt;
-  return ClientDifference{.here = leader_clause(here), .there = leader_clause(there)};
+  return leaders.here == leaders.there ? std::nullopt : std::optional(leaders);
 }
 
 bool has_seen(const sim::World& world, const ClientDifference& difference) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/overloaded.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "sim/branches.h"
 #include "sim/fault_repairs.h"
@@ -110,11 +111,9 @@ FaultWording fault_wording(const sim::Action& first, std::size_t count) {
 }
 
 std::string command_name(const sim::Action& action) {
-  constexpr std::size_t kMaxLength = 60;
   const auto* submit = get_if<sim::Submit>(&action);
-  const std::string line =
-      submit == nullptr ? sim::to_text(action) : client::line_of(submit->command);
-  return text("`{}`", narration::cut(line.substr(0, line.find('\n')), kMaxLength));
+  return text("`{}`", short_line(submit == nullptr ? sim::to_text(action)
+                                                   : client::line_of(submit->command)));
 }
 
 bool is_command_action(const sim::Action& action) {
@@ -148,6 +147,18 @@ bool is_call_at(const sim::Timeline& timeline, const Intervention& one) {
 
 bool Intervention::has_step(std::size_t step) const {
   return std::ranges::binary_search(steps, step);
+}
+
+std::string short_line(std::string_view line) {
+  constexpr std::size_t kMaxLength = 60;
+  std::vector<std::string> words;
+  for (const std::string_view word : split_fields(line.substr(0, line.find('\n')), " ")) {
+    const bool is_flag = word.starts_with("--");
+    if (word.starts_with("--id=") || (is_flag && word.find("password=") != std::string_view::npos))
+      continue;
+    words.emplace_back(word.starts_with("--user=") ? word.substr(0, word.find(':')) : word);
+  }
+  return narration::cut(joined(words, " "), kMaxLength);
 }
 
 bool is_injected_fault(const sim::Action& action) {

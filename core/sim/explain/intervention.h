@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/timeline.h"
@@ -21,6 +22,9 @@ struct Intervention {
   std::size_t step() const { return is_fault ? steps.back() : steps.front(); }
   bool has_step(std::size_t step) const;
 };
+
+// A command's line for a sentence: without passwords and what a replay has added, and not too long.
+std::string short_line(std::string_view line);
 
 // Whether the action injects a fault, as opposed to repairing one.
 bool is_injected_fault(const sim::Action& action);

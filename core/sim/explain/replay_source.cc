@@ -106,7 +106,6 @@ StepObject object_of(const sim::World& before, const sim::Action& action) {
   if (const auto* submit = get_if<sim::Submit>(&action)) {
     const client::Client* caller = sim::find_client(before, submit->client);
     out.next_call = caller == nullptr ? 1 : caller->next_call();
-    out.next_watch = caller == nullptr ? 1 : caller->watches().size() + 1;
   }
   const sim::MessageId* id = message_touched_by(action);
   const sim::InFlight* message = id == nullptr ? nullptr : before.network().find(*id);

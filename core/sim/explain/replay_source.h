@@ -51,8 +51,7 @@ struct StepTiming {
 struct StepObject {
   std::uint64_t message_kind = 0;  // Drop, Duplicate, Delay
   std::size_t message_rank = 0;    // among the channel's messages of that kind
-  std::uint64_t next_call = 0;     // Submit: the numbers that the client would give next
-  std::uint64_t next_watch = 0;
+  std::uint64_t next_call = 0;     // Submit: the number of the client's next call
 };
 
 std::uint64_t message_kind_of(const server::Payload& payload);

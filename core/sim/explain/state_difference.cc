@@ -121,10 +121,10 @@ struct PartLister {
       open(*value);
     } else if constexpr (kIsChoice<T>) {
       visit([this](const auto& held) { this->open(held); }, value);
-    } else if constexpr (HasFields<T>) {
-      value.fields(*this);
     } else if constexpr (StdRange<T>) {
       open_range(value);
+    } else if constexpr (HasFields<T>) {
+      value.fields(*this);
     }
   }
 
@@ -225,6 +225,7 @@ struct StateSide {
 };
 
 std::optional<StateDifference> descend(StateSide here, StateSide there) {
+  constexpr std::size_t kMaxReadable = 30;  // in a longer text, the difference is hard to find
   StateDifference out;
   for (;;) {
     const std::vector<StatePart> own = parts_at(here.root, here.path);
@@ -234,7 +235,8 @@ std::optional<StateDifference> descend(StateSide here, StateSide there) {
     here.enter(own, differing->first);
     there.enter(other, differing->second);
     out.path += here.is_absent ? there.part.name : here.part.name;
-    const bool says_it = !here.part.is_container && here.part.value != there.part.value;
+    const bool says_it = !here.part.is_container && here.part.value != there.part.value &&
+                         here.part.value.size() <= kMaxReadable;
     if (here.is_absent || there.is_absent || says_it) break;
   }
   if (out.path.empty()) return std::nullopt;

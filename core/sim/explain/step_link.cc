@@ -83,7 +83,9 @@ void complete_link(sim::Timeline& timeline, WhyLink& link) {
   if (link.label.empty()) link.label = told.label.empty() ? narration::cut(told.text) : told.label;
   if (link.about == narration::About{}) link.about = std::move(told.about);
   const bool runs_etcd = before.config().program.empty();
-  if (link.file.empty() && runs_etcd && !sim::reads_large_store(before, action)) {
+  // A heartbeat or tick can only be the step at which the question happened to be asked.
+  if (link.file.empty() && runs_etcd && told.rank != narration::Rank::Quiet &&
+      !sim::reads_large_store(before, action)) {
     set_work_line(before.explain(action), link);
   }
   if (link.panel.empty()) link.panel = runs_etcd ? panel_of_step(link, action) : "cluster";
@@ -99,7 +101,7 @@ std::string as_sentence(std::string clause) {
   const bool is_word = clause.size() > 1 && clause[0] >= 'a' && clause[0] <= 'z' &&
                        (clause[1] < '0' || clause[1] > '9');
   if (is_word) clause[0] = static_cast<char>(clause[0] - 'a' + 'A');
-  return clause.ends_with('.') ? clause : clause + ".";
+  return clause.ends_with('.') || clause.ends_with('?') ? clause : clause + ".";
 }
 
 }  // namespace orrery::explain

@@ -79,8 +79,10 @@ OutcomeCheck Trial::check_now() const {
   WhyTopic& topic = question.topic;
   const bool is_watch = topic.kind == WhyTopic::Kind::Watch;
   if ((is_watch || topic.kind == WhyTopic::Kind::Request) && topic.number > 0) {
-    topic.number = static_cast<std::int64_t>(
-        replay_.number_of(topic.client, static_cast<std::uint64_t>(topic.number), is_watch));
+    const auto recorded = static_cast<std::uint64_t>(topic.number);
+    topic.number =
+        static_cast<std::int64_t>(is_watch ? replay_.watch_number(topic.client, recorded)
+                                           : replay_.call_number(topic.client, recorded));
     if (topic.number == 0) return unknown_outcome();
   }
   return check_outcome(question, replay_.world());

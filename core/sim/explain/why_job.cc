@@ -193,7 +193,11 @@ void WhyJob::Work::follow_spread(const RunChange& helpful) {
   const FoundViolation* last = nullptr;
   for (const FoundViolation& one : source->at_end().found()) {
     const bool is_later = one.step > answer.question.position && one.step <= until;
-    if (is_later && !fixed->state().has_violated(one.what.invariant)) last = &one;
+    if (!fixed->state().has_violated(one.what.invariant)) {
+      if (is_later) last = &one;
+    } else if (one.step > answer.question.position) {
+      findings.other_violations.push_back(one);
+    }
   }
   if (last == nullptr) return;
   findings.violations.push_back(*last);
@@ -212,6 +216,9 @@ void WhyJob::Work::find_line(const RunChange& helpful) {
   findings.faulty = describe_execution(*source, latest);
   findings.with_fix = check.clause;
   const bool is_violation = !findings.violations.empty();
+  // The fix from the first execution on can change earlier responses, merely by their timing.
+  if (findings.harm && findings.harm->call != 0 && findings.harm_step < latest.fixed_from)
+    findings.harm.reset();
   if (is_violation) compare_clients(*fixed);
   if (fixed->has_failed()) return;
   with_fix =

@@ -1,4 +1,33 @@
 # The wide sweeps. `tests/run` runs only the cases after KEEP, and `tests/run --ci` runs them all. label.cmake explains a row.
+# Sweeps that are Python scripts get their label in tests/course/CMakeLists.txt.
 
+# Every lab.
+sweep(course "^Labs/BuiltInLab\\." KEEP "/1$")
+sweep(course "^Labs/EachLab\\.|^Labs\\.EachPlaysToItsEnd" KEEP "/01_")
+sweep(course "^Labs/LabText\\.EveryPartHasAValidInitialView" KEEP "/1$")
+sweep(course "^Labs/(OldRecords|FirstEditionRecords)\\." KEEP "/1$")
+sweep(course "^Pages/TeachersPage\\." KEEP "/agent$")
+sweep(course "^Grade\\.(OnlyWaitingEarnsNoPointsInAnyLab|AnUnsolvedTaskGetsNoPoints)" KEEP "AnUnsolvedTask")
+sweep(course "^Pool/MissingRule\\." KEEP "/one_vote_per_term$")
+sweep(function_grader "^Lab/Functions\\." KEEP "/vote$")
 sweep(gui "^Labs/EveryLab\\." KEEP "/0$")
+sweep(window "^Labs/(LabTest|AnyLabTest)\\." KEEP "/0$")
+sweep(window "^Museum/LabPlaythrough\\." KEEP "/0$")
+
+# Every script. That each one prints its expected output is checked in every run.
+sweep(golden "^Scripts/Golden\\.RewritingChangesNothing" KEEP "/first_watch$")
+sweep(net "^Etcdctl\\.GetsEtcdsRecordedResponses" KEEP "FromThreeMembers")
+sweep(net "^MirrorCommand\\.(OrrerysRealServersAnswerScripts|KvLeaseCluster)" KEEP "KvLeaseCluster")
+sweep(net "^MirrorOnUpstreamEtcd\\." KEEP "ABugOfTheRealCluster")
 sweep(explain "^Museum/MuseumWhy\\." KEEP "/B4_")
+
+# Every screen of the debugger.
+sweep(window "^OfTheWindow/Screens\\." KEEP "/02_overview$")
+sweep(window "^Window/EveryControl\\." KEEP "/Fresh$")
+sweep(window "^Stands/MuseumPictures\\." KEEP "/0$")
+
+# Many seeds.
+sweep(raft "^Members/RaftStorm\\." KEEP "/0$")
+sweep(watch "^WatchSimulation\\.EveryWatchGuaranteeHolds" KEEP "WithFullChannels")
+sweep(sim "^Jepsen\\." KEEP "SeedsThatOnceViolated")
+sweep(window "^Seeds/RandomMenuActions\\." KEEP "/0$")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that the untouched starter code earns what labs 21 and 22 say, and nothing else: starter_points.py ORRERY
+"""Checks that the untouched starter code earns what labs 21 and 22 say, and nothing else: starter_points.py ORRERY [LAB...]
 
 By default four labs are graded, and with ORRERY_LONG=1 all eight.
 """
@@ -16,7 +16,8 @@ PROMISED = {21: 5, 22: 5}
 
 def main() -> int:
     wrong = 0
-    for lab in range(21, 29) if os.environ.get("ORRERY_LONG") else (21, 22, 23, 24):
+    default_labs = range(21, 29) if os.environ.get("ORRERY_LONG") else range(21, 25)
+    for lab in map(int, sys.argv[2:] or default_labs):
         command = [sys.argv[1], "grade", str(lab), "--json", "--", "python3", str(STARTER)]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         points = json.loads(done.stdout)["points"]

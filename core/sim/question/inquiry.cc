@@ -150,6 +150,8 @@ WhyQuestion Inquiry::take_question() {
   }
   if (!out.empty() && out.back().sentence == last_link_.sentence) out.pop_back();
   shorten(out, kMaxUntestedLinks - 1);
+  // Before the first step, there is nothing that a replay could leave out.
+  if (last_link_.step == 0) question_.outcome = {};
   if (last_link_.step != 0) out.push_back(std::move(last_link_));
   return std::move(question_);
 }

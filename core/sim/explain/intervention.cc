@@ -10,6 +10,7 @@
 #include "sim/branches.h"
 #include "sim/fault_repairs.h"
 #include "sim/narration/key_and_entry_format.h"
+#include "sim/trace/backward_search.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -122,13 +123,13 @@ bool is_command_action(const sim::Action& action) {
   return holds_alternative<sim::Submit>(action) || holds_alternative<sim::Join>(action);
 }
 
-// One command can inject several like actions. Cuts in a row are a partition even if they were typed one by one.
+// One command can inject several like actions. Cuts in a row can be a partition even if they were typed one by one.
 bool continues_fault(const sim::Timeline& timeline, const Intervention& last, std::size_t step) {
   if (!last.is_fault || last.steps.back() + 1 != step) return false;
   const sim::Action previous = timeline.action_before(step - 1);
   const sim::Action action = timeline.action_before(step);
   if (previous.index() != action.index()) return false;
-  if (holds_alternative<sim::Cut>(action)) return true;
+  if (holds_alternative<sim::Cut>(action)) return trace::continues_partition(timeline, step);
   return !sim::begins_line(timeline, step) && !timeline.branches()[0].commands.empty();
 }
 

@@ -71,6 +71,8 @@ std::string explain_lost_leader(Inquiry& inquiry, std::uint32_t old, std::uint32
       obstacle = trace::quorum_obstacle(world, old);
     if (obstacle.blockers.empty()) continue;
     inquiry.add_faults(obstacle.blockers, position);
+    if (old == member && !world.member(old).up())
+      return text("The leader n{} went down, and restarted as a follower.", old);
     if (old == member) return text("The leader n{} lost its quorum: {}.", old, obstacle.text);
     return text("n{} stopped hearing from the leader n{}: {}.", member, old, obstacle.text);
   }

@@ -7,6 +7,7 @@
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/question/question.h"
 #include "sim/question/world_facts.h"
+#include "sim/trace/blocker.h"
 #include "sim/trace/lease_names.h"
 #include "sim/trace/request_text.h"
 #include "sim/world_lookups.h"
@@ -86,13 +87,14 @@ OutcomeCheck check_watch_end(const WhyQuestion& question, const sim::World& worl
 
 // -- keys and leases
 
-// Whether the leader is about to find that the lease has expired. A client renews it with two thirds of its TTL left.
+// Whether the leader is about to find that the lease has expired, or has revoked it ahead of the other members. A
+// client renews a lease with two thirds of its TTL left.
 bool is_about_to_expire(const sim::World& world, LeaseId id) {
   const std::uint32_t leader = newest_leader(world);
-  const lease::Lease* lease =
-      leader == 0 ? nullptr : world.member(leader).running().lessor.find(id);
-  return lease != nullptr && lease->expiry &&
-         *lease->expiry <= world.clock_of(leader) + seconds(1).value();
+  if (leader == 0 || id == LeaseId(0)) return false;
+  const lease::Lease* lease = world.member(leader).running().lessor.find(id);
+  return lease == nullptr ||
+         (lease->expiry && *lease->expiry <= world.clock_of(leader) + seconds(1).value());
 }
 
 // `text` is the key_state_text() on `member`, or on the furthest member if that is 0.
@@ -181,11 +183,23 @@ bool is_handing_over(const sim::World& world, std::uint32_t leader) {
          });
 }
 
+// A leader whose clock has slowed down may still send a last heartbeat, which only puts off the election.
+bool beats_too_rarely(const sim::World& world, std::uint32_t leader) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const trace::Obstacle obstacle = trace::heartbeat_obstacle(world, leader, no);
+    if (no == leader || !world.member(no).up()) continue;
+    if (std::ranges::count(obstacle.blockers, trace::Blocker::Kind::SlowClock,
+                           &trace::Blocker::kind) == 0)
+      return false;
+  }
+  return world.member_count() > 1;
+}
+
 // `member` is the previous leader and `number` its term. Which member wins depends on the random timeouts.
 OutcomeCheck check_leader_change(const WhyQuestion& question, const sim::World& world) {
   const std::uint32_t leader = steady_leader(world);
   bool stays = false;
-  if (leader != 0 && !is_handing_over(world, leader)) {
+  if (leader != 0 && !is_handing_over(world, leader) && !beats_too_rarely(world, leader)) {
     const Term term = world.member(leader).running().raft.term();
     const Term before(static_cast<std::uint64_t>(question.outcome.number));
     stays = term < before || (term == before && leader == question.outcome.member);

@@ -18,22 +18,14 @@ std::size_t last_action(const sim::Timeline& timeline, std::size_t until,
 }
 
 // The last step up to `until` that may have stopped a member. A fact about running members is not monotonic across it.
-inline std::size_t last_stop(const sim::Timeline& timeline, std::size_t until) {
-  return last_action(timeline, until, [](const sim::Action& action) {
-    return holds_alternative<sim::Crash>(action) || holds_alternative<sim::MemberFault>(action);
-  });
-}
+std::size_t last_stop(const sim::Timeline& timeline, std::size_t until);
 
-// A partition is a series of cuts, and only the last one is narrated as the partition. Returns that one, up to
-// `until`, or `step` itself if it is no cut.
-inline std::size_t end_of_partition(const sim::Timeline& timeline, std::size_t step,
-                                    std::size_t until) {
-  const auto cuts = [&](std::size_t at) {
-    return holds_alternative<sim::Cut>(timeline.action_before(at));
-  };
-  while (step < until && cuts(step) && cuts(step + 1)) ++step;
-  return step;
-}
+// Whether this step and the one before it are cuts of the same partition. Cuts that were typed one by one are, if they
+// have a member in common and concern the same client or none.
+bool continues_partition(const sim::Timeline& timeline, std::size_t step);
+// Only the last cut of a partition is narrated as the partition. Returns that one, up to `until`, or `step` itself if
+// it is no cut.
+std::size_t end_of_partition(const sim::Timeline& timeline, std::size_t step, std::size_t until);
 
 // The step that made a monotonic fact true, or 0 if it always held or does not hold at `until`. The search goes back in
 // doubling strides, so a long run costs little. `worlds` has world_at(position), like a Timeline.

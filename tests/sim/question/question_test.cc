@@ -17,6 +17,11 @@ TEST(Question, ATimeoutLeadsToThePartitionAndNotToAHarmlessSlowDisk) {
   EXPECT_EQ(run.ask("").topic, question.topic) << "the step that ends a request asks about it";
 }
 
+TEST(Question, ACutOfAnotherClientsLinkIsNoPartOfThePartitionBeforeIt) {
+  const AskedRun run("partition n3\ncut c4->n1\nput k v --via n3");
+  EXPECT_THAT(chain_of(run.ask("request")), HasSubstr("Trigger: n3 is partitioned"));
+}
+
 TEST(Question, AWaitIsFollowedToTheLockHolderAndToWhatHoldsThat) {
   AskedRun run("put a 1 --via n1");
   while (run.world().member(1).running().batch_tx.owner != server::LaneKind::Commit)

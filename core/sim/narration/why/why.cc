@@ -119,11 +119,7 @@ std::string describe_what_if(const sim::Action& action) {
 
 // A partition is a series of cuts, and "What if?" must remove them all.
 std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
-  const auto cuts = [&](std::size_t at) {
-    return holds_alternative<sim::Cut>(timeline.action_before(at));
-  };
-  if (!cuts(position)) return position;
-  while (position > 1 && cuts(position - 1)) --position;
+  while (trace::continues_partition(timeline, position)) --position;
   return position;
 }
 

@@ -8,7 +8,6 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
-DEFAULT_HEIGHT = "320"
 INCLUDE = re.compile(r"^\s*(?:left:|right:)?\s*(?:quietly )?include (\S+)", re.MULTILINE)
 # In page.html.
 PLACEHOLDER = re.compile(r"<!-- figure (\S+): (.*?) -->", re.DOTALL)
@@ -30,9 +29,9 @@ def source_attribute(path: str, text: str, files: dict[str, str]) -> str:
     return html.escape(json.dumps({"path": path, "text": text, "files": files}, ensure_ascii=False))
 
 
-def markup(source: str, style: str, still: str = "", caption: str = "") -> str:
+def markup(source: str, still: str = "", caption: str = "") -> str:
     return (
-        f'<figure class="live" style="{style}" data-figure="{source}">\n<div class="panes">{still}</div>\n'
+        f'<figure class="live" data-figure="{source}">\n<div class="panes">{still}</div>\n'
         f'<p class="caption" role="status">{caption}</p>\n<div class="controls">Loading the simulator…</div>\n</figure>\n'
     )
 
@@ -43,21 +42,22 @@ def figure_html(path: str, alt: str, up: str | None) -> str:
     if not (ROOT / still_path).is_file():
         raise SystemExit(f"{path} has no still; ORRERY_REWRITE=1 build/bin/figure_test writes it")
     text, svg = (ROOT / path).read_text("utf-8"), (ROOT / still_path).read_text("utf-8")
-    head = re.search(r'data-views-height="(\d+)">\s*<title>(.*?)</title>', svg)
+    head = re.search(r'width="(\d+)" height="([\d.]+)".*data-views-height="(\d+)">\s*<title>(.*?)</title>', svg)
     if not head:
         raise SystemExit(f"{still_path} is not a figure's still; ORRERY_REWRITE=1 build/bin/figure_test writes it")
-    height = re.search(r"^height +(\d+)", text, re.MULTILINE)
+    width, height, views_height, caption = head.groups()
     if up is None:
         address = f"data:image/svg+xml;base64,{base64.b64encode(svg.encode()).decode()}"
     else:
         address = up + still_path.relative_to("docs").as_posix()
-    lazy = "" if up is None else ' loading="lazy"'
-    return markup(
-        source_attribute(path, text, included_files(path, text)),
-        f"--height: {height[1] if height else DEFAULT_HEIGHT}; --still: {head[1]}",
-        f'<img src="{address}" alt="{html.escape(alt)}"{lazy}>',
-        head[2],
+    # The inner element cuts off the still's own caption, which would be too small on a phone. A style attribute could do
+    # that too, but the classroom's Content-Security-Policy forbids those.
+    still = (
+        f'<svg class="still" role="img" aria-label="{html.escape(alt)}" height="{views_height}" '
+        f'viewBox="0 0 {width} {views_height}"><svg width="{width}" height="{views_height}">'
+        f'<image href="{address}" width="{width}" height="{height}"/></svg></svg>'
     )
+    return markup(source_attribute(path, text, included_files(path, text)), still, caption)
 
 
 def figure_at(source: str, target: str, alt: str, up: str) -> str | None:
@@ -83,4 +83,4 @@ def script_source(name: str, script: str, mark: str = "") -> str:
 
 def script_figure(name: str, script: str, mark: str) -> str:
     """A figure without a still."""
-    return markup(script_source(name, script, mark), f"--height: {DEFAULT_HEIGHT}")
+    return markup(script_source(name, script, mark))

@@ -32,6 +32,9 @@ function showNamed(fragment) {
   showSlide(document.getElementById(fragment.slice(1))?.closest('section') ?? slides[0]);
 }
 
+for (const figure of document.querySelectorAll('figure')) {
+  figure.style.setProperty('--height', figure.querySelector('.still')?.getAttribute('height') ?? null);
+}
 at('previous').onclick = () => advance(-1);
 at('next').onclick = () => advance(1);
 addEventListener('keydown', (event) => {

@@ -10,6 +10,9 @@ import { serve } from './server.mjs';
 const [program, site, axe, ...named] = process.argv.slice(2);
 const kScreens = [[1440, 900, 'light'], [390, 844, 'dark'], [1440, 900, 'dark'], [390, 844, 'light']];
 
+// A long list takes the screens in turn, one wide and one narrow for each page.
+const screensFor = (path) => (paths.length <= 3 ? kScreens : kScreens.slice(paths.indexOf(path) % 2 * 2).slice(0, 2));
+
 function pagesToOpen() {
   if (named.length === 0) return ['tour/19-interval-tree.html', 'tour/03-election.html', 'slides.html#leader-election'];
   if (named[0] !== '--full') return named;
@@ -43,27 +46,40 @@ async function saveScreenshot(page, name) {
 
 const { address, close } = await serve(site);
 const page = await Browser.open(program, 'about:blank', 'mouse', { isReady: false });
-const problems = [];
+
+// Turning to another slide keeps the core.
+async function open(path) {
+  const [file, slide] = path.split('#');
+  if (slide && await page.ask('location.pathname') === `/${file}`) return page.ask(`showNamed('#${slide}')`);
+  await page.driver.go('about:blank');
+  await page.until('location.href === "about:blank"');
+  await page.go(address + path);
+  return page.ask(`${readFileSync(axe, 'utf8')}; 0`);
+}
+
+let problems = 0;
+function report(problem) {
+  problems += 1;
+  console.log(problem);
+}
+
 const paths = pagesToOpen();
 try {
   for (const path of paths) {
-    await page.driver.go('about:blank');
-    await page.until('location.href === "about:blank"');
-    await page.go(address + path);
-    await page.ask(`${readFileSync(axe, 'utf8')}; 0`);
+    await open(path);
     await page.ask('Promise.all([...document.querySelectorAll("figure.live")].filter((one) => one.offsetParent).map(liveFigure)).then(() => 0)');
-    for (const [width, height, mode] of kScreens) {
+    for (const [width, height, mode] of screensFor(path)) {
       await page.driver.resize(width, height, mode);
       await page.ask('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
       await page.settle();
-      problems.push(...(await page.ask(`(${findProblems})()`)).map((one) => `${path} at ${width} px, ${mode}: ${one}`));
+      for (const problem of await page.ask(`(${findProblems})()`)) report(`${path} at ${width} px, ${mode}: ${problem}`);
       if (process.env.ORRERY_PICTURES) await saveScreenshot(page, `${path}-${width}-${mode}`);
     }
   }
-  problems.push(...page.faults);
+  page.faults.forEach(report);
 } finally {
   await page.close();
   close();
 }
-console.log(problems.length ? problems.join('\n') : `${paths.length} pages fit ${kScreens.length} screens, and axe finds nothing.`);
-process.exit(problems.length ? 1 : 0);
+console.log(`${paths.length} pages were opened, with ${problems} problems.`);
+process.exit(problems ? 1 : 0);

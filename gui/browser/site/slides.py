@@ -23,6 +23,8 @@ def slide(text: str) -> str:
     body = Page(lambda _: None, figure=lambda target, alt: figure_at(SOURCE, target, alt, "")).blocks(text)
     if text.startswith("# "):
         body += labs_of(text[2:].partition("\n")[0])
+    # Only one slide is shown, so its heading is the page's first.
+    body = body.replace('">', '" aria-level="1">', 1) if body.startswith("<h2") else body
     kind = ' class="with-figure"' if "<figure" in body else ""
     return f"<section{kind} hidden>\n{body}</section>\n"
 

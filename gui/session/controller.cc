@@ -191,8 +191,8 @@ void Controller::moved(const Place& before, bool reports_main_event) {
   follower_.follow(pinned_ ? before.world : base_, world(),
                    is_hit ? last.owner : default_member(world()));
   forget_derived();
-  if (reports_main_event && !is_another_run && now.position > before.position + 1)
-    skipped_from_ = before.position;
+  const std::size_t from = now.branch == before.branch ? before.position : branch().fork;
+  if (reports_main_event && !is_another_run && now.position > from + 1) skipped_from_ = from;
   explainer_->follow_cursor();
   if (const std::size_t headline = cursor_narration().position; headline != 0 && !is_hit) {
     follower_.follow_action(timeline().action_before(headline));

@@ -101,9 +101,10 @@ CursorNarration Controller::narrate_cursor() const {
   if (const explain::WhyLink* link = explainer_->headline_link()) {
     CursorNarration out = narration_of_step(timeline(), branch_summary(), position(), Rank::Quiet);
     narration::Sentence& sentence = out.telling.sentence;
-    if (sentence.text != link->sentence) sentence.why.clear();
+    if (sentence.text != link->sentence || link->is_tested())
+      sentence.why = scene::with_quotes(link->test);
     if (scene::is_alarming(*link)) sentence.tone = narration::Tone::Lost;
-    sentence.text = link->sentence;
+    sentence.text = scene::with_quotes(link->sentence);
     return out;
   }
   const Rank limit = tells_exact_step_ ? Rank::Quiet : limit_of(detail_);

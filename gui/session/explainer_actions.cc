@@ -7,6 +7,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/side_by_side.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::gui {
 namespace {
@@ -20,6 +21,26 @@ std::string comparable_view(std::string_view name) {
 // The current branch's parent, or else the newest branch.
 sim::BranchId nearest_branch(const sim::Timeline& timeline) {
   return timeline.branch() != 0 ? branch_of(timeline).parent : timeline.branches().size() - 1;
+}
+
+// Events lists the same calls as Clients, with their results and the faults between them.
+std::string panel_of(const explain::WhyLink& link) {
+  if (link.panel == "clients") return "events";
+  return link.panel.empty() ? "cluster" : link.panel;
+}
+
+// Selects the key whose record or index differs, so that both sides show its row and the newest revisions.
+void reveal_key(const explain::StateDifference& difference, scene::Scene& scene) {
+  const std::size_t open = difference.path.find('[');
+  const std::size_t close = difference.path.rfind(']');
+  if (difference.panel != "revisions" || open >= close || close == std::string::npos) return;
+  if (scene.selected.kind != scene::Ref::Kind::Revision) {
+    scene.selected = {.kind = scene::Ref::Kind::Revision,
+                      .member = difference.member,
+                      .text = difference.path.substr(open + 1, close - open - 1)};
+  }
+  const server::VolatileState* state = sim::find_running(scene.now, scene.member);
+  if (state != nullptr && !scene.view.column) scene.view.column = state->store.current_revision();
 }
 
 std::uint32_t member_of(const explain::WhyLink& link) {
@@ -78,13 +99,12 @@ void Explainer::feature_link(const explain::WhyLink& link) {
   const auto& difference = answer.first_difference;
   const bool shows_difference = difference && link.role == explain::LinkRole::FaultyLine;
   const std::string view = comparable_view(
-      shows_difference && !difference->panel.empty() ? difference->panel : link.panel);
-  featured_ = {link.panel.empty() ? "cluster" : link.panel};
+      shows_difference && !difference->panel.empty() ? difference->panel : panel_of(link));
+  featured_ = {panel_of(link)};
   if (answer.with_fix && link.step > answer.with_fix->fork && !view.empty()) {
     if (!other_ || other_->switch_command() != answer.with_fix->command)
       other_ = std::make_unique<SideBySide>(host_, *answer.with_fix);
     other_->show_view(view);
-    other_->show_difference(shows_difference ? difference->sentence : "");
     featured_ = {std::string(kSideBySidePanel)};
   }
   const bool has_code = !link.file.empty() || !host_.world().config().program.empty();
@@ -114,7 +134,7 @@ std::string Explainer::what_if(std::size_t step) {
   const explain::WhyLink& outcome = model_.answer.links.back();
   other_ = std::make_unique<SideBySide>(host_, *other);
   const bool is_request = model_.answer.question.topic.kind == explain::WhyTopic::Kind::Request;
-  const std::string view = comparable_view(outcome.panel);
+  const std::string view = comparable_view(panel_of(outcome));
   if (!is_request && !view.empty()) other_->show_view(view);
   is_held_ = true;
   link_ = model_.answer.links.size() - 1;
@@ -153,7 +173,14 @@ void Explainer::complete(scene::Scene& scene, std::string_view panel) {
   if (panel != kSideBySidePanel) return;
   if (!other_ && host_.timeline().branches().size() > 1)
     other_ = std::make_unique<SideBySide>(host_, nearest_branch(host_.timeline()));
-  if (other_) scene.other_run = &other_->follow();
+  if (!other_) return;
+  const explain::WhyAnswer& answer = model_.answer;
+  const bool is_at_difference = answer.with_fix && answer.first_difference &&
+                                other_->switch_command() == answer.with_fix->command &&
+                                answer.first_difference->step == host_.position();
+  other_->show_difference(is_at_difference ? answer.first_difference : std::nullopt);
+  if (is_at_difference) reveal_key(*answer.first_difference, scene);
+  scene.other_run = &other_->follow();
 }
 
 }  // namespace orrery::gui

@@ -28,7 +28,9 @@ class SideBySide : public scene::RunFacts {
   const std::string& view() const { return shown_.view; }
   // requires: the view is in scene::picture_rows(), and is not side by side itself
   void show_view(std::string name) { shown_.view = std::move(name); }
-  void show_difference(std::string sentence) { shown_.difference = std::move(sentence); }
+  void show_difference(std::optional<explain::StateDifference> difference) {
+    shown_.difference = std::move(difference);
+  }
   // Moves the other run to the moment of the host's cursor.
   const scene::OtherRun& follow();
 

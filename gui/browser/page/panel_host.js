@@ -176,7 +176,7 @@ class PanelHost {
     const stack = (panels, share) => ({ kind: 'stack', share, panels, parts: [] });
     const [own, side] = root.parts;
     // The view needs more height than the few lines of code below it.
-    const featured = this.featured.map((name, i) => stack([name], i === 0 ? 5 : 4));
+    const featured = this.featured.map((name, i) => stack([name], i === 0 ? 3 : 2));
     /** @type {LayoutNode} */
     const main = featured.length ? { kind: 'column', share: own.share, panels: [], parts: featured } : own;
     const stacks = PanelHost.stacksIn(main);

@@ -98,7 +98,7 @@ void WindowShell::follow_explainer() {
   std::vector<Area> stacks;
   for (const std::string& name : featured_) {
     // The view needs more height than the few lines of code below it.
-    const double share = stacks.empty() ? 1.25 : 1;
+    const double share = stacks.empty() ? 1.5 : 1;
     if (panel(q(name)) != nullptr) stacks.push_back(stack_of({current_name(q(name))}, share));
   }
   if (!stacks.empty()) {

@@ -418,6 +418,13 @@ class LandmarkPainter {
                    .command = "switch " + name});
   }
 
+  // The start of a sentence says less than the link's role.
+  static std::string link_label(const explain::WhyLink& link) {
+    const bool is_cut =
+        link.label.empty() || link.label.ends_with("...") || link.label.ends_with("\u2026");
+    return is_cut ? std::string(explain::to_text(link.role)) : link.label;
+  }
+
   // The links of Why? are numbered as in its list, and take the row of labels. Close ones move apart.
   void draw_links(const WhyModel& why) {
     const std::vector<explain::WhyLink>& links = why.answer.links;
@@ -432,9 +439,9 @@ class LandmarkPainter {
       picture_.item({.area = Rect::around({x, middle_}, radius + 1),
                      .name = text("link {} of Why?: {}", i + 1, links[i].sentence),
                      .view_action = text("why link {}", i + 1)});
-      const std::string label = text("{} {}", i + 1, links[i].label);
+      const std::string label = text("{} {}", i + 1, link_label(links[i]));
       const double width = measurer_.width(label, Face::Label) + 2;
-      if (!has_labels_ || links[i].label.empty()) continue;
+      if (!has_labels_) continue;
       for (const double left : {x + radius - width, x - radius}) {
         const bool fits = left >= 0 && left + width <= scene_.viewport_size.width();
         if (!fits || !above_.is_free(left - 6, left + width)) continue;

@@ -15,6 +15,7 @@ namespace {
 // units: pixels at 100 %
 constexpr double kSideHeading = 24;
 constexpr double kViewTabs = 26;
+constexpr double kDifferenceRow = 24;
 
 constexpr const char* kAllViews = "all-views";  // the fold that lists every view
 
@@ -33,8 +34,11 @@ std::string comparable(std::string name) {
   return name;
 }
 
-bool is_control(const Item& item) {
-  return item.ref.kind == Ref::Kind::Nothing && (item.is_button || !item.view_action.empty());
+// A button or a link, as opposed to a row that reacts to a click.
+bool is_control(const Item& item, const Picture& picture) {
+  const bool reacts = item.is_button || !item.view_action.empty();
+  return reacts && item.ref.kind == Ref::Kind::Nothing &&
+         item.area.width() < picture.size.width() / 2;
 }
 
 std::vector<Item*> differing_items(Picture& picture, const Picture& other) {
@@ -42,7 +46,7 @@ std::vector<Item*> differing_items(Picture& picture, const Picture& other) {
   for (const Item& item : other.items) known.insert(comparable(item.name));
   std::vector<Item*> out;
   for (Item& item : picture.items) {
-    if (!is_control(item) && !known.contains(comparable(item.name))) out.push_back(&item);
+    if (!is_control(item, picture) && !known.contains(comparable(item.name))) out.push_back(&item);
   }
   return out;
 }
@@ -71,18 +75,18 @@ class SideBySidePainter {
 
   Picture draw() {
     y_ = px(6);
-    paragraph(other_.sentence, Color::Text, Face::LabelStrong);
-    paragraph(other_.difference, Color::Bad, Face::Dense);
+    draw_outcome(with_quotes(other_.sentence));
     draw_view_tabs();
     const auto [left, right] = halves();
-    const Size size(left.width(), left.height() - px(kSideHeading));
+    const Size size(left.width(),
+                    left.height() - px(kSideHeading + (other_.difference ? kDifferenceRow : 0)));
     const bool fits = size.width() >= px(kSmallestPanel.width() / 2) && size.height() >= px(40);
     if (!fits) return canvas_.finish({});
     Picture own = view_.draw(run_, own_scene(size));
     Picture theirs = view_.draw(*other_.facts, other_scene(size));
     const std::vector<Item*> only_own = differing_items(own, theirs);
     const std::vector<Item*> only_theirs = differing_items(theirs, own);
-    const bool differs = !only_own.empty() || !only_theirs.empty();
+    const bool differs = other_.difference || !only_own.empty() || !only_theirs.empty();
     mark_items(own, only_own);
     mark_items(theirs, only_theirs);
     // Both sides have one ViewState, so they scroll and zoom together.
@@ -91,25 +95,29 @@ class SideBySidePainter {
     draw_heading(right, other_.title, other_.facts->timeline().position(), other_.switch_command);
     place(std::move(own), left, other_.own_title);
     place(without_commands(std::move(theirs)), right, other_.title);
+    if (other_.difference) {
+      draw_difference(left, other_.own_title, other_.difference->here, Color::Bad);
+      draw_difference(right, other_.title, other_.difference->with_fix, Color::Good);
+    }
     return canvas_.finish(
         text("{}{}; {}", view_.title, view_.of_one ? text(" of n{}", scene_.member) : "",
-             differs ? "differences are outlined" : "no difference at this step"));
+             differs ? "differences are outlined" : "it looks the same on both sides"));
   }
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
 
   // The views need the room more than a third line does. The item has the whole text.
-  void paragraph(const std::string& words, Color color, Face face) {
+  void draw_outcome(const std::string& words) {
     if (words.empty()) return;
     Rect line = canvas_.line_at(y_, px(18));
     std::vector<std::string> lines =
-        wrapped(*scene_.metrics.measurer, words, face, line.width() - 2);
+        wrapped(*scene_.metrics.measurer, words, Face::LabelStrong, line.width() - 2);
     if (lines.size() > 2) lines = {lines[0], lines[1] + " " + lines[2]};
     const double height = line.height() * static_cast<double>(lines.size());
     canvas_.picture().item({.area = canvas_.line_at(y_, height), .name = words});
     for (const std::string& one : lines) {
-      canvas_.write(line, one, color, face);
+      canvas_.write(line, one, Color::Text, Face::LabelStrong);
       line.translate(0, line.height());
     }
     y_ += height + px(2);
@@ -207,6 +215,22 @@ class SideBySidePainter {
     canvas_.write(from_x(line, std::min(line.right(), end + px(8))), step, Color::Muted);
   }
 
+  void draw_difference(const Rect& side, const std::string& title, const std::string& value,
+                       Color color) {
+    const Rect row(side.left() + px(4), side.bottom() - px(kDifferenceRow), side.width() - px(8),
+                   px(kDifferenceRow - 2));
+    const std::string& path = other_.difference->path;
+    canvas_.outline(row, color == Color::Bad ? Color::RemovedTint : Color::AddedTint, color, 1.5,
+                    false);
+    const Rect line = row.adjusted(px(8), 0, -px(8), 0);
+    const double reserved =
+        std::min(canvas_.text_width(value, Face::MonoStrong) + px(10), line.width() / 2);
+    const double end = canvas_.write(line.adjusted(0, 0, -reserved, 0), path + ":");
+    canvas_.write(from_x(line, end + px(8)), value, color, Face::MonoStrong);
+    canvas_.picture().item(
+        {.area = row, .name = text("{}: {} is {}{}", title, path, value, kDiffersSuffix)});
+  }
+
   // Commands and selections refer to the current branch, where the same number may mean something else.
   static Picture without_commands(Picture picture) {
     for (Item& item : picture.items) {
@@ -221,6 +245,11 @@ class SideBySidePainter {
   void place(Picture picture, const Rect& side, const std::string& title) {
     const Point by = side.top_left() + Point(0, px(kSideHeading));
     for (Shape& shape : picture.shapes) {
+      // A table that scrolls sideways counts on its panel to clip it.
+      if (shape.at.normalized().right() > side.width() + 1) {
+        if (shape.at.normalized().left() >= side.width() || shape.at.width() < 0) continue;
+        shape.at.set_right(side.width());
+      }
       shape.at.translate(by);
       shape.part = -1;
       canvas_.picture().shapes.push_back(std::move(shape));

@@ -2,6 +2,7 @@
 // compares the two pictures' items, so it works for every view and knows none.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,9 +21,10 @@ struct OtherRun {
   sim::World before;  // at the moment of Scene::before
   std::string own_title = {};
   std::string title = {};
-  std::string sentence = {};    // the changed outcome
-  std::string difference = {};  // the first state that differs; may be empty
-  std::string view = {};        // the name of the view that both sides show
+  std::string sentence = {};  // the changed outcome
+  // The first state that differs, which the view may not show. Each side lists its value.
+  std::optional<explain::StateDifference> difference = {};
+  std::string view = {};  // the name of the view that both sides show
   std::string switch_command = {};
   std::vector<WhyButton> other_branches = {};
 };

@@ -1,11 +1,18 @@
 #include "gui/scene/why/why_model.h"
 
+#include <algorithm>
+
 namespace orrery::scene {
 
 bool is_alarming(const explain::WhyLink& link) {
   using enum explain::LinkRole;
   return link.role == Trigger || link.role == FaultyLine || link.role == Violation ||
          link.role == Harm;
+}
+
+std::string with_quotes(std::string sentence) {
+  if (std::ranges::count(sentence, '`') % 2 == 0) std::ranges::replace(sentence, '`', '"');
+  return sentence;
 }
 
 std::vector<CauseMarker> cause_markers(const WhyModel& model) {
@@ -18,7 +25,9 @@ std::vector<CauseMarker> cause_markers(const WhyModel& model) {
     } else if (about.client != 0) {
       at = server::client_address(about.client);
     }
-    if (at.no != 0) out.push_back({at, i + 1, model.chosen == i});
+    const bool is_shown =
+        model.chosen ? model.chosen == i : std::ranges::count(out, at, &CauseMarker::at) == 0;
+    if (at.no != 0 && is_shown) out.push_back({at, i + 1, model.chosen == i});
   }
   return out;
 }

@@ -39,7 +39,10 @@ struct WhyModel {
 // Whether the link is about something that went wrong, and is drawn in the color of a fault.
 bool is_alarming(const explain::WhyLink& link);
 
-// The markers for Scene::causes, numbered like the links.
+// The answer writes commands as Markdown does, and a picture shows them in quotes.
+std::string with_quotes(std::string sentence);
+
+// The marker of the chosen link, or else that of the first link at each member and client.
 std::vector<CauseMarker> cause_markers(const WhyModel& model);
 
 }  // namespace orrery::scene

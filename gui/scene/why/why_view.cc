@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/scroll_list.h"
@@ -26,20 +27,34 @@ std::string tested_text(std::string test) {
   return "Tested: " + test;
 }
 
+// The short answer to a violation opens with the sentence of one of its links.
+std::string short_answer(const explain::WhyAnswer& answer) {
+  for (const explain::WhyLink& link : answer.links) {
+    if (link.role == explain::LinkRole::Violation && answer.sentence.starts_with(link.sentence))
+      return std::string(trimmed(std::string_view(answer.sentence).substr(link.sentence.size())));
+  }
+  return answer.sentence;
+}
+
+// How much of a link that is neither a trigger nor the faulty line is written out. Its item always has all of it.
+enum class LinkDetail : std::uint8_t { All, WithoutTest, OneLine };
+
 // Lays the answer out from top to bottom, at any length. draw_why() shows a window into it.
 class AnswerColumn {
  public:
-  AnswerColumn(const WhyModel& model, const Scene& scene, const Canvas& canvas)
+  AnswerColumn(const WhyModel& model, const Scene& scene, const Canvas& canvas, LinkDetail detail)
       : model_(model),
+        detail_(detail),
         answer_(model.answer),
         measurer_(*scene.metrics.measurer),
         canvas_(canvas),
         right_(canvas.width() - canvas.px(kWhyMargin)),
         y_(canvas.px(10)) {
     paragraph(answer_.question.text, Color::Text, Face::BodyStrong);
-    paragraph(answer_.sentence, Color::Text, Face::Label);
+    paragraph(short_answer(answer_), Color::Text, Face::Label);
     y_ += px(4);
     for (std::size_t i = 0; i < answer_.links.size(); ++i) add_link(i);
+    links_bottom_ = y_;
     for (const std::string& note : answer_.notes) paragraph(note, Color::Muted, Face::Dense);
     for (const explain::WhatIfOffer& offer : answer_.what_if) {
       if (!has_link_at(offer.step)) add_offer(offer, px(kWhyMargin));
@@ -50,6 +65,7 @@ class AnswerColumn {
 
   Picture& picture() { return picture_; }
   double height() const { return y_ + px(4); }
+  double links_bottom() const { return links_bottom_; }
   // Where the chosen link ends; 0 if none is chosen.
   double chosen_bottom() const { return chosen_bottom_; }
 
@@ -65,7 +81,7 @@ class AnswerColumn {
     const double top = y_;
     const double width = std::max(px(20), right_ - left);
     const double pitch = px(face == Face::BodyStrong ? kWhyLine + 3 : kWhyLine);
-    for (const std::string& line : wrapped(measurer_, words, face, width - 2)) {
+    for (const std::string& line : wrapped(measurer_, with_quotes(words), face, width - 2)) {
       picture_.text(Rect(left, y_, width, pitch), line, color, face);
       y_ += pitch;
     }
@@ -134,23 +150,53 @@ class AnswerColumn {
                   Color::Text, Face::LabelStrong);
     picture_.text(Rect(right_ - step_width, y_, step_width, px(kWhyLine)), step, Color::Muted,
                   Face::Dense, Align::Right);
+    const bool is_cause =
+        link.role == explain::LinkRole::Trigger || link.role == explain::LinkRole::FaultyLine;
+    const LinkDetail detail = is_cause ? LinkDetail::All : detail_;
+    if (link.is_tested() && detail != LinkDetail::All)
+      mark_tested(left + canvas_.text_width(role, Face::LabelStrong) + px(10), right_ - step_width);
     y_ += px(kWhyLine + 1);
-    write(left, link.sentence, Color::Text, Face::Label);
-    std::string name = text("{}, {}: {}", role, step, link.sentence);
-    if (!link.is_tested()) return name;
-    write_with_icon(left, Icon::Check, tested_text(link.test), Color::Good, Face::Dense);
-    return name + " " + tested_text(link.test);
+    if (detail == LinkDetail::OneLine && link.role != explain::LinkRole::Harm) {
+      picture_.text(Rect(left, y_, std::max(0.0, right_ - left), px(kWhyLine)),
+                    with_quotes(link.sentence), Color::Text, Face::Label);
+      y_ += px(kWhyLine);
+    } else {
+      write(left, link.sentence, Color::Text, Face::Label);
+    }
+    const std::string test = link.is_tested() ? tested_text(link.test) : "";
+    if (link.is_tested() && detail == LinkDetail::All)
+      write_with_icon(left, Icon::Check, test, Color::Good, Face::Dense);
+    return with_quotes(
+        text("{}, {}: {}{}{}", role, step, link.sentence, test.empty() ? "" : " ", test));
+  }
+
+  void mark_tested(double left, double right) {
+    const double width = canvas_.text_width("Tested", Face::Dense) + 2;
+    if (left + px(16) + width > right) return;
+    picture_.icon(Icon::Check, {left + px(6), y_ + px(kWhyLine / 2)}, px(12), Color::Good, 1.8);
+    picture_.text(Rect(left + px(16), y_, width, px(kWhyLine)), "Tested", Color::Good, Face::Dense);
   }
 
   const WhyModel& model_;
+  LinkDetail detail_;
   const explain::WhyAnswer& answer_;
   const TextMeasurer& measurer_;
   const Canvas& canvas_;
   Picture picture_;
   double right_;
   double y_;
+  double links_bottom_ = 0;
   double chosen_bottom_ = 0;
 };
+
+// The most detail with which the last link is still in sight.
+LinkDetail fitting_detail(const WhyModel& model, const Scene& scene, const Canvas& canvas,
+                          double height) {
+  for (const LinkDetail detail : {LinkDetail::All, LinkDetail::WithoutTest}) {
+    if (AnswerColumn(model, scene, canvas, detail).links_bottom() <= height) return detail;
+  }
+  return LinkDetail::OneLine;
+}
 
 // Shows the part of the column that the user has scrolled to, or else the part with the chosen link. Painters do not
 // clip, so a line of text is shown whole or not at all.
@@ -246,8 +292,9 @@ Picture draw_why(const Scene& scene) {
     canvas.empty_state(all, "There is no answer.", model.problem);
     return canvas.finish({});
   }
-  AnswerColumn column(model, scene, canvas);
-  show_window(canvas, scene, column, all.adjusted(0, 0, 0, -canvas.px(kWhyFooter)));
+  const Rect window = all.adjusted(0, 0, 0, -canvas.px(kWhyFooter));
+  AnswerColumn column(model, scene, canvas, fitting_detail(model, scene, canvas, window.height()));
+  show_window(canvas, scene, column, window);
   draw_why_footer(canvas, model);
   const std::string& about = model.answer.question.about;
   return canvas.finish(about.empty() ? "" : "about " + about);

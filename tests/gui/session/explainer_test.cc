@@ -86,7 +86,8 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
 
   click("why", "Faulty line");
 
-  EXPECT_EQ(on_.cursor_narration().telling.sentence.text, why().model().chosen_link()->sentence);
+  EXPECT_EQ(on_.cursor_narration().telling.sentence.text,
+            scene::with_quotes(why().model().chosen_link()->sentence));
   EXPECT_THAT(on_.headline_source().text, HasSubstr("store_restore.cc"));
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
   EXPECT_THAT(shown("source"),
@@ -94,6 +95,16 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
                   "row.tombstone\\) return;; shown\nstore_restore.cc:[0-9]+ is the bug: [^\n]*k1"));
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);
+}
+
+TEST_F(WhyInTheWindow, TheHarmIsInSightInAWindowOf1440By900AndNoMarkdownShows) {
+  for (const char* issue : {"19179", "11651"}) {
+    open_bug(issue);
+    ask();
+    const scene::Picture picture = draw("why", {415, 615});
+    EXPECT_THAT(picture.text_twin(), HasSubstr("Harm, step")) << issue;
+    for (const scene::Shape& shape : picture.shapes) EXPECT_THAT(shape.text, Not(HasSubstr("`")));
+  }
 }
 
 TEST_F(WhyInTheWindow, Bug11651OpensAtItsHarmAndWhyMarksItsLine) {
@@ -141,6 +152,7 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*v9[^\n]*deadline[^\n]*; differs"));
   EXPECT_THAT(sides.text_twin(),
               ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*revision[^\n]*; differs"));
+  EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*cut n3[^\n]*; differs"));
   EXPECT_THAT(sides.text_twin(), Not(ContainsRegex("web-2[^\n]*; differs")));
   ASSERT_EQ(on_.branches().size(), 1U);
 
@@ -154,16 +166,14 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   EXPECT_EQ(on_.branch().name, name);
   EXPECT_THAT(shown("compare"), ContainsRegex("main: [^\n]*v9"));
   EXPECT_THAT(shown("compare"), ContainsRegex(name + ": [^\n]*v9"));
-  EXPECT_LE(on_.cursor_narration().telling.sentence.rank, narration::Rank::Story);
+  EXPECT_THAT(on_.cursor_narration().telling.sentence.text, HasSubstr("c1 receives OK"));
 }
 
 TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) {
-  on_.type("cluster 5|until leader != none|settle");
-  on_.type("partition " + std::string(trimmed(on_.output_of("print leader"))).substr(1, 2));
-  on_.type("continue within 10s");
+  on_.type("cluster 5 --seed 1|until leader != none|settle|partition leader|continue within 10s");
   ask();
   EXPECT_EQ(why().model().answer.question.topic.kind, explain::WhyTopic::Kind::Election);
-  EXPECT_THAT(shown("why"), HasSubstr("timeout"));
+  EXPECT_THAT(shown("why"), ContainsRegex("^Why did n5 .*n4's election timeout[^\n]* first"));
 }
 
 TEST_F(WhyInTheWindow, ScrollingNeverLeavesThePanelBlankAndNothingLeavesThePanel) {

@@ -7,7 +7,7 @@
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
 #include "gui/scene/views/scroll_window.h"
-#include "gui/scene/why/side_by_side_view.h"
+#include "gui/scene/views/side_by_side_view.h"
 
 namespace orrery::scene {
 namespace {

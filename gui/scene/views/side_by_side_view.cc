@@ -1,4 +1,4 @@
-#include "gui/scene/why/side_by_side_view.h"
+#include "gui/scene/views/side_by_side_view.h"
 
 #include <algorithm>
 #include <set>
@@ -60,7 +60,8 @@ void mark_items(Picture& picture, const std::vector<Item*>& items) {
       return outer->area != item->area && outer->area.contains(item->area);
     };
     if (item->area.empty() || std::ranges::any_of(items, covers)) continue;
-    picture.round(item->area.intersected(bounds), Color::None, Color::Warn, 2, 5);
+    picture.round(item->area.adjusted(-3, 0, 3, 0).intersected(bounds), Color::None, Color::Warn,
+                  1.5, 5);
   }
 }
 

@@ -290,7 +290,7 @@ std::string explain_pending_election(Inquiry& inquiry) {
   if (!campaigns.empty()) {
     const Candidacy& last = campaigns.back();
     add_campaign(inquiry, last);
-    return out + text(" {} has fired, but {}.", timeout_name(last.member, last.timeout),
+    return out + text(" {} has fired, but so far {}.", timeout_name(last.member, last.timeout),
                       explain_defeat(inquiry, last));
   }
   return out + text(" No election timeout has fired yet; {} is next.",

@@ -2,6 +2,7 @@
 // received its last event.
 #include <algorithm>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/question/topics.h"
@@ -27,6 +28,13 @@ const mvccpb::Event* last_event_of(const client::Watch& watch) {
   return nullptr;
 }
 
+// A name such as "late" would read as a word of the sentence.
+std::string name_in_sentence(const client::Watch& watch, std::uint32_t client) {
+  if (watch.name.empty()) return text("c{}'s watch", client);
+  const bool is_numbered = watch.name.starts_with('w') && whole_number(watch.name.substr(1));
+  return is_numbered ? watch.name : text("c{}'s watch \"{}\"", client, watch.name);
+}
+
 bool lacks_record(const server::VolatileState& memory, std::int64_t revision) {
   const auto stored = memory.store.events_in(memory.backend, revision, revision + 1);
   return memory.store.current_revision() >= revision && stored && stored->empty();
@@ -38,8 +46,8 @@ class WatchInquiry {
       : inquiry_(inquiry),
         topic_(inquiry.topic()),
         watch_(watch),
-        name_(watch.name.empty() ? text("c{}'s watch", topic_.client) : watch.name),
-        about_(watch.name.empty() ? name_ : "watch " + name_) {}
+        name_(name_in_sentence(watch, topic_.client)),
+        about_(watch.name.empty() ? name_ : "watch " + watch.name) {}
 
   void answer() {
     if (watch_.state == client::Watch::State::Canceled) return answer_canceled();

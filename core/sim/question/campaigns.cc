@@ -117,7 +117,7 @@ std::string explain_defeat(Inquiry& inquiry, const Candidacy& campaign) {
   const trace::Obstacle unreachable = trace::quorum_obstacle(world, no);
   if (!unreachable.empty() || clauses.empty()) {
     inquiry.add_faults(unreachable.blockers, campaign.step);
-    clauses.emplace_back(unreachable.empty() ? "it has not collected the votes of a quorum"
+    clauses.emplace_back(unreachable.empty() ? "no quorum voted for it"
                                              : "it could not reach a quorum");
   }
   return joined(clauses, ", and ");

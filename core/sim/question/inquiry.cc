@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/why/why.h"
 #include "sim/world_lookups.h"
 
@@ -25,6 +26,15 @@ LinkRole role_of_action(const sim::Action& action) {
   const auto* pause = sim::submitted<client::PauseWatch>(action);
   if (holds_alternative<sim::Submit>(action) && pause == nullptr) return LinkRole::Setup;
   return narration::is_act_of_people(action) ? LinkRole::Trigger : LinkRole::Spread;
+}
+
+// On the timeline, "del k1" says more than the start of "c1 sends n1 a request: del k1".
+std::string label_of_command(const sim::Action& action) {
+  if (const auto* call = sim::submitted<client::BeginCall>(action))
+    return narration::request_label(call->request);
+  const auto* watch = sim::submitted<client::BeginWatch>(action);
+  return watch == nullptr ? ""
+                          : narration::cut("watch " + narration::shown_key(watch->request.key));
 }
 
 // Drops the oldest links of the least telling roles.
@@ -146,6 +156,7 @@ WhyQuestion Inquiry::take_question() {
     if (is_repeated && link.role == LinkRole::Rule) out.pop_back();
     if ((is_repeated && link.role != LinkRole::Rule) || is_last || link.step > last_link_.step)
       continue;
+    if (link.label.empty()) link.label = label_of_command(run_.action_before(link.step));
     out.push_back(std::move(link));
   }
   if (!out.empty() && out.back().sentence == last_link_.sentence) out.pop_back();

@@ -69,6 +69,7 @@ TEST(Question, AWatcherOnAPartitionedMemberIsStarvedAndNotJustSynced) {
   EXPECT_EQ(question.text, "Why has w1 not received the put of k = v?");
   EXPECT_THAT(question.found.sentence, AllOf(HasSubstr("starved"), HasSubstr("is cut")));
   EXPECT_EQ(run.trace("watch").cause, question.found.sentence);
+  EXPECT_EQ(question.found.links.front().label, "watch k");
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: n3 is partitioned"));
   EXPECT_EQ(AskedRun(watch + "put k v\nsettle").check(question), "the event arrives");
   EXPECT_EQ(AskedRun(watch).check(question), "unknown")

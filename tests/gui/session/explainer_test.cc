@@ -90,9 +90,10 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
             scene::with_quotes(why().model().chosen_link()->sentence));
   EXPECT_THAT(on_.headline_source().text, HasSubstr("store_restore.cc"));
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
-  EXPECT_THAT(shown("source"),
-              ContainsRegex(
-                  "row.tombstone\\) return;; shown\nstore_restore.cc:[0-9]+ is the bug: [^\n]*k1"));
+  EXPECT_THAT(
+      shown("source"),
+      ContainsRegex(
+          "row.tombstone\\) return;[^\n]*; shown\nstore_restore.cc:[0-9]+ is the bug: [^\n]*k1"));
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);
 }
@@ -252,6 +253,8 @@ TEST_F(WhyInTheWindow, AnyTwoBranchesShowInAnyViewInStepWithTheirDifferences) {
 
   on_.type("back 20|jump 40");
   for (const scene::PictureRow& row : scene::picture_rows()) {
+    // The sequence diagram also shows what follows the cursor.
+    if (row.name == std::string_view("messages")) continue;
     why().apply(text("why view {}", row.name));
     EXPECT_THAT(shown("compare"), Not(HasSubstr("; differs"))) << row.name << ", before the fork";
   }

@@ -4,7 +4,7 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
 
-const kTypes = { '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript' };
+const kTypes = { '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.svg': 'image/svg+xml' };
 const kPiece = 16_384; // bytes
 
 // `under`: the path that it lies below. `megabits`: what the line to it carries in a second, for all files together.

@@ -57,7 +57,7 @@ try {
   assert.equal(await caption(), 'Revision 4.');
   await page.click('#own button', 'Fail');
   assert.match(await page.text('#own .refused'), /^That is not possible now/);
-  await page.click('#own .things .acts', 'n3');
+  await page.click('#own .things .acts[aria-label^=n3]');
   assert.equal(await caption(), 'n3 is down, and the term is 3.');
   await slide('#own .time input', false);
   assert.ok(await page.ask('Boolean(document.querySelector("#own .things .acts[aria-label^=n3]"))'), 'n3 is up again');
@@ -65,12 +65,12 @@ try {
   assert.equal(await caption(), '<b>n3 leads.');
   assert.equal(asked.filter((one) => one === 'orrery.wasm.gz').length, 1, 'all figures share one core');
 
-  await page.click('#own .things .acts', 'n1');
+  await page.click('#own .things .acts[aria-label^=n1]');
   await page.ask('void setTimeout(() => document.querySelector("#own .link").click())');
   await page.until(() => asked.includes('texts.json.gz'));
   await page.until('Boolean(document.querySelector("#run:not([hidden])")) && document.body.dataset.ready === "yes"');
   await page.type('print n1.status');
-  assert.match(await page.text('#said'), /down\s*$/);
+  assert.match(await page.text('#said'), /"down"\s*$/);
 
   if (hand === 'mouse') {
     await page.go(pathToFileURL(resolve(site, kPage)).href);

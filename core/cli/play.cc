@@ -55,13 +55,14 @@ void print_violations(const std::vector<course::ViolatedInvariant>& broken,
   for (const course::ViolatedInvariant& one : broken) {
     err(text("An invariant was violated: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
-    err(one.ended_by == 0 ? text("  To see it: orrery console {}, then type `jump {}` to go to "
-                                 "that step and `why` to explain it. "
-                                 "docs/invariants.md explains {}.\n",
-                                 shell_word(file), one.step, one.what.invariant)
-                          : text("  To see more, write `show violations` above line {} of {}. "
-                                 "docs/invariants.md explains {}.\n",
-                                 one.ended_by, file, one.what.invariant));
+    err(one.ended_by == 0
+            ? text("  To see it: orrery console {}, then type `why violation` to explain it, "
+                   "or `jump {}` to go to that step. "
+                   "docs/invariants.md explains {}.\n",
+                   shell_word(file), one.step, one.what.invariant)
+            : text("  To see more, write `show violations` above line {} of {}. "
+                   "docs/invariants.md explains {}.\n",
+                   one.ended_by, file, one.what.invariant));
   }
 }
 

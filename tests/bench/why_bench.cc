@@ -29,7 +29,7 @@ std::string museum_script(const std::string& name) {
   return out.str();
 }
 
-// About 50,000 steps with 18 harmless faults, and then the hold and the crash with which etcd #13766 loses a write.
+// About 50,000 steps with 18 harmless faults, and then the three with which etcd #13766 loses a write.
 std::string long_script() {
   std::string out =
       "cluster 3 --bug ci_hook_uses_applying_entry --seed 2\nuntil leader != none within 5s\n";
@@ -38,7 +38,8 @@ std::string long_script() {
     out += text("crash n2\n{0}restart n2\nrun 1s\ncut n1->n2\nrun 300ms\nheal\n{0}run 1s\n", puts);
   }
   return out +
-         "settle\nhold n3 apply\nput b 1\nrun 5ms\nperform run n3 apply\nrun 200ms\ncrash n3\n"
+         "settle\nhold n3 commit\nput a 1\nsettle\nhold n3 apply\nput b 1\nrun 5ms\n"
+         "perform run n3 apply\nrepeat 5 fire n3 commit\ncrash n3\n"
          "release\nrestart n3\nsettle\nput c 1\nsettle\n";
 }
 

@@ -140,6 +140,8 @@ class ChainBuilder {
     if (!what.is_fault && known == untested_.links.end() - 1 && link.about.client != 0) {
       link.sentence = text("c{} runs {}.", link.about.client, what.name);
     }
+    if (!what.is_fault && what.steps.size() == 1)
+      link.label = narration::cut(what.name.substr(1, what.name.size() - 2));
     link.role = role;
     link.test = trigger.test;
     return link;
@@ -271,6 +273,21 @@ bool is_refuted(const WhyAnswer& untested, const CauseFindings& findings) {
   });
 }
 
+void add_causes(WhyAnswer& answer, const CauseFindings& findings) {
+  const std::string causes = causes_sentence(findings);
+  if (causes.empty()) return;
+  // A violation's own sentence is among the links.
+  answer.sentence = findings.violations.empty() ? answer.sentence + " " + causes : causes;
+  if (findings.harm && has_client_noticed(findings)) {
+    answer.question.text = findings.harm->question;
+  } else if (findings.violations.size() > 1 || findings.first_violation) {
+    answer.question.text = violation_question(findings.violations.back().what);
+  } else {
+    return;
+  }
+  answer.question.about = text("step {}", answer.links.back().step);
+}
+
 void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   std::vector<Intervention> cleared = findings.faults.non_causes;
   for (const Intervention& one : findings.commands.non_causes) {
@@ -282,6 +299,11 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   if (!cleared.empty()) {
     answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
                                 listed(cleared), cleared.size() == 1 ? "it" : "them"));
+  }
+  if (const auto& first = findings.first_violation) {
+    answer.notes.push_back(text(
+        "The same flaw first violates {} at step {}, before the execution that does the damage.",
+        invariant_text(first->what.invariant), first->step));
   }
   for (const FoundViolation& one : findings.other_violations) {
     answer.notes.push_back(
@@ -300,6 +322,12 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
 }
 
 }  // namespace
+
+std::string violation_question(const Violation& what) {
+  if (what.invariant != kPanicInvariant)
+    return text("Why is {} violated?", invariant_text(what.invariant));
+  return text("Why did {} panic?", what.sentence.substr(0, what.sentence.find(':')));
+}
 
 WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation) {
   const Violation& what = violation.what;
@@ -335,14 +363,26 @@ WhyAnswer untested_chain(sim::Timeline& timeline, WhyQuestion question) {
     complete_link(timeline, link);
     out.links.push_back(std::move(link));
   }
-  const auto is_fault_link = [&](const WhyLink& link) {
-    return link.step != 0 && is_injected_fault(timeline.action_before(link.step));
+  std::vector<std::size_t> steps;
+  steps.reserve(out.links.size());
+  for (const WhyLink& link : out.links) steps.push_back(link.step);
+  out.what_if = what_if_offers(timeline, steps);
+  return out;
+}
+
+std::vector<WhatIfOffer> what_if_offers(const sim::Timeline& timeline,
+                                        const std::vector<std::size_t>& steps) {
+  const auto is_fault_step = [&](std::size_t step) {
+    return step != 0 && is_injected_fault(timeline.action_before(step));
   };
-  if (std::ranges::none_of(out.links, is_fault_link)) return out;
-  for (const Intervention& one : interventions_of(timeline, out.question.position)) {
-    const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
-    if (one.is_fault && std::ranges::any_of(out.links, is_its))
-      out.what_if.push_back(offer_of(one));
+  if (std::ranges::none_of(steps, is_fault_step)) return {};
+  const bool is_about_crash =
+      holds_alternative<sim::Crash>(timeline.action_before(std::ranges::max(steps)));
+  std::vector<WhatIfOffer> out;
+  for (const Intervention& one : interventions_of(timeline, branch_length(timeline))) {
+    const auto is_its = [&](std::size_t step) { return one.has_step(step); };
+    if (is_about_crash && !is_its(std::ranges::max(steps))) continue;
+    if (one.is_fault && std::ranges::any_of(steps, is_its)) out.push_back(offer_of(one));
   }
   return out;
 }
@@ -352,9 +392,7 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
     answer.sentence = answer.links.back().sentence;
   }
   answer.links = ChainBuilder(timeline, answer, findings).build();
-  if (const std::string causes = causes_sentence(findings); !causes.empty()) {
-    answer.sentence += " " + causes;
-  }
+  add_causes(answer, findings);
   answer.what_if.clear();
   for (const TestedTrigger& one : findings.faults.triggers)
     answer.what_if.push_back(offer_of(one.what));

@@ -59,8 +59,7 @@ WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation)
       .outcome = {.kind = WhyOutcome::Kind::Violation,
                   .number = violation.is_of_state ? 1 : 0,
                   .text = violation.what.sentence},
-      .text = is_panic ? text("Why did {} panic?", member)
-                       : text("Why is {} violated?", invariant_text(name)),
+      .text = violation_question(violation.what),
       .about = is_panic ? text("the panic of {}", member)
                         : text("the invariant {}", invariant_text(name)),
       .position = violation.step};

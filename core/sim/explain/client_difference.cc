@@ -80,10 +80,15 @@ std::string revision_text(const client::Call& call) {
 std::optional<RankedDifference> compare_calls(const client::Call& here, const client::Call& there) {
   const auto worded = [&](Clarity clarity, const std::string& own, const std::string& other) {
     const std::string name = text("`{}`", short_line(here.line));
-    return RankedDifference{
-        .clarity = clarity,
-        .when = here.returned.value_or(here.deadline),
-        .what = {.here = name + " " + own, .there = name + " " + other, .member = here.via}};
+    const std::string_view complaint = !here.answer         ? "get no response"
+                                       : here.answer->error ? "fail"
+                                                            : "get a wrong response";
+    return RankedDifference{.clarity = clarity,
+                            .when = here.returned.value_or(here.deadline),
+                            .what = {.here = name + " " + own,
+                                     .there = name + " " + other,
+                                     .question = text("Why did {} {}?", name, complaint),
+                                     .member = here.via}};
   };
   if (const std::string own = result_text(here), other = result_text(there); own != other) {
     return worded(here.answer && there.answer ? Clarity::Result : Clarity::Unanswered, own, other);
@@ -150,7 +155,10 @@ std::optional<ClientDifference> compare_watches(const client::Watch& here,
   const auto [a, b] = std::ranges::mismatch(own, other, {}, &WatchItem::text, &WatchItem::text);
   if (a == own.end() && b == other.end()) return std::nullopt;
   const auto says = [&](std::string_view verb, const std::string& what) {
-    return text("watch {} {} {}", here.name, verb, what);
+    return text("watch `{}` {} {}", here.name, verb, what);
+  };
+  const auto asks = [&](std::string_view verb, const std::string& what) {
+    return text("Why did watch `{}` {} {}?", here.name, verb, what);
   };
   ClientDifference out{.member = here.via,
                        .responses = a == own.end() ? here.responses.size() : a->responses};
@@ -159,12 +167,15 @@ std::optional<ClientDifference> compare_watches(const client::Watch& here,
     const std::string what = a->text + (is_repeat ? " a second time" : "");
     out.here = says("receives", what);
     out.there = says("does not receive", what);
+    out.question = asks("receive", what);
   } else if (std::ranges::find(a, own.end(), b->text, &WatchItem::text) == own.end()) {
     out.here = says("never receives", b->text);
     out.there = says("receives", b->text);
+    out.question = asks("miss", b->text);
   } else {
     out.here = says("receives", text("{} before {}", a->text, b->text));
     out.there = says("receives", b->text + " first");
+    out.question = asks("receive", a->text + " too early");
   }
   return out;
 }

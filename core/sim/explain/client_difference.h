@@ -15,7 +15,8 @@ struct ClientDifference {
   // Clauses without a period: "w2 never receives DELETE k1 at revision 7".
   std::string here = {};
   std::string there = {};
-  std::uint32_t client = 0;  // 0 = no client has seen it yet, but one that asked now would
+  std::string question = {};  // about `here`, if a client has seen it
+  std::uint32_t client = 0;   // 0 = no client has seen it yet, but one that asked now would
   std::uint32_t member = 0;
   // Where it shows in the first world: the response to a call, or a watch's n-th response.
   std::uint64_t call = 0;

@@ -1,6 +1,7 @@
 #include "sim/explain/flaw_search.h"
 
 #include <algorithm>
+#include <array>
 #include <ranges>
 #include <set>
 #include <utility>
@@ -39,6 +40,40 @@ sim::World with_fixes(sim::World world, const std::vector<Flaw>& flaws) {
   return world;
 }
 
+struct StateName {
+  std::string_view path;  // its beginning
+  std::string_view words;
+};
+
+constexpr auto kStateNames = std::to_array<StateName>({
+    {"store.index.keys[", "key index entry for "},
+    {"store.current_revision", "revision"},
+    {"consistent_in_tx", "saved consistent index"},
+    {"consistent_on_disk", "consistent index on disk"},
+    {"consistent_term", "consistent term"},
+    {"consistent", "consistent index"},
+    {"watches.watchers[", "watcher "},
+    {"lessor.leases[", "lease "},
+    {"membership.members[", "record of member "},
+    {"auth.cache[", "permission cache for "},
+    {"raft.state.role.progress.items[", "progress for member "},
+    {"raft.state.", "Raft "},
+});
+
+// "key index entry for k1". A part without a common name keeps its path.
+std::string state_name(std::string_view path) {
+  const auto known = std::ranges::find_if(
+      kStateNames, [&](const StateName& one) { return path.starts_with(one.path); });
+  if (known == kStateNames.end()) return std::string(path);
+  const std::string_view rest = path.substr(known->path.size());
+  const std::size_t field = rest.rfind("].");
+  if (!known->path.ends_with('[')) return text("{}{}", known->words, rest);
+  if (field == std::string_view::npos)
+    return text("{}{}", known->words, rest.substr(0, rest.size() - 1));
+  return text("{} of its {}{}", rest.substr(field + 2), known->words,
+              rest.substr(0, rest.find(']')));
+}
+
 // Both worlds get the fix, one before the step and one after it, so that the switch itself is no difference.
 std::optional<StateDifference> difference_made(const sim::World& before, const sim::Action& action,
                                                const std::vector<Flaw>& flaws) {
@@ -50,8 +85,9 @@ std::optional<StateDifference> difference_made(const sim::World& before, const s
   if (!found) return std::nullopt;
   found->panel = panel_for(found->path);
   const std::string owner = found->member == 0 ? "The network" : text("n{}", found->member);
-  found->sentence = text("{}'s {} is {}; with the fix it is {}{}.", owner, found->path, found->here,
-                         found->with_fix, fixed ? "" : ", because this step cannot run yet");
+  found->sentence =
+      text("{}'s {} is {}; with the fix it is {}{}.", owner, state_name(found->path), found->here,
+           found->with_fix, fixed ? "" : ", because this step cannot run yet");
   return found;
 }
 
@@ -108,6 +144,10 @@ bool describes_bug(const sim::World& before, const sim::Action& action,
   out.link.file = std::move(execution->file);
   out.link.line = execution->line;
   out.link.values = std::move(execution->values);
+  // A bug's description begins with what its line does, and goes on to the effects, which the replays must show.
+  const std::string_view description = server::row_of(execution->bug).sentence;
+  out.link.sentence +=
+      " " + as_sentence(std::string(description.substr(0, description.find(". "))));
   return true;
 }
 

@@ -48,6 +48,17 @@ constexpr bool kIsStrongNumber<Strong<Tag, Rep>> = true;
 template <class T>
 constexpr bool kIsBytes = std::is_convertible_v<const T&, std::string_view>;
 
+// "{2, 7 deleted}"
+std::string revisions_text(const mvcc::KeyIndex& index) {
+  std::vector<std::string> out;
+  std::size_t generations = 0;
+  for (const mvcc::Generation& generation : index.generations()) {
+    for (const mvcc::Revision& one : generation.revisions) out.push_back(std::to_string(one.main));
+    if (++generations < index.generations().size() && !out.empty()) out.back() += " deleted";
+  }
+  return "{" + joined(out, ", ") + "}";
+}
+
 template <class T>
 std::string value_text(const T& value) {
   if constexpr (std::is_same_v<T, bool>) {
@@ -66,6 +77,8 @@ std::string value_text(const T& value) {
     return value ? value_text(*value) : "none";
   } else if constexpr (std::is_same_v<T, raftpb::Message> || std::is_same_v<T, server::Payload>) {
     return server::describe(value);
+  } else if constexpr (std::is_same_v<T, mvcc::KeyIndex>) {
+    return revisions_text(value);
   } else if constexpr (kIsChoice<T>) {
     return {};
   } else if constexpr (HasOwnText<T>) {

@@ -10,9 +10,10 @@
 #include "sim/explain/counterfactual_of_replay.h"
 
 namespace orrery::explain {
-namespace {
 
 enum class JobStage : std::uint8_t { Walk, Fix, Spread, Line, Faults, Commands, Done };
+
+namespace {
 
 struct JobStageRow {
   unsigned percent;   // at its beginning
@@ -76,6 +77,7 @@ struct WhyJob::Work {
   void find_fix();
   void follow_spread(const RunChange& helpful);
   void find_line(const RunChange& helpful);
+  void move_first_violation(const FaultyExecution& faulty);
   void test_faults();
   void test_commands();
   void enter(JobStage next);
@@ -220,9 +222,29 @@ void WhyJob::Work::find_line(const RunChange& helpful) {
   if (findings.harm && findings.harm->call != 0 && findings.harm_step < latest.fixed_from)
     findings.harm.reset();
   if (is_violation) compare_clients(*fixed);
+  if (findings.violations.size() > 1) move_first_violation(*findings.faulty);
   if (fixed->has_failed()) return;
   with_fix =
       counterfactual_of_fix(latest, *fixed, findings.harm ? findings.harm->there : check.clause);
+}
+
+// The violation that was asked about may come from an earlier, harmless execution, or from another member's. The chain
+// then shows the one that follows from the damage.
+void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
+  FoundViolation& first = findings.violations.front();
+  if (first.step >= faulty.link.step) return;
+  findings.first_violation = first;
+  const std::vector<std::uint32_t>& members = faulty.link.about.members;
+  const std::string member = members.empty() ? "" : text("n{}", members.front());
+  const auto again = std::ranges::find_if(source->violations(), [&](const FoundViolation& one) {
+    return one.step >= faulty.link.step && one.step <= findings.violations.back().step &&
+           one.what.invariant == first.what.invariant && one.what.sentence.starts_with(member);
+  });
+  if (again == source->violations().end()) {
+    findings.violations.erase(findings.violations.begin());
+  } else {
+    first = *again;
+  }
 }
 
 void WhyJob::Work::test_faults() {

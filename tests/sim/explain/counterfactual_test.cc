@@ -62,10 +62,10 @@ TEST(WhatIf, TheCommandOfTheFixBuildsTheBranchThatTheAnswerShows) {
 
   run.run(fix.command);
 
-  EXPECT_EQ(fix.sentence, "With the fix, watch late receives DELETE k1 at revision 7.");
+  EXPECT_EQ(fix.sentence, "With the fix, watch `late` receives DELETE k1 at revision 7.");
   EXPECT_EQ(run.timeline().world().digest(), shown.world().digest());
   EXPECT_TRUE(script::replay("", script::record_all(run.timeline(), {}).value()));
-  EXPECT_THAT(compare_outcomes(buggy, shown), HasSubstr("In main, watch late never receives"));
+  EXPECT_THAT(compare_outcomes(buggy, shown), HasSubstr("In main, watch `late` never receives"));
   EXPECT_EQ(compare_outcomes(buggy, buggy), "");
   // The fix is a step of its own.
   EXPECT_EQ(matching_position(buggy, fix.fork, shown), fix.fork);

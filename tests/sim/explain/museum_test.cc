@@ -72,7 +72,9 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
   EXPECT_EQ(faulty.values, "key = k1, revision = 7, tombstone = true");
   EXPECT_EQ(answer.first_difference.value().path, "store.index.keys[k1]");
   EXPECT_EQ(answer.first_difference.value().here, "missing");
-  EXPECT_EQ(answer.links.back().sentence, "Watch late never receives DELETE k1 at revision 7.");
+  EXPECT_THAT(faulty.sentence,
+              HasSubstr("n1's key index entry for k1 is missing; with the fix it is {7 deleted}."));
+  EXPECT_EQ(answer.links.back().sentence, "Watch `late` never receives DELETE k1 at revision 7.");
 }
 
 TEST(LostDelete, AQuestionAboutTheWatchFindsTheSameLine) {
@@ -90,6 +92,8 @@ TEST(AuthRevision, TheChainGoesPastTheFirstViolationToTheRestartAndTheClient) {
   EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).test,
               StartsWith("Without the crash of n3"));
   EXPECT_GT(links_of(answer, LinkRole::FaultyLine).at(0).step, answer.question.position);
+  EXPECT_THAT(answer.question.text, StartsWith("Why did `get /t/"));
+  EXPECT_EQ(answer.links.front().role, LinkRole::Setup);
   EXPECT_EQ(answer.links.back().role, LinkRole::Harm);
   EXPECT_NE(answer.links.back().about.client, 0U);
 }

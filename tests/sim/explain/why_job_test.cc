@@ -104,10 +104,10 @@ TEST(WhyCommand, AViolatingStepGetsTheFullAnswerAndTheRunIsUnchanged) {
   const std::size_t step = run.question("violation").position;
   const Digest before = run.timeline().world().digest();
 
-  EXPECT_THAT(
-      run.run(text("why {}", step)),
-      AllOf(StartsWith(text("step {}: ", step)), HasSubstr("\n  Why is WatchResumable violated?\n"),
-            HasSubstr("store_restore.cc:")));
+  EXPECT_THAT(run.run(text("why {}", step)),
+              AllOf(StartsWith(text("step {}: ", step)),
+                    HasSubstr("\n  Why did watch `late` miss DELETE k1 at revision 7?\n"),
+                    HasSubstr("store_restore.cc:")));
   EXPECT_EQ(run.timeline().branches().size(), 1U);
   EXPECT_EQ(run.timeline().world().digest(), before);
 }

@@ -10,6 +10,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/describe.h"
+#include "sim/explain/answer_chain.h"
 #include "sim/narration/step_granularity.h"
 #include "sim/narration/why/why.h"
 #include "sim/world_lookups.h"
@@ -52,8 +53,12 @@ std::string step_lines(const sim::Timeline& timeline, std::size_t step) {
     const narration::Cause& one = answer.causes[i];
     out += text("\n    step {}: {}", one.position, one.text);
   }
-  for (const narration::WhatIf& one : answer.what_if)
-    out += text("\n  {} {}", one.question, one.line);
+  std::vector<std::size_t> steps;
+  steps.reserve(answer.causes.size());
+  for (const narration::Cause& one : answer.causes) steps.push_back(one.position);
+  for (const explain::WhatIfOffer& one : explain::what_if_offers(timeline, steps)) {
+    out += text("\n  {} {}", one.question, one.command);
+  }
   return out;
 }
 

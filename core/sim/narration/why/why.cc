@@ -98,31 +98,6 @@ void choose(std::vector<Found>& found, std::size_t max_count) {
   }
 }
 
-std::string describe_what_if(const sim::Action& action) {
-  if (const auto* crash = get_if<sim::Crash>(&action)) {
-    return text("What if n{} hadn't crashed?", crash->member);
-  }
-  if (holds_alternative<sim::Cut>(action)) return "What if the network had not been partitioned?";
-  if (holds_alternative<sim::Hold>(action)) return "What if nothing had been held?";
-  if (holds_alternative<sim::Drop>(action)) return "What if the message had not been dropped?";
-  if (holds_alternative<sim::Delay>(action)) return "What if the message had not been delayed?";
-  const auto* pause = sim::submitted<client::PauseWatch>(action);
-  if (pause != nullptr && pause->paused) {
-    return text("What if c{} had kept reading?", get<sim::Submit>(action).client);
-  }
-  const auto* clock = get_if<sim::SetClock>(&action);
-  if (clock != nullptr && clock->pace != 100) {
-    return text("What if n{}'s clock had run normally?", clock->member);
-  }
-  return {};
-}
-
-// A partition is a series of cuts, and "What if?" must remove them all.
-std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
-  while (trace::continues_partition(timeline, position)) --position;
-  return position;
-}
-
 // Lists the step in which a member decided the outcome, even if it is a minor one.
 void add_deciding_step(std::vector<Found>& found, CausalChain& trail, std::size_t step,
                        std::size_t position) {
@@ -151,9 +126,7 @@ void add_named_members(DirectCause& reason, const sim::World& world) {
 
 Answer why(const sim::Timeline& timeline, std::size_t position) {
   if (position == 0) {
-    return {.text = "This is the initial state: nothing has happened yet.",
-            .causes = {},
-            .what_if = {}};
+    return {.text = "This is the initial state: nothing has happened yet.", .causes = {}};
   }
   CausalChain trail(timeline);
   const sim::Action taken = trail.action(position);
@@ -166,7 +139,7 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
     reason.text = fact->sentence;
     add_named_members(reason, scene.after);
   }
-  Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};
+  Answer out{.text = std::move(reason.text), .causes = {}};
   std::vector<Found> found = way_back(trail, position);
   if (fact) add_deciding_step(found, trail, fact->step, position);
   out.names_fact = fact.has_value();
@@ -175,17 +148,6 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   out.causes.push_back({.position = position,
                         .text = telling_at(trail, position).sentence.text,
                         .about = std::move(reason.about)});
-  // For a crash, the only alternative offered is the run without that crash.
-  const bool is_crash = holds_alternative<sim::Crash>(trail.action(position));
-  for (const Cause& one : out.causes) {
-    if (is_crash && one.position != position) continue;
-    const std::string question = describe_what_if(trail.action(one.position));
-    WhatIf other{.question = question,
-                 .line = text("without {}", first_of_cut(timeline, one.position))};
-    if (!question.empty() && std::ranges::find(out.what_if, other) == out.what_if.end()) {
-      out.what_if.push_back(std::move(other));
-    }
-  }
   return out;
 }
 

@@ -13,7 +13,7 @@
 
 #include "base/text.h"
 #include "script/console/show/describe.h"
-#include "sim/explain/counterfactual.h"
+#include "sim/explain/answer_chain.h"
 #include "sim/narration/why/direct_cause.h"
 #include "tests/script/console/console_fixture.h"
 #include "tests/sim/cluster.h"
@@ -72,21 +72,15 @@ std::vector<script::StateLine> moment_of(const sim::World& world) {
   return out;
 }
 
-// "without 133"
-bool is_another_moment(const sim::Timeline& run, const std::string& line) {
-  const std::size_t step = std::strtoull(line.substr(line.rfind(' ') + 1).c_str(), nullptr, 10);
-  const auto other = explain::what_if_without(run, step);
-  return other && moment_of(explain::with_branch(run, *other).world()) != moment_of(run.world());
+std::vector<explain::WhatIfOffer> offers_of(const sim::Timeline& run, const Answer& answer) {
+  std::vector<std::size_t> steps;
+  for (const Cause& one : answer.causes) steps.push_back(one.position);
+  return explain::what_if_offers(run, steps);
 }
 
-// A partition is several cuts in a row, and "without" names the first.
-std::size_t first_step_of_last_action(const sim::Timeline& run) {
-  const auto is_cut = [&](std::size_t step) {
-    return step > 0 && holds_alternative<sim::Cut>(run.action_before(step));
-  };
-  std::size_t step = run.position();
-  while (is_cut(step) && is_cut(step - 1)) --step;
-  return step;
+bool is_another_moment(const sim::Timeline& run, std::size_t step) {
+  const auto other = explain::what_if_without(run, step);
+  return other && moment_of(explain::with_branch(run, *other).world()) != moment_of(run.world());
 }
 
 // Asks for each answer a few times, wherever it is given.
@@ -107,13 +101,12 @@ class Asker {
       errors_.push_back(text("{} [{}] {}", doubt, matches.front().row->kind, answer_text(answer)));
     }
     if (std::getenv("ORRERY_READ") != nullptr) std::puts(answer_text(answer).c_str());
-    for (const WhatIf& one : answer.what_if) {
+    for (const explain::WhatIfOffer& one : offers_of(run_, answer)) {
       if (!tried_.insert(std::pair(matches.front().row, without_names(one.question))).second)
         continue;
       // Of what has just been done nothing has come yet.
-      const bool is_new = one.line == text("without {}", first_step_of_last_action(run_));
-      if (is_new || is_another_moment(run_, one.line)) continue;
-      errors_.push_back(text("{} changes nothing: {}", one.line, answer_text(answer)));
+      if (one.step == run_.position() || is_another_moment(run_, one.step)) continue;
+      errors_.push_back(text("{} changes nothing: {}", one.command, answer_text(answer)));
     }
   }
 
@@ -134,7 +127,7 @@ class Asker {
     std::string out = answer.causes.empty() ? "?" : answer.causes.back().text;
     out += "\n    " + answer.text;
     for (const Cause& one : answer.causes) out += text("\n      {:>5} {}", one.position, one.text);
-    for (const WhatIf& one : answer.what_if) out += text("\n      {} {}", one.question, one.line);
+
     return out;
   }
 
@@ -235,8 +228,9 @@ TEST(Why, AnElectionIsAttributedToTheLeadersVerySlowClock) {
   ASSERT_GE(answer.causes.size(), 2U);
   EXPECT_EQ(answer.causes.front().text,
             text("n{}'s clock runs at 5 percent of normal speed.", leader));
-  ASSERT_EQ(answer.what_if.size(), 1U);
-  EXPECT_EQ(answer.what_if.front().question, text("What if n{}'s clock had run normally?", leader));
+  const auto offers = offers_of(console.interpreter.timeline(), answer);
+  ASSERT_EQ(offers.size(), 1U);
+  EXPECT_EQ(offers.front().question, text("What if n{}'s clock had run normally?", leader));
 }
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
@@ -268,11 +262,12 @@ TEST(Why, ALostWriteIsAttributedToTheLeadersCrash) {
       << answer.text;
   ASSERT_GE(answer.causes.size(), 3U);
   EXPECT_NE(answer.causes.front().text.find("put hello world2"), std::string::npos);
-  ASSERT_EQ(answer.what_if.size(), 1U);
-  EXPECT_EQ(answer.what_if.front().question, text("What if n{} hadn't crashed?", leader));
+  const auto offers = offers_of(console.interpreter.timeline(), answer);
+  ASSERT_EQ(offers.size(), 1U);
+  EXPECT_EQ(offers.front().question, text("What if n{} hadn't crashed?", leader));
 
   const std::size_t crashed = run.position();
-  console.run(answer.what_if.front().line + "\nsettle");
+  console.run(offers.front().command + "\nsettle");
   EXPECT_EQ(console.interpreter.timeline().branch(), 1U);
   EXPECT_GT(console.interpreter.timeline().position(), crashed);
   console.run("expect leader.value(\"hello\") == \"world2\"");

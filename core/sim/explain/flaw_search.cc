@@ -11,6 +11,7 @@
 #include "compat/safety_rule_table.h"
 #include "sim/explain/state_difference.h"
 #include "sim/explain/step_link.h"
+#include "sim/invariants/run_invariants.h"
 
 namespace orrery::explain {
 namespace {
@@ -214,6 +215,31 @@ FaultyExecution describe_execution(const ReplaySource& source, const RunChange& 
   if (out.difference->panel.empty()) out.difference->panel = out.link.panel;
   out.link.panel = out.difference->panel;
   out.link.sentence += " " + out.difference->sentence;
+  return out;
+}
+
+std::optional<FaultyExecution> find_coming_execution(sim::Timeline timeline, std::size_t position) {
+  constexpr std::size_t kStepsAhead = 2'000;
+  const std::vector<Flaw> flaws = flaws_of(timeline);
+  if (!timeline.jump(position)) return std::nullopt;
+  const auto helpful = std::ranges::find_if(flaws, [&](Flaw flaw) {
+    return invariants::progress_violations(with_fixes(timeline.world(), {flaw})).empty();
+  });
+  if (helpful == flaws.end()) return std::nullopt;
+  for (std::size_t i = 0; i < kStepsAhead; ++i) {
+    const auto next = timeline.world().next();
+    if (!next || !timeline.perform(*next)) break;
+  }
+  ReplaySource ahead(timeline, timeline.position(), false);
+  ahead.advance(ahead.end());
+  const auto steps = ahead.executions().find(*helpful);
+  if (steps == ahead.executions().end() || steps->second.back() <= position) return std::nullopt;
+  const std::size_t step = *std::ranges::upper_bound(steps->second, position);
+  FaultyExecution out = describe_execution(ahead, {.fixed = {*helpful}, .fixed_from = step});
+  out.link.sentence =
+      text("If the run goes on for {} more steps: {}", step - position, out.link.sentence);
+  out.link.step = position;
+  out.difference.reset();
   return out;
 }
 

@@ -29,4 +29,8 @@ struct FaultyExecution {
 // Describes the execution at `fix.fixed_from` or, if that changes nothing, the last earlier one that does.
 FaultyExecution describe_execution(const ReplaySource& source, const RunChange& fix);
 
+// Liveness is checked by looking ahead, so a run can violate it before it has executed the faulty line at all. This
+// looks ahead for the line in the same way. Its link is at `position`.
+std::optional<FaultyExecution> find_coming_execution(sim::Timeline timeline, std::size_t position);
+
 }  // namespace orrery::explain

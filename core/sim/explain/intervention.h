@@ -1,6 +1,6 @@
 // An intervention is one thing that was done to a run from outside, and that a replay can leave out: a fault or a
-// client's command. A partition is one fault, however many links it cuts. Repairs are not interventions, because they do
-// nothing once their fault is left out.
+// client's command. A partition is one fault, however many links it cuts. Repairs are not interventions, because they
+// do nothing once their fault is left out.
 #pragma once
 
 #include <cstddef>

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "sim/explain/answer_chain.h"
 #include "sim/explain/counterfactual_of_replay.h"
+#include "sim/invariants/quiescence_check.h"
 
 namespace orrery::explain {
 
@@ -172,13 +173,22 @@ std::vector<std::size_t> WhyJob::Work::suspects() const {
 }
 
 void WhyJob::Work::find_fix() {
-  if (options.finds_faulty_line) fix = find_helpful_fix(*trials, *source);
+  if (!options.finds_faulty_line) return;
+  fix = find_helpful_fix(*trials, *source);
+  if (fix || trials->is_pending() || findings.violations.empty() ||
+      answer.question.topic.name != "Progress")
+    return;
+  findings.faulty = find_coming_execution(timeline, answer.question.position);
+  findings.with_fix = "Progress is not violated";
 }
 
 void WhyJob::Work::compare_clients(const ChangedReplay& fixed) {
   if (fixed.has_failed()) return;
   auto harm = first_client_difference(source->at_end().world(), fixed.world());
   if (!harm || (harm->client == 0 && findings.harm)) return;
+  // That another member leads is no harm.
+  const bool has_leader = invariants::leader_number(source->at_end().world()) != 0;
+  if (harm->client == 0 && harm->member == 0 && has_leader) return;
   findings.harm_step = step_of(*harm, timeline, source->end());
   findings.harm = std::move(harm);
 }

@@ -62,6 +62,14 @@ TEST(FaultyLine, ABugThatHasNoPartInTheOutcomeIsNotBlamed) {
   EXPECT_THAT(links_of(run.why("request"), LinkRole::FaultyLine), IsEmpty());
 }
 
+TEST(FaultyLine, ALivenessRuleIsFoundBeforeTheRunHasReachedItsLine) {
+  script::TestConsole console;
+  console.run("cluster 3 --without send_heartbeats");
+
+  EXPECT_THAT(console.run("why violation"),
+              AllOf(HasSubstr("If the run goes on"), HasSubstr("(rule send_heartbeats)")));
+}
+
 TEST(FaultyLine, ALabDoesNotGiveItAway) {
   ExplainedRun run = ExplainedRun::of_museum("A1-lost-delete");
   run.interpreter.enter_lab();

@@ -19,6 +19,7 @@ enum class LinkWeight : std::uint8_t {
   Restart,
   Setup,
   Mechanics,
+  OfCrashed,
   Violation,
   Essential
 };
@@ -89,6 +90,18 @@ class ChainBuilder {
   bool has_link_at(std::size_t step) const {
     return std::ranges::any_of(links_,
                                [&](const WeightedLink& one) { return one.link.step == step; });
+  }
+
+  bool is_own_raft() const { return !timeline_.config().program.empty(); }
+
+  // Whether the link is a step of a member whose crash is a cause, such as one of its two votes.
+  bool is_of_crashed_member(const WhyLink& link) const {
+    return std::ranges::any_of(findings_.faults.triggers, [&](const TestedTrigger& one) {
+      const sim::Action action = timeline_.action_before(one.what.step());
+      const auto* crash = get_if<sim::Crash>(&action);
+      return crash != nullptr && !link.about.members.empty() &&
+             link.about.members.front() == crash->member;
+    });
   }
 
   std::size_t faulty_step() const { return findings_.faulty ? findings_.faulty->link.step : 0; }
@@ -175,8 +188,10 @@ class ChainBuilder {
   void add_triggers() {
     // A tested command should keep one link.
     const std::size_t spared = findings_.commands.triggers.empty() || room_left() == 1 ? 0 : 1;
-    add_tested(findings_.faults.triggers, std::min(kMaxTriggerLinks, room_left() - spared),
-               LinkRole::Trigger, LinkWeight::Essential);
+    // In a student's Raft, the steps of its own handlers take the place of the faulty line, and need the room.
+    const std::size_t most = is_own_raft() ? kMaxTriggerLinks / 2 : kMaxTriggerLinks;
+    add_tested(findings_.faults.triggers, std::min(most, room_left() - spared), LinkRole::Trigger,
+               LinkWeight::Essential);
   }
 
   void add_commands() {
@@ -206,7 +221,9 @@ class ChainBuilder {
       if (was_tested(one.step) || (has_link_at(one.step) && !is_rule)) continue;
       const bool is_past_harm = has_client_noticed(findings_) && one.step > findings_.harm_step;
       if (is_background && (one.step < faulty_step() || is_past_harm)) continue;
-      add(one, is_background ? LinkWeight::Background : LinkWeight::Mechanics);
+      const LinkWeight weight =
+          is_of_crashed_member(one) ? LinkWeight::OfCrashed : LinkWeight::Mechanics;
+      add(one, is_background ? LinkWeight::Background : weight);
     }
   }
 
@@ -221,7 +238,8 @@ class ChainBuilder {
         const auto* restart = get_if<sim::Restart>(&later);
         if (restart == nullptr || restart->member != crash->member) continue;
         if (!has_link_at(step))
-          add(link_of_step(timeline_, step, LinkRole::Spread), LinkWeight::Restart);
+          add(link_of_step(timeline_, step, LinkRole::Spread),
+              is_own_raft() ? LinkWeight::OfCrashed : LinkWeight::Restart);
         break;
       }
     }

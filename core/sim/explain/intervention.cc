@@ -63,51 +63,52 @@ bool is_single_event(const sim::MemberFault& fault) {
 FaultWording fault_wording(const sim::Action& first, std::size_t count) {
   const auto on_link = [](const sim::MessageId& id) { return link_text(id.from, id.to); };
   return visit(
-      Overloaded{
-          [&](const sim::Crash& a) {
-            if (count > 1) return wording_by_name(text("the crash of {} members", count));
-            return FaultWording{text("the crash of n{}", a.member),
-                                text("What if n{} hadn't crashed?", a.member)};
-          },
-          [&](const sim::Cut& a) {
-            return FaultWording{count > 1 ? "the partition" : "the cut " + link_text(a.from, a.to),
-                                "What if the network had not been partitioned?"};
-          },
-          [](const sim::Hold& a) {
-            return FaultWording{"the hold of " + held_text(a), "What if nothing had been held?"};
-          },
-          [&](const sim::Drop& a) {
-            return FaultWording{"the dropped message " + on_link(a.message),
-                                "What if the message had not been dropped?"};
-          },
-          [&](const sim::Delay& a) {
-            return FaultWording{"the delayed message " + on_link(a.message),
-                                "What if the message had not been delayed?"};
-          },
-          [&](const sim::Duplicate& a) {
-            return FaultWording{"the duplicated message " + on_link(a.message),
-                                "What if the message had not been duplicated?"};
-          },
-          [](const sim::SetClock& a) {
-            return FaultWording{
-                text("the {} clock of n{}", a.pace < sim::kRightPace ? "slow" : "fast", a.member),
-                text("What if n{}'s clock had run normally?", a.member)};
-          },
-          [](const sim::Submit& a) {
-            return FaultWording{"the pause of " + get<client::PauseWatch>(a.command).name,
-                                text("What if c{} had kept reading?", a.client)};
-          },
-          [](const sim::SetLink& a) {
-            return wording_by_name("the degraded link " + link_text(a.from, a.to));
-          },
-          [](const sim::MemberFault& a) { return wording_by_name(member_fault_name(a)); },
-          [](const sim::Install& a) {
-            return wording_by_name(text("the replaced disk of n{}", a.member));
-          },
-          [](const sim::SetSelect& a) {
-            return wording_by_name(text("the forced select case of n{}", a.member));
-          },
-          [&](const auto&) { return wording_by_name(text("`{}`", sim::to_text(first))); }},
+      Overloaded{[&](const sim::Crash& a) {
+                   if (count > 1) return wording_by_name(text("the crash of {} members", count));
+                   return FaultWording{text("the crash of n{}", a.member),
+                                       text("What if n{} hadn't crashed?", a.member)};
+                 },
+                 [&](const sim::Cut& a) {
+                   return FaultWording{
+                       count > 1 ? "the partition" : "the cut " + link_text(a.from, a.to),
+                       "What if the network had not been partitioned?"};
+                 },
+                 [](const sim::Hold& a) {
+                   return FaultWording{"the hold of " + held_text(a),
+                                       text("What if {} had not been held?", held_text(a))};
+                 },
+                 [&](const sim::Drop& a) {
+                   return FaultWording{"the dropped message " + on_link(a.message),
+                                       "What if the message had not been dropped?"};
+                 },
+                 [&](const sim::Delay& a) {
+                   return FaultWording{"the delayed message " + on_link(a.message),
+                                       "What if the message had not been delayed?"};
+                 },
+                 [&](const sim::Duplicate& a) {
+                   return FaultWording{"the duplicated message " + on_link(a.message),
+                                       "What if the message had not been duplicated?"};
+                 },
+                 [](const sim::SetClock& a) {
+                   return FaultWording{text("the {} clock of n{}",
+                                            a.pace < sim::kRightPace ? "slow" : "fast", a.member),
+                                       text("What if n{}'s clock had run normally?", a.member)};
+                 },
+                 [](const sim::Submit& a) {
+                   return FaultWording{"the pause of " + get<client::PauseWatch>(a.command).name,
+                                       text("What if c{} had kept reading?", a.client)};
+                 },
+                 [](const sim::SetLink& a) {
+                   return wording_by_name("the degraded link " + link_text(a.from, a.to));
+                 },
+                 [](const sim::MemberFault& a) { return wording_by_name(member_fault_name(a)); },
+                 [](const sim::Install& a) {
+                   return wording_by_name(text("the replaced disk of n{}", a.member));
+                 },
+                 [](const sim::SetSelect& a) {
+                   return wording_by_name(text("the forced select case of n{}", a.member));
+                 },
+                 [&](const auto&) { return wording_by_name(text("`{}`", sim::to_text(first))); }},
       first);
 }
 

@@ -45,7 +45,8 @@ async function askWhatIf() {
   await click('why', 'What if');
   const sides = await namesIn('compare');
   assert.match(sides, /^Without the partition.*succeeds/);
-  assert.equal(sides.match(/v9.*; differs/g)?.length, 2);
+  assert.match(sides, /This run: .*v9.*deadline.*; differs/);
+  assert.match(sides, /Without the partition: .*v9.*revision.*; differs/);
   await screenshot('what-if');
   await page.press('Escape');
 }

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/scroll_list.h"
@@ -27,15 +26,6 @@ std::string tested_text(std::string test) {
   return "Tested: " + test;
 }
 
-// The short answer to a violation opens with the sentence of one of its links.
-std::string short_answer(const explain::WhyAnswer& answer) {
-  for (const explain::WhyLink& link : answer.links) {
-    if (link.role == explain::LinkRole::Violation && answer.sentence.starts_with(link.sentence))
-      return std::string(trimmed(std::string_view(answer.sentence).substr(link.sentence.size())));
-  }
-  return answer.sentence;
-}
-
 // How much of a link that is neither a trigger nor the faulty line is written out. Its item always has all of it.
 enum class LinkDetail : std::uint8_t { All, WithoutTest, OneLine };
 
@@ -51,7 +41,7 @@ class AnswerColumn {
         right_(canvas.width() - canvas.px(kWhyMargin)),
         y_(canvas.px(10)) {
     paragraph(answer_.question.text, Color::Text, Face::BodyStrong);
-    paragraph(short_answer(answer_), Color::Text, Face::Label);
+    paragraph(answer_.sentence, Color::Text, Face::Label);
     y_ += px(4);
     for (std::size_t i = 0; i < answer_.links.size(); ++i) add_link(i);
     links_bottom_ = y_;

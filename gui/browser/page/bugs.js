@@ -59,6 +59,8 @@ class BugGallery {
     return page.enter(async () => {
       const isOpen = await run.act('runs', { do: kind === 'question' ? 'open' : 'bug', path: script });
       if (isOpen) page.documents.rename(title);
+      // The script's own output would take the room that Why? needs.
+      if (isOpen && kind !== 'question') at('hide-said').click();
       return isOpen && (kind !== 'question' || run.execute('jump here'));
     }, 'overview');
   }

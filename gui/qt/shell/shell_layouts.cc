@@ -123,6 +123,7 @@ void WindowShell::show_layout(const LayoutSpec& layout) {
 }
 
 void WindowShell::reset_layout() {
+  session_->explainer().close();
   rearranged_.erase(layout_);
   show_plan(default_plan({}));
 }

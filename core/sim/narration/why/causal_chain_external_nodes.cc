@@ -22,6 +22,14 @@ auto votes(std::uint32_t no, Term term, NodeId whom) {
   });
 }
 
+// Whether all members run and none has reached the term.
+bool is_before(Term term, const sim::World& world) {
+  const std::vector<const server::VolatileState*> running = sim::all_running(world);
+  return running.size() == world.member_count() &&
+         std::ranges::all_of(running,
+                             [&](const auto* memory) { return memory->raft.term() < term; });
+}
+
 }  // namespace
 
 // The cause of a program's response is the step that delivered the event.
@@ -46,8 +54,14 @@ CausalChain::Steps CausalChain::of_second_leader(std::size_t position, std::uint
   Steps out;
   const std::uint32_t members = at(position).member_count();
   for (std::uint32_t other = 1; other <= members; ++other) {
-    if (other == member || !leads(other, term)(at(position))) continue;
-    out.push_back(lately(position, leads(other, term)));
+    if (other == member) continue;
+    // The first leader may have crashed or stepped down since.
+    std::size_t led = position;
+    while (led > 0 && position - led < kLookedAt && !leads(other, term)(at(led)) &&
+           !is_before(term, at(led)))
+      --led;
+    if (!leads(other, term)(at(led))) continue;
+    out.push_back(lately(led, leads(other, term)));
     for (std::uint32_t voter = 1; voter <= members; ++voter)
       append(out, of_two_votes(position, voter, {other, member}));
   }

@@ -104,6 +104,8 @@ class Asker {
     for (const explain::WhatIfOffer& one : offers_of(run_, answer)) {
       if (!tried_.insert(std::pair(matches.front().row, without_names(one.question))).second)
         continue;
+      // Raft is built so that a duplicate changes nothing.
+      if (holds_alternative<sim::Duplicate>(run_.action_before(one.step))) continue;
       // Of what has just been done nothing has come yet.
       if (one.step == run_.position() || is_another_moment(run_, one.step)) continue;
       errors_.push_back(text("{} changes nothing: {}", one.command, answer_text(answer)));

@@ -1,6 +1,6 @@
 // Names the corrections of Orrery's own earlier mistakes. Every etcd release behaves as the corrected code does, so
 // `if (has_correction(Correction::Name))` is always true in a new run. The other branch exists only so that runs saved
-// by an earlier Orrery replay exactly. compat/legacy/correction_table.cc has each correction's server model.
+// by an earlier Orrery replay exactly. compat/correction_table.cc has each correction's server model.
 #pragma once
 
 #include <cstdint>

@@ -22,7 +22,7 @@ constexpr auto kAll = std::to_array<BugRow>({
 #include "base/switches/bug_table.inc"
 #undef ORRERY_BUG
 });
-static_assert(kAll.size() <= switches::kMaxSwitches, "raise kMostSwitches");
+static_assert(kAll.size() <= switches::kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace bug_rows
 }  // namespace

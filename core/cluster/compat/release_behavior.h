@@ -17,7 +17,7 @@
 
 #include "base/safety_rule_set.h"
 #include "compat/bug_switches.h"
-#include "compat/legacy/correction_table.h"
+#include "compat/correction_table.h"
 #include "compat/release_changes.h"
 #include "compat/version.h"
 #include "datadir/storage_version.h"

@@ -1,4 +1,4 @@
-#include "compat/legacy/correction_table.h"
+#include "compat/correction_table.h"
 
 #include <array>
 

@@ -24,16 +24,16 @@ constexpr std::size_t kMaxWatchedStops = 24;
 
 }  // namespace
 
-bool Answered::is_right() const {
+bool AnsweredQuestion::is_right() const {
   return ask.choices.empty() ? script::is_right(ask, typed) : answer == ask.right;
 }
 
-QString Answered::correct_answer_text() const {
+QString AnsweredQuestion::correct_answer_text() const {
   const bool is_choice = ask.right != 0 && ask.right <= ask.choices.size();
   return q(is_choice ? ask.choices[ask.right - 1] : ask.found);
 }
 
-QString Answered::text() const {
+QString AnsweredQuestion::text() const {
   if (ask.choices.empty()) return q(typed);
   return answer == 0 || answer > ask.choices.size() ? QString() : q(ask.choices[answer - 1]);
 }
@@ -81,7 +81,7 @@ void AnswerReveal::follow_lab() {
     text_counter_ = lab.text_counter;
   }
   if (lab.question && lab.answer) {
-    answered_ = Answered{.ask = *lab.question, .answer = *lab.answer, .typed = lab.typed};
+    answered_ = AnsweredQuestion{.ask = *lab.question, .answer = *lab.answer, .typed = lab.typed};
     waits_for_operation_ = false;
     // Queued, because the code that submits the answer may itself advance immediately.
     QMetaObject::invokeMethod(this, [this] { begin(); }, Qt::QueuedConnection);

@@ -15,7 +15,7 @@
 
 namespace orrery::gui {
 
-struct Answered {
+struct AnsweredQuestion {
   script::Ask ask;
   std::uint32_t answer = 0;  // the student's choice, from 1; 0 = none
   std::string typed = {};    // the answer to a question without choices
@@ -43,7 +43,7 @@ class AnswerReveal : public QObject {
   const QString& previous_narration() const { return previous_narration_; }
 
   // The latest answer, until the lab moves on.
-  const std::optional<Answered>& answered() const { return answered_; }
+  const std::optional<AnsweredQuestion>& answered() const { return answered_; }
   // Whether the animation is running, with the verdict still withheld.
   bool is_playing() const { return goes_on_ || timer_.isActive(); }
   // Whether the verdict waits for the student's task.
@@ -70,7 +70,7 @@ class AnswerReveal : public QObject {
   Session* session_;
   QWidget* guide_;
   QTimer timer_;
-  std::optional<Answered> answered_;
+  std::optional<AnsweredQuestion> answered_;
   bool goes_on_ = false;               // the lab, by our hand
   std::size_t question_position_ = 0;  // position
   std::size_t question_part_ = 0;      // part

@@ -220,7 +220,7 @@ VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
   hide();
 }
 
-void VerdictCard::show_verdict(const Answered& answered) {
+void VerdictCard::show_verdict(const AnsweredQuestion& answered) {
   was_skipped_ = answered.answer == 0;
   is_right_ = !was_skipped_ && answered.is_right();
   const QString right = answered.correct_answer_text();

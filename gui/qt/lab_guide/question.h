@@ -80,7 +80,7 @@ class VerdictCard : public QWidget {
  public:
   VerdictCard(const Theme* theme, QWidget* parent);
 
-  void show_verdict(const Answered& answered);
+  void show_verdict(const AnsweredQuestion& answered);
   QString text() const { return text_label_->text(); }
   QString explanation() const { return why_->text(); }
 

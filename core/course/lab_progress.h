@@ -41,7 +41,8 @@ using ShowScene = std::function<void(const LabScene& scene)>;
 
 class LabProgress {
  public:
-  // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: NotFound, InvalidArgument, LimitExceeded, Syntax.
+  // Opens a lab (by number, name or folder) or a script, in this student's variant.
+  // Errors: NotFound, InvalidArgument, LimitExceeded, Syntax.
   static Result<LabProgress> open(std::string_view what, std::string_view student = {});
 
   // Opens the lab in the variant and with the server that the given Orrery release had, so that an attempt recorded

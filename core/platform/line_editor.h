@@ -1,6 +1,6 @@
 // LineEditor reads input lines with editing, history and tab completion on a terminal, or without prompt and editing
-// from a pipe. The caller supplies the completions (script/console/syntax/completion.h). libedit has one global state, so
-// only one LineEditor may exist at a time.
+// from a pipe. The caller supplies the completions (script/console/syntax/completion.h). libedit has one global state,
+// so only one LineEditor may exist at a time.
 #pragma once
 
 #include <functional>

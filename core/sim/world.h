@@ -109,8 +109,8 @@ class World {
   // nothing.
   std::uint32_t awaited_program() const;
 
-  // Errors: a usage error when the action is not possible here; the world is unchanged then. `notes`, if given, receives
-  // sentences about what happened.
+  // Errors: a usage error when the action is not possible here; the world is unchanged then. `notes`, if given,
+  // receives sentences about what happened.
   Result<void> perform(const Action& action, std::vector<std::string>* notes = nullptr);
   // The same, while `guards` records the conditions and calls.
   Result<void> perform_guarded(const Action& action, const Guards& guards,

@@ -13,8 +13,8 @@
 namespace orrery::datadir {
 
 Bytes encode_payload(StorageVersion release, const rpc::InternalRequest& request);
-// Decodes a payload from any release. Fails with Errc::InvalidArgument for a v2 request that is not about membership, and
-// with Errc::Corrupt if it is not a request.
+// Decodes a payload from any release. Fails with Errc::InvalidArgument for a v2 request that is not about membership,
+// and with Errc::Corrupt if it is not a request.
 Result<rpc::InternalRequest> decode_payload(BytesView payload);
 // Reports whether the payload is a bare v2 request, as opposed to one wrapped in an InternalRaftRequest.
 bool is_v2_request(BytesView payload);

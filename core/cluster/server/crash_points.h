@@ -57,7 +57,8 @@ bool is_at_failpoint(const Member& member, const LaneId& lane, std::string_view 
                      const Settings& settings);
 // Reports whether the failpoint has code to run for the term `return`.
 bool can_return(std::string_view name);
-// Errors: NotFound, Unsupported or InvalidArgument, if there is no such failpoint or the term would have no effect on it.
+// Errors: NotFound, Unsupported or InvalidArgument, if there is no such failpoint or the term would have no effect on
+// it.
 Result<void> check_failpoint(std::string_view name, const FailpointTerm& term);
 
 }  // namespace orrery::server

@@ -9,7 +9,8 @@
 
 namespace orrery::course::raft_grader {
 
-// Configures a cluster of `members` copies of this program. `quota_bytes` is each disk's size in bytes, or 0 for no limit.
+// Configures a cluster of `members` copies of this program. `quota_bytes` is each disk's size in bytes, or 0 for no
+// limit.
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
                             std::int64_t quota_bytes = 0);
 

@@ -34,14 +34,15 @@ class EtcdFlags {
   Result<GoFlags::ParsedArguments> parse(const std::vector<std::string>& args) {
     return flags_.parse(args);
   }
-  // ORRERY_AS, ORRERY_MEMBERS and ORRERY_LISTEN_ANY, where no flag says the same, and ORRERY_RECORD. Errors: InvalidArgument.
+  // ORRERY_AS, ORRERY_MEMBERS and ORRERY_LISTEN_ANY, where no flag says the same, and ORRERY_RECORD.
+  // Errors: InvalidArgument.
   Result<void> read_own_variables(const GoFlags::Variables& variables);
   // Errors: InvalidArgument.
   Result<GoFlags::Surroundings> read_variables(const GoFlags::Variables& variables) {
     return flags_.read_variables("ETCD", variables);
   }
-  // Reads a configuration file, which replaces all etcd flags and variables. Errors: Io, Syntax, InvalidArgument, or Unmapped
-  // for a message that etcd prints without its usual prefix.
+  // Reads a configuration file, which replaces all etcd flags and variables.
+  // Errors: Io, Syntax, InvalidArgument, or Unmapped for a message that etcd prints without its usual prefix.
   Result<void> read_file(const std::string& path);
 
   // The path given to --config-file, or an empty string. requires: parse() was called

@@ -64,8 +64,8 @@ class SteppedServer {
   std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
 };
 
-// Executes the `listen` command and returns its output. Fails with InvalidState if the server is already open or closed,
-// or Unavailable for an address.
+// Executes the `listen` command and returns its output. Fails with InvalidState if the server is already open or
+// closed, or Unavailable for an address.
 Result<std::string> run_listen_command(const script::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
                                        script::Interpreter& interpreter);

@@ -27,7 +27,8 @@ class Reflection {
   // Describes the services of the API server.
   static const Reflection& of_api_server();
 
-  // Answers a ServerReflectionRequest. Errors: Corrupt (malformed), InvalidArgument (an empty request), RequestTooLarge.
+  // Answers a ServerReflectionRequest.
+  // Errors: Corrupt (malformed), InvalidArgument (an empty request), RequestTooLarge.
   Result<Bytes> answer(BytesView request) const;
 
   const std::vector<std::string>& services() const { return services_; }

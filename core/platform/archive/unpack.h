@@ -24,8 +24,8 @@ struct Unpacked {
   std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
 };
 
-// Extracts what it can and names the damaged files. `remaining_bytes` is the byte budget, reduced by what is extracted. Errors
-// do not include the path.
+// Extracts what it can and names the damaged files. `remaining_bytes` is the byte budget, reduced by what is extracted.
+// Errors do not include the path.
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& remaining_bytes,
                                     const ProgressCallback& progress_callback = {});
 

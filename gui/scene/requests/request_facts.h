@@ -20,8 +20,8 @@ namespace orrery::scene {
 
 class RequestFacts {
  public:
-  // Indexes up to `max_steps` more steps. Returns true once the index reaches the timeline's cursor. The other functions
-  // read the timeline, so call this after every change to it.
+  // Indexes up to `max_steps` more steps. Returns true once the index reaches the timeline's cursor. The other
+  // functions read the timeline, so call this after every change to it.
   bool follow(const sim::Timeline& timeline, std::size_t max_steps = SIZE_MAX);
 
   // The cursor's position. The panels show nothing that happens after it.

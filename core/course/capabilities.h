@@ -1,8 +1,11 @@
 // Capabilities says what commands may do outside the simulator: start programs, read files, write files and listen on a
-// port. A FileSession has none until its caller grants some, and it is the only place that enforces them, because the
-// interpreter itself can reach nothing outside the simulator.
+// port. They keep a script or saved run from another person from harming the user who opens it.
 //
-// Grading, exporting, sharing and opening grant none. Typed commands and played scripts get of_user().
+// FileSession (file_session.h) wraps the interpreter, which itself can reach nothing outside the simulator, so it is
+// the only place that enforces them. It has none until its caller grants some.
+//
+// Grading, exporting, sharing and opening a file grant none.
+// Commands that the user types, and scripts that the user asks to play, get of_user().
 #pragma once
 
 #include <algorithm>
@@ -13,9 +16,9 @@ namespace orrery::course {
 
 // Asks the user whether the program that a file names may be started.
 struct ProgramPrompt {
-  bool (*approves)(void* whose,
-                   const std::string& program) = nullptr;  // null if there is no user to ask
-  void* whose = nullptr;
+  // Null if there is no user to ask.
+  bool (*approves)(void* whose, const std::string& program) = nullptr;
+  void* whose = nullptr;  // the context pointer that is passed to `approves`
 };
 
 struct Capabilities {
@@ -24,7 +27,7 @@ struct Capabilities {
     None,
     Approved,  // one that the user has started in this directory before, or approves at the prompt
     Named,     // one that the command itself names
-    Any,       // one that a loaded file names, without asking
+    Any,       // one that a loaded file names, without user_prompt
   };
 
   Programs programs = Programs::None;
@@ -32,15 +35,17 @@ struct Capabilities {
   bool reads_files = false;
   // Without this, what a script writes goes to a temporary directory, from which it can load it again.
   bool writes_files = false;
+  // Whether `listen` may open a port for external clients.
   bool listens = false;
   ProgramPrompt prompt = {};
 
-  static Capabilities of_user(ProgramPrompt asking = {}) {
+  // What the user's own commands may do.
+  static Capabilities of_user(ProgramPrompt user_prompt = {}) {
     return {.programs = Programs::Named,
             .reads_files = true,
             .writes_files = true,
             .listens = true,
-            .prompt = asking};
+            .prompt = user_prompt};
   }
 
   // For --trust, which extends the user's capabilities to every file that is opened.

@@ -16,10 +16,10 @@ namespace orrery::platform {
 class WorkerPool {
  public:
   struct Done {
-    std::size_t job = 0;
-    std::string bytes;
-    std::string error;  // how its process failed, if it did; `bytes` is then incomplete
-    int signal = 0;     // the signal that ended it; 0 = none
+    std::size_t job = 0;  // the number that the caller gave to begin()
+    std::string bytes;    // what the job returned
+    std::string error;    // how its process failed, if it did; `bytes` is then incomplete
+    int signal = 0;       // the signal that ended it; 0 = none
   };
 
   WorkerPool() = default;
@@ -32,9 +32,10 @@ class WorkerPool {
   // Runs `work`, which returns the result's bytes, in a new process. Returns false if none can be started.
   template <class Work>
   bool begin(std::size_t job, Work&& work) {
-    const std::optional<int> to = start(job);
-    if (!to) return false;
-    if (*to >= 0) end_with(*to, std::forward<Work>(work)());
+    const std::optional<int> result_fd = fork_worker(job);
+    if (!result_fd) return false;
+    const bool is_child = *result_fd >= 0;
+    if (is_child) write_and_exit(*result_fd, std::forward<Work>(work)());
     return true;
   }
 
@@ -48,14 +49,15 @@ class WorkerPool {
   struct Worker {
     std::size_t job = 0;
     pid_t process = 0;
-    int from = -1;
+    int result_fd = -1;  // the read end of the pipe from the worker
     std::string bytes = {};
   };
 
-  // Forks. Returns the descriptor for the result in the child, and -1 in the parent.
-  std::optional<int> start(std::size_t job);
-  [[noreturn]] static void end_with(int to, std::string_view bytes);
-  static Done part_with(Worker worker);
+  // Forks. Returns the write end of the result pipe in the child, -1 in the parent, and nothing on failure.
+  std::optional<int> fork_worker(std::size_t job);
+  [[noreturn]] static void write_and_exit(int result_fd, std::string_view bytes);
+  // Waits for the process to exit, and records how it ended.
+  static Done reap(Worker worker);
 
   std::vector<Worker> workers_;
 };

@@ -1,6 +1,8 @@
-// Predicts what etcd does when all members are started on their directories as they are: which exit, which the others
-// reject, and which form a quorum and catch up. If the outcome for a member depends on timing or on its flags, and can
-// cost data, the forecast is that it must not be started, and the rest of the forecast assumes that it is not.
+// Predicts, for `orrery open`, what happens if an operator starts etcd on the scanned data directories without
+// repairing them: which members exit, which are rejected by the others, and which form a quorum and catch up.
+//
+// A member's outcome may depend on timing or on its flags. If one possible outcome loses data, the forecast says not to
+// start that member, and assumes for the others that it stays down.
 #pragma once
 
 #include <span>
@@ -14,7 +16,8 @@
 
 namespace orrery::diagnose {
 
-// Returns one sentence for each outcome. `starts` has one check for each member.
+// Returns one sentence for each outcome. `starts[i]` says whether etcd can start on `members[i]`.
+// `agreement_groups` says whose data agree, and `suspects` lists the members with evidence against them.
 std::vector<std::string> forecast_of(std::span<const DirectoryScan> members,
                                      std::span<const StartCheck> starts,
                                      const AgreementGroups& agreement_groups,

@@ -23,7 +23,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::vector<std::string> lines_that_say(const std::string& bytes) {
+// Returns the lines that are neither blank nor comments.
+std::vector<std::string> command_lines_in(const std::string& bytes) {
   std::vector<std::string> out;
   for (std::string_view line : lines_in(bytes)) {
     while (line.ends_with('\r') || line.ends_with(' ')) line.remove_suffix(1);
@@ -32,25 +33,26 @@ std::vector<std::string> lines_that_say(const std::string& bytes) {
   return out;
 }
 
-// The installation to allow: "/opt/go/bin/go" -> "/opt/go". Only the program itself if that folder has personal files
-// too.
-std::string home_of(const std::string& language) {
-  const fs::path home = fs::path(language).parent_path().parent_path();
+// Returns the folder in which a compiler or interpreter is installed: "/opt/go" for "/opt/go/bin/go". If that folder
+// also contains the user's data, as ~/.local does, returns only the executable, so that the sandbox exposes no more.
+std::string installation_of(const std::string& executable) {
+  const fs::path home = fs::path(executable).parent_path().parent_path();
   const std::string below = home == "/" ? "/" : home.string() + "/";
-  return (platform::data_home() + "/").starts_with(below) ? language : home.string();
+  return (platform::data_home() + "/").starts_with(below) ? executable : home.string();
 }
 
 // Resolves compilers and interpreters to their real paths, because the shims of pyenv and rustup go through files
 // that a student's program must not read.
-class Languages {
+class LanguageRuntimes {
  public:
-  void need(const std::string& line) {
+  // Lets the sandbox run the command's compiler or interpreter, and puts its folder first in PATH.
+  void allow_command(const std::string& line) {
     const std::vector<std::string> argv = node_runner::split_command(line);
     // A program given with a path is the student's own, or is outside the student's control.
     if (argv.empty() || argv.front().find('/') != std::string::npos) return;
     const std::string found = platform::behind_shim(argv.front(), "/");
     if (!found.starts_with('/')) return;
-    runnable_.push_back(home_of(found));
+    runnable_.push_back(installation_of(found));
     const std::string first = fs::path(found).parent_path();
     ::setenv("PATH", text("{}:{}", first, platform::variable("PATH")).c_str(), 1);
   }
@@ -74,13 +76,13 @@ std::vector<std::string> system_files() {
 }
 
 // Returns the compiler's errors or the reason why it was stopped, or an empty string on success.
-std::string make_program(const std::string& line, const std::string& folder,
-                         const Languages& languages) {
+std::string run_build_command(const std::string& line, const std::string& folder,
+                              const LanguageRuntimes& runtimes) {
   constexpr platform::Limits kLimits{
       .cpu_ms = 60'000, .idle_ms = 30'000, .memory = std::uint64_t{8} << 30U};
-  const platform::SandboxPaths rooms{
-      .own = folder, .readable = system_files(), .runnable = languages.runnable()};
-  const auto ended = platform::run_limited(node_runner::split_command(line), kLimits, rooms);
+  const platform::SandboxPaths paths{
+      .own = folder, .readable = system_files(), .runnable = runtimes.runnable()};
+  const auto ended = platform::run_limited(node_runner::split_command(line), kLimits, paths);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
   if (ended->how == platform::ProcessEnd::Exited && ended->status == 0) return "";
   if (ended->how == platform::ProcessEnd::OutOfTime) {
@@ -92,16 +94,17 @@ std::string make_program(const std::string& line, const std::string& folder,
   return text("{} failed: {}\n", line, ended->printed.substr(0, 2'000));
 }
 
-// These paths contain no personal files and no other student's work.
-platform::SandboxPaths rooms_of_member(const std::string& folder, const Languages& languages) {
+// What a running node may read and execute. These paths contain no personal files and no other student's work.
+platform::SandboxPaths node_sandbox_paths(const std::string& folder,
+                                          const LanguageRuntimes& runtimes) {
   platform::SandboxPaths out{
-      .own = {}, .readable = system_files(), .runnable = languages.runnable()};
+      .own = {}, .readable = system_files(), .runnable = runtimes.runnable()};
   out.runnable.push_back(folder);
   return out;
 }
 
-Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader::Stage& stage,
-                                                      const std::string& folder) {
+Result<course::function_grader::CodeGrade> build_and_grade(const course::raft_grader::Stage& stage,
+                                                           const std::string& folder) {
   // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
@@ -111,19 +114,19 @@ Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader:
                 "the submission's file `start` must contain the command that starts a member, such "
                 "as: python3 node.py");
   }
-  Languages languages;
-  for (const std::string& line : lines) languages.need(line);
+  LanguageRuntimes runtimes;
+  for (const std::string& line : lines) runtimes.allow_command(line);
   const std::string program = lines.back();
   lines.pop_back();
   for (const std::string& line : lines) {
-    const std::string error = make_program(line, folder, languages);
+    const std::string error = run_build_command(line, folder, runtimes);
     if (!error.empty()) return fail(Errc::InvalidArgument, error);
   }
-  // These are lifetime limits of every process started from here on.
+  // Every process started from here on inherits these limits: 120 s of CPU time in total, and 2 GiB of data.
   platform::set_limit(RLIMIT_CPU, 120);
   platform::limit_own_memory(RLIMIT_DATA, std::uint64_t{2} << 30U);
   Result<course::function_grader::CodeGrade> out;
-  const auto confined = platform::do_within(rooms_of_member(folder, languages), [&] {
+  const auto confined = platform::do_within(node_sandbox_paths(folder, runtimes), [&] {
     out = course::raft_grader::grade_program(stage, program);
   });
   return confined ? out : fail(confined.error());
@@ -132,10 +135,10 @@ Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader:
 }  // namespace
 
 std::vector<std::string> start_lines(const std::string& folder) {
-  // Errors quote these lines, so a link must not make them those of the teacher's file.
+  // Error messages quote these lines, so a symbolic link out of the folder could leak one of the teacher's files.
   const std::string file = platform::real_path(folder + "/start");
   if (!file.starts_with(platform::real_path(folder) + "/")) return {};
-  return lines_that_say(platform::read_file(file).value_or(""));
+  return command_lines_in(platform::read_file(file).value_or(""));
 }
 
 bool is_hand_in(const std::string& folder) {
@@ -143,18 +146,18 @@ bool is_hand_in(const std::string& folder) {
 }
 
 Result<course::function_grader::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
-                                                         const std::string& handed_in) {
+                                                         const std::string& submission) {
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   std::error_code error;
   const fs::path before = fs::current_path(error);
   const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/own";
   // Links stay links, so that the sandbox decides whether their targets may be read.
-  fs::copy(platform::real_path(handed_in), folder,
+  fs::copy(platform::real_path(submission), folder,
            fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
   if (!error) fs::current_path(folder, error);
   if (error) return fail(Errc::Io, text("Cannot copy the submission: {}", error.message()));
-  auto out = grade_here(stage, folder);
+  auto out = build_and_grade(stage, folder);
   fs::current_path(before, error);
   return out;
 }

@@ -11,6 +11,7 @@
 
 namespace orrery::cli {
 
+// Whether the folder is such a submission, that is, has a `start` file.
 bool is_hand_in(const std::string& folder);
 // The commands in the folder's `start` file.
 std::vector<std::string> start_lines(const std::string& folder);

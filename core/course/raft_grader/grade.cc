@@ -183,7 +183,7 @@ class Grader {
     // progress is judged by the search itself, so a repetition cannot show it.
     const TestCluster& whole = run.cluster();
     const bool is_kept = budget_.stops() > 0 || whole.found()->what == Failure::Silence;
-    const TestCluster brief = is_kept ? whole : shorter(whole, budget_.programs());
+    const TestCluster brief = is_kept ? whole : shrink_run(whole, budget_.programs());
     sheet_.violate(broken, counterexample_of(*brief.found(), brief.timeline(), 0));
   }
 

@@ -12,8 +12,8 @@ namespace orrery::course::raft_grader {
 
 namespace {
 
-constexpr std::size_t kMaxAnswers =
-    20'000;  // the replies that shrinking may request of the program
+// The budget for shrinking, counted in replies from the student's program.
+constexpr std::size_t kMaxAnswers = 20'000;
 
 // An empty element is the default schedule's next step.
 using Moves = std::vector<std::optional<sim::Action>>;
@@ -55,18 +55,18 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
   return out;
 }
 
-TestCluster shorter(const TestCluster& found, sim::ExternalNodeInterface programs) {
-  TestCluster best = found;
-  Moves moves = moves_of(found);
+TestCluster shrink_run(const TestCluster& failed, sim::ExternalNodeInterface programs) {
+  TestCluster best = failed;
+  Moves moves = moves_of(failed);
   std::size_t spent = 0;
   const auto remove = [&](std::size_t at, std::size_t count) {
     Moves rest = moves;
     const auto first = rest.begin() + static_cast<std::ptrdiff_t>(at);
     rest.erase(first, first + static_cast<std::ptrdiff_t>(count));
-    TestCluster trial(found.world().config(), programs);
+    TestCluster trial(failed.world().config(), programs);
     Moves played = replay_moves(trial, rest);
     spent += trial.answers();
-    if (!trial.found() || trial.found()->what != found.found()->what) return false;
+    if (!trial.found() || trial.found()->what != failed.found()->what) return false;
     moves = std::move(played);
     best = std::move(trial);
     return true;

@@ -9,13 +9,13 @@
 
 namespace orrery::course::raft_grader {
 
-// Configures a cluster of `members` copies of this program. `quota_bytes` is each disk's size in bytes, or 0 for no
-// limit.
+// The configuration of every run of the grader: a cluster of `members` copies of this program. `quota_bytes` is each
+// disk's size in bytes, or 0 for no limit.
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
                             std::int64_t quota_bytes = 0);
 
-// Returns a shorter run with the same failure.
-// requires: found.found()
-TestCluster shorter(const TestCluster& found, sim::ExternalNodeInterface programs);
+// Returns the shortest run found that has the same kind of failure. `programs` runs the student's nodes in the replays.
+// requires: failed.found(), that is, the safety monitor has reported a failure
+TestCluster shrink_run(const TestCluster& failed, sim::ExternalNodeInterface programs);
 
 }  // namespace orrery::course::raft_grader

@@ -32,11 +32,11 @@ Result<std::optional<std::string_view>> JsonValues::next() {
     const char one = text_[at_];
     if (is_escaped_) {
       is_escaped_ = false;
-    } else if (is_quoted_) {
+    } else if (is_in_string_) {
       is_escaped_ = one == '\\';
-      is_quoted_ = one != '"';
+      is_in_string_ = one != '"';
     } else if (one == '"') {
-      is_quoted_ = true;
+      is_in_string_ = true;
     } else if (one == '{' || one == '[') {
       ++depth_;
     } else if ((one == '}' || one == ']') && --depth_ == 0) {

@@ -14,6 +14,7 @@ namespace orrery::net {
 
 class JsonValues {
  public:
+  // Appends the next piece of the stream.
   void add(std::string_view more);
   // The number of buffered bytes that next() has not returned yet.
   std::size_t size() const { return text_.size() - begin_; }
@@ -29,8 +30,8 @@ class JsonValues {
   std::size_t begin_ = 0;  // the start of the unconsumed input
   std::size_t at_ = 0;     // the scan position
   std::size_t depth_ = 0;  // open braces and brackets at that position
-  bool is_quoted_ = false;
-  bool is_escaped_ = false;
+  bool is_in_string_ = false;
+  bool is_escaped_ = false;  // the previous byte was a backslash inside a string
 };
 
 }  // namespace orrery::net

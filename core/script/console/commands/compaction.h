@@ -1,4 +1,5 @@
 // Predicts which crash points a compaction passes, for the `compaction` command and the debugger's Compact form.
+// A crash point is a named place at which a member can be made to crash, like etcd's failpoints (crash_points.h).
 #pragma once
 
 #include <cstdint>
@@ -9,8 +10,8 @@
 
 namespace orrery::script {
 
-// Says why a compaction of this member's store up to `revision`, in batches of `limit` records, would not pass the
-// crash point. Returns an empty string if it would.
+// Says why a compaction up to `revision`, in batches of `limit` records, would never reach the crash point named
+// `point`. Returns an empty string if it would. `memory` is the state of the running member, and is not changed.
 std::string why_point_is_missed(const server::VolatileState& memory, std::int64_t revision,
                                 std::int64_t limit, std::string_view point);
 

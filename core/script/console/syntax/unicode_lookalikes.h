@@ -10,9 +10,10 @@ namespace orrery::script {
 
 struct NormalizedLine {
   std::string text;
-  std::string hidden;  // a word that still contains invisible characters; empty = none
+  std::string hidden;  // a word that still contains invisible characters, to warn of; empty = none
 };
 
+// Returns the line with its lookalike characters replaced, so that it means what it appears to say.
 NormalizedLine as_it_looks(std::string_view line);
 // Whether the line is a "----" divider whose hyphens a word processor has merged into dashes, as in "——".
 bool has_joined_dashes(std::string_view line);

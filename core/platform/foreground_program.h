@@ -11,7 +11,7 @@ namespace orrery::platform {
 
 enum class ProgramStreams : std::uint8_t { Inherited, Silenced };
 
-// Returns the exit status, or 128 plus the signal. words[0] is looked up in PATH. While a program has the terminal,
+// Returns the exit status, or 128 plus the signal. argv[0] is looked up in PATH. While a program has the terminal,
 // Ctrl+C is left to it.
 // Errors: there is no such program.
 Result<int> run_in_foreground(const std::vector<std::string>& argv, ProgramStreams streams);

@@ -40,8 +40,8 @@ bool is_there(const KeyState* state) {
 }
 
 // A member that is consistent with several groups has not reached the point where they diverge.
-void seat(std::span<const DirectoryScan> members, std::size_t member,
-          AgreementGroups& agreement_groups) {
+void assign_to_group(std::span<const DirectoryScan> members, std::size_t member,
+                     AgreementGroups& agreement_groups) {
   Which fitting;
   for (std::size_t i = 0; i < agreement_groups.sides.size(); ++i) {
     if (!parting_of(members[agreement_groups.sides[i].front()], members[member]))
@@ -102,7 +102,7 @@ AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
   AgreementGroups out;
   for (const std::size_t member : representatives) out.sides.push_back({member});
   for (const std::size_t member : order) {
-    if (!is_among(representatives, member)) seat(members, member, out);
+    if (!is_among(representatives, member)) assign_to_group(members, member, out);
   }
   if (out.sides.size() > 1) {
     std::ranges::stable_sort(out.sides, std::less(), [](const auto& side) { return side.front(); });

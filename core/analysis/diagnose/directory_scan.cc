@@ -95,8 +95,8 @@ void follow_log(const walpb::Record& record, SegmentScan& segment, LogScan& out)
   follow_entry(*entry, out);
 }
 
-// Said of what is no clean end.
-void say_end(const wal::LogReader& log, LogScan& out) {
+// Records how the log ends. requires: it does not end cleanly
+void record_unclean_end(const wal::LogReader& log, LogScan& out) {
   out.is_damaged = log.segment().ending == wal::Ending::Damaged;
   out.has_crc_mismatch = log.segment().reason.find("crc mismatch") != std::string::npos;
   out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
@@ -118,7 +118,7 @@ LogScan scan_log(const disk::Disk& disk) {
     while (const wal::Located* const at = log.next()) follow_log(at->record, segment, out);
     segment.is_whole = log.segment().ends_well();
     if (segment.is_whole) continue;
-    say_end(log, out);
+    record_unclean_end(log, out);
     break;
   }
   return out;
@@ -170,7 +170,7 @@ std::uint64_t number_in(const backend::PageFile& file, backend::Bucket bucket, B
 // The bucket's last record is the last change. If a compaction removed it, the store is at the compacted revision.
 std::int64_t last_revision(const backend::PageFile& file, std::int64_t compacted) {
   const std::int64_t out = std::max<std::int64_t>(1, compacted);
-  // Upwards in halves: of a large store only the last pages are read.
+  // A binary search for the highest revision, which reads only a few pages of a large store.
   std::int64_t from = out;
   for (std::int64_t stride = std::int64_t{1} << 62; stride > 0; stride /= 2) {
     if (from > INT64_MAX - stride) continue;

@@ -12,7 +12,7 @@
 namespace orrery::diagnose {
 
 struct DivergenceReport {
-  std::string summary = {};  // a summary of who has diverged and who is behind
+  std::string summary = {};  // which members have diverged and which are behind
   std::string why = {};
 };
 

@@ -82,21 +82,21 @@ IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a,
   return out;
 }
 
-// An entry changes the store once at most, and only one that asks for something.
+// Whether the store's revision is higher than its log can explain. Each entry with a request adds at most one revision.
 bool has_more_than_its_log(const DirectoryScan& one) {
   const bool has_all = one.log.first == Index(1) && one.log.last >= one.store.applied;
   if (!has_all || !one.store.is_readable || one.store.applied == Index(0)) return false;
   std::int64_t max_revision = 1;
   for (Index at(1); at <= one.store.applied; ++at) {
     const EntryMark& mark = one.log.mark(at);
-    const bool asks = mark.type == raftpb::EntryType::Normal && mark.digest >> 32U != 0;
-    if (asks) ++max_revision;
+    const bool has_request = mark.type == raftpb::EntryType::Normal && mark.digest >> 32U != 0;
+    if (has_request) ++max_revision;
   }
   return one.store.revision > max_revision;
 }
 
-// Puts that nothing can have refused: each has brought the store to a new revision.
-std::int64_t sure_changes(const DirectoryScan& one, Index from, Index to) {
+// Counts the puts that cannot have been rejected, each of which must have created a revision.
+std::int64_t count_certain_puts(const DirectoryScan& one, Index from, Index to) {
   if (one.store.auth_revision > 1 || !one.store.alarms.empty()) return 0;
   std::int64_t out = 0;
   for (const raftpb::Entry& entry : entries_between(one.disk, from, to)) {
@@ -116,7 +116,7 @@ bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other) {
   const bool are_alike = other.log.first == Index(1) && other.log.last >= other.store.applied &&
                          other.log.mark(one.store.applied) == one.log.mark(one.store.applied);
   return are_alike && other.store.revision - one.store.revision <
-                          sure_changes(other, one.store.applied + 1, other.store.applied);
+                          count_certain_puts(other, one.store.applied + 1, other.store.applied);
 }
 
 std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members) {

@@ -171,7 +171,7 @@ std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> membe
     };
     if (fits(0) == fits(1)) continue;
     const std::size_t inconsistent_group = fits(0) ? 1 : 0;
-    // Each has something that its own log doesn't say.
+    // Each group contradicts its own log for some key, so neither can be singled out.
     if (out && out->inconsistent_group != inconsistent_group) return std::nullopt;
     if (out) continue;
     const LogChange& change = puts[inconsistent_group].at(key);

@@ -9,13 +9,13 @@ namespace orrery::diagnose {
 namespace {
 
 constexpr std::uint64_t kBefore = 3;
-constexpr std::uint64_t kBehind = 3;  // with the first that differs
+constexpr std::uint64_t kEntriesFromDivergence = 3;  // including the first entry that differs
 
 std::vector<ComparedEntry> cells_of(const DirectoryScan& one, Index parting) {
   std::vector<ComparedEntry> out;
   if (one.log.first == Index(0) || one.log.entries.empty()) return out;
   const std::uint64_t from = parting.value() - std::min(parting.value() - 1, kBefore);
-  const std::uint64_t to = parting.value() + kBehind - 1;
+  const std::uint64_t to = parting.value() + kEntriesFromDivergence - 1;
   for (Index at(std::max(from, one.log.first.value())); at <= std::min(one.log.last, Index(to));
        ++at) {
     out.push_back({.entry = at,

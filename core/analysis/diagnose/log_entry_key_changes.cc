@@ -12,7 +12,7 @@ namespace {
 
 using Kind = LogChange::Kind;
 
-// Request: an entry's, or one inside a transaction. What that does when nothing is asked is sure.
+// `Request` is an entry's request or a transaction's operation. `is_sure` is false if it depends on a comparison.
 template <class Request>
 void collect(const Request& request, Index entry, bool is_sure, std::vector<LogChange>& out) {
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {

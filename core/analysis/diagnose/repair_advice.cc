@@ -228,7 +228,7 @@ class Adviser {
     return without(without(out, side), faulty_);
   }
 
-  // The others' writes were confirmed, too.
+  // Advises continuing with `side`. The other members acknowledged writes too, so their keys must be reviewed first.
   Advice go_on_with(const Which& side) const {
     const Which others = opposed_to(side);
     const bool is_in_logs = agreement_groups_.parting.entry != Index(0);

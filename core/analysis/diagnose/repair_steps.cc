@@ -10,7 +10,7 @@
 namespace orrery::diagnose {
 namespace {
 
-// Other names are made by appending to it.
+// Quotes the data directory for a shell, without a trailing "/" or "/member", because callers append suffixes to it.
 std::string folder_word(std::string_view path) {
   while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
   if (path.size() > 7 && path.ends_with("/member")) path.remove_suffix(7);

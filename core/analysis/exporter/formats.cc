@@ -10,17 +10,18 @@ namespace orrery::exporter {
 namespace {
 
 // Reports progress over work that has two halves of equal length.
-class Waiting {
+class TwoPhaseProgress {
  public:
-  explicit Waiting(const ProgressCallback& progress_callback)
+  explicit TwoPhaseProgress(const ProgressCallback& progress_callback)
       : progress_callback_(progress_callback) {}
 
   ProgressCallback half() {
     ++half_;
-    return {
-        .go_on = [](void* self, std::uint64_t done,
-                    std::uint64_t all) { return static_cast<Waiting*>(self)->lasts(done, all); },
-        .whose = this};
+    return {.go_on =
+                [](void* self, std::uint64_t done, std::uint64_t all) {
+                  return static_cast<TwoPhaseProgress*>(self)->lasts(done, all);
+                },
+            .whose = this};
   }
 
   bool has_ended() const { return has_ended_; }
@@ -40,20 +41,20 @@ class Waiting {
 template <std::string (*kWrite)(const RunTrace&, const ProgressCallback&)>
 std::optional<std::string> of_trace(const sim::Timeline& timeline,
                                     const ProgressCallback& progress_callback) {
-  Waiting waiting(progress_callback);
-  const RunTrace trace = trace_of(timeline, waiting.half());
-  if (waiting.has_ended()) return std::nullopt;
-  std::string out = kWrite(trace, waiting.half());
-  if (waiting.has_ended()) return std::nullopt;
+  TwoPhaseProgress phases(progress_callback);
+  const RunTrace trace = trace_of(timeline, phases.half());
+  if (phases.has_ended()) return std::nullopt;
+  std::string out = kWrite(trace, phases.half());
+  if (phases.has_ended()) return std::nullopt;
   return out;
 }
 
 template <std::string (*kWrite)(const sim::Timeline&, const ProgressCallback&)>
 std::optional<std::string> of_world(const sim::Timeline& timeline,
                                     const ProgressCallback& progress_callback) {
-  Waiting waiting(progress_callback);
-  std::string out = kWrite(timeline, waiting.half());
-  if (waiting.has_ended()) return std::nullopt;
+  TwoPhaseProgress phases(progress_callback);
+  std::string out = kWrite(timeline, phases.half());
+  if (phases.has_ended()) return std::nullopt;
   return out;
 }
 

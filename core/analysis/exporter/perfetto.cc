@@ -64,7 +64,7 @@ class Writer {
              thread, step.position, json_string(valid_utf8(step.action))));
   }
 
-  // A span of its own, since many are on their way at once.
+  // Each message is an asynchronous span, because many are in flight at once.
   void add_message(const TracedMessage& message, std::uint64_t id) {
     if (message.is_quiet || message.sent == 0) return;
     const Nanos sent = trace_.steps[message.sent - 1].when;

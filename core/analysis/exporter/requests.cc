@@ -79,7 +79,7 @@ std::string describe_txn(const rpc::TxnRequest& txn) {
 struct Conversation {
   std::uint32_t client = 0;
   std::uint32_t member = 0;
-  std::size_t request_step = 0;  // step
+  std::size_t request_step = 0;
   Nanos requested_at = {};
   rpc::Request request = {};
   std::size_t answered_at = 0;  // 0 = it still waits

@@ -13,7 +13,7 @@ namespace {
 
 using server::Address;
 
-// No. 0 = it happened to a link, to time, or outside.
+// Returns the client or member at which the step happened, or member 0 for a link, the clock or an external event.
 Address party_of(const narration::StepScene& s) {
   if (s.client != 0) return server::client_address(s.client);
   const bool is_outside = s.act<sim::Arrive>() != nullptr || s.act<sim::Reply>() != nullptr;
@@ -25,7 +25,7 @@ std::string part_of(const narration::StepScene& s) {
   return s.is_arrival() ? "network" : "";
 }
 
-// An installed disk is as long as its files: here its name is enough.
+// The text of an Install action contains the whole disk, so only the member is named.
 std::string action_text(const sim::Action& action) {
   if (const auto* install = get_if<sim::Install>(&action)) {
     return "load " + server::to_text(server::member_address(install->member));

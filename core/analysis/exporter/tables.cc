@@ -18,7 +18,7 @@ namespace {
 
 using Cells = std::vector<std::string>;
 
-// Between two looks at who waits.
+// How much work is done between two calls of the progress callback.
 constexpr std::int64_t kKeysAtOnce = 500;
 constexpr std::size_t kStepsAtOnce = 100;
 

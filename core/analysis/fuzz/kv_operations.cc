@@ -80,7 +80,7 @@ void ScenarioGenerator::burst() {
   maybe_interrupt(millis(10));
 }
 
-// Mostly at the newest revision, where the rules of what may go are finest.
+// Usually compacts at the newest revision, where the rules for which records to keep have the most edge cases.
 void ScenarioGenerator::compact() {
   if (chance(35) && call("put b $value" + at(leader()) + admin()))
     call("del b" + at(leader()) + admin());

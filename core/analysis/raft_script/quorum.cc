@@ -74,7 +74,7 @@ Known known_of(const Question& question) {
   return out;
 }
 
-// A bar for each voter, as long as there are voters that are behind it.
+// Draws a bar for each voter, whose length is the number of voters with a lower index.
 std::string bars(const raft::IdSet& voters, const Known& known) {
   if (voters.empty()) return "<empty majority quorum>";
   std::string out = std::string(voters.size(), ' ') + "    idx\n";

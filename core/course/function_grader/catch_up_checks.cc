@@ -31,9 +31,11 @@ std::vector<watch::Event> events_from(std::int64_t first) {
 }
 
 // A member whose clients watch key a, each from a revision on.
-class Tower {
+class WatchFixture {
  public:
-  explicit Tower(watch::WatchLimits limits = {}) : store(limits) { store.open_stream(kStream); }
+  explicit WatchFixture(watch::WatchLimits limits = {}) : store(limits) {
+    store.open_stream(kStream);
+  }
 
   WatcherKey add(std::int64_t from) {
     rpc::WatchCreateRequest request;
@@ -71,10 +73,10 @@ class Tower {
 };
 
 std::string missed_events() {
-  Tower tower;
-  tower.add(3);
-  tower.catch_up();
-  const std::string delivered = tower.pending_revisions();
+  WatchFixture fixture;
+  fixture.add(3);
+  fixture.catch_up();
+  const std::string delivered = fixture.pending_revisions();
   if (delivered == "3, 4, 5, 6") return "";
   return text(
       "A watcher watches key a from revision 3, and the key was written at revisions 2 to 6. "
@@ -83,10 +85,10 @@ std::string missed_events() {
 }
 
 std::string in_sync() {
-  Tower tower;
-  const WatcherKey watcher_key = tower.add(3);
-  tower.catch_up();
-  const Watcher& watcher = *tower.store.find(watcher_key);
+  WatchFixture fixture;
+  const WatcherKey watcher_key = fixture.add(3);
+  fixture.catch_up();
+  const Watcher& watcher = *fixture.store.find(watcher_key);
   if (watcher.place == Place::Synced && watcher.min_revision == kNow + 1) return "";
   return text(
       "A watcher has caught up at revision 6. Expected it to be synced and wait for revision 7, "
@@ -95,10 +97,10 @@ std::string in_sync() {
 }
 
 std::string cut_batch() {
-  Tower tower({.revisions_per_batch = 2});
-  tower.add(2);
-  tower.catch_up();
-  const std::string delivered = tower.pending_revisions();
+  WatchFixture fixture({.revisions_per_batch = 2});
+  fixture.add(2);
+  fixture.catch_up();
+  const std::string delivered = fixture.pending_revisions();
   if (delivered == "2, 3, 4, 5, 6") return "";
   return text(
       "A batch of events is limited to two revisions. Expected the watcher to receive revisions 2 "
@@ -107,13 +109,13 @@ std::string cut_batch() {
 }
 
 std::string full_channel() {
-  Tower tower({.event_slots = 1});
-  tower.add(5);
-  const WatcherKey second = tower.add(5);
-  tower.catch_up();
-  const Watcher& watcher = *tower.store.find(second);
+  WatchFixture fixture({.event_slots = 1});
+  fixture.add(5);
+  const WatcherKey second = fixture.add(5);
+  fixture.catch_up();
+  const Watcher& watcher = *fixture.store.find(second);
   const bool waits =
-      !tower.store.victims().empty() && tower.store.victims().back().contains(second);
+      !fixture.store.victims().empty() && fixture.store.victims().back().contains(second);
   if (watcher.place == Place::Victim && waits) return "";
   return text(
       "A watcher's channel was full when revisions 5 and 6 were to be sent. Expected the watcher "
@@ -124,11 +126,11 @@ std::string full_channel() {
 
 // Restoring a snapshot resynchronizes every watcher, including those that start at a future revision.
 std::string future_watcher() {
-  Tower tower;
-  const WatcherKey watcher_key = tower.add(10);
-  tower.store.restore();
-  tower.catch_up();
-  const Watcher& watcher = *tower.store.find(watcher_key);
+  WatchFixture fixture;
+  const WatcherKey watcher_key = fixture.add(10);
+  fixture.store.restore();
+  fixture.catch_up();
+  const Watcher& watcher = *fixture.store.find(watcher_key);
   if (watcher.min_revision == 10) return "";
   return text(
       "A watcher starts at revision 10 and the store is at 6. Expected it to keep waiting for "
@@ -137,13 +139,13 @@ std::string future_watcher() {
 }
 
 std::string gone_watcher() {
-  Tower tower;
-  const WatcherKey first = tower.add(3);
-  tower.add(4);
-  watch::SyncRound round = tower.round();
-  (void)tower.store.cancel(first, Guards());
-  for (int i = 0; i < 10 && !round.done(); ++i) tower.store.send_one(round, Guards());
-  const std::string delivered = tower.pending_revisions();
+  WatchFixture fixture;
+  const WatcherKey first = fixture.add(3);
+  fixture.add(4);
+  watch::SyncRound round = fixture.round();
+  (void)fixture.store.cancel(first, Guards());
+  for (int i = 0; i < 10 && !round.done(); ++i) fixture.store.send_one(round, Guards());
+  const std::string delivered = fixture.pending_revisions();
   if (round.done() && delivered == "4, 5, 6") return "";
   return text(
       "The first of two watchers was canceled. Expected the second watcher to receive revisions 4, "

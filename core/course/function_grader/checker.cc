@@ -56,7 +56,7 @@ Verdict shortest(const GradedPoint& point, const fuzz::FuzzFind& find) {
 
 // Members that keep rejecting each other would never let time advance, so limit the steps.
 bool goes_on(void* player) {
-  constexpr std::size_t kMaxSteps = 20'000;  // steps; the longest scenario uses two thirds
+  constexpr std::size_t kMaxSteps = 20'000;  // the longest scenario uses two thirds
   return static_cast<script::Interpreter*>(player)->timeline().position() < kMaxSteps;
 }
 

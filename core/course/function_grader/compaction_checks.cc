@@ -16,7 +16,7 @@ using mvcc::KeyIndex;
 using mvcc::Revision;
 
 // Put at 2 and 4, deleted at 6; put at 8 and 10, deleted at 12; put at 14 and 16.
-KeyIndex three_lives() {
+KeyIndex three_generations() {
   KeyIndex out;
   for (const std::int64_t at : {2, 4, 6, 8, 10, 12, 14, 16}) {
     if (at % 6 == 0) {
@@ -66,25 +66,25 @@ std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<Row
 }
 
 std::string value_between() {
-  return first_with(Flaw::Missing, three_lives(),
+  return first_with(Flaw::Missing, three_generations(),
                     {{3, {{2, 0}}}, {9, {{8, 0}}}, {15, {{14, 0}}}, {16, {{16, 0}}}});
 }
 
 std::string older_values() {
-  return first_with(Flaw::Superfluous, three_lives(),
+  return first_with(Flaw::Superfluous, three_generations(),
                     {{3, {{2, 0}}}, {4, {{4, 0}}}, {5, {{4, 0}}}});
 }
 
 std::string deletion_there() {
-  return first_with(Flaw::Missing, three_lives(), {{6, {{6, 0}}}, {12, {{12, 0}}}});
+  return first_with(Flaw::Missing, three_generations(), {{6, {{6, 0}}}, {12, {{12, 0}}}});
 }
 
 std::string deletion_before() {
-  return first_with(Flaw::Superfluous, three_lives(), {{7, {}}, {9, {{8, 0}}}, {13, {}}});
+  return first_with(Flaw::Superfluous, three_generations(), {{7, {}}, {9, {{8, 0}}}, {13, {}}});
 }
 
 // A transaction deletes the key and creates it again.
-std::string born_again() {
+std::string recreated_key() {
   KeyIndex key;
   key.put({2, 0});
   (void)key.tombstone({4, 0});
@@ -180,7 +180,7 @@ std::span<const GradedPoint> survivors_points() {
       GradedPoint{
           .rule = "Deleted and created again in one revision: both stay",
           .says = "If a key is deleted and created again in one revision, both records are kept",
-          .cases = born_again,
+          .cases = recreated_key,
           .story = kDeletion},
       GradedPoint{.rule = "What comes after the revision is none of its business",
                   .says = "Revisions after the compaction revision are untouched",

@@ -22,7 +22,7 @@ constexpr std::string_view kMain =
     "int main(int count, char** words) { return orrery_judge(count, words); }\n";
 
 constexpr unsigned kMaxMemory = 3;           // GB per compiler process
-constexpr unsigned kMaxOutputFileMb = 1024;  // a file. units: MB
+constexpr unsigned kMaxOutputFileMb = 1024;  // per file
 
 // The limits on memory and files apply to each of the c++ driver's subprocesses.
 constexpr platform::Limits kCompiling{.cpu_ms = 40'000,

@@ -25,9 +25,9 @@ constexpr std::string_view kFeedbackStyle =
     "iframe{width:100%;height:85vh;border:1px solid #bbb;border-radius:8px}"
     "iframe:not(.there){position:absolute;visibility:hidden}";
 
-// A moment that is opened gets the core's page in a frame, and that gets the moment's run once it says that it is
-// there.
-// uses: gui/browser/page/beside.js (the other side of the talk)
+// When the student expands a moment of the run, this script loads the web app into a frame, and sends it the run once
+// it reports that it is ready.
+// uses: gui/browser/page/beside.js (the other end of these messages)
 constexpr std::string_view kFrames = R"(<script>
 'use strict';
 const whole = document.getElementById('orrery-core');
@@ -53,19 +53,19 @@ for (const moment of document.querySelectorAll('details')) {
 </script>
 )";
 
-// The moments of a student's run that show what was lost, each told once.
+// Embeds the moments of a student's run at which points were lost, each only once.
 class Moments {
  public:
   Moments(const LabProgress& course, const LabRecord& record) : course_(course), record_(record) {}
 
-  // Behind the sentence of a lost point; empty = there is nothing to see.
+  // Returns the HTML that follows the explanation of a lost point, or an empty string if there is nothing to show.
   std::string shown(std::size_t part, std::size_t attempt, std::size_t step) {
     if (step == 0) return {};
     const std::string name = text("part-{}-step-{}", part + 1, step);
     if (shown_.contains(name)) return text(" <a href=\"#{}\">See it above</a>", name);
     const auto run = run_to(part, record_.attempt(part, attempt), step);
     if (!run) return {};
-    // Orrery looks for the first.
+    // The first run gets the plain ID, which is the one that Orrery looks for in a page.
     const std::string id = shown_.empty() ? "orrery-run" : text("orrery-run-{}", shown_.size() + 1);
     shown_.insert(name);
     return text(
@@ -77,7 +77,7 @@ class Moments {
   bool has_some() const { return !shown_.empty(); }
 
  private:
-  // None = it can't be played again.
+  // Replays the attempt up to `step`. Returns nothing if it cannot be replayed.
   std::optional<sim::Timeline> run_to(std::size_t part, const Attempt& attempt,
                                       std::size_t step) const {
     auto course = LabProgress::open_as_in(attempt.release, course_.file(),
@@ -93,7 +93,7 @@ class Moments {
   std::set<std::string> shown_;
 };
 
-// Of a function, whose runs need it: the sentences alone.
+// Lists only the reasons for a graded function, because its runs cannot be replayed without the student's code.
 std::string items_of_lines(std::string_view lines) {
   std::string out;
   for (const std::string_view line : reasons_in(lines)) {

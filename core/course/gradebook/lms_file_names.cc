@@ -20,7 +20,7 @@ namespace {
 
 using Pieces = std::vector<std::string_view>;
 
-// Unlike words_in(), keeps empty pieces.
+// Unlike split_fields(), keeps empty pieces.
 Pieces pieces_of(std::string_view text, char between) {
   Pieces out;
   while (true) {

@@ -25,12 +25,12 @@ namespace orrery::course {
 namespace {
 
 constexpr std::uint64_t kMaxBytesPerArchive =
-    1'000'000'000;                              // per student's archive, including nested ones
-constexpr std::uint64_t kLargest = 16'000'000;  // that is looked into
-constexpr int kMaxNesting = 6;                  // archives in each other
+    1'000'000'000;  // per student's archive, including nested ones
+constexpr std::uint64_t kMaxInspectedBytes = 16'000'000;  // larger files are not read
+constexpr int kMaxNesting = 6;                            // archives in each other
 
 // Metadata files that operating systems leave in folders and archives.
-bool is_litter(std::string_view path) {
+bool is_os_metadata(std::string_view path) {
   const std::string_view name = path.substr(path.rfind('/') + 1);
   return name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" ||
          path.starts_with("__MACOSX/") || path.find("/__MACOSX/") != std::string_view::npos;
@@ -43,7 +43,7 @@ bool is_document(std::string_view name) {
 
 // Uploads and archives lose the permission that a start line such as "./node.py" needs.
 void restore_executable(const std::string& file) {
-  const std::string bytes = platform::read_file(file, kLargest).value_or("");
+  const std::string bytes = platform::read_file(file, kMaxInspectedBytes).value_or("");
   if (!bytes.starts_with("#!") && !bytes.starts_with("\177ELF")) return;
   std::error_code ignored;
   std::filesystem::permissions(file, std::filesystem::perms::owner_exec,
@@ -87,7 +87,7 @@ class Finder {
         add_entry(path, shown + name);
     }
     // A student who has submitted an empty folder still gets a row.
-    if (found_.size() == before && std::ranges::count(shown, '/') == 1 && !is_litter(shown) &&
+    if (found_.size() == before && std::ranges::count(shown, '/') == 1 && !is_os_metadata(shown) &&
         !shown.starts_with('.') && !has_unread(shown)) {
       found_.push_back({.file = {.path = shown, .bytes = {}}, .error = "it is empty"});
     }
@@ -134,7 +134,7 @@ class Finder {
                         .error = "it is a link to a file outside the submission"});
     } else if (platform::folder_exists(path)) {
       if (!shown.ends_with("/.git") && shown != ".git") add_folder(path, shown + "/");
-    } else if (!is_litter(shown)) {
+    } else if (!is_os_metadata(shown)) {
       platform::is_packed(path) && !is_document(shown) ? add_packed(path, shown)
                                                        : add_file(path, shown);
     }
@@ -177,7 +177,7 @@ class Finder {
   }
 
   void add_file(const std::string& path, const std::string& shown) {
-    const auto bytes = platform::read_file(path, kLargest);
+    const auto bytes = platform::read_file(path, kMaxInspectedBytes);
     Found one{.file = {.path = shown, .bytes = bytes.value_or("")}, .source = path};
     if (!bytes) {
       one.error = bytes.error().code == Errc::Io ? "it can't be read" : "it is too large";
@@ -187,7 +187,7 @@ class Finder {
 
   void add_unread(const std::string& shown, const platform::Unread& one) {
     std::string name = shown + one.name;
-    if (is_litter(name)) return;
+    if (is_os_metadata(name)) return;
     if (name.ends_with('/')) name.pop_back();
     found_.push_back({.file = {.path = name, .bytes = {}}, .error = one.error.detail});
   }

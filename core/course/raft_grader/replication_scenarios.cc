@@ -47,7 +47,7 @@ void expect_uncommitted(Scenario& s, ClientCall call, Node leader, int holders) 
 }
 
 // Lets a member that lacks a committed entry try to win. If it does, its next write takes that entry's index.
-void tempt(Scenario& s, Node candidate, Node voter) {
+void let_stale_member_campaign(Scenario& s, Node candidate, Node voter) {
   if (s.try_elect(candidate, {voter})) s.await(s.put(candidate));
 }
 
@@ -208,7 +208,7 @@ void conflicting_suffix(Scenario& s) {
   s.connect({old, leader});
   s.need(s.await(s.put(leader)),
          "the new leader to commit a write by replicating it to the old leader");
-  tempt(s, third, old);
+  let_stale_member_campaign(s, third, old);
   s.finish();
 }
 
@@ -258,7 +258,7 @@ void figure_8(Scenario& s) {
   s.elect(first, {voter});
   s.begin_test();
   s.wait([&] { return s.applied(first) > before; }, s.timing().election);
-  tempt(s, second, voter);
+  let_stale_member_campaign(s, second, voter);
   s.finish();
 }
 
@@ -269,7 +269,7 @@ void candidate_with_longer_log(Scenario& s) {
   const Node leader = s.converge(s.all_but({old}));
   const Node voter = s.all_but({old, leader}).front();
   s.begin_test();
-  tempt(s, old, voter);
+  let_stale_member_campaign(s, old, voter);
   s.keep_only({old, voter});
   s.converge({old, voter});
   s.finish();
@@ -281,7 +281,7 @@ void candidate_with_shorter_log(Scenario& s) {
   s.keep_only(s.all_but({behind}));
   const Node leader = s.write(s.all_but({behind}));
   s.begin_test();
-  tempt(s, behind, s.all_but({behind, leader}).front());
+  let_stale_member_campaign(s, behind, s.all_but({behind, leader}).front());
   s.finish();
 }
 

@@ -34,7 +34,7 @@ class LogWriter {
  public:
   explicit LogWriter(Pseudonyms& pseudonyms) : pseudonyms_(pseudonyms) {}
 
-  // The next file of the log. `is_last`: only there a record may be half written.
+  // Rewrites the next WAL segment. Only the last one may end in a torn record.
   Result<Bytes> file(BytesView stored, std::uint64_t size, bool is_last) {
     const wal::Segment old = wal::decode_segment(
         {.stored = stored, .file_size = size, .chain = old_chain_, .last = is_last});
@@ -92,7 +92,7 @@ class StoreWriter {
       if (page.kind == Kind::Meta) {
         copy(out, at, old.bytes().substr(0, backend::kPageHeaderSize + backend::kMetaSize));
       } else if (page.kind == Kind::Freelist) {
-        // One number more where they are too many to be counted in the page's head.
+        // If the count does not fit in the page header, bbolt writes 0xffff there and stores the count before the IDs.
         const std::size_t ids = page.count + (old.count() == 0xffff ? 1 : 0);
         copy(out, at, old.bytes().substr(0, backend::kPageHeaderSize + 8 * ids));
       } else if (page.kind == Kind::Branch || page.kind == Kind::Leaf) {
@@ -135,7 +135,7 @@ class StoreWriter {
     return {};
   }
 
-  // A small one has its only page in the row itself.
+  // A small bucket is inline: its only page follows the bucket header in the same value.
   Result<void> copy_bucket(Bytes& out, std::size_t at, const std::string& name, BytesView row) {
     copy(out, at, row.substr(0, backend::kBucketHeaderSize));
     if (row.size() <= backend::kBucketHeaderSize) return {};

@@ -47,7 +47,7 @@ Result<client::ExternalClientCommand> changed(Pseudonyms& pseudonyms,
   return command;
 }
 
-// `world`: in which it is to happen; null = the texts are collected only.
+// `world` is the world in which the action will be performed, or null in the pass that only collects the strings.
 Result<sim::Action> changed(Pseudonyms& pseudonyms, const sim::Action& action,
                             const sim::World* world) {
   if (const auto* install = get_if<sim::Install>(&action)) {
@@ -106,7 +106,7 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used
                 "(cluster --program) that stores keys and values in its own format");
   }
   const script::SavedRun run = script::record(timeline);
-  // Lines that became no action may name more.
+  // A command that produced no action may contain further strings.
   for (const script::RecordedCommand& command : run.commands) {
     (void)anonymized_line(*pseudonyms, command.text);
   }

@@ -11,16 +11,16 @@
 namespace orrery::anonymize {
 namespace {
 
-// "$2a$10$": what a bcrypt hash says of itself.
-constexpr std::size_t kHashHead = 7;
-// Shorter texts are words of the language as well.
-constexpr std::size_t kTelling = 4;
+// The length of a bcrypt hash's version and cost, such as "$2a$10$".
+constexpr std::size_t kBcryptPrefixLength = 7;
+// A shorter string is replaced in free text only if it is quoted, because it could be an ordinary word.
+constexpr std::size_t kMinUnquotedLength = 4;
 
 using Entry = Pseudonyms::Texts::value_type;
 using Entries = std::span<Entry* const>;
 
-// Texts whose first letters are the same. What comes next lies between two letters.
-struct Family {
+// Strings that share their first `depth` bytes. The next byte of their pseudonyms lies between `low` and `high`.
+struct PrefixGroup {
   Entries texts;
   std::size_t depth = 0;
   std::uint64_t mark = 0;  // of the letters that stand there already
@@ -32,7 +32,7 @@ int letter_of(const Entry& entry, std::size_t at) {
   return static_cast<unsigned char>(entry.first[at]);
 }
 
-// What divides a key, or means something in a range.
+// Whether this byte is kept: '/' separates the parts of a key, and 0 and 0xff have a meaning in range ends.
 bool stays(Datum kind, int letter) {
   return kind == Datum::Key && (letter == 0 || letter == '/' || letter == 0xff);
 }
@@ -58,7 +58,7 @@ int lone_letter(std::uint64_t random, const Entry& entry, std::size_t at) {
   return from[random % from.size()];
 }
 
-// Where so many letters in a row begin, above `low` and below `high`.
+// Returns the first of `count` consecutive bytes between `low` and `high`, exclusive. Prefers lowercase letters.
 int first_letter(int low, int high, int count, std::uint64_t random) {
   const int begin = std::max<int>(low + 1, 'a');
   const int slack = std::min<int>(high, 'z' + 1) - begin - count;
@@ -70,65 +70,66 @@ class Naming {
  public:
   explicit Naming(Datum kind) : kind_(kind) {}
 
-  void name(Family family) {
-    open_.push_back(family);
+  void name(PrefixGroup prefix_group) {
+    open_.push_back(prefix_group);
     while (!open_.empty()) {
-      family = open_.back();
+      prefix_group = open_.back();
       open_.pop_back();
-      go_on(family);
+      go_on(prefix_group);
     }
   }
 
  private:
-  void go_on(Family family) {
-    // The one that ends here comes first.
-    if (!family.texts.empty() && family.texts[0]->first.size() == family.depth) {
-      family.texts = family.texts.subspan(1);
+  void go_on(PrefixGroup prefix_group) {
+    // A string that ends at this depth sorts first, and needs no further byte.
+    if (!prefix_group.texts.empty() && prefix_group.texts[0]->first.size() == prefix_group.depth) {
+      prefix_group.texts = prefix_group.texts.subspan(1);
     }
-    const std::vector<Entries> groups = groups_of(family.texts, family.depth);
+    const std::vector<Entries> groups = groups_of(prefix_group.texts, prefix_group.depth);
     for (std::size_t begin = 0; begin < groups.size();) {
-      const int letter = letter_of(*groups[begin][0], family.depth);
+      const int letter = letter_of(*groups[begin][0], prefix_group.depth);
       if (stays(kind_, letter)) {
-        put(family, groups[begin++], letter);
-        family.low = letter;
+        put(prefix_group, groups[begin++], letter);
+        prefix_group.low = letter;
         continue;
       }
       std::size_t end = begin;
-      int high = family.high;
+      int high = prefix_group.high;
       for (; end < groups.size(); ++end) {
-        const int next = letter_of(*groups[end][0], family.depth);
+        const int next = letter_of(*groups[end][0], prefix_group.depth);
         if (!stays(kind_, next)) continue;
         high = next;
         break;
       }
-      put_row(family, std::span(groups).subspan(begin, end - begin), high);
+      put_row(prefix_group, std::span(groups).subspan(begin, end - begin), high);
       begin = end;
     }
   }
 
-  // Neighbours stay neighbours.
-  void put_row(const Family& family, std::span<const Entries> groups, int high) {
+  // Gives the groups consecutive bytes, so that bytes that were adjacent remain adjacent.
+  void put_row(const PrefixGroup& prefix_group, std::span<const Entries> groups, int high) {
     const Entry& first = *groups[0][0];
     const int count = static_cast<int>(groups.size());
-    int letter = first_letter(family.low, high, count, family.mark);
-    if (stays(kind_, family.low) && letter_of(first, family.depth) == family.low + 1) {
-      letter = family.low + 1;
+    int letter = first_letter(prefix_group.low, high, count, prefix_group.mark);
+    if (stays(kind_, prefix_group.low) &&
+        letter_of(first, prefix_group.depth) == prefix_group.low + 1) {
+      letter = prefix_group.low + 1;
     } else if (count == 1) {
-      const int spoken = lone_letter(family.mark, first, family.depth);
-      if (spoken > family.low && spoken < high) letter = spoken;
+      const int spoken = lone_letter(prefix_group.mark, first, prefix_group.depth);
+      if (spoken > prefix_group.low && spoken < high) letter = spoken;
     }
-    for (const Entries& group : groups) put(family, group, letter++);
+    for (const Entries& group : groups) put(prefix_group, group, letter++);
   }
 
-  void put(const Family& family, Entries group, int letter) {
-    for (Entry* entry : group) entry->second[family.depth] = static_cast<char>(letter);
+  void put(const PrefixGroup& prefix_group, Entries group, int letter) {
+    for (Entry* entry : group) entry->second[prefix_group.depth] = static_cast<char>(letter);
     open_.push_back({.texts = group,
-                     .depth = family.depth + 1,
-                     .mark = mix(family.mark ^ static_cast<std::uint64_t>(letter))});
+                     .depth = prefix_group.depth + 1,
+                     .mark = mix(prefix_group.mark ^ static_cast<std::uint64_t>(letter))});
   }
 
   Datum kind_;
-  std::vector<Family> open_;
+  std::vector<PrefixGroup> open_;
 };
 
 void name_all(Datum kind, Pseudonyms::Texts& texts) {
@@ -148,14 +149,14 @@ void name_all(Datum kind, Pseudonyms::Texts& texts) {
     }
   }
   Naming naming(kind);
-  // Keys and values that begin alike have nothing to do with each other.
+  // Each kind has its own seed, so that a key and a value with a common prefix get unrelated pseudonyms.
   const std::uint64_t mark = mix(static_cast<std::uint64_t>(kind));
   if (!has_root) return naming.name({.texts = all, .mark = mark});
   naming.name({.texts = Entries(all).first(before_root), .mark = mark, .high = auth::kRoot[0]});
   naming.name({.texts = Entries(all).subspan(before_root), .mark = mark, .low = auth::kRoot[0]});
 }
 
-// The longest of the texts with which the words begin; null = none.
+// Returns the longest of `texts` that is a prefix of `text`, or null.
 const Entry* longest(const Pseudonyms::Texts& texts, std::string_view text) {
   for (auto next = texts.upper_bound(text); next != texts.begin();) {
     const Entry& entry = *std::prev(next);
@@ -176,7 +177,8 @@ bool is_quoted(std::string_view text, std::size_t at, std::size_t size) {
 
 Bytes Pseudonyms::operator()(Datum kind, BytesView text) {
   if (kind == Datum::Secret && auth::is_hash(text)) {
-    return Bytes(text.substr(0, kHashHead)) + (*this)(kind, text.substr(kHashHead));
+    return Bytes(text.substr(0, kBcryptPrefixLength)) +
+           (*this)(kind, text.substr(kBcryptPrefixLength));
   }
   Texts& known = texts_[static_cast<std::size_t>(kind)];
   if (!is_settled_) {
@@ -200,7 +202,8 @@ std::string Pseudonyms::replace_in_text(std::string_view text) const {
       const Entry* found = longest(texts, text.substr(at));
       if (found == nullptr || (best != nullptr && best->first.size() >= found->first.size()))
         continue;
-      if (found->first.size() >= kTelling || is_quoted(text, at, found->first.size())) best = found;
+      if (found->first.size() >= kMinUnquotedLength || is_quoted(text, at, found->first.size()))
+        best = found;
     }
     out += best == nullptr ? std::string(1, text[at]) : best->second;
     at += best == nullptr ? 1 : best->first.size();

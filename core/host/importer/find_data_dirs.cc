@@ -91,9 +91,9 @@ std::optional<ReportPlace> report_at(const std::string& folder) {
   return out;
 }
 
-class Seeker {
+class DataDirFinder {
  public:
-  // Reports, or where there are none directories, or else snapshots.
+  // Returns the robustness reports below the folder. Without any, returns the data directories, or else the snapshots.
   MemberPlaces places_in(const std::string& folder) {
     seek(folder, 0);
     if (!reports_.empty()) return {.reports = std::move(reports_)};
@@ -124,7 +124,7 @@ class Seeker {
 MemberPlaces places_at(const std::string& path) {
   auto own = member_at(path);
   if (own) return {.members = {std::move(*own)}};
-  return Seeker().places_in(path);
+  return DataDirFinder().places_in(path);
 }
 
 bool is_empty(const MemberPlaces& places) {
@@ -157,8 +157,9 @@ Result<void> take_unpacked(const std::string& path, MemberPlaces& out,
   return {};
 }
 
-// Logs belong to the directories that lack one, in their order.
-Result<void> give_logs(const std::vector<std::string>& logs, std::vector<MemberPlace>& members) {
+// Assigns the separate WAL directories, in order, to the data directories that have no WAL.
+Result<void> assign_wal_dirs(const std::vector<std::string>& logs,
+                             std::vector<MemberPlace>& members) {
   std::size_t given = 0;
   for (MemberPlace& one : members) {
     if (!one.lacks_log || given == logs.size()) continue;
@@ -213,7 +214,7 @@ Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
                      "them one at a time",
                      out.reports.front().shown, out.members.front().shown));
   }
-  if (const auto given = give_logs(logs, out.members); !given) return fail(given.error());
+  if (const auto given = assign_wal_dirs(logs, out.members); !given) return fail(given.error());
   return out;
 }
 

@@ -255,7 +255,7 @@ bool has_no_files(const FoundMember& one) {
 }
 
 void prepare_start(FoundCluster& found) {
-  // Their pages are memory that the members will want.
+  // Free the scanned pages and entries, because the simulated members will need the memory.
   for (FoundMember& one : found.members) {
     one.directory_scan.store.file = {};
     one.directory_scan.log.entries = {};

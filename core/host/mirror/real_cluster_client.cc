@@ -23,7 +23,7 @@ bool is_move(const rpc::Request& request) {
   return nested_message<rpc::MaintenanceRequest, rpc::MoveLeaderRequest>(&request) != nullptr;
 }
 
-// "alarm disarm" without naming whose.
+// Whether this is `alarm disarm` without a member ID.
 bool disarms_everything(const rpc::Request& request) {
   const auto* alarm = nested_message<rpc::MaintenanceRequest, rpc::AlarmRequest>(&request);
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&

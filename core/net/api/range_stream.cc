@@ -12,7 +12,7 @@ constexpr std::size_t kFirstKeys = 10;
 constexpr std::uint64_t kHeader = 1;
 constexpr std::uint64_t kKeys = 2;
 
-// Keys of the next part, from those of the last and its size.
+// Returns the number of keys for the next chunk, given the number of keys and the size of the previous one.
 std::size_t next_keys(std::size_t keys, std::size_t bytes, std::size_t target_bytes) {
   if (bytes < target_bytes / 2) return keys * 2;
   if (bytes > target_bytes * 2) return std::max<std::size_t>(keys / 2, 1);

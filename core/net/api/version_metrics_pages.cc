@@ -125,7 +125,7 @@ std::uint64_t failed_proposals(const ServerMetrics& metrics) {
   return out;
 }
 
-// 3.4 has them under two names, and of ranges 3.5, too.
+// 3.4 also exports these counters as etcd_debugging_mvcc_*. 3.5 keeps that name only for the range counter.
 void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Version version) {
   const Operations& operations = metrics.operations;
   const std::uint64_t ranges =

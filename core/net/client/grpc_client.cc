@@ -20,8 +20,8 @@ void prepare(grpc::ClientContext& context, Nanos timeout, const std::string& tok
   if (!token.empty()) context.AddMetadata("token", token);
 }
 
-// Waits for what was begun last.
-bool went_well(grpc::CompletionQueue& queue) {
+// Waits for the pending operation, and returns whether it succeeded.
+bool await_operation(grpc::CompletionQueue& queue) {
   void* tag = nullptr;
   bool ok = false;
   return queue.Next(&tag, &ok) && ok;
@@ -86,7 +86,7 @@ GrpcClient::Reply GrpcClient::ask(std::string_view method, BytesView request, Na
   grpc::ByteBuffer in;
   grpc::Status status;
   call->Finish(&in, &status, nullptr);
-  (void)went_well(queue);
+  (void)await_operation(queue);
   return reply_of(status, in);
 }
 
@@ -97,20 +97,20 @@ GrpcClient::Reply GrpcClient::ask_stream(std::string_view method, BytesView requ
   grpc::CompletionQueue queue;
   const auto call = grpc::GenericStub(channel_).PrepareCall(&context, std::string(method), &queue);
   call->StartCall(nullptr);
-  bool going = went_well(queue);
+  bool going = await_operation(queue);
   if (going) {
     call->WriteLast(buffer_of(request), grpc::WriteOptions(), nullptr);
-    going = went_well(queue);
+    going = await_operation(queue);
   }
   grpc::ByteBuffer in;
   if (going) {
     call->Read(&in, nullptr);
-    going = went_well(queue);
+    going = await_operation(queue);
   }
   if (going) context.TryCancel();
   grpc::Status status;
   call->Finish(&status, nullptr);
-  (void)went_well(queue);
+  (void)await_operation(queue);
   return reply_of(going ? grpc::Status::OK : status, in);
 }
 

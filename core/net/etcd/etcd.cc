@@ -33,7 +33,7 @@ namespace orrery::etcd {
 
 namespace {
 
-constexpr auto kSilence = std::chrono::seconds(10);  // before a wait for a directory is spoken of
+constexpr auto kLockWarningDelay = std::chrono::seconds(10);
 
 // Shown with a flag that cannot be read.
 constexpr const char* kUsage = "Usage: orrery etcd [FLAGS]; orrery etcd --help lists the flags\n";
@@ -58,7 +58,7 @@ int print_version(const server::Release& release) {
   return platform::kHolds;
 }
 
-// Flags that can be read, and ask for what cannot be.
+// Reports flags that parse but fail validation, and returns the exit status.
 int refuse_flags(const EtcdLog& log, const std::string& why) {
   log.say(log.is_plain() ? ZapLevel::Error : ZapLevel::Warn, "etcdmain",
           text("error verifying flags, {}. See 'etcd --help'.", why), "failed to verify flags",
@@ -146,9 +146,9 @@ int end_by(int signal) {
 
 // Waits if another process holds the directory, because a restart may begin before the previous process has exited.
 platform::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::string& folder) {
-  return [&log, folder, since = std::chrono::steady_clock::now(), is_told = false]() mutable {
-    if (!is_told && std::chrono::steady_clock::now() - since >= kSilence) {
-      is_told = true;
+  return [&log, folder, since = std::chrono::steady_clock::now(), has_warned = false]() mutable {
+    if (!has_warned && std::chrono::steady_clock::now() - since >= kLockWarningDelay) {
+      has_warned = true;
       const std::string db = folder + "/member/snap/db";
       log.say(ZapLevel::Warn, "etcdserver",
               text("another etcd process is using {} and holds the file lock, or loading backend "
@@ -160,7 +160,7 @@ platform::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std:
   };
 }
 
-// The signal that has ended it. Errors: as LiveServer::open and run.
+// Serves until a signal arrives, and returns that signal. Errors: as LiveServer::open and run.
 Result<int> serve_etcd(const EtcdLog& log, const net::LiveServerOptions& options,
                        bool has_console) {
   auto api_server = net::LiveServer::open(options);
@@ -201,13 +201,13 @@ void log_peer_warning(const EtcdLog& log, const net::PeerWarning& warning) {
           warning.message, warning.fields);
 }
 
-// A member that has its files already knows the others.
+// Runs discovery if it is configured. A member that has a WAL already knows its peers and skips it.
 Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& options,
                                        server::Version version) {
   const bool has_url = !options.discovery.empty();
   if (!has_url && options.discovery_service.endpoints.empty()) return options;
-  const auto say = [&](ZapLevel level, const std::string& variable) {
-    log.say(level, has_url ? "discovery" : "v3discovery", variable, variable, "");
+  const auto say = [&](ZapLevel level, const std::string& message) {
+    log.say(level, has_url ? "discovery" : "v3discovery", message, message, "");
   };
   if (has_wal(options)) {
     say(ZapLevel::Warn,
@@ -238,7 +238,7 @@ EtcdOptions meant_options(const EtcdFlags& flags) {
   return out;
 }
 
-// 3.4 has no such line.
+// etcd 3.4 does not log slow calls.
 void log_slow_calls(const EtcdLog& log, const EtcdOptions& options, server::Version version,
                     net::GrpcOptions& grpc) {
   const Nanos configured = options.warning_unary_request_duration;
@@ -269,7 +269,7 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   if (!found) return end_undiscovered(log, options, found.error());
   auto server_options = etcd_server_options(*found);
   if (!server_options) return end_fatally(log, server_options.error());
-  // etcd's own status for this, where its other flags have 2.
+  // etcd exits with 1 for an invalid --auth-token, and not with 2 as for a flag that it cannot parse.
   if (const auto set = set_auth_token(options.auth_token, *server_options); !set) {
     (void)platform::stopped(set.error());
     return platform::kDoesNotHold;
@@ -299,8 +299,8 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   return signal ? end_by(*signal) : end_fatally(log, signal.error());
 }
 
-// False = it ends with 1.
-bool read_surroundings(EtcdFlags& flags, const GoFlags::Variables& variables, const EtcdLog& log) {
+// Applies the ETCD_* environment variables. Returns false if the process must exit with status 1.
+bool read_environment(EtcdFlags& flags, const GoFlags::Variables& variables, const EtcdLog& log) {
   const auto around = flags.read_variables(variables);
   if (!around) {
     (void)refuse_flags(log, around.error().detail);
@@ -350,7 +350,7 @@ int run(const std::vector<std::string>& args) {
   if (!requested) return platform::stopped(requested.error());
   say_instead(all.options().as);
   const server::Version version = requested->release.line;
-  // Who has named none may have the flags of another.
+  // Without --as, the flags of every release are accepted.
   const auto known =
       all.options().as.empty() ? EtcdFlags::Known::ToAny : EtcdFlags::Known::ToRelease;
   EtcdFlags flags(version, known, requested->release.patch);
@@ -373,7 +373,7 @@ int run(const std::vector<std::string>& args) {
   if (flags.wants_version()) return print_version(requested->release);
   const std::string file = config_file_of(flags, variables);
   if (file.empty()) {
-    if (!read_surroundings(flags, variables, early)) return platform::kDoesNotHold;
+    if (!read_environment(flags, variables, early)) return platform::kDoesNotHold;
     return run_etcd(flags, EtcdLog(flags.options(), version), version);
   }
   if (const auto read = flags.read_file(file); !read) {

@@ -27,7 +27,7 @@ Result<std::string> pem_in(const std::string& file) {
   return file.empty() ? Result<std::string>(std::string()) : platform::read_file(file);
 }
 
-// None = it goes plain.
+// Returns the TLS settings for the discovery service, or nothing for a plaintext connection.
 Result<std::optional<net::ClientTls>> tls_towards(const DiscoveryOptions& service) {
   const bool has_files =
       !service.cert_file.empty() || !service.key_file.empty() || !service.trusted_ca_file.empty();
@@ -50,7 +50,7 @@ struct Registered {
   std::int64_t since = 0;
 };
 
-// The keys of one new cluster in the etcd that is asked.
+// The keys under which a new cluster's members register in the discovery service, which is another etcd.
 class Registry {
  public:
   Registry(const DiscoveryOptions& service, const std::optional<net::ClientTls>& tls)
@@ -138,7 +138,7 @@ class Registry {
   std::vector<net::GrpcClient> clients_;
 };
 
-// One look at the registry. None = the cluster is not whole yet.
+// Polls the registry once, and registers this member if it is missing. Returns nothing until all members are there.
 Result<std::optional<std::string>> look_into(Registry& registry, const std::string& self_key,
                                              const std::string& self_value) {
   const auto size = registry.size();

@@ -133,7 +133,7 @@ Result<void> EtcdFlags::read_own_variables(const GoFlags::Variables& variables) 
                   text("invalid value {} for {}: {}", quoted(value), name, set.error().detail));
     }
   }
-  // No flag, since the run is no affair of etcd's.
+  // Recording is not a feature of etcd, so it has an environment variable but no flag.
   for (const auto& [name, value] : variables) {
     if (name == "ORRERY_RECORD") options_.record = value;
   }

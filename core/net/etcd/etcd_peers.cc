@@ -13,7 +13,7 @@ namespace orrery::etcd {
 
 namespace {
 
-// A certificate and its key come together, and are there.
+// A certificate and its key must be given together, and both files must exist.
 Result<void> check_pair(const std::string& certificate, const std::string& key,
                         std::string_view error_prefix) {
   if (certificate.empty() != key.empty()) {
@@ -73,7 +73,8 @@ Result<void> check_peer_tls(const EtcdOptions& options) {
            net::quoted_list(split_list(tls.own.allowed_hostnames), " ")));
 }
 
-// Where it may not listen for others it does without, as long as it is the whole cluster.
+// A peer URL that other hosts can reach requires `listen_any`. Without that, a single-member cluster skips the URL, and
+// a larger one fails.
 Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,
                                                  const EtcdCluster& cluster) {
   const auto urls = parse_urls(options.listen_peer_urls);

@@ -68,7 +68,7 @@ Result<void> check_advertised(const EtcdOptions& options, std::vector<std::strin
              "--initial-advertise-peer-urls={}",
              unsaid, options.initial_advertise_peer_urls));
   }
-  // etcd names what it misses a second time, and not what --initial-cluster has.
+  // etcd's message repeats the advertised URLs where one would expect those of --initial-cluster, and so does this.
   return etcd_says(text(
       "--initial-advertise-peer-urls has {} but missing from "
       "--initial-cluster={}={}",
@@ -76,7 +76,7 @@ Result<void> check_advertised(const EtcdOptions& options, std::vector<std::strin
 }
 
 // Checks the flags that matter only at the first start; afterward the data directory has these settings.
-Result<void> check_newborn(const EtcdOptions& options, const EtcdCluster& cluster) {
+Result<void> check_bootstrap_flags(const EtcdOptions& options, const EtcdCluster& cluster) {
   const auto self = std::ranges::find(cluster, options.name, &EtcdCluster::value_type::first);
   if (self == cluster.end()) {
     return etcd_says(text("couldn't find local name {} in the initial cluster configuration",
@@ -164,8 +164,8 @@ Result<EtcdCluster> cluster_of(const EtcdOptions& options) {
   return cluster;
 }
 
-// The first member is where the flags say, with the name they say; the others where there is room. Members of one
-// world find each other by the peer URLs that it gives them: those of the flags count for a lone one.
+// The first member gets the name and addresses in the flags, and the others get free ports. Members in one process use
+// the world's own peer URLs, so the peer URLs in the flags apply only to a member that is alone in its process.
 void add_places(net::LiveServerOptions& out, const EtcdOptions& options, const EtcdCluster& cluster,
                 net::MemberAddresses addresses) {
   const std::string folder = data_dir_of(options);
@@ -194,13 +194,13 @@ void add_places(net::LiveServerOptions& out, const EtcdOptions& options, const E
   }
 }
 
-// One member alone in its process speaks with others, whether there are some already or not.
+// A member that is alone in its process gets a peer transport, even if it has no peers yet.
 Result<void> add_others(net::LiveServerOptions& out, const EtcdOptions& options,
                         const EtcdCluster& cluster) {
   auto others = others_of(options, cluster);
   if (!others) return fail(others.error());
   out.config.settings.members.others_outside = true;
-  // The real one takes as long as the network does; whether it has arrived is said by who gets it.
+  // A real snapshot transfer takes as long as the network needs, and the receiver reports whether it arrived.
   out.config.settings.snapshots.timeout = seconds(3'600);
   out.others = std::move(*others);
   return {};
@@ -219,12 +219,13 @@ Result<net::MemberAddresses> member_addresses(const EtcdOptions& options) {
   return out;
 }
 
-// A directory that has a member knows its cluster.
-Result<EtcdCluster> newborn_cluster(const EtcdOptions& options) {
+// Returns the cluster to bootstrap, or an empty one if the data directory already has a member, which knows its own.
+Result<EtcdCluster> cluster_to_bootstrap(const EtcdOptions& options) {
   if (options.members == 1 && has_wal(options)) return EtcdCluster();
   auto named = cluster_of(options);
   if (!named || options.members > 1) return named;
-  if (const auto checked = check_newborn(options, *named); !checked) return fail(checked.error());
+  if (const auto checked = check_bootstrap_flags(options, *named); !checked)
+    return fail(checked.error());
   return named;
 }
 
@@ -256,7 +257,7 @@ Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
   if (!settings) return fail(settings.error());
   auto addresses = member_addresses(options);
   if (!addresses) return fail(addresses.error());
-  const auto cluster = newborn_cluster(options);
+  const auto cluster = cluster_to_bootstrap(options);
   if (!cluster) return fail(cluster.error());
   const auto grpc = grpc_options_of(options.grpc);
   if (!grpc) return fail(grpc.error());

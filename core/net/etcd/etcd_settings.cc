@@ -50,7 +50,7 @@ const SettingGroup* group_of(std::string_view name) {
 struct ClientSetting {
   std::string_view folder;  // "client.secure."
   std::string_view go_type;
-  // By name; behind "discovery-".
+  // Pairs of a setting's name and its flag, without the flag's prefix "discovery-".
   std::array<std::pair<std::string_view, std::string_view>, 5> flags;
 };
 
@@ -88,7 +88,7 @@ std::string flag_of_discovery(std::string_view inner) {
   return {};
 }
 
-// Empty = no flag says the same.
+// Returns the flag that is equivalent to a nested setting, or an empty string if there is none.
 std::string flag_of_inner(const SettingGroup& group, std::string_view inner) {
   if (group.prefix == "socket-") return text("socket-{}", inner);
   if (group.prefix == kDiscoveryFlags) return flag_of_discovery(inner);

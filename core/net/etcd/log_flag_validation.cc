@@ -35,7 +35,7 @@ Result<void> check_plain_log(const EtcdOptions& options) {
                         quoted(output)));
 }
 
-// Why Go's reader does not take it, in its words as far as they are known; empty = it is JSON.
+// Returns the error that Go's JSON parser would give, as far as its wording is known. Empty if the input is valid.
 std::string fault_of_json(const std::string& input) {
   constexpr std::string_view kBlank = " \t\r\n";
   constexpr std::string_view kBegins = "{[\"-0123456789tfn";

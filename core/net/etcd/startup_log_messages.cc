@@ -85,7 +85,7 @@ std::string settings_of(const EtcdOptions& options, Version version) {
   return out;
 }
 
-// A certificate does nothing for these. `whose`: "client" or "peer".
+// Warns of plaintext URLs, for which the TLS flags have no effect. `whose` is "client" or "peer".
 void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
                               const std::string& listening, const net::TlsOptions& tls) {
   const auto urls = parse_urls(listening);

@@ -18,7 +18,7 @@ nanoseconds wall_clock_now() {
   return std::chrono::system_clock::now().time_since_epoch();
 }
 
-// The digits of ".25" as nanoseconds; `text` begins behind them then.
+// Removes a fraction of a second such as ".25" from the front of `text`, and returns it.
 nanoseconds take_fraction(std::string_view& text) {
   std::int64_t out = 0;
   if (!text.starts_with('.')) return {};
@@ -42,7 +42,7 @@ std::optional<std::chrono::seconds> zone_of(std::string_view text) {
   return text[0] == '+' ? out : -out;
 }
 
-// "2026-01-31T12:00:00.25Z", as Go writes a time. None = it is none.
+// Parses an RFC 3339 time such as "2026-01-31T12:00:00.25Z". Returns nothing if it is malformed.
 std::optional<nanoseconds> time_in(const std::string& text) {
   std::tm parts{};
   const char* rest = ::strptime(text.c_str(), "%Y-%m-%dT%H:%M:%S", &parts);

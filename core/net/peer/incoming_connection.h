@@ -31,7 +31,7 @@ class IncomingConnection : public PeerConnection {
   std::size_t write(const raftpb::Message& message);
   void write_sign();
 
-  // The ticket that this connection waits for, or 0.
+  // The ID of the call that this connection waits for, or 0.
   CallId call_id() const { return call_id_; }
   void answer(const PeerAnswer& answer);
 

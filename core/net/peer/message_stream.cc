@@ -14,7 +14,7 @@ namespace orrery::net {
 
 namespace {
 
-constexpr char kSign = 0;
+constexpr char kLinkHeartbeat = 0;
 constexpr char kEntries = 1;
 constexpr char kMessage = 2;
 constexpr std::size_t kNumber = 8;
@@ -48,7 +48,7 @@ void write_whole(Bytes& out, const raftpb::Message& message) {
 
 void StreamWriter::write_sign(Bytes& out) const {
   if (kind_ == StreamKind::Appends) {
-    out += kSign;
+    out += kLinkHeartbeat;
   } else {
     raftpb::Message sign;
     sign.type = raftpb::MessageType::Heartbeat;
@@ -87,7 +87,7 @@ Result<StreamReader::Piece> StreamReader::read_whole(BytesView rest, std::size_t
   return Piece{.size = whole, .message = std::move(*message)};
 }
 
-// How far they go is known before any of them is read.
+// Finds the end of the last entry before decoding any, so that an incomplete message is not decoded repeatedly.
 Result<StreamReader::Piece> StreamReader::read_entries(BytesView rest) {
   std::size_t at = 1 + kNumber;
   if (rest.size() < at) return Piece{.needed = at};
@@ -120,7 +120,7 @@ Result<StreamReader::Piece> StreamReader::read_entries(BytesView rest) {
 
 Result<StreamReader::Piece> StreamReader::read_append(BytesView rest) {
   switch (rest.front()) {
-    case kSign: {
+    case kLinkHeartbeat: {
       Piece out{.size = 1};
       out.message.type = raftpb::MessageType::Heartbeat;
       return out;

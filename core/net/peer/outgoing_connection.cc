@@ -11,7 +11,7 @@ namespace orrery::net {
 namespace {
 
 constexpr auto kDialTime = std::chrono::seconds(5);
-constexpr auto kSilence = std::chrono::seconds(5);  // etcd: ConnReadTimeout
+constexpr auto kConnReadTimeout = std::chrono::seconds(5);  // etcd: ConnReadTimeout
 
 // Returns the status code in "HTTP/1.1 200 OK", or 0 if the line is not a status line.
 int status_of(std::string_view head) {
@@ -82,7 +82,7 @@ bool OutgoingConnection::serve(short happened, PeerClock::time_point now) {
     if (!goes_on) report_result(false);
     return goes_on;
   }
-  // While something goes out, the other side has nothing to say.
+  // The peer does not reply while the request is being sent, so any progress in sending restarts the timeout.
   if (std::exchange(waited_, waiting()) != waiting()) began_ = now;
   const bool is_there = PeerConnection::serve(happened, now);
   is_silent_ = is_there && now - std::max(last_received_at(), began_) >= time_limit_;
@@ -132,13 +132,13 @@ void QuestionLine::on_complete(bool is_whole) {
 
 PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
                            std::chrono::milliseconds time_limit) {
-  constexpr int kLook = 10;  // units: milliseconds
+  constexpr int kPollIntervalMs = 10;  // units: milliseconds
   std::optional<PeerAnswer> out;
   QuestionLine line(callee, request, time_limit, [&](const PeerAnswer& answer) { out = answer; });
   const auto until = PeerClock::now() + time_limit;
   while (!out && PeerClock::now() < until) {
     pollfd polled = waiting_for(line.polled(), line.events());
-    (void)::poll(&polled, 1, kLook);
+    (void)::poll(&polled, 1, kPollIntervalMs);
     if (!line.serve(polled.revents, PeerClock::now())) break;
   }
   if (out && out->status != 0) return std::move(*out);
@@ -148,7 +148,7 @@ PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
 StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from,
                        PeerContext& peer_context)
     : OutgoingConnection(callee, stream_request(peer_context.self, callee.url, kind, from),
-                         kSilence),
+                         kConnReadTimeout),
       peer_context_(&peer_context),
       from_(from),
       kind_(kind),

@@ -45,7 +45,7 @@ BytesView unwrapped(BytesView outer) {
   return outer.substr(std::min(at + 1, outer.size()));
 }
 
-// -- what is asked
+// -- requests
 
 std::optional<PeerRequest> as_http(const rpc::LeaseRequest& request) {
   if (const auto* renewal = get_if<rpc::LeaseKeepAliveRequest>(&request)) {
@@ -71,7 +71,7 @@ std::optional<PeerRequest> as_http(const rpc::MaintenanceRequest& request) {
                      .body = text(R"({{"revision":{}}})", hash->revision)};
 }
 
-// -- what is answered. None = it cannot be read, or says that the member is not the one to ask.
+// -- responses. A decoder returns nothing if the response is malformed or another member must be asked.
 
 std::optional<rpc::Response> renewal_in(LeaseId id, const PeerAnswer& answer) {
   if (answer.status == 404) {
@@ -123,7 +123,7 @@ std::optional<rpc::Response> promotion_in(const PeerAnswer& answer) {
   return rpc::Response(rpc::ClusterResponse(std::move(out)));
 }
 
-// Some refusals are the leader's last word.
+// Returns the error if the leader's refusal is final, so that the request must not be retried.
 std::optional<Error> refusal_in(const PeerAnswer& answer) {
   for (const Errc code : {Errc::LearnerNotReady, Errc::MemberNotLearner}) {
     const bool says_so =
@@ -150,7 +150,7 @@ std::optional<rpc::Response> response_in(const rpc::Request& request, const Peer
   return asks_version ? version_in(answer) : hash_in(answer);
 }
 
-// The store says it itself, without the server's name before it.
+// In etcd this error comes directly from the MVCC store, so it lacks the server's prefix.
 PeerAnswer hash_refusal(const Error& error) {
   constexpr std::string_view kServer = "etcdserver: ";
   std::string_view why = error.detail;

@@ -31,7 +31,7 @@ void PeerConnection::flush() {
     if (gone <= 0) break;
     gone_ += static_cast<std::size_t>(gone);
   }
-  // A snapshot goes in many pieces: it is not moved for each.
+  // Drop the sent bytes only once they are half of the buffer, or a large snapshot would be moved after every write.
   if (gone_ < to_go_.size() / 2) return;
   to_go_.erase(0, gone_);
   gone_ = 0;

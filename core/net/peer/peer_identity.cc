@@ -15,7 +15,7 @@ constexpr std::string_view kSilent = "2.0.0";  // assumed for a peer that sends 
 
 using Numbers = std::pair<int, int>;
 
-// Major and minor; none = it is no version.
+// Parses the major and minor version. Returns nothing if the text is not a version.
 std::optional<Numbers> numbers_of(std::string_view version) {
   if (version.empty()) version = kSilent;
   Numbers out;

@@ -14,7 +14,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr auto kSigns = milliseconds(1'666);  // etcd: ConnReadTimeout / 3
+constexpr auto kLinkHeartbeatInterval = milliseconds(1'666);  // etcd: ConnReadTimeout / 3
 constexpr auto kRedial = milliseconds(100);
 constexpr auto kProbeInterval =
     std::chrono::seconds(30);  // at the others' clocks; etcd: statusMonitoringInterval
@@ -26,7 +26,7 @@ constexpr auto kSnapshotTime = std::chrono::seconds(60);
 constexpr std::size_t kMaxPosts = 64;                         // etcd: pipelineBufSize
 constexpr int kPostsAtOnce = 4;                               // etcd: connPerPipeline
 constexpr std::size_t kMaxQueuedBytes = 256UL * 1024 * 1024;  // on one stream
-constexpr std::size_t kMaxIncomingConnections = 4'096;        // the limit on incoming connections
+constexpr std::size_t kMaxIncomingConnections = 4'096;
 constexpr std::array kStreamKinds{StreamKind::Appends, StreamKind::Others};
 
 }  // namespace
@@ -301,7 +301,7 @@ void PeerTransport::end_stream(const StreamLine& stream) {
 
 void PeerTransport::write_signs(PeerClock::time_point now) {
   if (now < next_sign_) return;
-  next_sign_ = now + kSigns;
+  next_sign_ = now + kLinkHeartbeatInterval;
   for (const auto& [key, line] : streams_) line->write_sign();
 }
 

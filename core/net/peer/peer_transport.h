@@ -40,7 +40,7 @@ class PeerTransport {
   // Updates the set of peers to the cluster's current members.
   void follow(const PeerTable& table);
   void send(NodeId to, const raftpb::Message& message);
-  // The result arrives as an event with the same ticket.
+  // The result arrives as an event with the same call ID.
   void post_snapshot(NodeId to, CallId call_id, const raftpb::Message& message, const Bytes& db);
   void ask(NodeId to, CallId call_id, const PeerRequest& request);
   // Replies to a peer that posted a snapshot or requested a page.

@@ -30,7 +30,7 @@ std::string go_duration(std::chrono::nanoseconds time) {
   return text("{}{}m{}s", before, minutes.count() % 60, rest);
 }
 
-// The versions that a request's head names; none = as one from before there was such a line.
+// Returns the version in this HTTP header. Without the header, the peer is assumed to run 2.0.0, which predates it.
 std::string version_in(std::string_view head, std::string_view name) {
   const std::string_view version = header_in(head, name);
   return std::string(version.empty() ? "2.0.0" : version);

@@ -11,7 +11,7 @@ namespace orrery::net {
 
 namespace {
 
-// Credit is no event for a reader.
+// Whether to show the action to the user. Flow-control credit is left out.
 bool is_worth_a_line(const sim::Action& action) {
   const auto* external_client = sim::submitted<client::ExternalClientCommand>(action);
   return external_client != nullptr &&
@@ -24,7 +24,7 @@ std::string describe_watch(const rpc::WatchRequest& request) {
   return "watch " + narration::describe_range(create->key, create->range_end);
 }
 
-// Describes an external client's command in one line, with its ticket, member and request.
+// Describes an external client's command in one line, with its call ID, member and request.
 std::string describe_external_client(const client::ExternalClientCommand& command) {
   return visit(Overloaded{[](const client::ExternalClientRequest& ask) {
                             return text("guest {} (external client) at n{}: {}", ask.ticket,

@@ -30,7 +30,7 @@ class Probes {
   std::optional<HttpResponse> begin(const HttpRequest& request, const sim::World& world, Nanos now,
                                     std::vector<RpcEvent>& events);
   bool owns(CallId read) const { return reads_.contains(read); }
-  // requires: owns(told.ticket)
+  // requires: owns(response.ticket)
   std::optional<Answer> on_response(const client::ExternalClientResponse& response,
                                     const sim::World& world);
   // Fails the probes whose reads have timed out, and cancels those reads.

@@ -14,7 +14,7 @@ using std::chrono::nanoseconds;
 
 constexpr std::size_t kMaxVerified = 256;
 constexpr std::int64_t kSecond = 1'000'000'000;
-// units: seconds. A longer life is this one
+// A token's lifetime is capped at this. units: seconds
 constexpr std::int64_t kLongestLife = 100L * 365 * 24 * 3'600;
 constexpr std::string_view kNobody = "nobody";
 
@@ -28,7 +28,7 @@ std::string world_key(const sim::World& world) {
 }
 
 // Checks the token's time limits against the host's clock. A missing limit does not apply.
-bool is_of_today(const auth::TokenClaims& claims, nanoseconds now) {
+bool is_valid_at(const auth::TokenClaims& claims, nanoseconds now) {
   const std::int64_t second = now.count() / kSecond;
   return claims.expires.value_or(second + 1) > second &&
          claims.not_before.value_or(second) <= second &&
@@ -69,7 +69,7 @@ void JwtTranslation::to_world(std::string& token, const sim::World& world) {
   if (key_ == nullptr || token.empty() || auth::name_in_certificate_word(token)) return;
   const auto claims = claims_of(token);
   const nanoseconds now = unix_time();
-  if (!claims || !is_of_today(*claims, now)) {
+  if (!claims || !is_valid_at(*claims, now)) {
     token = kNobody;
     return;
   }

@@ -25,7 +25,7 @@ constexpr auto kHandOverTime = std::chrono::seconds(1);
 
 // Returns the other voter whose log is closest to the leader's, or 0 if the first member is not the leader or is
 // alone.
-NodeId heir_in(const sim::World& world) {
+NodeId leadership_transferee(const sim::World& world) {
   const server::Member& self = world.member(1);
   const raft::ProgressMap* progress = self.up() ? self.running().raft.progress() : nullptr;
   NodeId out(0);
@@ -154,7 +154,7 @@ Result<void> LiveServer::start(const LiveServerOptions& options) {
   return {};
 }
 
-// Before anybody is let in.
+// Defragments the member at startup, before any client is accepted.
 void LiveServer::defragment(std::uint32_t member) {
   has_defragmented_ = true;
   const RpcRequest request{.call_id = new_call_id(),
@@ -285,7 +285,7 @@ Nanos LiveServer::now() const {
   return began_at_ + std::chrono::duration_cast<std::chrono::nanoseconds>(passed).count();
 }
 
-// Until something happens by itself.
+// Returns how long the server may sleep before the world's next event is due.
 Nanos LiveServer::timeout() const {
   if (dispatcher_.has_more()) return Nanos(0);
   const auto due = live_->next_due();
@@ -301,14 +301,14 @@ Result<void> LiveServer::run() {
   }
   // A leader that shuts down transfers leadership first, so that the others need not wait for an election timeout.
   // from: etcd server/etcdserver/server.go (TryTransferLeadershipOnShutdown)
-  if (outside_ != nullptr && stopping_ && heir_in(live_->world()) != NodeId(0)) {
-    const rpc::MoveLeaderRequest move{.target_id = heir_in(live_->world())};
+  if (outside_ != nullptr && stopping_ && leadership_transferee(live_->world()) != NodeId(0)) {
+    const rpc::MoveLeaderRequest move{.target_id = leadership_transferee(live_->world())};
     live_->submit({RpcRequest{.call_id = new_call_id(),
                               .caller = {.member = 1, .peer = "the end"},
                               .request = rpc::MaintenanceRequest(move)}},
                   now());
     const auto until = std::chrono::steady_clock::now() + kHandOverTime;
-    while (!broken_ && heir_in(live_->world()) != NodeId(0) &&
+    while (!broken_ && leadership_transferee(live_->world()) != NodeId(0) &&
            std::chrono::steady_clock::now() < until) {
       handle(endpoints_.take(std::min(timeout(), millis(10))));
     }

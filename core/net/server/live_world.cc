@@ -17,7 +17,7 @@ constexpr std::uint64_t kSteps = 100'000;
 // The command that a saved run records as the source of its actions. It is a stored value.
 constexpr const char* kCommand = "front door";
 
-// A cluster has elected long before.
+// Far longer than a cluster needs to elect a leader.
 constexpr Nanos kSettleTime = seconds(60);
 
 bool all_know_a_leader(const sim::World& world) {
@@ -118,7 +118,7 @@ void LiveWorld::say_as_it_goes() {
   run_writer_.emplace(world_.config(), kCommand);
 }
 
-// Where something is due still, it is not later in there than that.
+// Advances the world's clock to `now`, unless an event is due by then, which must run first.
 void LiveWorld::advance_to(Nanos now) {
   const auto due = world_.next_due();
   const bool is_idle = !due || *due > now;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t kSessionTtl = 60;  // units: seconds
 
-// Done only as long as the key is the one that was created then.
+// Returns a transaction that performs `op` only if the key's create revision is still `revision`.
 rpc::TxnRequest while_owned(const Blob& key, std::int64_t revision, rpc::RequestOp op) {
   rpc::Compare created;
   created.target = rpc::CompareTarget::Create;
@@ -49,14 +49,14 @@ tl::unexpected<Error> plain_error(std::string message) {
   return fail(Errc::Unmapped, std::move(message));
 }
 
-// etcd's recipes get errors from its own client: words without a code. Observe ends without any.
+// etcd's recipes pass on the errors of an internal client, as text without a gRPC code. Observe ends without an error.
 Result<std::optional<Bytes>> ending_of(ExtraMethod method, const Error& error) {
   if (error.code == Errc::NoLeader) return fail(error);
   if (method == ExtraMethod::Observe) return std::nullopt;
   return plain_error(error.detail);
 }
 
-// One of Observe's.
+// One message of an Observe stream.
 RpcResponse leader_response(CallId call_id, const rpc::ResponseHeader& header,
                             const rpc::KeyValue& kv) {
   return {.call_id = call_id,
@@ -66,7 +66,8 @@ RpcResponse leader_response(CallId call_id, const rpc::ResponseHeader& header,
 }
 
 // Sends a request whose response is ignored.
-void ask_beside(LockElectionServices::Output output, const Caller& caller, rpc::Request request) {
+void send_ignoring_response(LockElectionServices::Output output, const Caller& caller,
+                            rpc::Request request) {
   output.events.emplace_back(
       RpcRequest{.call_id = new_call_id(), .caller = caller, .request = std::move(request)});
 }
@@ -211,7 +212,8 @@ void LockElectionServices::on_txn(Output output, Recipe& recipe, const rpc::TxnR
     if (is_election(recipe.method) && own.value != recipe.request.value) {
       // A client that is already campaigning updates its value while it keeps waiting.
       const rpc::PutRequest put = put_of(recipe.key, recipe.request.value, recipe.request.lease);
-      ask_beside(output, recipe.caller, while_owned(recipe.key, recipe.revision, {put}));
+      send_ignoring_response(output, recipe.caller,
+                             while_owned(recipe.key, recipe.revision, {put}));
     }
   }
   if (owners.empty() || owners.front().create_revision == recipe.revision) {
@@ -312,10 +314,10 @@ bool LockElectionServices::cancel(Output output, CallId call_id) {
   unwatch(output, recipe);
   // A caller that stops waiting for a lock also gives up its place in the queue.
   if (!recipe.key.empty() && recipe.method == ExtraMethod::Lock) {
-    ask_beside(output, recipe.caller, delete_of(recipe.key));
+    send_ignoring_response(output, recipe.caller, delete_of(recipe.key));
   } else if (!recipe.key.empty() && is_election(recipe.method)) {
-    ask_beside(output, recipe.caller,
-               while_owned(recipe.key, recipe.revision, {delete_of(recipe.key)}));
+    send_ignoring_response(output, recipe.caller,
+                           while_owned(recipe.key, recipe.revision, {delete_of(recipe.key)}));
   }
   recipes_.erase(found);
   return true;

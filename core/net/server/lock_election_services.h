@@ -27,7 +27,7 @@ class LockElectionServices {
   void begin(Output output, const RecipeRequest& request);
   // Continues the recipe that made this call. Returns false if no recipe did.
   bool on_response(Output output, const client::ExternalClientResponse& client_response);
-  // Cancels the recipe of a caller that has left. Returns false if the ticket has no recipe.
+  // Cancels the recipe of a caller that has left. Returns false if the call has no recipe.
   bool cancel(Output output, CallId call_id);
 
   std::size_t size() const { return recipes_.size(); }
@@ -72,8 +72,8 @@ class LockElectionServices {
   void on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& response);
   void observe(Output output, Recipe& recipe);
 
-  std::map<CallId, Recipe> recipes_;         // by the caller's ticket
-  std::map<CallId, CallId> recipe_by_call_;  // maps an internal call to its caller's ticket
+  std::map<CallId, Recipe> recipes_;         // by the caller's call ID
+  std::map<CallId, CallId> recipe_by_call_;  // maps an internal call to its caller's call ID
 };
 
 }  // namespace orrery::net

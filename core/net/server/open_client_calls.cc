@@ -49,7 +49,7 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
 }
 
 CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::World& world) {
-  const bool is_new = !tickets_.contains(call.call_id);
+  const bool is_new = !client_by_call_.contains(call.call_id);
   if (is_new && is_learner(call.caller, world)) return fail(Errc::NotForLearner);
   if (is_new && lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
   const std::uint32_t client = client_for(call.call_id, call.caller, world);
@@ -71,7 +71,7 @@ CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::W
   own_.erase(cancelled.call_id);
   const std::uint32_t client = client_of(cancelled.call_id);
   if (client == 0) return std::nullopt;
-  tickets_.erase(cancelled.call_id);
+  client_by_call_.erase(cancelled.call_id);
   return sim::Submit{.client = client,
                      .command = client::ExternalClientCommand(
                          client::ExternalClientEnd{.ticket = cancelled.call_id})};
@@ -85,12 +85,12 @@ std::optional<client::ExternalClientResponse> CallTable::own_answer(const server
 }
 
 void CallTable::on_response(const client::ExternalClientResponse& response) {
-  if (response.is_last) tickets_.erase(response.ticket);
+  if (response.is_last) client_by_call_.erase(response.ticket);
 }
 
 std::uint32_t CallTable::client_of(CallId call_id) const {
-  const auto found = tickets_.find(call_id);
-  return found == tickets_.end() ? 0 : found->second;
+  const auto found = client_by_call_.find(call_id);
+  return found == client_by_call_.end() ? 0 : found->second;
 }
 
 std::uint32_t CallTable::client_for(CallId call_id, const Caller& caller, const sim::World& world) {
@@ -103,7 +103,7 @@ std::uint32_t CallTable::client_for(CallId call_id, const Caller& caller, const 
     if (caller.presence) connection.presence = caller.presence;
     has_newcomer_ = true;
   }
-  tickets_.emplace(call_id, connection.client);
+  client_by_call_.emplace(call_id, connection.client);
   return connection.client;
 }
 

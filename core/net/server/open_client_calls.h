@@ -36,11 +36,11 @@ class CallTable {
   // nothing for other packets.
   std::optional<client::ExternalClientResponse> own_answer(const server::Packet& packet);
 
-  std::size_t open() const { return tickets_.size(); }
+  std::size_t open() const { return client_by_call_.size(); }
   // Returns the client of an open call, or 0 if there is no such call.
   std::uint32_t client_of(CallId call_id) const;
   // Drops all open calls. Connections keep their client names.
-  void forget_calls() { tickets_.clear(), own_.clear(); }
+  void forget_calls() { client_by_call_.clear(), own_.clear(); }
 
  private:
   struct Connection {
@@ -56,9 +56,9 @@ class CallTable {
   MaybeAction on(const RpcCancelled& cancelled, const sim::World& world);
   std::uint32_t client_for(CallId call_id, const Caller& caller, const sim::World& world);
 
-  std::map<std::string, Connection> connections_;  // by the transport's name
-  std::map<CallId, std::uint32_t> tickets_;        // maps each ticket to its client
-  std::set<CallId> own_;                           // calls that members make themselves
+  std::map<std::string, Connection> connections_;   // by the transport's name
+  std::map<CallId, std::uint32_t> client_by_call_;  // the open calls
+  std::set<CallId> own_;                            // calls that members make themselves
   std::uint32_t next_ = kFirstExternalClientId;
   bool has_newcomer_ = false;  // a connection was added since the last departures()
 };

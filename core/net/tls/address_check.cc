@@ -54,7 +54,7 @@ std::string written_host(const addrinfo& address, int flags) {
   return failed == 0 ? out.data() : "";
 }
 
-// "*.example.com" is for all below it.
+// A wildcard such as "*.example.com" matches subdomains at any depth.
 bool is_name_for(const std::string& name, const std::string& host) {
   return name.starts_with("*.") ? host.ends_with(name.substr(1)) : name == host;
 }

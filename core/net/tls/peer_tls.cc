@@ -42,7 +42,7 @@ PeerTls::PeerTls(PeerTlsOptions options) : options_(std::move(options)) {
   calling_.options.flags += "client-";
 }
 
-// While renewed files are no good the ones before count on.
+// Reloads the certificate files if they have changed. If the new ones are invalid, the previous context is kept.
 Result<void> PeerTls::renew(Kept& kept) {
   std::string now = state_of_files(kept.options);
   if (kept.context != nullptr && now == kept.files) return {};

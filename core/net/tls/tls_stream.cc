@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t kRecord = 16'384;  // the most that goes out as one
 
-// -- the socket, as OpenSSL wants it. Its own kind would raise SIGPIPE where the other side is gone.
+// -- a BIO for the socket. OpenSSL's own socket BIO would raise SIGPIPE if the peer has closed the connection.
 
 int socket_of(BIO* bio) {
   return static_cast<int>(reinterpret_cast<std::intptr_t>(::BIO_get_data(bio)));
@@ -74,7 +74,7 @@ void expect_host(SSL* ssl, std::string host) {
   ::SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, host.data());
 }
 
-// Why the last call has failed, in Go's words. What the other side has sent as an alert is its word.
+// Describes why the last OpenSSL call failed, in Go's wording. An alert from the peer takes precedence.
 std::string why_failed(const SSL* ssl) {
   const unsigned long error = ::ERR_peek_last_error();
   const int alert = ERR_GET_REASON(error) - SSL_AD_REASON_OFFSET;

@@ -19,7 +19,7 @@ constexpr std::size_t kPiece = 16'384;
 constexpr std::size_t kMaxTlsConnections = 1'024;
 constexpr auto kHandshakeTime = std::chrono::seconds(10);
 
-// Takes what `receive` gives until there is no more for now, or enough.
+// Reads until `receive` would block, the input ends or the buffer is full.
 template <class Receive>
 void read_all(std::string& to, bool& is_over, Receive receive) {
   std::array<char, kPiece> piece{};
@@ -31,7 +31,7 @@ void read_all(std::string& to, bool& is_over, Receive receive) {
   }
 }
 
-// Gives away what `send` takes. Who takes nothing any more gets nothing.
+// Writes until `send` would block. If the receiver has closed, the rest is discarded.
 template <class Send>
 void write_all(std::string& from, bool& is_over, Send send) {
   while (!from.empty()) {

@@ -27,7 +27,7 @@ constexpr std::string_view kFilePrefix = "unix:";
 constexpr auto kSniffTime = std::chrono::seconds(10);
 constexpr std::size_t kMaxUndecided = 1'024;
 
-// Has not said enough yet.
+// A connection that has not yet sent enough bytes to detect its protocol.
 struct Undecided {
   platform::Descriptor socket;
   Clock::time_point since;
@@ -89,7 +89,7 @@ void set_low_water(int descriptor, int bytes) {
   ::setsockopt(descriptor, SOL_SOCKET, SO_RCVLOWAT, &bytes, sizeof bytes);
 }
 
-// The system gives away the lowest number that is free.
+// Keeps some descriptors in reserve. The kernel assigns the lowest free number, so a duplicate shows how many are used.
 bool has_capacity_for_clients(int listener) {
   constexpr rlim_t kReserved = 150;
   rlimit limit{};

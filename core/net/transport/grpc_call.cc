@@ -18,7 +18,7 @@ namespace {
 using rpc::Method;
 using rpc::Streaming;
 
-// Above a request's own limit; etcd: grpcOverheadBytes.
+// How far a gRPC message may exceed the request size limit (etcd: grpcOverheadBytes).
 constexpr std::size_t kOverhead = 524'288;
 constexpr std::size_t kMaxHeaderBytes = 65'536;  // names and values of one call
 constexpr std::uint64_t kCreditUnit = 16'384;    // bytes taken that are reported together
@@ -45,8 +45,8 @@ server::Version first_with(const Method& method) {
   return is_newer ? server::Version::V3_5 : server::Version::V3_4;
 }
 
-// Nothing is proposed for it.
-bool only_looks(const Method& method) {
+// Whether the call is treated as a read when its deadline passes. Any other may still take effect.
+bool is_read_method(const Method& method) {
   return method.path == "/etcdserverpb.KV/Range" ||
          method.path == "/etcdserverpb.Lease/LeaseTimeToLive" ||
          method.path == "/etcdserverpb.Lease/LeaseLeases" ||
@@ -54,7 +54,7 @@ bool only_looks(const Method& method) {
          method.path.starts_with("/etcdserverpb.Maintenance/");
 }
 
-// "20S", "1500m". None = it is no such word.
+// Parses a grpc-timeout header such as "20S" or "1500m". Returns nothing if it is malformed.
 std::optional<std::chrono::nanoseconds> parse_timeout(std::string_view word) {
   constexpr std::size_t kMaxDigits = 8;
   if (word.size() < 2 || word.size() > kMaxDigits + 1) return std::nullopt;
@@ -93,7 +93,7 @@ void GrpcCall::header(std::string_view name, std::string_view value) {
   if (name == "client-api-version" && is_version_word(value)) api_version_ = value;
 }
 
-// True = it ends here.
+// Returns true if the headers are rejected, which ends the call.
 bool GrpcCall::reject_headers() {
   if (header_bytes_ > kMaxHeaderBytes) http_status_ = "431";
   if (!content_type_.starts_with("application/grpc")) http_status_ = "415";
@@ -136,7 +136,7 @@ void GrpcCall::set_deadline(HostTime now) {
   if (!timeout) {
     return finish({GrpcCode::Internal, text("malformed grpc-timeout: {}", quoted(timeout_))});
   }
-  // A longer one is none.
+  // A timeout this long is treated as no deadline.
   if (*timeout > std::chrono::hours(1'000)) return;
   // Reject a call whose deadline has already passed.
   if (*timeout <= std::chrono::nanoseconds(0)) return on_deadline();
@@ -150,7 +150,7 @@ void GrpcCall::forget_deadline() {
 }
 
 void GrpcCall::on_deadline() {
-  const bool may_write = method_ != nullptr && is(Streaming::Unary) && !only_looks(*method_);
+  const bool may_write = method_ != nullptr && is(Streaming::Unary) && !is_read_method(*method_);
   if (may_write) return finish(status_of(fail(Errc::Timeout).value()));
   finish({GrpcCode::DeadlineExceeded, "context deadline exceeded"});
 }
@@ -330,7 +330,7 @@ void GrpcCall::count_time() {
                    .response_bytes = response_bytes_});
 }
 
-// Once the queue is empty.
+// Ends the call. The status is sent after the responses that are already queued.
 void GrpcCall::end_with(GrpcStatus status) {
   finished_ = true;
   count_time();

@@ -31,7 +31,7 @@ nghttp2_nv field(std::string_view name, std::string_view value) {
           .flags = NGHTTP2_NV_FLAG_NONE};
 }
 
-// gRPC's percent-encoding of words in a header.
+// Percent-encodes a header value, as gRPC does for status messages.
 std::string encode_header_value(std::string_view text) {
   return percent_encoded(text, [](char one) { return one >= ' ' && one <= '~' && one != '%'; });
 }
@@ -164,7 +164,7 @@ GrpcConnection::GrpcConnection(GrpcServerState& server, std::uint32_t member, st
   const std::unique_ptr<nghttp2_option, void (*)(nghttp2_option*)> option(raw, nghttp2_option_del);
   nghttp2_option_set_no_auto_window_update(raw, 1);
   nghttp2_option_set_no_closed_streams(raw, 1);
-  // nghttp2 would refuse what etcdctl calls a server whose endpoint has a scheme: ":authority http://127.0.0.1:2379".
+  // For an endpoint with a scheme, etcdctl sends ":authority http://127.0.0.1:2379", which nghttp2 would reject.
   nghttp2_option_set_no_http_messaging(raw, 1);
   // Let a client reset any number of streams, as grpc-go does. nghttp2 would disconnect it after a thousand.
   constexpr auto kAny = std::numeric_limits<std::uint32_t>::max();
@@ -194,7 +194,7 @@ bool GrpcConnection::receive(std::string_view bytes, HostTime now) {
   return true;
 }
 
-// The connection's credit is given at once; a stream's when its call has read.
+// Connection-level flow-control credit is returned at once, and a stream's only when its call has read the bytes.
 void GrpcConnection::on_data(std::int32_t number, std::string_view bytes) {
   nghttp2_session_consume_connection(session_, bytes.size());
   const auto found = streams_.find(number);
@@ -230,7 +230,7 @@ void GrpcConnection::on_output(std::int32_t number) {
   nghttp2_session_resume_data(session_, number);
 }
 
-// The first that there is to say.
+// Starts the response, once the call has an HTTP error, a message or a final status to send.
 void GrpcConnection::answer(std::int32_t number, Stream& stream) {
   const GrpcCall& call = *stream.call;
   if (!call.http_status().empty()) {

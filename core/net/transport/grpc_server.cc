@@ -178,7 +178,7 @@ void GrpcServer::Impl::end_silent(HostTime now) {
   for (auto& [id, socket] : sockets) mark(id, *socket);
 }
 
-// Until a call's deadline, or a look at silent connections, at the latest.
+// Waits for I/O, but no longer than until the next call deadline or the next check for idle connections.
 std::span<const platform::Poller::Ready> GrpcServer::Impl::wait(Nanos timeout) {
   auto longest = std::chrono::nanoseconds(timeout.value());
   {

@@ -15,7 +15,7 @@ namespace orrery::net {
 namespace {
 
 constexpr std::size_t kBodyFactor = 4;  // base64 in base64 is less
-constexpr auto kSilence = std::chrono::seconds(10);
+constexpr auto kRequestIdleTimeout = std::chrono::seconds(10);
 constexpr std::string_view kJson = "application/json";
 
 // from: grpc-gateway runtime/errors.go (HTTPStatusFromCode) of 1.6 (Debian's etcd 3.4), 1.16 (3.5) and 2.26 (3.6)
@@ -66,7 +66,7 @@ bool JsonConnection::receive(std::string_view bytes, HostTime now) {
 bool JsonConnection::has_timed_out(HostTime now) {
   if (!last_received_) last_received_ = now;
   const bool is_waiting = phase_ == Phase::Body && (has_request_ || !has_capacity_);
-  return phase_ != Phase::Answer && !is_waiting && now - *last_received_ > kSilence;
+  return phase_ != Phase::Answer && !is_waiting && now - *last_received_ > kRequestIdleTimeout;
 }
 
 void JsonConnection::read_head(HostTime now) {
@@ -162,7 +162,7 @@ void JsonConnection::refuse(HttpResponse response) {
   phase_ = Phase::Over;
 }
 
-// Behind the first request of a stream, what is none ends the requests, and the answers go on.
+// Handles malformed input. After a stream's first request, it only ends the requests, and the responses continue.
 void JsonConnection::reject(const std::string& what) {
   phase_ = Phase::Answer;
   if (is_stream_of_requests()) return call_->end_of_requests();

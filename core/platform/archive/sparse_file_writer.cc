@@ -15,7 +15,7 @@ namespace orrery::platform {
 namespace {
 
 constexpr std::size_t kHole = 4096;
-// Room is looked for once for so many bytes.
+// Free space is checked once per this many bytes.
 constexpr std::uint64_t kSpaceCheckBytes = 64'000'000;
 // Callers walk the extracted folders recursively.
 constexpr std::size_t kDeepestEntry = 100;

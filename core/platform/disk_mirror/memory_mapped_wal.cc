@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::size_t kAtOnce = 256;  // blocks: a megabyte
 // Blocks at the end that stay in memory: a restart writes again what a crash has torn, which is one record at most.
-constexpr std::size_t kEnd = 512;
+constexpr std::size_t kTailBlocksInMemory = 512;
 
 void move_blocks(const Descriptor& file, const disk::Content& content, std::size_t first) {
   constexpr std::size_t kBytes = kAtOnce * disk::kBlockBytes;
@@ -31,7 +31,7 @@ void move_blocks(const Descriptor& file, const disk::Content& content, std::size
 void MemoryMappedWal::follow(const Descriptor& file, const std::string& path,
                              const disk::Content& content) {
   std::size_t& moved = moved_[path];
-  while (content.blocks().size() >= moved + kAtOnce + kEnd) {
+  while (content.blocks().size() >= moved + kAtOnce + kTailBlocksInMemory) {
     move_blocks(file, content, moved);
     moved += kAtOnce;
   }

@@ -20,7 +20,7 @@ class Child {
   static constexpr int kNoWall = 126;
   static constexpr int kNoProgram = 127;
 
-  // words[0] is looked up in PATH. `prepare` runs in the new process, must not allocate, and returns false if the
+  // argv[0] is looked up in PATH. `prepare` runs in the new process, must not allocate, and returns false if the
   // sandbox could not be set up.
   static Result<Child> start(const std::vector<std::string>& argv,
                              const std::function<bool()>& prepare);

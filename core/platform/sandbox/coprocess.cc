@@ -16,11 +16,11 @@
 namespace orrery::platform {
 namespace {
 
-// How much of its standard error is kept.
-constexpr std::size_t kBeside = std::size_t{64} * 1024;
+// How much of the program's standard error is kept.
+constexpr std::size_t kMaxStderrBytes = std::size_t{64} * 1024;
 constexpr int kPollMs = 20;
 
-// False = there will be nothing more.
+// Appends the available bytes to `out`. Returns false at the end of the input or on an error.
 bool read_more(const Descriptor& from, std::string& out) {
   std::array<char, std::size_t{16} * 1024> bytes{};
   for (;;) {
@@ -41,7 +41,7 @@ void write_what_fits(const Descriptor& to, std::string_view& lines) {
 
 void read_standard_error(Descriptor& from, std::string& out) {
   if (!read_more(from, out)) from.close();
-  if (out.size() > 2 * kBeside) out.erase(0, out.size() - kBeside);
+  if (out.size() > 2 * kMaxStderrBytes) out.erase(0, out.size() - kMaxStderrBytes);
 }
 
 // Measures the time since a program's last answer against its limits. units: ms
@@ -143,7 +143,7 @@ Coprocess::Answers Coprocess::ended(Answers out, ProcessEnd how, int status) {
   }
   process_.end();
   (void)read_more(beside_, out.beside);
-  if (out.beside.size() > kBeside) out.beside.erase(0, out.beside.size() - kBeside);
+  if (out.beside.size() > kMaxStderrBytes) out.beside.erase(0, out.beside.size() - kMaxStderrBytes);
   return out;
 }
 

@@ -33,7 +33,7 @@ class Coprocess {
     int status = 0;                       // if it has ended, the exit status or the signal
   };
 
-  // words[0] is looked up in PATH.
+  // argv[0] is looked up in PATH.
   static Result<Coprocess> start(const std::vector<std::string>& argv, const Limits& limits);
 
   // Sends `count` complete lines, and waits for one reply to each. requires: the program has not ended

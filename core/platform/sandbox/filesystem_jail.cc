@@ -57,7 +57,8 @@ constexpr std::uint64_t kReads = linux_abi::kReadFile | linux_abi::kReadDirector
 constexpr std::uint64_t kWrites = linux_abi::kWriteFile | linux_abi::kRemoveDirectory |
                                   linux_abi::kRemoveFile | linux_abi::kMakeDirectory |
                                   linux_abi::kMakeFile;
-// Allowed nowhere: to make links, sockets and devices; and to start a program, but from where it is named.
+// The rights that even the writable folder lacks: creating symbolic links, sockets, pipes and devices, and executing.
+// Only the `runnable` paths may be executed.
 constexpr std::uint64_t kNever = linux_abi::kExecute | linux_abi::kMakeCharacterDevice |
                                  linux_abi::kMakeSocket | linux_abi::kMakeFifo |
                                  linux_abi::kMakeBlockDevice | linux_abi::kMakeSymlink;
@@ -96,25 +97,25 @@ int landlock_abi() {
   return static_cast<int>(std::max(abi, 0L));
 }
 
-Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi) {
+Result<Descriptor> rules_for(const SandboxPaths& paths, int abi) {
   if (abi == 0) return fail(Errc::Unsupported, kNoLandlock);
   const linux_abi::LandlockRuleset restricted = restricted_by(abi);
   Descriptor rules(static_cast<int>(
       ::syscall(linux_abi::kLandlockCreateRuleset, &restricted, sizeof(restricted), 0)));
   bool is_done = rules.is_open();
-  if (!rooms.own.empty()) {
+  if (!paths.own.empty()) {
     const std::uint64_t all =
         restricted.files & (kReads | kWrites | linux_abi::kRefer | linux_abi::kTruncate);
     is_done =
-        is_done && allow(rules.number(), rooms.own, all) && allow(rules.number(), "/dev/null", all);
+        is_done && allow(rules.number(), paths.own, all) && allow(rules.number(), "/dev/null", all);
   }
-  for (const std::string& path : rooms.readable) {
+  for (const std::string& path : paths.readable) {
     is_done = is_done && allow(rules.number(), path, kReads);
   }
-  for (const std::string& path : rooms.runnable) {
+  for (const std::string& path : paths.runnable) {
     is_done = is_done && allow(rules.number(), path, kReads | linux_abi::kExecute);
   }
-  if (!is_done) return failed("keep a program within", rooms.own);
+  if (!is_done) return failed("keep a program within", paths.own);
   return rules;
 }
 
@@ -129,7 +130,7 @@ int landlock_abi() {
   return 0;
 }
 
-Result<Descriptor> rules_for(const SandboxPaths& /*rooms*/, int /*abi*/) {
+Result<Descriptor> rules_for(const SandboxPaths& /*paths*/, int /*abi*/) {
   return fail(Errc::Unsupported, kNoLandlock);
 }
 
@@ -152,22 +153,22 @@ Result<void> check_confinement() {
                   "--allow-unconfined` or set ORRERY_ALLOW_UNCONFINED=1");
 }
 
-Result<Descriptor> rules_or_none(const SandboxPaths& rooms) {
-  if (rooms.is_anywhere()) return Descriptor();
+Result<Descriptor> rules_or_none(const SandboxPaths& paths) {
+  if (paths.is_anywhere()) return Descriptor();
   if (const auto checked = check_confinement(); !checked) return fail(checked.error());
   if (landlock_abi() == 0) return Descriptor();
-  return rules_for(rooms);
+  return rules_for(paths);
 }
 
-Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work) {
-  const auto rules = rules_or_none(rooms);
+Result<void> do_within(const SandboxPaths& paths, const std::function<void()>& work) {
+  const auto rules = rules_or_none(paths);
   if (!rules) return fail(rules.error());
   bool is_within = true;
   std::thread([&] {
     is_within = !rules->is_open() || enter(rules->number());
     if (is_within) work();
   }).join();
-  return is_within ? Result<void>() : failed("keep a program within", rooms.own);
+  return is_within ? Result<void>() : failed("keep a program within", paths.own);
 }
 
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable) {

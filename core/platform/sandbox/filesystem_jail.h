@@ -32,16 +32,16 @@ void allow_unconfined();
 Result<void> check_confinement();
 
 // Returns a descriptor of the rules, for enter(). They restrict all that this version of Landlock can.
-Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi = landlock_abi());
+Result<Descriptor> rules_for(const SandboxPaths& paths, int abi = landlock_abi());
 // The same, but the descriptor is closed if no paths are given, or if there is no Landlock and the user accepts that.
-Result<Descriptor> rules_or_none(const SandboxPaths& rooms);
+Result<Descriptor> rules_or_none(const SandboxPaths& paths);
 // Permanently restricts the calling thread and its descendants to the allowed paths, without allocating. Returns
 // false on failure.
 bool enter(int rules);
 
 // Runs the work on a separate thread that is restricted to the paths. The caller stays unrestricted. If the
 // restriction fails, the work is not run.
-Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work);
+Result<void> do_within(const SandboxPaths& paths, const std::function<void()>& work);
 
 // Permanently lets the process write only in `own`, and read only there and in `readable`. Fails without Landlock.
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable);

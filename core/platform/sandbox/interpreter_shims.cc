@@ -41,7 +41,7 @@ bool is_shim(std::string_view file) {
 }
 
 // The interpreter is a trusted system program, and may be slow on a busy machine.
-constexpr Limits kPatient{.cpu_ms = 20'000, .idle_ms = 60'000};
+constexpr Limits kShimLimits{.cpu_ms = 20'000, .idle_ms = 60'000};
 
 Result<Ended> ask_shim(const std::string& file, const Question& question,
                        const std::string& directory) {
@@ -53,7 +53,7 @@ Result<Ended> ask_shim(const std::string& file, const Question& question,
   return run_limited({"/bin/sh", "-c", R"(cd -- "$0" && exec /usr/bin/env "$@")", directory,
                       "TMPDIR=" + scratch.folder(), file, std::string(question.flag),
                       std::string(question.argument)},
-                     kPatient, paths);
+                     kShimLimits, paths);
 }
 
 }  // namespace

@@ -114,7 +114,7 @@ class Watch {
 };
 
 Result<Ended> run(const std::vector<std::string>& argv, const Limits& limits,
-                  const SandboxPaths& rooms, bool is_sandboxed) {
+                  const SandboxPaths& paths, bool is_sandboxed) {
   Pipe printed(O_CLOEXEC);
   Pipe report_pipe(O_CLOEXEC);
   if (!printed.to.is_open() || !report_pipe.to.is_open())
@@ -122,7 +122,7 @@ Result<Ended> run(const std::vector<std::string>& argv, const Limits& limits,
   using Policy = SyscallFilter::Policy;
   auto filter = SyscallFilter::of(is_sandboxed ? Policy::SingleThreaded : Policy::Build);
   if (!filter) return fail(filter.error());
-  const auto rules = rules_or_none(rooms);
+  const auto rules = rules_or_none(paths);
   if (!rules) return fail(rules.error());
   auto process = Child::start(argv, [&] {
     // Without a terminal of its own, and with all that it starts in one group.
@@ -165,14 +165,14 @@ void make_files_executable(const std::string& folder) {
 }  // namespace
 
 Result<Ended> run_sandboxed(const std::vector<std::string>& argv, const Limits& limits,
-                            const SandboxPaths& rooms) {
-  return run(argv, limits, rooms, true);
+                            const SandboxPaths& paths) {
+  return run(argv, limits, paths, true);
 }
 
 Result<Ended> run_limited(const std::vector<std::string>& argv, const Limits& limits,
-                          const SandboxPaths& rooms) {
-  auto ended = run(argv, limits, rooms, false);
-  if (!rooms.own.empty()) make_files_executable(rooms.own);
+                          const SandboxPaths& paths) {
+  auto ended = run(argv, limits, paths, false);
+  if (!paths.own.empty()) make_files_executable(paths.own);
   return ended;
 }
 
@@ -181,7 +181,7 @@ Result<int> run_at_terminal(const std::vector<std::string>& argv) {
   if (!filter) return fail(filter.error());
   auto process = Child::start(argv, [&] { return filter->install(); });
   if (!process) return fail(process.error());
-  // Ctrl-C is for the one at the prompt.
+  // Ctrl-C is meant for the child, which has the terminal.
   const auto before = ::signal(SIGINT, SIG_IGN);
   const int status = process->wait();
   ::signal(SIGINT, before);

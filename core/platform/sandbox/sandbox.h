@@ -36,14 +36,14 @@ struct Ended {
   std::string report;   // its report on the descriptor kTells (seccomp_filter.h)
 };
 
-// Runs words[0], looked up in PATH, until it exits or exceeds a limit. If paths are given, the program can reach no
+// Runs argv[0], looked up in PATH, until it exits or exceeds a limit. If paths are given, the program can reach no
 // other files. Fails if it cannot be started, or cannot be confined (see check_confinement).
 Result<Ended> run_sandboxed(const std::vector<std::string>& argv, const Limits& limits,
-                            const SandboxPaths& rooms = {});
+                            const SandboxPaths& paths = {});
 // The same for a compiler or another build step, which may write files and start processes. Its chmod has no effect, so
 // the files in its own directory are made executable afterward.
 Result<Ended> run_limited(const std::vector<std::string>& argv, const Limits& limits,
-                          const SandboxPaths& rooms = {});
+                          const SandboxPaths& paths = {});
 // Runs the program attached to the terminal, under a read-only seccomp filter, and returns its exit status.
 Result<int> run_at_terminal(const std::vector<std::string>& argv);
 

@@ -28,8 +28,8 @@ void add_delete(const rpc::DeleteRangeRequest& request, std::int64_t deleted, st
   out.push_back(event);
 }
 
-// Of a request, or of a part of a transaction. An inner transaction's header is not filled: all of it happens at the
-// outer one's revision.
+// Adds the events of a request or of a transaction's operation. A nested transaction's header is empty, so `revision`
+// is that of the outermost one.
 template <class RequestType, class Answer>
 void add_events(const RequestType& request, const Answer& answer, std::int64_t revision,
                 Events& out) {

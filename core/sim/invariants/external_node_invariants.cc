@@ -53,7 +53,7 @@ void take_answer(linearizability::Operation& out, const rpc::Response& response)
   if (const auto* txn = get_if<rpc::TxnResponse>(&response)) out.swapped = txn->succeeded;
 }
 
-// Only their order counts; what was asked at the moment of an answer was asked before it.
+// Replaces times with their ranks. At equal times invocations precede responses, so the operations count as concurrent.
 void number_moments(std::vector<linearizability::Operation>& operations,
                     const std::vector<const client::Call*>& calls) {
   struct Moment {
@@ -158,7 +158,7 @@ Violations order_of_answers(const sim::World& world) {
     for (const auto& [number, call] : client->calls()) {
       auto operation = is_refused(call) ? std::nullopt : operation_in(call.request);
       const bool is_known = call.answer && !call.answer->error;
-      // A question without an answer has changed nothing.
+      // A read without a response constrains nothing.
       if (!operation || (!is_known && operation->kind == Kind::Read)) continue;
       operation->process = no;
       operation->moments = linearizability::Moments::Events;

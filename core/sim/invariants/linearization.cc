@@ -9,7 +9,7 @@
 namespace orrery::invariants {
 namespace {
 
-// Of a response, or of a part of a transaction's.
+// Whether a response, or the response to a transaction's operation, shows that the store was changed.
 template <class Answer>
 bool wrote(const Answer& answer) {
   if (const auto* erased = get_if<rpc::DeleteRangeResponse>(&answer)) return erased->deleted > 0;

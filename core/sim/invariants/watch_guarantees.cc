@@ -142,7 +142,7 @@ Violations watch_reliable(const WatchRecord& watch, const WatchHistory& history)
   for (const Event& event : expected_events(watch, history, last)) {
     if (event.kv.mod_revision >= first) between.push_back(event);
   }
-  // Of the last revision a fragment may still be under way.
+  // The rest of a fragmented response may still be in flight, so its revision is not checked.
   if (!watch.responses.empty() && watch.responses.back().fragment) {
     std::erase_if(between, [&](const Event& event) { return event.kv.mod_revision == last; });
   }

@@ -15,9 +15,9 @@ namespace {
 constexpr std::int64_t kOfNoWatch = -1;
 
 // Reads a transcript front to back. The n-th `created` answers the n-th create request.
-class Cutter {
+class TranscriptSplitter {
  public:
-  explicit Cutter(std::string stream_name) : stream_name_(std::move(stream_name)) {}
+  explicit TranscriptSplitter(std::string stream_name) : stream_name_(std::move(stream_name)) {}
 
   void take(const rpc::WatchRequest& request) {
     if (const auto* create = get_if<rpc::WatchCreateRequest>(&request)) {
@@ -53,7 +53,7 @@ class Cutter {
     record.name = text("{}/{}", stream_name_, response.watch_id);
     record.created = response;
     record.too_early = std::exchange(early_[response.watch_id], {});
-    // Sent before the client knew the id: it may have been read after the creation.
+    // A cancel that was sent before the client knew the ID may have reached the server after the creation.
     if (early_cancels_.contains(response.watch_id)) record.cancel_sent = 0;
     open_[response.watch_id] = records_.size();
     past_.erase(response.watch_id);
@@ -70,7 +70,7 @@ class Cutter {
     if (!record.cancel_sent) record.cancel_sent = record.responses.size();
   }
 
-  // Progress may be an answer given when the server had read a cancel already.
+  // A stream-wide progress notification skips watches with a pending cancel, which the server may have processed.
   void take_for_all(const rpc::WatchResponse& response) {
     for (const auto& [id, place] : open_) {
       if (!records_[place].cancel_sent) records_[place].responses.push_back(response);
@@ -107,11 +107,11 @@ bool in_range(const rpc::WatchCreateRequest& request, BytesView key) {
 }  // namespace
 
 std::vector<WatchRecord> watches_of(const Transcript& transcript, const std::string& stream_name) {
-  Cutter cutter(stream_name);
+  TranscriptSplitter splitter(stream_name);
   for (const Exchange& exchange : transcript) {
-    visit([&](const auto& message) { cutter.take(message); }, exchange);
+    visit([&](const auto& message) { splitter.take(message); }, exchange);
   }
-  return std::move(cutter).records();
+  return std::move(splitter).records();
 }
 
 bool wants(const rpc::WatchCreateRequest& request, const mvccpb::Event& event) {

@@ -39,7 +39,7 @@ std::vector<mvccpb::Event> events_of(const Member& member, std::int64_t from) {
 }
 
 // How many revisions are read at once: a store may be larger than the memory.
-constexpr std::int64_t kStretch = 50;
+constexpr std::int64_t kRevisionsPerRead = 50;
 
 RevisionChain chain_of(const Member& member) {
   RevisionChain chain;
@@ -48,9 +48,9 @@ RevisionChain chain_of(const Member& member) {
   const std::int64_t last = memory.store.current_revision();
   if (compacted > 1) chain.begin_at(compacted, 0);
   for (std::int64_t from = std::max<std::int64_t>(compacted + 1, 1); from <= last;
-       from += kStretch) {
+       from += kRevisionsPerRead) {
     const auto events =
-        memory.store.events_in(memory.backend, from, std::min(from + kStretch, last + 1));
+        memory.store.events_in(memory.backend, from, std::min(from + kRevisionsPerRead, last + 1));
     if (!events) break;
     for (std::size_t i = 0; i < events->size();) {
       std::size_t end = i;
@@ -146,7 +146,7 @@ std::int64_t revision_of(const rpc::Response& response) {
   return header == nullptr ? 0 : header->revision;
 }
 
-// A recovery may take back what clients were told before it.
+// Disaster recovery may lose acknowledged writes, so only the calls that began after it are checked.
 bool still_counts(const World& world, const client::Call& call) {
   return !world.recovery() || call.invoked > world.recovery()->time;
 }
@@ -362,7 +362,8 @@ void WorldChecks::remember(const Member& member) {
   // --bump-revision may have skipped billions of revisions, and has marked them compacted.
   const std::int64_t skipped = recovery_ ? memory.store.compact_revision() : 0;
   while (known_revision_ < revision) {
-    const std::int64_t last = std::min(std::max(known_revision_ + kStretch, skipped), revision);
+    const std::int64_t last =
+        std::min(std::max(known_revision_ + kRevisionsPerRead, skipped), revision);
     const auto events = memory.store.events_in(memory.backend, known_revision_ + 1, last + 1);
     if (events) {
       for (const mvccpb::Event& event : *events) history_.push_back(remembered(event));

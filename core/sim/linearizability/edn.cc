@@ -23,7 +23,7 @@ char lower(char c) {
   return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
-// Tables make 3.0 of 3 where a column has gaps.
+// Data analysis tools export the integer 3 as 3.0 if its column has missing values.
 std::string_view without_zero_fraction(std::string_view word) {
   const std::size_t point = word.find('.');
   if (point == 0 || point == std::string_view::npos) return word;
@@ -33,8 +33,8 @@ std::string_view without_zero_fraction(std::string_view word) {
   return is_number && is_whole ? whole : word;
 }
 
-// uNNNN at the front; nothing = it is none.
-std::optional<std::uint32_t> numbered_letter(std::string_view text) {
+// Parses a leading uNNNN escape. Returns nothing if there is none.
+std::optional<std::uint32_t> unicode_escape(std::string_view text) {
   if (text.size() < 5 || text[0] != 'u') return std::nullopt;
   return whole_number<std::uint32_t>(text.substr(1, 4), 16);
 }
@@ -43,15 +43,15 @@ std::optional<std::uint32_t> numbered_letter(std::string_view text) {
 std::size_t append_escaped(std::string& out, std::string_view name) {
   constexpr std::string_view kNames = "ntrbf";
   constexpr std::string_view kMeant = "\n\t\r\b\f";
-  auto letter = numbered_letter(name);
+  auto letter = unicode_escape(name);
   if (!letter) {
     const std::size_t known = kNames.find(name[0]);
     out += known == std::string_view::npos ? name[0] : kMeant[known];
     return 1;
   }
-  // Beyond 16 bits a letter has two halves.
+  // A code point above U+FFFF is written as a UTF-16 surrogate pair.
   const bool is_half = *letter >= 0xd800 && *letter < 0xdc00 && name.substr(5).starts_with('\\');
-  const auto other = is_half ? numbered_letter(name.substr(6)) : std::nullopt;
+  const auto other = is_half ? unicode_escape(name.substr(6)) : std::nullopt;
   const bool is_whole = other && *other >= 0xdc00 && *other < 0xe000;
   append_utf8(out,
               is_whole ? 0x10000U + ((*letter - 0xd800U) << 10U) + (*other - 0xdc00U) : *letter);
@@ -178,7 +178,7 @@ Result<Edn> EdnReader::read_one(int depth) {
              .items = std::move(*items)};
 }
 
-// #{a set}, #_ what is left out, #a.tag and what it is of.
+// Reads a form that begins with '#': a set #{...}, a discarded form #_, or a tagged value.
 Result<Edn> EdnReader::read_marked(int depth) {
   take();
   if (at_ < text_.size() && text_[at_] == '{') {
@@ -204,7 +204,7 @@ Result<Edn> EdnReader::read_marked(int depth) {
 
 Edn EdnReader::read_word() {
   const std::size_t begin = at_;
-  // A letter, \( or \a, is one whatever it is.
+  // In a character literal such as \( or \a, the character after the backslash is never a delimiter.
   if (text_[at_] == '\\' && at_ + 1 < text_.size()) ++at_;
   do {
     ++at_;

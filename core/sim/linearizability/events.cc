@@ -33,7 +33,8 @@ std::string_view last_word(std::string_view text) {
   return blank == std::string_view::npos ? text : text.substr(blank + 1);
 }
 
-// "INFO  jepsen.util - ": the first logs have no reasons, and repeat the values of a swap that saw another one.
+// Recognizes Jepsen's earliest logs ("INFO  jepsen.util - "). They give no reason for a failure, and a compare-and-set
+// that found another value just repeats its arguments.
 bool is_early_log(std::string_view line) {
   constexpr std::string_view kLevel = "INFO";
   if (!line.starts_with(kLevel)) return false;
@@ -42,7 +43,7 @@ bool is_early_log(std::string_view line) {
   return line.starts_with("jepsen.util");
 }
 
-// 3 :invoke :read nil, behind whatever a log writes before it. A log has other lines, too, in anybody's words. Sets
+// Parses an event such as "3 :invoke :read nil" after any log prefix. Returns nothing for the log's other lines. Sets
 // `unread` to what follows the event's value.
 Result<std::optional<ClientEvent>> event_of_line(std::string_view line, std::string_view& unread) {
   for (std::size_t at = line.find(':'); at != std::string_view::npos; at = line.find(':', at + 1)) {

@@ -300,7 +300,7 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
   }
   const auto overview = look_through(file, bytes);
   if (!overview) return fail(overview.error());
-  // Where only faults were made, every client is content.
+  // A history that has only injected faults is valid, and trivially linearizable.
   const bool has_faults = bytes.find("nemesis") != std::string_view::npos;
   if (overview->events == 0 && !has_faults) {
     return fail(

@@ -55,7 +55,7 @@ void OrderSearch::list_events(std::size_t until) {
     const Operation& one = operations_[i];
     if (!is_in(one.invoked)) continue;
     const bool has_returned = is_in(one.returned);
-    // A read whose answer counts for nothing changes nothing.
+    // A read that has not returned within this prefix constrains nothing.
     if (one.kind == Kind::Read && !has_returned) continue;
     all.emplace_back(one.invoked, Event{.operation = i});
     if (has_returned) all.emplace_back(one.returned, Event{.operation = i, .is_return = true});
@@ -110,7 +110,7 @@ bool OrderSearch::is_known(std::size_t operation) const {
          (readings_.empty() || readings_[operation].is_answer_known);
 }
 
-bool OrderSearch::only_looks(std::size_t operation) const {
+bool OrderSearch::is_read_only(std::size_t operation) const {
   const Operation& one = operations_[operation];
   if (one.kind == Kind::Swap || one.if_version) return !one.swapped && is_known(operation);
   const auto is_read = [](const Operation& step) { return step.kind == Kind::Read; };
@@ -150,8 +150,8 @@ std::optional<std::size_t> OrderSearch::effect(const Operation& step, std::size_
   return is_counted && values_.version_of(out) != *step.version ? std::nullopt : std::optional(out);
 }
 
-// False = it can't be the next, and nothing has changed.
-bool OrderSearch::have_effect(std::size_t operation) {
+// Applies the operation. Returns false, and changes nothing, if its response is impossible in the current state.
+bool OrderSearch::try_apply(std::size_t operation) {
   const Operation& one = operations_[operation];
   const std::size_t changes = changes_.size();
   for (std::size_t i = 0; i < step_count(one); ++i) {
@@ -230,22 +230,22 @@ std::optional<std::size_t> OrderSearch::undo() {
   return std::nullopt;
 }
 
-// Whatever may come next, changes nothing and fits.
-void OrderSearch::have_looks() {
+// Linearizes every pending read-only operation that matches the current state. Doing so early never rules out an order.
+void OrderSearch::linearize_reads() {
   for (std::size_t at = events_.front().after; at != 0 && !events_[at].is_return;
        at = events_[at].after) {
     const std::size_t operation = events_[at].operation;
-    if (!only_looks(operation) || !have_effect(operation)) continue;
+    if (!is_read_only(operation) || !try_apply(operation)) continue;
     flip(operation);
     choose(at, changes_.size(), false);
   }
 }
 
-// False = it can't be next, or that was tried.
+// Linearizes this operation next. Returns false if it cannot be next, or if the resulting state was already explored.
 bool OrderSearch::try_next(std::size_t event) {
   const std::size_t operation = events_[event].operation;
   const std::size_t changes = changes_.size();
-  if (only_looks(operation) || waits_for_twin(operation) || !have_effect(operation)) return false;
+  if (is_read_only(operation) || waits_for_twin(operation) || !try_apply(operation)) return false;
   flip(operation);
   if (tried_.insert(now_)) {
     choose(event, changes, true);
@@ -272,7 +272,7 @@ bool OrderSearch::has_budget() {
 
 Order OrderSearch::find() {
   if (!has_budget()) return Order::NotKnown;
-  have_looks();
+  linearize_reads();
   for (std::size_t at = events_.front().after; returns_left_ > 0;) {
     if (++tries_ % kTriesBetweenLooks == 0 && !has_budget()) return Order::NotKnown;
     if (at == 0 || events_[at].is_return) {
@@ -280,7 +280,7 @@ Order OrderSearch::find() {
       if (!next) return Order::None;
       at = *next;
     } else if (try_next(at)) {
-      have_looks();
+      linearize_reads();
       at = events_.front().after;
     } else {
       at = events_[at].after;

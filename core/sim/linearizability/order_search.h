@@ -59,12 +59,12 @@ class OrderSearch {
   void find_twins();
   bool waits_for_twin(std::size_t operation) const;
   bool is_known(std::size_t operation) const;
-  bool only_looks(std::size_t operation) const;
+  bool is_read_only(std::size_t operation) const;
   bool is_ruled_out(std::size_t operation, std::size_t value) const;
   bool has_budget();
   std::optional<std::size_t> effect(const Operation& step, std::size_t value, bool is_known);
-  bool have_effect(std::size_t operation);
-  void have_looks();
+  bool try_apply(std::size_t operation);
+  void linearize_reads();
   void set(std::size_t key, std::size_t value);
   void take_back(std::size_t changes);
   void choose(std::size_t event, std::size_t changes, bool is_free);

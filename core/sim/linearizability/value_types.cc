@@ -13,7 +13,7 @@ std::optional<std::int64_t> number_of(const Edn& value) {
   return value.kind == Form::Word ? whole_number<std::int64_t>(value.text) : std::nullopt;
 }
 
-// What is asked of a pair: [key what] or [version what]; a swap has two values of its own.
+// Whether the value is [key value] or [version value]. For a compare-and-set, `value` is itself a pair.
 bool has_two_parts(const ClientEvent& event, const Edn& value) {
   if (!value.is_pair()) return false;
   return !is_swap(event) || value.items[1].is_pair();

@@ -106,7 +106,7 @@ rpc::RangeResponse answer(const rpc::RangeRequest& range, const Keys& keys, std:
     if (kvs.size() > max_count)
       kvs.erase(kvs.begin() + static_cast<std::ptrdiff_t>(max_count), kvs.end());
   };
-  // Without an order and a filter, the limit (and one more) cuts before the sort.
+  // As in etcd, without a sort order or a filter only limit + 1 keys are sorted. The extra one decides `more`.
   const bool cuts_first = limit > 0 && range.sort_order == rpc::SortOrder::None && !filters;
   if (cuts_first) cut_to(limit + 1);
   std::erase_if(kvs, [&](const KeyValue& kv) { return !passes(range, kv); });
@@ -142,7 +142,7 @@ Result<void> check_kept(const Keys& keys, const rpc::PutRequest& put) {
   return !keeps || keys.contains(put.key) ? Result<void>() : fail(Errc::KeyNotFound);
 }
 
-// An error here: the transaction itself has deleted what the put wants to keep. A member of etcd's panics.
+// Fails if the transaction has itself deleted the key whose value or lease the put keeps. etcd panics in that case.
 Result<rpc::PutResponse> run(Draft& draft, const rpc::PutRequest& put) {
   const Result<void> kept = check_kept(draft.keys, put);
   if (!kept) return fail(kept.error());

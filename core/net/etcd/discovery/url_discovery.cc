@@ -19,10 +19,10 @@ namespace orrery::etcd {
 namespace {
 
 constexpr std::string_view kConfiguration = "_config";
-constexpr auto kLeastPause = std::chrono::milliseconds(250);  // where a service doesn't let wait
+constexpr auto kLeastPause = std::chrono::milliseconds(250);  // if long polling is unsupported
 
 // The members registered so far, in order of arrival, and the expected cluster size.
-struct Roll {
+struct Registrations {
   std::size_t size = 0;
   std::vector<KeyService::Key> members;
 
@@ -33,7 +33,7 @@ struct Roll {
   }
 };
 
-Result<Roll> look_at(KeyService& service) {
+Result<Registrations> look_at(KeyService& service) {
   const auto found = service.get(text("{}/size", kConfiguration));
   if (!found) {
     const bool is_other = found.error().detail == KeyService::kNoService;
@@ -46,14 +46,14 @@ Result<Roll> look_at(KeyService& service) {
   if (!keys) return fail(keys.error());
   std::erase_if(*keys, [](const auto& one) { return one.name == kConfiguration; });
   std::ranges::sort(*keys, {}, &KeyService::Key::created);
-  return Roll{.size = *size, .members = std::move(*keys)};
+  return Registrations{.size = *size, .members = std::move(*keys)};
 }
 
-// One member's way to the others.
-class Meeting {
+// Registers one member with the discovery service and waits for the others.
+class UrlDiscovery {
  public:
-  Meeting(const JoiningMember& self, KeyService service,
-          const std::function<void(const DiscoveryLogLine& line)>& on_log)
+  UrlDiscovery(const JoiningMember& self, KeyService service,
+               const std::function<void(const DiscoveryLogLine& line)>& on_log)
       : self_(&self),
         service_(std::move(service)),
         on_log_(&on_log),
@@ -61,17 +61,18 @@ class Meeting {
                   quoted(self.url.substr(0, self.url.find('/', self.url.find("://") + 3))))) {}
 
   Result<std::vector<std::string>> join() {
-    if (const auto roll = look(); !roll) return fail(roll.error());
+    if (const auto registrations = look(); !registrations) return fail(registrations.error());
     if (const auto made = service_.create(self_->id, self_->member_urls); !made) {
       const bool is_there = made.error().detail.starts_with(KeyService::kIsThere);
       return no_place(is_there ? "discovery: found duplicate id" : made.error().detail);
     }
     for (;;) {
-      const auto roll = look();
-      if (!roll) return fail(roll.error());
-      log_members(*roll);
-      if (roll->members.size() >= roll->size) return member_entries(*roll);
-      if (const auto update = service_.wait(roll->last_change() + 1); !update) {
+      const auto registrations = look();
+      if (!registrations) return fail(registrations.error());
+      log_members(*registrations);
+      if (registrations->members.size() >= registrations->size)
+        return member_entries(*registrations);
+      if (const auto update = service_.wait(registrations->last_change() + 1); !update) {
         pause("error while waiting for peers", update.error());
       }
       std::this_thread::sleep_for(kLeastPause);
@@ -79,10 +80,11 @@ class Meeting {
   }
 
  private:
-  static std::vector<std::string> member_entries(const Roll& roll) {
+  static std::vector<std::string> member_entries(const Registrations& registrations) {
     std::vector<std::string> out;
-    out.reserve(roll.size);
-    for (std::size_t i = 0; i < roll.size; ++i) out.push_back(roll.members[i].value);
+    out.reserve(registrations.size);
+    for (std::size_t i = 0; i < registrations.size; ++i)
+      out.push_back(registrations.members[i].value);
     return out;
   }
 
@@ -98,37 +100,39 @@ class Meeting {
   }
 
   // Retries until the service responds. Fails with the service's last error, or if the cluster is full.
-  Result<Roll> look() {
+  Result<Registrations> look() {
     for (;;) {
-      auto roll = look_at(service_);
-      if (roll) {
-        const auto found = std::ranges::find(roll->members, self_->id, &KeyService::Key::name);
-        const auto place = static_cast<std::size_t>(found - roll->members.begin());
-        if (place >= roll->size) return no_place("discovery: cluster is full");
-        return roll;
+      auto registrations = look_at(service_);
+      if (registrations) {
+        const auto found =
+            std::ranges::find(registrations->members, self_->id, &KeyService::Key::name);
+        const auto place = static_cast<std::size_t>(found - registrations->members.begin());
+        if (place >= registrations->size) return no_place("discovery: cluster is full");
+        return registrations;
       }
-      if (roll.error().code != Errc::Unavailable) return no_place(roll.error().detail);
-      pause("failed to get from discovery server", roll.error());
+      if (registrations.error().code != Errc::Unavailable)
+        return no_place(registrations.error().detail);
+      pause("failed to get from discovery server", registrations.error());
     }
   }
 
-  void log_members(const Roll& roll) {
-    const std::size_t here = std::min(roll.members.size(), roll.size);
+  void log_members(const Registrations& registrations) {
+    const std::size_t here = std::min(registrations.members.size(), registrations.size);
     for (std::size_t i = 0; i < here; ++i) {
-      const std::string& name = roll.members[i].name;
+      const std::string& name = registrations.members[i].name;
       if (!known_.insert(name).second) continue;
       const std::string_view role = name == self_->id ? "self" : "peer";
       log(false, text("found {} from discovery server", role), text(R"(,"{}":"{}")", role, name),
           text("found {} {} in the cluster", role, name));
     }
     const std::string found = text(R"(,"found-peers":{})", here);
-    if (here == roll.size) {
+    if (here == registrations.size) {
       return log(false, "found all needed peers from discovery server", found,
                  text("found {} needed peer(s)", here));
     }
     log(false, "found peers from discovery server; waiting for more",
-        text(R"({},"needed-peers":{})", found, roll.size - here),
-        text("found {} peer(s), waiting for {} more", here, roll.size - here));
+        text(R"({},"needed-peers":{})", found, registrations.size - here),
+        text("found {} peer(s), waiting for {} more", here, registrations.size - here));
   }
 
   const JoiningMember* self_;
@@ -148,7 +152,7 @@ tl::unexpected<Error> no_place(std::string_view why) {
 Result<std::vector<std::string>> meet_others(
     const JoiningMember& self, const std::function<void(const DiscoveryLogLine& line)>& on_log) {
   auto service = KeyService::at(self.url, self.proxy);
-  return service ? Meeting(self, std::move(*service), on_log).join() : fail(service.error());
+  return service ? UrlDiscovery(self, std::move(*service), on_log).join() : fail(service.error());
 }
 
 }  // namespace orrery::etcd

@@ -294,15 +294,15 @@ std::vector<EtcdFlag> base_flags(EtcdOptions& to) {
   return out;
 }
 
-// Switches of all releases that etcd itself passes over.
+// The flags that every etcd release accepts and ignores.
 constexpr std::string_view kIgnoredFlags =
     "cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer "
     "max-retry-attempts peer-election-timeout peer-heartbeat-interval retry-interval snapshot "
     "test.coverprofile test.outputdir v vv";
 
-// How 3.6.4 goes on behind "--FLAG is deprecated".
+// The endings of 3.6.4's warning "--FLAG is deprecated ...", whose wording differs slightly from flag to flag.
 // from: etcd server/etcdmain/config.go (deprecatedFlags)
-constexpr std::string_view kUsually =
+constexpr std::string_view kUsualWarning =
     "in v3.6 and will be decommissioned in v3.7. Use '--{}' instead.";
 constexpr std::string_view kWithoutV =
     "in 3.6 and will be decommissioned in 3.7. Use '--{}' instead.";
@@ -323,23 +323,23 @@ constexpr std::string_view kExperimental = "experimental-";
 
 constexpr auto kRenamed = std::to_array<Renamed>({
     {"backend-bbolt-freelist-type", "4"},
-    {"bootstrap-defrag-threshold-megabytes", "56", kUsually},
+    {"bootstrap-defrag-threshold-megabytes", "56", kUsualWarning},
     {"compact-hash-check-time", "56", kWithoutV},
-    {"compaction-batch-limit", "456", kUsually},
+    {"compaction-batch-limit", "456", kUsualWarning},
     {"compaction-sleep-interval", "56", kWithoutDashes},
-    {"corrupt-check-time", "456", kUsually},
+    {"corrupt-check-time", "456", kUsualWarning},
     {"distributed-tracing-address", "56", kWithoutQuotes},
     {"distributed-tracing-instance-id", "56", kWithoutQuotes},
     {"distributed-tracing-sampling-rate", "56", kWithoutQuotes},
     {"distributed-tracing-service-name", "56", kWithoutQuotes},
-    {"downgrade-check-time", "56", kUsually},
+    {"downgrade-check-time", "56", kUsualWarning},
     {"enable-distributed-tracing", "56", kWithoutQuotes},
-    {"memory-mlock", "56", kUsually},
+    {"memory-mlock", "56", kUsualWarning},
     {"peer-skip-client-san-verification", "456"},
-    {"snapshot-catchup-entries", "56", kUsually},
-    {"warning-apply-duration", "456", kUsually},
+    {"snapshot-catchup-entries", "56", kUsualWarning},
+    {"warning-apply-duration", "456", kUsualWarning},
     {"warning-unary-request-duration", "6"},
-    {"watch-progress-notify-interval", "456", kUsually},
+    {"watch-progress-notify-interval", "456", kUsualWarning},
 });
 
 constexpr auto kDeprecated = std::to_array<std::pair<std::string_view, std::string_view>>({
@@ -430,7 +430,7 @@ std::string deprecation_of(std::string_view flag, server::Version version) {
 }
 
 std::string_view successor_of(std::string_view flag) {
-  // It has no successor of its own name among those that etcd compares.
+  // The conflict of this one flag with its successor has a message of its own (etcd_flag_validation.cc).
   if (!flag.starts_with(kExperimental) || flag == "experimental-warning-unary-request-duration") {
     return {};
   }

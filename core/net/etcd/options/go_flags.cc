@@ -92,7 +92,7 @@ Result<GoFlags::Surroundings> GoFlags::read_variables(std::string_view prefix,
                                               variable, read.error().detail));
     }
   }
-  // Only now: a variable is no conflict with itself.
+  // The flags are marked as set only now, or each variable would be reported as conflicting with its own flag.
   for (const auto& [variable, value] : variables) {
     const auto found = flag_of.find(variable);
     if (found != flag_of.end() && !value.empty()) set_.insert(found->second);

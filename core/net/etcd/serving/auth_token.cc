@@ -54,7 +54,7 @@ Result<Pairs> pairs_of(const std::string& flag) {
   return out;
 }
 
-// A file that is not named holds nothing.
+// Reads the file that the option `name` refers to. Returns an empty string if the option is not given.
 Result<std::string> bytes_of(const std::string& flag, const Pairs& pairs, const std::string& name) {
   const auto found = pairs.find(name);
   if (found == pairs.end() || found->second.empty()) return std::string();

@@ -19,7 +19,7 @@ namespace orrery::etcd {
 
 namespace {
 
-constexpr int kLookMillis = 200;  // units: milliseconds between two looks at whether it is over
+constexpr int kShutdownPollMs = 200;  // between checks for shutdown
 
 // Reports whether the command is available here: those that produce actions, now or later, and two that only inspect.
 bool is_understood(const script::CommandRow& row) {
@@ -76,8 +76,8 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
   return {};
 }
 
-// What happened, a line each: the words of a saved run.
-Result<std::string> inflict(net::LiveWorld& live, const script::PlainCommand& command) {
+// Performs the command's actions, and returns one line for each, in the format of a saved run.
+Result<std::string> perform_actions(net::LiveWorld& live, const script::PlainCommand& command) {
   const auto actions = command.row->actions(live.world(), command.arguments);
   if (!actions) return fail(actions.error());
   if (!actions->notice.empty()) platform::out(actions->notice + "\n");
@@ -107,7 +107,7 @@ void carry_out(net::LiveWorld& live, const script::PlainCommand& typed) {
   const auto output = name == "show"    ? show(live.world(), command.arguments)
                       : name == "print" ? print(live.world(), command.arguments)
                       : name == "when"  ? await_moment(live, command.arguments)
-                                        : inflict(live, command);
+                                        : perform_actions(live, command);
   if (output) platform::out(*output);
   if (!output) (void)platform::stopped(output.error());
 }
@@ -132,9 +132,9 @@ void LiveConsole::read() {
   std::string waiting;
   while (!over_) {
     pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    if (::poll(&input, 1, kLookMillis) <= 0) continue;
+    if (::poll(&input, 1, kShutdownPollMs) <= 0) continue;
     if (!may_read()) {
-      (void)::poll(nullptr, 0, kLookMillis);
+      (void)::poll(nullptr, 0, kShutdownPollMs);
       continue;
     }
     std::array<char, 4096> buffer{};

@@ -3,9 +3,9 @@ orrery_test(course SOURCES authoring/author_test.cc course_test.cc ../host/anony
   ../analysis/robustness/report_test.cc lab_text_test.cc missing_rule_test.cc tracks_test.cc gradebook/class_report_test.cc
   lab_goals_test.cc old_records_test.cc teaching_test.cc raft_grader/traffic_budget_test.cc trials_test.cc goal_text_test.cc
   USES anonymize course function_grader raft_grader gradebook authoring)
-orrery_test(bug_catalog SOURCES ../host/bug_catalog/bug_page.cc ../host/bug_catalog/bug_pages_test.cc
+orrery_test(bug_catalog SOURCES ../host/bug_catalog/bug_figure.cc ../host/bug_catalog/bug_page.cc ../host/bug_catalog/bug_pages_test.cc
   ../host/bug_catalog/museum_test.cc ../host/bug_catalog/search_test.cc ../host/bug_catalog/symptoms_test.cc
-  USES bug_catalog course)
+  USES bug_catalog course explain)
 orrery_test(raft_grader SOURCES raft_grader/raft_grader_test.cc USES raft_grader)
 
 # The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.

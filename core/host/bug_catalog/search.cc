@@ -203,6 +203,7 @@ CatalogMatches CatalogSearch::nearest(std::string_view query, const std::string&
   CatalogMatches out{.heading = ranked.empty() ? "Nothing matches. Try a symptom, such as \"watch "
                                                  "misses events\", or paste a panic message."
                                                : "Nearest matches"};
+  if (!log.operator_cause.empty()) out.heading = text("{} {}", log.operator_cause, out.heading);
   for (auto& [score, hit] : ranked) {
     if (out.hits.size() == kMaxHits || score < best / 100 * kLeastShareOfBest) break;
     out.hits.push_back(std::move(hit));

@@ -33,5 +33,24 @@ TEST(BugPages, EachBugHasItsPageAndThereAreNoOthers) {
   EXPECT_EQ(platform::names_in(ORRERY_SOURCE_DIR "/docs/bugs").size(), server::bug_table().size());
 }
 
+TEST(BugPages, TheReadmeCountsTheBugsAndTheConfirmedOnes) {
+  const auto confirmed =
+      std::ranges::count_if(read_confirmations(museum_folder()).value(),
+                            [](const auto& one) { return one.second.is_confirmed; });
+  const std::string readme = platform::read_file(ORRERY_SOURCE_DIR "/README.md").value_or("");
+  EXPECT_NE(readme.find(text("{} of the {} bugs", confirmed, server::bug_table().size())),
+            std::string::npos);
+}
+
+class BugFigure : public testing::TestWithParam<const server::BugRow*> {};
+
+TEST_P(BugFigure, PlaysTheAnswerThatWhyGives) {
+  const CatalogEntry entry = entry_of(*GetParam());
+  expect_generated(text("docs/figures/bugs/{}.figure", entry.name), bug_figure(entry));
+}
+
+INSTANTIATE_TEST_SUITE_P(Bugs, BugFigure, testing::ValuesIn(server::bugs_by_card()),
+                         [](const auto& bug) { return std::string(bug.param->name); });
+
 }  // namespace
 }  // namespace orrery::bug_catalog

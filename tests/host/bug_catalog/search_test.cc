@@ -8,6 +8,7 @@
 
 #include "compat/bug_switches.h"
 #include "course/faq.h"
+#include "host/bug_catalog/log_clues.h"
 #include "host/bug_catalog/search_terms.h"
 #include "platform/files.h"
 
@@ -85,6 +86,13 @@ TEST(CatalogSearch, ALogPutsTheBugThatCausesItsMessageFirst) {
   ASSERT_FALSE(found.hits.empty());
   EXPECT_EQ(found.hits.front().entry->issue, "#20340");
   EXPECT_EQ(found.hits.front().note, "Causes a message in your text. Affects etcd 3.6.2.");
+}
+
+TEST(CatalogSearch, AMessageThatAnOperatorCanCauseIsExplainedAboveTheBugs) {
+  const char* const log =
+      "tocommit(8) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?";
+  ASSERT_FALSE(clues_in(log).operator_cause.empty());
+  EXPECT_TRUE(search_for(log).heading.starts_with(clues_in(log).operator_cause));
 }
 
 TEST(CatalogSearch, AQuestionInOtherWordsFindsItsNearest) {

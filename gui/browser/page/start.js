@@ -60,6 +60,8 @@ class Start {
     const drafts = Documents.drafts().length;
     at('reopen').hidden = drafts === 0;
     Object.assign(at('drafts'), { hidden: drafts < 2, textContent: `${drafts} unsaved runs` });
+    // A classroom replaces the core when a student returns to their own run, and the new one has no figure.
+    if (this.figure && document.body.dataset.class) await this.figure.ask({ do: 'open', text: this.figure.source.text });
     await (this.figure ? this.figure.draw() : this.startFigure());
     const early = Start.early;
     Start.early = null;
@@ -94,21 +96,27 @@ class Start {
 
   // Plays the example cluster's last put. The user's first click or key skips to the end, because a command in the middle
   // of the replay would start a branch that the user did not ask for.
-  playOpening() {
+  async playOpening() {
     const { run, page: { crank } } = this;
+    const { step: first, steps: last } = run.stand;
     const playing = new AbortController();
-    const end = () => {
+    const { signal } = playing;
+    const stop = () => {
       playing.abort();
       crank.pause();
+      crank.followLayout();
     };
-    const skip = () => {
-      end();
-      run.execute(`jump ${run.stand.steps}`);
+    // One command over the whole put makes the headline report its main event.
+    const finish = () => {
+      stop();
+      run.execute(`jump ${first}`);
+      run.execute(`continue within 0s steps ${last - first}`);
     };
-    for (const name of ['pointerdown', 'keydown']) addEventListener(name, skip, { capture: true, signal: playing.signal });
-    addEventListener('popstate', end, { signal: playing.signal });
-    run.addEventListener('stand', () => run.stand.step >= run.stand.steps && end(), { signal: playing.signal });
-    crank.play();
+    for (const name of ['pointerdown', 'keydown']) addEventListener(name, finish, { capture: true, signal });
+    for (const name of ['popstate', 'drop']) addEventListener(name, stop, { capture: true, signal });
+    run.addEventListener('stand', () => run.stand.step >= last && finish(), { signal });
+    await run.act('granularity', { size: 'event' });
+    if (!signal.aborted) crank.play();
   }
 
   async showTracks(tracks) {

@@ -27,6 +27,9 @@ BugCard::BugCard(const Theme* theme, const bug_catalog::CatalogEntry* entry, QWi
            new WrappedLabel(theme, Face::Label, Color::Muted, this, label),
            new WrappedLabel(theme, Face::Body, Color::Text, this, q(entry->summary)), note_});
   column->addStretch();
+  // Otherwise the labels inherit a button's color roles, and ignore their own colors.
+  setBackgroundRole(QPalette::Window);
+  setForegroundRole(QPalette::WindowText);
   setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   setAccessibleName(q(entry->title));
   setAccessibleDescription(phrase("%1. %2").arg(label, q(entry->summary)));

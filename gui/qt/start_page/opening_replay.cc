@@ -8,38 +8,53 @@
 namespace orrery::gui {
 namespace {
 
-// Lives as long as the replay plays.
-class ReplaySkipper : public QObject {
+// Lives as long as the replay plays, which it does event by event.
+class OpeningReplay : public QObject {
  public:
-  ReplaySkipper(Session* session, Player* player)
-      : QObject(player), session_(session), player_(player) {
+  OpeningReplay(Session* session, Player* player)
+      : QObject(player),
+        session_(session),
+        player_(player),
+        run_(session->runs()),
+        detail_(session->detail()) {
+    session->set_detail(scene::StepGranularity::Student);
+    session->scrub(before_last_put(session->branch()));
+    player->play_until(session->branch().length());
     qApp->installEventFilter(this);
-    connect(player, &Player::changed, this, [this] {
-      qApp->removeEventFilter(this);
-      deleteLater();
-    });
+    connect(player, &Player::changed, this, &OpeningReplay::finish);
   }
 
  protected:
   bool eventFilter(QObject* /*watched*/, QEvent* event) override {
     if (event->type() == QEvent::KeyPress || event->type() == QEvent::MouseButtonPress) {
       player_->stop();
-      session_->scrub(session_->branch().length());
     }
     return false;
   }
 
  private:
+  // One command over the whole put makes the headline report its main event, and the views highlight all that it changed.
+  void finish() {
+    qApp->removeEventFilter(this);
+    player_->disconnect(this);
+    deleteLater();
+    session_->set_detail(detail_);
+    if (session_->runs() != run_) return;
+    session_->scrub(before_last_put(session_->branch()));
+    const std::size_t steps = session_->branch().length() - session_->position();
+    session_->execute(QStringLiteral("continue within 0s steps %1").arg(steps));
+  }
+
   Session* session_;
   Player* player_;
+  std::uint64_t run_;
+  scene::StepGranularity detail_;  // the user's
 };
 
 }  // namespace
 
 void play_opening_replay(Session* session, Player* player) {
-  session->scrub(before_last_put(session->branch()));
-  player->play_until(session->branch().length());
-  if (player->is_playing()) new ReplaySkipper(session, player);
+  new OpeningReplay(session, player);
 }
 
 }  // namespace orrery::gui

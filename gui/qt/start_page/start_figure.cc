@@ -49,7 +49,7 @@ StartFigure::StartFigure(const Theme* theme, QWidget* parent)
 
 QWidget* StartFigure::make_side() {
   auto* side = new QWidget(this);
-  auto* column = new_column(side, 6, {0, 16, 0, 0});
+  auto* column = new_column(side, 6, {0, 16, 0, 12});
   add_all(column, {lead_, rest_});
   column->addStretch();
   auto* buttons = new QWidget(side);

@@ -73,7 +73,8 @@ class ReadmeAnimation : public ::testing::Test {
     std::size_t link = chain.size() - 1;
     while (link > 0 && chain[link].role != explain::LinkRole::FaultyLine) {
       const std::size_t before = session().position();
-      ASSERT_NO_FATAL_FAILURE(click_link(--link));
+      click_link(--link);
+      ASSERT_EQ(session().position(), chain[link].step);
       ASSERT_LE(session().position(), before);
       if (chain[link].role != explain::LinkRole::FaultyLine) frame(1500, "Each link rewinds time.");
     }
@@ -89,11 +90,7 @@ class ReadmeAnimation : public ::testing::Test {
   }
 
   void click_link(std::size_t index) {
-    const std::vector<Item>& items = shell().why()->picture().items;
-    const auto found =
-        std::ranges::find(items, "why link " + std::to_string(index + 1), &Item::view_action);
-    ASSERT_NE(found, items.end());
-    shell().why()->act_on(static_cast<int>(found - items.begin()));
+    shell().why()->change_view("why link " + std::to_string(index + 1));
     testing::WindowDriver::settle();
   }
 

@@ -152,6 +152,8 @@ TEST(StartPage, ExploreOpensInMotionAndTheFirstCommandFollowsTheWholeExample) {
   driver.click(start_button(driver, u"Explore a cluster"_s));
   EXPECT_TRUE(driver.window().player().is_playing());
   EXPECT_FALSE(driver.session().timeline().at_tip());
+  driver.press(Qt::Key_Shift);
+  EXPECT_TRUE(driver.sentence().contains(u"web-1"_s)) << driver.sentence().toStdString();
   driver.enter(u"put a 1"_s);
   EXPECT_EQ(driver.session().branches().size(), 1U);
   EXPECT_TRUE(driver.session().execute(u"expect leader.exists(\"a\")"_s));
@@ -219,7 +221,7 @@ TEST(StartPage, F1StartsTheGuidedTourAndEscapeClosesIt) {
   WindowDriver driver;
   driver.press(Qt::Key_F1);
   EXPECT_TRUE(driver.window().tour().isVisible());
-  EXPECT_TRUE(driver.window().tour().text().startsWith(u"A live etcd cluster"_s));
+  EXPECT_TRUE(driver.window().tour().text().startsWith(u"Start a guided lab"_s));
   driver.press(Qt::Key_Escape);
   EXPECT_FALSE(driver.window().tour().isVisible());
 }

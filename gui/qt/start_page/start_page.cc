@@ -18,8 +18,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr double kUsesBeside = 940;  // below this width, the three uses are stacked
-constexpr int kNextDigit = 700;      // milliseconds to wait for a second digit
+constexpr double kCaptionBeside = 860;  // below this width, the caption goes under the cluster
+constexpr double kUsesBeside = 1060;    // below this width, the three uses are stacked
+constexpr int kNextDigit = 700;         // milliseconds to wait for a second digit
 constexpr qsizetype kFilesShown = 2;
 
 constexpr std::array kFeaturedBugs{server::Bug::MvccRestoreIgnoresLoneTombstone,
@@ -225,7 +226,7 @@ void StartPage::fit() {
   ScrollPage::fit();
   const bool is_wide = fits_width(kUsesBeside);
   uses_->setDirection(is_wide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-  figure_->set_wide(is_wide);
+  figure_->set_wide(fits_width(kCaptionBeside));
 }
 
 }  // namespace orrery::gui

@@ -34,7 +34,8 @@ void follow_promise(WindowDriver& driver, const QString& invariant, const QStrin
 
   driver.press(Qt::Key_F4);
   ASSERT_TRUE(driver.window().shell().why()->isVisibleTo(&driver.window()));
-  EXPECT_TRUE(driver.window().shell().why()->picture().text_twin().starts_with("Why "));
+  const std::string answer = driver.window().shell().why()->picture().text_twin();
+  EXPECT_NE(answer.find("\n1. "), std::string::npos) << answer;
   driver.press(Qt::Key_F4);
   EXPECT_EQ(driver.session().position(), moment);
 

@@ -35,4 +35,5 @@ def source_body(path: str) -> str:
     text = (ROOT / path).read_text("utf-8")
     lines = "".join(f'<span id="L{number}">{html.escape(line)}\n</span>' for number, line in enumerate(text.splitlines(), 1))
     button = f'<p class="try">{debugger_button(text)}</p>\n' if path.endswith(".crank") else ""
-    return f'<h1>{posixpath.basename(path)}</h1>\n<p><code>{path}</code></p>\n{button}<pre class="source"><code>{lines}</code></pre>\n'
+    heading = f"<h1>{posixpath.basename(path)}</h1>\n<p><code>{path}</code></p>\n"
+    return f'{heading}{button}<pre class="source"><code>{lines}</code></pre>\n'

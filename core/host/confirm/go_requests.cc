@@ -278,6 +278,12 @@ class GoCallWriter {
 
 Result<std::string> go_call(const std::string& client, const rpc::Request& request,
                             const rpc::Response* model, GoIdNames& names) {
+  const auto* grant = nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request);
+  if (grant != nullptr && grant->id.value() != 0) {
+    return fail(Errc::Unsupported,
+                "`lease grant --id` cannot be exported, because etcd's Go client does not choose a "
+                "lease's ID; leave out --id");
+  }
   std::string call = GoCallWriter(client, model, names).of(request);
   if (call.empty()) return fail(Errc::Unsupported, "Orrery cannot write this request in Go");
   return call;

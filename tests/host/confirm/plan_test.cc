@@ -389,6 +389,13 @@ TEST(GoTest, ARepeatBecomesALoopIfItsTurnsDifferOnlyInStrings) {
   EXPECT_THAT(*test, HasSubstr("Compact(c.ctx(), 3)"));
 }
 
+TEST(GoTest, AChosenLeaseIdIsRefusedByName) {
+  const auto test = exported("cluster 1\nlease grant 60 --id=1f\nexpect n1.rev == 1\n");
+
+  ASSERT_FALSE(test);
+  EXPECT_THAT(test.error().detail, HasSubstr("`lease grant --id` cannot be exported"));
+}
+
 TEST(GoTest, ALineThatEtcdsFrameworkCannotPerformIsRefusedWithItsPosition) {
   for (const char* line : {"hold n1 apply", "hold n1->n2", "freeze n2", "expect n1.term > 0"}) {
     const bool is_last = std::string_view(line).starts_with("expect");

@@ -8,6 +8,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
+#include "sim/trace/shown_result.h"
 
 namespace orrery::scene {
 namespace {
@@ -218,7 +219,7 @@ class EventsPainter {
     const std::string user = !request.user.empty() ? key_text(request.user)
                              : request.client != 0 ? text("c{}", request.client)
                                                    : "leader";
-    const std::string result = single_line(request.result_at(position));
+    const std::string result = single_line(trace::shown_result(request, position, scene_.now));
     const std::string took =
         request.has_ended(position) ? elapsed_text(request.ended - request.began.value()) : "";
     canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, Color::Text,

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
+#include "sim/trace/shown_result.h"
 
 namespace orrery::scene {
 namespace {
@@ -135,7 +136,8 @@ class TracePainter {
                    {.name = "Show the latest request, " + trace::request_name(latest),
                     .ref = request_ref(facts_, scene_, latest)});
     }
-    const std::string result = single_line(request_.result_at(facts_.position()));
+    const std::string result =
+        single_line(trace::shown_result(request_, facts_.position(), scene_.now));
     const double needed =
         std::min(canvas_.text_width(result, Face::DenseStrong) + px(10), line.width() / 2);
     const double x = canvas_.write(line.adjusted(0, 0, -needed, 0), single_line(request_.text),

@@ -55,7 +55,8 @@ Result<void> trace_command(Interpreter& on, const Arguments& arguments) {
   if (!no) return fail(no.error());
   const trace::TracedRequest& request = index.requests().at(*no);
   on.say(Piece::Kind::Output,
-         show_trace(request, trace::trace_request(request, on.timeline(), position), position));
+         show_trace(request, trace::trace_request(request, on.timeline(), position), position,
+                    on.world()));
   return {};
 }
 
@@ -75,7 +76,7 @@ Result<void> list_events(Interpreter& on, const Arguments& arguments) {
   if (!index_up_to(on, index, position)) return on.stopped();
   const std::vector<std::size_t> found = filter->matches(index, position);
   for (std::size_t i = found.size() - std::min(found.size(), kShown); i < found.size(); ++i) {
-    on.print(show_event(index, index.events()[found[i]], position));
+    on.print(show_event(index, index.events()[found[i]], position, on.world()));
   }
   if (found.empty())
     on.note(text("none of the {} events up to this step matches", index.count(position)));

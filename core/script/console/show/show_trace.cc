@@ -7,6 +7,7 @@
 #include "script/language/text/duration.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/trace/request_text.h"
+#include "sim/trace/shown_result.h"
 
 namespace orrery::script {
 
@@ -154,7 +155,8 @@ std::string txn_lines(const trace::TxnExplanation& txn) {
   return out;
 }
 
-std::string request_line(const trace::TracedRequest& request, std::size_t position) {
+std::string request_line(const trace::TracedRequest& request, std::size_t position,
+                         const sim::World& world) {
   std::string client_label = request.client == 0 ? "" : text(" c{}", request.client);
   if (!request.user.empty()) client_label += " as " + narration::shown(request.user);
   const std::string took =
@@ -162,14 +164,14 @@ std::string request_line(const trace::TracedRequest& request, std::size_t positi
           ? text(" ({})", narration::time_text(request.ended - request.began.value()))
           : "";
   return text("{}{}: {} -> {}{}", trace::request_name(request.no), client_label, request.text,
-              request.result_at(position), took);
+              trace::shown_result(request, position, world), took);
 }
 
 }  // namespace
 
 std::string show_trace(const trace::TracedRequest& request, const trace::RequestTrace& trace,
-                       std::size_t position) {
-  std::string out = text("{}\n{}{}\n", request_line(request, position), trace.cause,
+                       std::size_t position, const sim::World& world) {
+  std::string out = text("{}\n{}{}\n", request_line(request, position, world), trace.cause,
                          trace.note.empty() ? "" : " " + trace.note);
   out += span_lines(request, trace.spans);
   if (trace.permissions) out += show_permissions(*trace.permissions);
@@ -198,10 +200,11 @@ std::string show_permissions(const trace::PermissionCheck& check) {
 }
 
 std::string show_event(const trace::EventIndex& index, const trace::TraceEvent& event,
-                       std::size_t position) {
+                       std::size_t position, const sim::World& world) {
   const bool is_request = event.kind == trace::EventKind::Request;
-  return text("{:>6} {}  {:<7}  {}", event.step, clock_text(event.when), to_text(event.kind),
-              is_request ? request_line(index.requests().at(event.request), position) : event.text);
+  return text(
+      "{:>6} {}  {:<7}  {}", event.step, clock_text(event.when), to_text(event.kind),
+      is_request ? request_line(index.requests().at(event.request), position, world) : event.text);
 }
 
 }  // namespace orrery::script

@@ -59,6 +59,8 @@ bool Controller::perform(const std::string& line) {
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
   if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
+  // The user asked for the branch of `without`, as with "Switch to this run", and did not act in the past.
+  if (script::arguments_of(command->body, "without") != nullptr) branched_ = false;
   // `rerun` has just described its own branch, and the notice must show its verdict.
   if (branched_ && script::arguments_of(command->body, "rerun") == nullptr) announce_branch();
   return !outcome.error.has_value();
@@ -70,7 +72,13 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
   session().set_progress_callback(progress_callback());
   session().grant(capabilities());
   session().interpreter().set_before_adopt(&Controller::keep_replaced, this);
+  // A script is played like a lab, but has no answer that `why` and `without --fix` could give away.
+  const bool may_reveal = interpreter().in_lab() && lab().source.ends_with(".crank") &&
+                          (script::arguments_of(command.body, "why") != nullptr ||
+                           script::arguments_of(command.body, "without") != nullptr);
+  if (may_reveal) session().interpreter().leave_lab();
   script::Outcome outcome = session().execute(command, line);
+  if (may_reveal) session().interpreter().enter_lab();
   session().interpreter().set_before_adopt(nullptr, nullptr);
   if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);
   become_idle();

@@ -165,9 +165,26 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   click("compare", "Switch to this run");
 
   EXPECT_EQ(on_.branch().name, name);
+  EXPECT_FALSE(on_.has_just_branched());
+  EXPECT_THAT(on_.console, Not(HasSubstr("You acted at an earlier step")));
   EXPECT_THAT(shown("compare"), ContainsRegex("main: [^\n]*v9"));
   EXPECT_THAT(shown("compare"), ContainsRegex(name + ": [^\n]*v9"));
   EXPECT_THAT(on_.cursor_narration().telling.sentence.text, HasSubstr("c1 receives OK"));
+}
+
+TEST_F(WhyInTheWindow, TheConsoleNamesTheFaultyLineOfAMuseumScript) {
+  open_bug("19179");
+  EXPECT_THAT(on_.output_of("why violation"), HasSubstr("Faulty line"));
+  EXPECT_TRUE(on_.interpreter().in_lab()) << "the script can still be continued";
+}
+
+TEST_F(WhyInTheWindow, AStarvedWatcherIsCalledStarvedInEvents) {
+  time_out_a_put();
+  on_.type("watch /registry/nodes/node-1 --endpoints=n3 &|run 100ms");
+  on_.type("put /registry/nodes/node-1 v12 --endpoints=n2");
+  finish();
+  EXPECT_THAT(shown("events"), ContainsRegex("watch /registry/nodes/node-1[^\n]*; starved"));
+  EXPECT_THAT(on_.output_of("events request"), HasSubstr(" -> starved"));
 }
 
 TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) {

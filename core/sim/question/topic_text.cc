@@ -83,7 +83,7 @@ Result<std::string> take_word(std::string_view& rest) {
       const auto byte =
           rest[++i] == 'x' ? whole_number<std::uint8_t>(rest.substr(i + 1, 2), 16) : std::nullopt;
       out += byte ? static_cast<char>(*byte) : rest[i];
-      i += byte ? 2 : 0;
+      if (byte) i += 2;
     } else {
       out += rest[i];
     }

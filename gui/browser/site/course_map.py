@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass
 
-from runs import ROOT
+from figures import ROOT
 
 ROW = re.compile(r"^\| (?:\*\*(.+?)\*\* \S+)? \| (\d+) \| \[(.+)\]\S+ \| (.*) \|$", re.MULTILINE)
 

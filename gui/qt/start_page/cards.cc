@@ -19,7 +19,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr double kRowHeight = 38;
+constexpr double kCardRowHeight = 38;
 constexpr double kRowMargin = 14;
 constexpr double kRowArrow = 14;
 constexpr double kLabWidth = 220;
@@ -79,7 +79,7 @@ void StartCard::set_text(const QString& title) {
 QSize StartCard::sizeHint() const {
   const double title = QFontMetricsF(theme_->font(Face::BodyMedium)).horizontalAdvance(text());
   return {static_cast<int>(title) + whole(*theme_, 2 * kRowMargin + kRowArrow + 4),
-          whole(*theme_, kRowHeight)};
+          whole(*theme_, kCardRowHeight)};
 }
 
 void StartCard::paintEvent(QPaintEvent*) {

@@ -43,8 +43,15 @@ void reveal_key(const explain::StateDifference& difference, scene::Scene& scene)
   if (state != nullptr && !scene.view.column) scene.view.column = state->store.current_revision();
 }
 
-std::uint32_t member_of(const explain::WhyLink& link) {
-  return link.about.members.empty() ? 0 : link.about.members.front();
+// Of several members, the one that ran the faulty line has the damage.
+std::uint32_t member_of(const explain::WhyLink& link, const explain::WhyAnswer& answer) {
+  const std::vector<std::uint32_t>& members = link.about.members;
+  for (const explain::WhyLink& one : answer.links) {
+    if (one.role != explain::LinkRole::FaultyLine || one.about.members.empty()) continue;
+    const std::uint32_t damaged = one.about.members.front();
+    if (std::ranges::count(members, damaged) > 0) return damaged;
+  }
+  return members.empty() ? 0 : members.front();
 }
 
 }  // namespace
@@ -86,7 +93,7 @@ std::string Explainer::show_link(std::size_t index) {
   const explain::WhyLink& link = model_.answer.links[index];
   is_held_ = true;
   link_ = index;
-  member_ = member_of(link);
+  member_ = member_of(link, model_.answer);
   feature_link(link);
   const std::string command = link.step == host_.position() ? "" : text("jump {}", link.step);
   changed();
@@ -138,7 +145,7 @@ std::string Explainer::what_if(std::size_t step) {
   if (!is_request && !view.empty()) other_->show_view(view);
   is_held_ = true;
   link_ = model_.answer.links.size() - 1;
-  member_ = member_of(outcome);
+  member_ = member_of(outcome, model_.answer);
   featured_ = {std::string(kSideBySidePanel)};
   const std::string command = outcome.step == host_.position() ? "" : text("jump {}", outcome.step);
   changed();

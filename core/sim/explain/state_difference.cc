@@ -256,6 +256,11 @@ std::optional<StateDifference> descend(StateSide here, StateSide there) {
   out.path.erase(0, 1);
   out.here = here.shown();
   out.with_fix = there.shown();
+  if (out.path.starts_with("backend.batch[")) {
+    // A batch records a deletion as a row without a value.
+    if (out.here == "none") out.here = "a pending deletion";
+    if (out.with_fix == "none") out.with_fix = "a pending deletion";
+  }
   if (out.here == out.with_fix) out.with_fix = "different";
   return out;
 }

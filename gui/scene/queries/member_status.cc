@@ -26,6 +26,15 @@ std::pair<std::int64_t, std::uint64_t> store_revisions(const server::VolatileSta
   return {memory.store.current_revision(), memory.auth.revision()};
 }
 
+// Counts the members at any applied index.
+bool is_auth_revision_of_majority(const sim::World& world, std::uint64_t auth_revision) {
+  std::uint32_t count = 0;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    if (memory->auth.revision() == auth_revision) ++count;
+  }
+  return 2 * count > world.member_count();
+}
+
 }  // namespace
 
 bool is_link_cut(const sim::World& world, std::uint32_t from, std::uint32_t to) {
@@ -78,6 +87,8 @@ std::string divergence_of(const sim::World& world, std::uint32_t no) {
   if (most_common == votes.end() || most_common->second < agreeing) return {};
   // A different auth revision is named first, because it is the cause (etcd #11651).
   if (auth_revision != most_common->first.second) {
+    const bool is_tie = most_common->second == agreeing;
+    if (is_tie && is_auth_revision_of_majority(world, auth_revision)) return {};
     return text("auth revision {}, not {}", auth_revision, most_common->first.second);
   }
   return text("revision {}, not {}", revision, most_common->first.first);

@@ -107,7 +107,7 @@ class AnswerColumn {
     y_ += px(5);
     const Point centre(px(kWhyMargin + kWhyRadius), y_ + px(kWhyLine / 2 + 1));
     draw_link_number(picture_, model_, index, centre, px(kWhyRadius));
-    const std::string name = write_link(link);
+    const std::string name = write_link(link, model_.chosen == index);
     picture_.item(
         {.area = Rect(px(5), top, canvas_.width() - px(16), y_ - top),
          .name = text("{}. {}{}", index + 1, name, model_.chosen == index ? " (shown)" : ""),
@@ -131,7 +131,7 @@ class AnswerColumn {
   }
 
   // Returns all that it wrote as one text.
-  std::string write_link(const explain::WhyLink& link) {
+  std::string write_link(const explain::WhyLink& link, bool is_chosen) {
     const std::string role(explain::to_text(link.role));
     const std::string step = "step " + with_commas(link.step);
     const double step_width = canvas_.text_width(step, Face::Dense) + 2;
@@ -146,7 +146,7 @@ class AnswerColumn {
     if (link.is_tested() && detail != LinkDetail::All)
       mark_tested(left + canvas_.text_width(role, Face::LabelStrong) + px(10), right_ - step_width);
     y_ += px(kWhyLine + 1);
-    if (detail == LinkDetail::OneLine && link.role != explain::LinkRole::Harm) {
+    if (detail == LinkDetail::OneLine && link.role != explain::LinkRole::Harm && !is_chosen) {
       picture_.text(Rect(left, y_, std::max(0.0, right_ - left), px(kWhyLine)),
                     with_quotes(link.sentence), Color::Text, Face::Label);
       y_ += px(kWhyLine);

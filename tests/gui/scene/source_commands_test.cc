@@ -50,6 +50,11 @@ TEST(EmbeddedSources, AreTheFilesThatWereCompiled) {
   }
 }
 
+TEST(EmbeddedSources, IncludeTheFilesWhoseOnlyMarkedLineIsABug) {
+  EXPECT_NE(source_file("core/cluster/server/zombie_members.cc"), nullptr);
+  EXPECT_NE(source_file("core/cluster/datadir/force_new_cluster.cc"), nullptr);
+}
+
 TEST(EmbeddedSources, EachTracedFileOfAMemberNamesItsCounterpartInEtcd) {
   for (const EmbeddedSource& one : embedded_sources()) {
     const SourceFile& file = *source_file(one.path);

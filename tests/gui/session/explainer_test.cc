@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/scene/why/why_view.h"
@@ -120,6 +121,33 @@ TEST_F(WhyInTheWindow, Bug11651OpensAtItsHarmAndWhyMarksItsLine) {
 
   EXPECT_THAT(shown("source"), ContainsRegex("apply_lane.cc:[0-9]+ is the bug"));
   EXPECT_THAT(shown("source"), HasSubstr("etcd #11651"));
+}
+
+TEST_F(WhyInTheWindow, AViolationBetweenTwoMembersShowsTheDamagedOne) {
+  open_bug("11651");
+  ask();
+
+  click("why", "StateEq is violated: n1 and n3");
+
+  EXPECT_EQ(on_.member_for(scene::MemberTopic::Store), 3U);
+  EXPECT_EQ(scene::divergence_of(on_.world(), 1), "");
+  EXPECT_EQ(scene::divergence_of(on_.world(), 3), "auth revision 7, not 6");
+}
+
+TEST_F(WhyInTheWindow, TheChosenLinkIsWrittenOutInASmallPanel) {
+  open_bug("11651");
+  ask();
+
+  click("why", "StateEq is violated: n1 and n3");
+
+  // A text that is wider than its rectangle is painted with an ellipsis.
+  const std::string sentence = why().model().chosen_link()->sentence;
+  std::string written;
+  for (const scene::Shape& shape : draw("why", {415, 615}).shapes) {
+    EXPECT_NE(shape.text, sentence);
+    written += shape.text + " ";
+  }
+  EXPECT_THAT(written, HasSubstr(sentence));
 }
 
 TEST_F(WhyInTheWindow, SearchingForAnIssueNumberFindsTheLineOfItsBug) {

@@ -83,6 +83,13 @@ TEST(LostDelete, AQuestionAboutTheWatchFindsTheSameLine) {
   EXPECT_THAT(answer.sentence, AllOf(HasSubstr("the crash of n1"), HasSubstr("store_restore.cc:")));
 }
 
+TEST(ZombieMembers, ADeletionInTheBatchIsCalledADeletion) {
+  const WhyAnswer answer = ExplainedRun::of_museum("B36-zombie-members").why("violation");
+
+  EXPECT_THAT(links_of(answer, LinkRole::FaultyLine).at(0).sentence,
+              HasSubstr("is missing; with the fix it is a pending deletion."));
+}
+
 // Its first violation needs no fault, and comes from an execution that does no harm.
 TEST(AuthRevision, TheChainGoesPastTheFirstViolationToTheRestartAndTheClient) {
   const WhyAnswer answer = ExplainedRun::of_museum("A2-three-years").why("violation");

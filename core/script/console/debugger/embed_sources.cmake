@@ -1,15 +1,17 @@
 # Writes the table that embedded_sources.h declares: cmake -DROOT=... -DLIST=... -DTO=... -P embed_sources.cmake
-# LIST is a file with the candidates' paths. Only the files that teach or that have a traced line are embedded, to keep
-# the web app small.
+# LIST is a file with the candidates' paths. Only the files that teach or that have a traced or faulty line are embedded,
+# to keep the web app small. The files in compat only look up a bug's switch.
 cmake_minimum_required(VERSION 3.25)
 file(READ "${LIST}" paths)
 string(STRIP "${paths}" paths)
 set(teaching "^core/cluster/(raft/|wal/|mvcc/|watch/|lease/|auth/|server/bugs)")
 set(traced "trace_call\\(|SafetyRule::|guards_?(\\(\\))?\\([^)]")
+set(faulty "has_bug\\(")
 set(rows "")
 foreach(path IN LISTS paths)
   file(READ "${ROOT}/${path}" text)
-  if(NOT path MATCHES "${teaching}" AND NOT text MATCHES "${traced}")
+  if(NOT path MATCHES "${teaching}" AND NOT text MATCHES "${traced}"
+     AND (path MATCHES "^core/cluster/compat/" OR NOT text MATCHES "${faulty}"))
     continue()
   endif()
   set(comment "")

@@ -341,6 +341,11 @@ std::string subject_text(const OneOf<ChannelId, RunLane>& what) {
   return text("n{} {}", lane.member, server::to_text(lane.lane));
 }
 
+// Member 0 stands for all members, and is not written.
+std::string member_suffix(std::uint32_t member) {
+  return member == 0 ? "" : text(" n{}", member);
+}
+
 }  // namespace
 
 std::string to_text(const ChannelId& channel) {
@@ -388,8 +393,7 @@ std::string to_text(const Action& action) {
           [](const ReleaseHold& a) { return "release " + subject_text(a.what); },
           [](const Delay& a) { return text("delay {} {}ns", to_text(a.message), a.by.value()); },
           [](const Wait& a) {
-            const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);
-            return text("wait {}ns{}", a.until.value(), whose);
+            return text("wait {}ns{}", a.until.value(), member_suffix(a.member));
           },
           [](const SetSelect& a) {
             const server::SelectRow& row = server::row_of(a.select);
@@ -407,8 +411,8 @@ std::string to_text(const Action& action) {
           [](const SetClock& a) { return text("clock n{} {}", a.member, a.pace); },
           [](const FixBug& a) { return text("fix {}", server::to_text(a.bug)); },
           [](const SetRule& a) {
-            const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);
-            return text("rule {} {}{}", server::row_of(a.rule).name, a.on ? "on" : "off", whose);
+            return text("rule {} {}{}", server::row_of(a.rule).name, a.on ? "on" : "off",
+                        member_suffix(a.member));
           },
           [](const HealLink& a) {
             return text("mend {}->{}", server::to_text(a.from), server::to_text(a.to));

@@ -197,6 +197,7 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   EXPECT_THAT(on_.console, Not(HasSubstr("You acted at an earlier step")));
   EXPECT_THAT(shown("compare"), ContainsRegex("main: [^\n]*v9"));
   EXPECT_THAT(shown("compare"), ContainsRegex(name + ": [^\n]*v9"));
+  finish();  // the new branch is summarized in the background
   EXPECT_THAT(on_.cursor_narration().telling.sentence.text, HasSubstr("c1 receives OK"));
 }
 

@@ -40,7 +40,9 @@ std::size_t main_event(const narration::BranchSummary& summary, std::size_t from
     const bool is_awaited = call.from > from || call.tone == narration::Tone::Lost;
     offer(is_awaited ? Importance::Result : Importance::Setback, call.to);
   }
-  return best.first != Importance::None ? best.second : summary.stop_before(to + 1);
+  if (best.first != Importance::None) return best.second;
+  const bool ends_on_event = to > 0 && summary.ranks()[to - 1] <= narration::Rank::Story;
+  return ends_on_event ? to : summary.stop_before(to);
 }
 
 }  // namespace orrery::gui

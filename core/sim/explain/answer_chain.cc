@@ -168,9 +168,9 @@ class ChainBuilder {
     for (const TestedTrigger& one : some.first(some.size() - 1)) {
       names.push_back(one.what.is_fault ? name_with_step(one.what) : one.what.name);
     }
-    link.sentence += text(" Also needed before it: {}.", some.back().what.is_fault
-                                                             ? narration::format_list(names)
-                                                             : short_list(std::move(names)));
+    link.sentence +=
+        text(" Also needed before it: {}.",
+             some.back().what.is_fault ? narration::format_list(names) : short_list(names));
     return link;
   }
 
@@ -237,9 +237,10 @@ class ChainBuilder {
         const sim::Action later = timeline_.action_before(step);
         const auto* restart = get_if<sim::Restart>(&later);
         if (restart == nullptr || restart->member != crash->member) continue;
-        if (!has_link_at(step))
+        if (!has_link_at(step)) {
           add(link_of_step(timeline_, step, LinkRole::Spread),
               is_own_raft() ? LinkWeight::OfCrashed : LinkWeight::Restart);
+        }
         break;
       }
     }
@@ -275,6 +276,7 @@ std::string faulty_line_name(const FaultyExecution& faulty) {
 // "The causes are the crash of n1 (step 213) and the faulty line store_restore.cc:42."
 std::string causes_sentence(const CauseFindings& findings) {
   std::vector<std::string> names;
+  names.reserve(findings.faults.triggers.size() + 1);
   for (const TestedTrigger& one : findings.faults.triggers)
     names.push_back(name_with_step(one.what));
   if (findings.faulty) names.push_back(faulty_line_name(*findings.faulty));

@@ -59,6 +59,20 @@ std::string revisions_text(const mvcc::KeyIndex& index) {
   return "{" + joined(out, ", ") + "}";
 }
 
+// For the types that value_text has no rule for.
+template <class T>
+std::string fallback_text(const T& value) {
+  if constexpr (HasOwnText<T>) {
+    return std::string(to_text(value));
+  } else if constexpr (std::is_enum_v<T>) {
+    return std::to_string(static_cast<int>(value));
+  } else if constexpr (StdRange<T>) {
+    return value.size() == 0 ? "empty" : narration::count_text(value.size(), "item");
+  } else {
+    return {};
+  }
+}
+
 template <class T>
 std::string value_text(const T& value) {
   if constexpr (std::is_same_v<T, bool>) {
@@ -81,14 +95,8 @@ std::string value_text(const T& value) {
     return revisions_text(value);
   } else if constexpr (kIsChoice<T>) {
     return {};
-  } else if constexpr (HasOwnText<T>) {
-    return std::string(to_text(value));
-  } else if constexpr (std::is_enum_v<T>) {
-    return std::to_string(static_cast<int>(value));
-  } else if constexpr (StdRange<T>) {
-    return value.size() == 0 ? "empty" : narration::count_text(value.size(), "item");
   } else {
-    return {};
+    return fallback_text(value);
   }
 }
 

@@ -337,9 +337,10 @@ std::string explain_abstention(Inquiry& inquiry, const ElectionRecord& election,
   if (!state.cluster.is_voter(state.id())) return text("n{} was not a voter {}.", no, when);
   if (winning == nullptr) return text("n{} did not campaign {}.", no, when);
   if (winning->is_transfer) return explain_transfer(inquiry, election, *winning);
-  if (no == election.previous.member)
+  if (no == election.previous.member) {
     return explain_lost_leader(inquiry, no, winning->member,
                                election.lost == 0 ? election.won : election.lost);
+  }
   add_campaign(inquiry, *winning);
   const Nanos waited(state.election_elapsed * world.settings_of(no).raft.tick.value());
   return text(
@@ -399,9 +400,10 @@ Result<void> ask_about_candidate(Inquiry& inquiry) {
   }
   if (no == election.previous.member)
     inquiry.expect({.kind = WhyOutcome::Kind::NotLeader, .member = no});
-  if (election.won != 0)
+  if (election.won != 0) {
     inquiry.add(LinkRole::Spread, election.won, victory_text(inquiry, election),
                 {"cluster", leader});
+  }
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("n{} is still the leader.", leader), {"cluster", no});
   return {};

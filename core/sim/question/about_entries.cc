@@ -121,12 +121,14 @@ class EntryInquiry {
     const std::size_t disks = narration::disks_with(world_, leads, entry);
     const std::string count = text("It is on {} of {} disks", disks, voters);
     const trace::Obstacle obstacle = trace::leader_obstacle(world_, leader);
-    if (disks < raft::majority_of(voters))
+    if (disks < raft::majority_of(voters)) {
       return trace::with_obstacle(
           text("{} and needs a quorum of {}", count, raft::majority_of(voters)), obstacle);
-    if (entry.term == leads.raft.term())
+    }
+    if (entry.term == leads.raft.term()) {
       return trace::with_obstacle(text("{}, but n{} has not counted them", count, leader),
                                   obstacle);
+    }
     return trace::with_obstacle(
         text("{}, but is from term {}, and n{} commits it only through an entry of its own term {}",
              count, entry.term.value(), leader, leads.raft.term().value()),

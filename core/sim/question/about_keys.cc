@@ -60,9 +60,10 @@ std::string explain_absence(Inquiry& inquiry, std::uint32_t member, const Blob& 
   const WriteOrigin origin = origin_of_absence(inquiry, member, key);
   if (origin.step == 0) return text("No write in this run has created {}.", shown_key(key));
   add_request_link(inquiry, origin);
-  if (const LeaseId lease = revoked_lease(origin); lease != LeaseId(0))
+  if (const LeaseId lease = revoked_lease(origin); lease != LeaseId(0)) {
     return "The key was attached to a lease, and was deleted with it. " +
            explain_lease(inquiry, lease);
+  }
   const bool is_injected = narration::is_act_of_people(inquiry.run().action_before(origin.step));
   inquiry.add_narrated(is_injected ? LinkRole::Trigger : LinkRole::Spread, origin.step);
   if (origin.request) return text("It was deleted by {}.", origin_text(inquiry, origin));

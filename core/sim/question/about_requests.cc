@@ -167,7 +167,7 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   const client::Call* call = find_call(inquiry.world(), request.client, inquiry.topic().number);
   const FoundCall missed = call == nullptr ? FoundCall() : write_missed_by(inquiry.world(), *call);
   const std::string about = "request " + request.text;
-  inquiry.ask(text("Why did \"{}\" answer \"{}\"?", request.text, request.result), about);
+  inquiry.ask(text(R"(Why did "{}" answer "{}"?)", request.text, request.result), about);
   if (missed) inquiry.ask(text("Why did \"{}\" return a stale value?", request.text), about);
   const bool has_failed = request.outcome == RequestOutcome::CompareFailed;
   std::string sentence;
@@ -203,7 +203,7 @@ void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
     const bool timed_out = request.result.find("timed out") != std::string::npos ||
                            request.error->code == Errc::Timeout;
     question = timed_out ? text("Why did \"{}\" time out?", request.text)
-                         : text("Why did \"{}\" fail with \"{}\"?", request.text, request.result);
+                         : text(R"(Why did "{}" fail with "{}"?)", request.text, request.result);
   }
   inquiry.ask(question, "request " + request.text);
   const std::string sentence = explain_failure(inquiry, followed);

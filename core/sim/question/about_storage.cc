@@ -85,9 +85,10 @@ std::string explain_no_compaction(Inquiry& inquiry, std::uint32_t member) {
                         .client = asked.client,
                         .number = static_cast<std::int64_t>(asked.number)};
     const auto followed = follow_request(inquiry, call, inquiry.position());
-    if (followed && followed->trace.outcome != trace::RequestOutcome::Ok)
+    if (followed && followed->trace.outcome != trace::RequestOutcome::Ok) {
       return text("\"{}\" has not taken effect. {}", followed->request.text,
                   explain_failure(inquiry, *followed));
+    }
     const std::string lag = explain_lag(inquiry, member, inquiry.position());
     return text("n{} has not applied the compaction{}.", member, lag.empty() ? "" : ": " + lag);
   }
@@ -263,9 +264,10 @@ Result<void> ask_about_compaction(Inquiry& inquiry) {
   inquiry.ask(text("Why did n{} compact at revision {}, and its file not shrink?", no, revision),
               about);
   std::string cause = text("n{} had this compaction on its disk when it started.", no);
-  if (origin.request)
+  if (origin.request) {
     cause = origin.client == 0 ? "Auto-compaction proposed it."
                                : text("c{} requested it.", origin.client);
+  }
   inquiry.conclude(cause + " " + explain_file_size(inquiry, no), LinkRole::Outcome,
                    inquiry.position(), text("n{} has no history before revision {}.", no, revision),
                    {"revisions", no});

@@ -135,9 +135,10 @@ Result<WhyTopic> watch_behind(const sim::Timeline& timeline, const WhyTopic& wat
                                          : memory->streams.find(leading_number(parts[0]));
   const client::Client* owner =
       stream == nullptr ? nullptr : sim::find_client(timeline.world(), stream->client.no);
-  if (owner == nullptr)
+  if (owner == nullptr) {
     return fail(Errc::NotFound,
                 text("n{} has no watcher {}", watcher.member, excerpt(watcher.name)));
+  }
   const auto id = leading_number<std::int64_t>(parts[1]);
   WhyTopic out{.kind = Kind::Watch, .client = stream->client.no};
   for (const auto& [number, watch] : owner->watches()) {

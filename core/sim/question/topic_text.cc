@@ -107,9 +107,10 @@ std::string as_word(std::string_view name) {
   };
   if (!name.empty() && std::ranges::all_of(name, is_plain)) return std::string(name);
   std::string out = "\"";
-  for (const char c : name)
+  for (const char c : name) {
     out += is_plain(c) || c == ' ' ? std::string(1, c)
                                    : text("\\x{:02x}", static_cast<std::uint8_t>(c));
+  }
   return out + "\"";
 }
 
@@ -137,9 +138,10 @@ std::optional<WhyTopic> named_watch(const sim::Timeline& timeline, std::string n
   }
   for (const auto& [no, client] : timeline.world().clients()) {
     for (const auto& [number, watch] : client->watches()) {
-      if (!name.empty() && watch.name == name)
+      if (!name.empty() && watch.name == name) {
         return WhyTopic{
             .kind = TopicKind::Watch, .client = no, .number = static_cast<std::int64_t>(number)};
+      }
     }
   }
   return std::nullopt;
@@ -161,16 +163,18 @@ Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string&
   const FoundCall last = last_call(timeline.world(), [](const client::Call& call) {
     return call.program == 0 && call.watches_on == 0;
   });
-  if (name.empty() && last)
+  if (name.empty() && last) {
     return WhyTopic{.kind = TopicKind::Request,
                     .client = last.client,
                     .number = static_cast<std::int64_t>(last.number)};
+  }
   trace::EventIndex index;
   index.follow(timeline, timeline.position());
   const std::vector<trace::TracedRequest>& all = index.requests().all();
-  if (all.empty())
+  if (all.empty()) {
     return fail(Errc::NotFound,
                 "no request has been sent up to this step; send one, as in `put hello world`");
+  }
   const std::size_t no = name.empty() ? all.size() : trace::request_number(name);
   if (no >= 1 && no <= all.size()) return topic_of(all[no - 1]);
   return fail(Errc::NotFound, text("there is no request {}: the requests up to this step are r1 to "
@@ -182,9 +186,10 @@ Result<WhyTopic> parse_watch(const sim::Timeline& timeline, const std::string& n
   if (const auto named = named_watch(timeline, name)) return *named;
   if (const auto direct = of_client(TopicKind::Watch, name)) return *direct;
   if (numbered(name, 'r')) return parse_request(timeline, name);
-  if (name.empty())
+  if (name.empty()) {
     return fail(Errc::NotFound,
                 "no watch has been started up to this step; start one, as in `watch hello`");
+  }
   return fail(
       Errc::NotFound,
       text("there is no watch {} at this step; `events request` lists the watches", excerpt(name)));

@@ -33,7 +33,7 @@ class OpeningReplay : public QObject {
   }
 
  private:
-  // One command over the whole put makes the headline report its main event, and the views highlight all that it changed.
+  // One command for the whole put makes the headline report its main event, and the views highlight all its changes.
   void finish() {
     qApp->removeEventFilter(this);
     player_->disconnect(this);

@@ -1,5 +1,5 @@
-// Generates a bug's page for docs/bugs and its figure for docs/figures/bugs. The page's facts come from the catalog, the
-// bug table and the source. The figure plays the answer that Why? gives about the bug's script.
+// Generates a bug's page for docs/bugs and its figure for docs/figures/bugs. The page's facts come from the catalog,
+// the bug table and the source. The figure plays the answer that Why? gives about the bug's script.
 //   also in: bug_figure.cc
 #pragma once
 

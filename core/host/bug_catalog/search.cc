@@ -90,6 +90,21 @@ bool is_mentioned(const CatalogEntry& entry, std::string_view query) {
          std::ranges::count(split_fields(query, " \t\r\n#/(),?"), entry.issue.substr(1)) > 0;
 }
 
+// The hits whose scores are close enough to `best`, highest first.
+CatalogMatches best_matches(std::vector<std::pair<int, SearchHit>> ranked, int best,
+                            const LogClues& log) {
+  std::ranges::stable_sort(ranked, std::greater(), [](const auto& one) { return one.first; });
+  CatalogMatches out{.heading = ranked.empty() ? "Nothing matches. Try a symptom, such as \"watch "
+                                                 "misses events\", or paste a panic message."
+                                               : "Nearest matches"};
+  if (!log.operator_cause.empty()) out.heading = text("{} {}", log.operator_cause, out.heading);
+  for (auto& [score, hit] : ranked) {
+    if (out.hits.size() == kMaxHits || score < best / 100 * kLeastShareOfBest) break;
+    out.hits.push_back(std::move(hit));
+  }
+  return out;
+}
+
 }  // namespace
 
 CatalogSearch::CatalogSearch(std::vector<CatalogEntry> entries) : entries_(std::move(entries)) {
@@ -199,16 +214,7 @@ CatalogMatches CatalogSearch::nearest(std::string_view query, const std::string&
     if (is_mentioned(entry, words)) score += kIssueScore;
     if (score > 0) ranked.emplace_back(score, SearchHit{&entry, joined(notes, " ")});
   }
-  std::ranges::stable_sort(ranked, std::greater(), [](const auto& one) { return one.first; });
-  CatalogMatches out{.heading = ranked.empty() ? "Nothing matches. Try a symptom, such as \"watch "
-                                                 "misses events\", or paste a panic message."
-                                               : "Nearest matches"};
-  if (!log.operator_cause.empty()) out.heading = text("{} {}", log.operator_cause, out.heading);
-  for (auto& [score, hit] : ranked) {
-    if (out.hits.size() == kMaxHits || score < best / 100 * kLeastShareOfBest) break;
-    out.hits.push_back(std::move(hit));
-  }
-  return out;
+  return best_matches(std::move(ranked), best, log);
 }
 
 std::vector<int> CatalogSearch::scores_of(const std::vector<std::string>& terms) const {

@@ -201,9 +201,10 @@ std::string why_section(const sim::Timeline& timeline) {
   for (const explain::WhyLink& link : answer.links) {
     out += text("<li><b>{}</b>, step {}: {}", explain::to_text(link.role), link.step,
                 html_text(link.sentence));
-    if (link.role == explain::LinkRole::FaultyLine)
-      out += text(" <code>{}:{} {}</code>", html_text(link.file), link.line,
-                  html_text(link.values));
+    if (link.role == explain::LinkRole::FaultyLine) {
+      out +=
+          text(" <code>{}:{} {}</code>", html_text(link.file), link.line, html_text(link.values));
+    }
     out += link.is_tested() ? text(" <i>Tested. {}</i></li>\n", html_text(link.test)) : "</li>\n";
   }
   out += "</ol>\n";

@@ -10,6 +10,16 @@
 #include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
+namespace {
+
+// The member that a fault hit in the step before `position`, or 0.
+std::uint32_t member_hit_at(const sim::Timeline& timeline, std::size_t position) {
+  if (position == 0) return 0;
+  const scene::StepMark last = scene::mark_of(timeline.action_before(position));
+  return last.kind == scene::StepKind::Fault ? last.owner : 0;
+}
+
+}  // namespace
 
 Controller::Controller(Policy policy)
     : policy_(policy),
@@ -178,7 +188,8 @@ void Controller::moved(const Place& before, bool reports_main_event) {
   const bool is_another_run =
       is_another_run_ || (before.position > 0 && timelines_ != interpreter().timelines());
   const Place now = place();
-  const bool is_same_line = now.branch == before.branch && now.length == before.length;
+  const bool is_same_line =
+      std::pair(now.branch, now.length) == std::pair(before.branch, before.length);
   const bool grown = forget_old_timeline() || !is_same_line;
   if (is_same_line && !grown && now.position == before.position) return;
   if (grown) {
@@ -192,17 +203,14 @@ void Controller::moved(const Place& before, bool reports_main_event) {
     base_ = forwards ? before.world : world_before(timeline());
   }
   // An action that ends with a fault, such as a compaction with a crash point, is about the member that it hit.
-  const scene::StepMark last = now.position == 0
-                                   ? scene::StepMark()
-                                   : scene::mark_of(timeline().action_before(now.position));
-  const bool is_hit = last.kind == scene::StepKind::Fault && last.owner != 0;
+  const std::uint32_t hit = member_hit_at(timeline(), now.position);
   follower_.follow(pinned_ ? before.world : base_, world(),
-                   is_hit ? last.owner : default_member(world()));
+                   hit != 0 ? hit : default_member(world()));
   forget_derived();
   const std::size_t from = now.branch == before.branch ? before.position : branch().fork;
   if (reports_main_event && !is_another_run && now.position > from + 1) skipped_from_ = from;
   explainer_->follow_cursor();
-  if (const std::size_t headline = cursor_narration().position; headline != 0 && !is_hit) {
+  if (const std::size_t headline = cursor_narration().position; headline != 0 && hit == 0) {
     follower_.follow_action(timeline().action_before(headline));
   }
   if (selection_.drop_if_gone(world())) announce_selection();

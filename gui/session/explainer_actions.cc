@@ -54,6 +54,11 @@ std::uint32_t member_of(const explain::WhyLink& link, const explain::WhyAnswer& 
   return members.empty() ? 0 : members.front();
 }
 
+scene::WhyModel::Tests tests_after(std::string_view verb, scene::WhyModel::Tests before) {
+  if (verb == "cancel") return scene::WhyModel::Tests::Canceled;
+  return verb == "test" ? scene::WhyModel::Tests::Running : before;
+}
+
 }  // namespace
 
 std::string Explainer::apply(std::string_view action) {
@@ -69,8 +74,7 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "ask") open();
   if (verb == "violation" && is_open_)
     ask(explain::ask_why(host_.timeline(), {.kind = explain::WhyTopic::Kind::Violation}));
-  if (verb == "cancel" && job_) model_.tests = scene::WhyModel::Tests::Canceled;
-  if (verb == "test" && job_) model_.tests = scene::WhyModel::Tests::Running;
+  if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
   if (verb == "view" && other_ && !comparable_view(argument).empty())

@@ -151,9 +151,10 @@ bool LabPlayer::turn_page() {
     at.course.begin_way(at.course.parts()[lab().at].behind);
     return true;
   }
-  if (lab().shows_way)
+  if (lab().shows_way) {
     lab().narration_text =
         "That was one possible solution. Start the part again to do it yourself.";
+  }
   if (course::is_part_done(at.course.parts()[lab().at], at.attempts_at(lab().at)))
     lab().done[lab().at] = true;
   // The verdict on an answer belongs beside the cluster that it is about.

@@ -335,7 +335,7 @@ std::vector<std::size_t> Figure::stops() const {
   }
   for (const PlacedCaption& one : state_.captions) out.push_back(std::max(one.position, first));
   std::ranges::sort(out);
-  out.erase(std::unique(out.begin(), out.end()), out.end());
+  out.erase(std::ranges::unique(out).begin(), out.end());
   return out;
 }
 

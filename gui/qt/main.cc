@@ -190,6 +190,16 @@ int open_classroom_client(const QCommandLineParser& parser) {
   return QApplication::exec();
 }
 
+// Command-line options override saved settings.
+void override_saved_settings(MainWindow& window, const QCommandLineParser& parser,
+                             const RenderOrder& order) {
+  if (parser.isSet(u"size"_s)) window.resize(order.size);
+  if (parser.isSet(u"theme"_s) || parser.isSet(u"text"_s)) {
+    window.set_theme(Theme(parser.isSet(u"theme"_s) ? order.mode : window.theme().mode(),
+                           parser.isSet(u"text"_s) ? order.scale : window.theme().scale()));
+  }
+}
+
 int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   Session session;
   const Theme theme(order.mode, order.scale);
@@ -197,12 +207,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   MainWindow window(&session, theme);
   window.resize(first_window_size(QGuiApplication::primaryScreen()->availableSize()));
   window.remember_settings();
-  // Command-line options override saved settings.
-  if (parser.isSet(u"size"_s)) window.resize(order.size);
-  if (parser.isSet(u"theme"_s) || parser.isSet(u"text"_s)) {
-    window.set_theme(Theme(parser.isSet(u"theme"_s) ? order.mode : window.theme().mode(),
-                           parser.isSet(u"text"_s) ? order.scale : window.theme().scale()));
-  }
+  override_saved_settings(window, parser, order);
   window.set_motion(Motion::Moves);
   QStringList given = parser.positionalArguments();
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;

@@ -161,7 +161,7 @@ void CodeCard::add_reason(const QString& reason, const QString& run, const QStri
   auto* reason_label = new MarkedLabel(theme_, Face::Body, Color::Text, this);
   reason_label->setTextInteractionFlags(Qt::TextSelectableByMouse);
   reason_label->say(reason);
-  reasons_ << reason_label->text();
+  reasons_ << reason_label->source_text();
   lost_->addWidget(reason_label);
   shown_.push_back(reason_label);
   if (!run.isEmpty()) {

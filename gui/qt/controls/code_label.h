@@ -21,7 +21,7 @@ class MarkedLabel : public WrappedLabel {
   }
 
   // Returns the text as it was given.
-  const QString& text() const { return source_text_; }
+  const QString& source_text() const { return source_text_; }
 
  private:
   ShowCode show_;

@@ -169,7 +169,7 @@ void Guide::show_focus() {
 void Guide::show_background(const OpenLab& lab) {
   QStringList passages;
   for (const std::string& one : lab.earlier) passages << q(one);
-  if (earlier_->text() != passages.join(u'\n')) earlier_->hide();
+  if (earlier_->source_text() != passages.join(u'\n')) earlier_->hide();
   earlier_->say(passages.join(u'\n'));
   to_earlier_->setVisible(!passages.isEmpty());
   reading_->setText(phrase("Read: %1").arg(q(lab.reading)));
@@ -265,7 +265,7 @@ void Guide::show_text(const OpenLab& lab) {
   }
   const bool is_watched = proof_->is_playing() && !proof_->previous_narration().isEmpty();
   if (is_watched) way_back_->setText(phrase("Watch the cluster. Press any key to skip ahead."));
-  text_->setVisible(!text_->text().isEmpty());
+  text_->setVisible(!text_->source_text().isEmpty());
   way_back_->setVisible(is_watched || (is_elsewhere && !proof_->is_playing() && !lab.is_over()));
 }
 

@@ -38,8 +38,8 @@ class Guide : public QWidget {
   void go_on();
   Button* continue_button() { return continue_; }
   QString title() const { return title_->text(); }
-  QString text() const { return text_->text(); }
-  QString review() const { return review_->isHidden() ? QString() : review_->text(); }
+  QString text() const { return text_->source_text(); }
+  QString review() const { return review_->isHidden() ? QString() : review_->source_text(); }
   // Adds links below the text.
   void add_links(QLayout* links) { to_do_->addLayout(links); }
 

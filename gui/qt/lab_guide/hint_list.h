@@ -14,7 +14,7 @@ class HintList : public QWidget {
   HintList(Session* session, const Theme* theme, QWidget* parent);
 
   void refresh();
-  QString text() const { return shown_->text(); }
+  QString text() const { return shown_->source_text(); }
   Button* next() { return next_; }
 
  private:

@@ -33,7 +33,7 @@ LabText::LabText(Session* session, const Theme* theme, Face face, QWidget* paren
 }
 
 void LabText::say(const QString& new_text) {
-  if (text() == new_text) return;
+  if (source_text() == new_text) return;
   MarkedLabel::say(new_text);
   mark_terms();
 }
@@ -41,14 +41,14 @@ void LabText::say(const QString& new_text) {
 void LabText::mark_terms() {
   // A little room between what the lab has said at different times.
   const QString apart = u"</p><p style=\"margin-top:6px;margin-bottom:0\">"_s;
-  const QString html = as_html(text(), as_link).replace(u"<br>"_s, apart);
+  const QString html = as_html(source_text(), as_link).replace(u"<br>"_s, apart);
   setText(
       u"<p style=\"margin:0\">%1</p>"_s.arg(with_glossary_terms(html, theme_->color(Color::Text))));
 }
 
 void LabText::changeEvent(QEvent* event) {
   MarkedLabel::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange && !text().isEmpty()) mark_terms();
+  if (event->type() == QEvent::PaletteChange && !source_text().isEmpty()) mark_terms();
 }
 
 void LabText::follow(const QString& link) {

@@ -233,7 +233,7 @@ void VerdictCard::show_verdict(const AnsweredQuestion& answered) {
           : phrase("Incorrect. You chose %1, but the answer is %2: %3")
                 .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
   why_->say(q(answered.ask.explanation));
-  why_->setVisible(!why_->text().isEmpty());
+  why_->setVisible(!why_->source_text().isEmpty());
   update();
 }
 

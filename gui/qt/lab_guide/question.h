@@ -49,8 +49,8 @@ class QuestionCard : public QWidget {
   // Whether the card or one of its choices has the focus and awaits an answer.
   bool has_keyboard() const;
   const std::vector<Choosable*>& choices() const { return choices_; }
-  QString text() const { return text_label_->text(); }
-  QString explanation() const { return below_->text(); }
+  QString text() const { return text_label_->source_text(); }
+  QString explanation() const { return below_->source_text(); }
   Button* skip() { return skip_; }
 
  protected:
@@ -81,8 +81,8 @@ class VerdictCard : public QWidget {
   VerdictCard(const Theme* theme, QWidget* parent);
 
   void show_verdict(const AnsweredQuestion& answered);
-  QString text() const { return text_label_->text(); }
-  QString explanation() const { return why_->text(); }
+  QString text() const { return text_label_->source_text(); }
+  QString explanation() const { return why_->source_text(); }
 
  protected:
   void paintEvent(QPaintEvent* event) override;

@@ -124,7 +124,7 @@ void TaskCard::refresh(const QString& expected) {
                                .arg(without_marks(expected)));
   expected_->setVisible(!expected.isEmpty());
   closing_->say(lab.task ? q(lab.task->closing) : QString());
-  closing_->setVisible(!closing_->text().isEmpty());
+  closing_->setVisible(!closing_->source_text().isEmpty());
   to_line_->setVisible(lab.task && !lab.task->faulty_line.empty());
   const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
   to_done_->setVisible(was_done);

@@ -22,7 +22,7 @@ class GoalCard : public QWidget {
   void refresh();
   // Takes the height that its text needs at this width. Only beyond `max_height` pixels does the text scroll.
   void fit(int width, int max_height);
-  QString displayed_text() const { return text_label_->text(); }
+  QString displayed_text() const { return text_label_->source_text(); }
   QString state() const { return state_->text(); }
   LabText* text() { return text_label_; }
   const ConditionList& conditions() const { return *conditions_; }
@@ -51,7 +51,7 @@ class TaskCard : public QWidget {
   void refresh(const QString& expected);
 
   // The text shown once the task is done.
-  QString closing() const { return closing_->text(); }
+  QString closing() const { return closing_->source_text(); }
   ActionButtons* action_buttons() { return action_buttons_; }
   Button* to_line() { return to_line_; }
   Button* to_done() { return to_done_; }

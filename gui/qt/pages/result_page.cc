@@ -74,7 +74,7 @@ void PartResult::add_reason(std::size_t part, const course::LostPoint& lost, con
   why->say(q(lost.why));
   why->setTextInteractionFlags(Qt::TextSelectableByMouse);
   column->addWidget(why);
-  reasons_ << why->text();
+  reasons_ << why->source_text();
   auto* way = new Button(theme_, Button::Kind::Link, Icon::Play,
                          lost.step == 0 ? begin : phrase("Show me step %1").arg(lost.step), this);
   connect(way, &QAbstractButton::clicked, this,

@@ -1,6 +1,7 @@
 #include "gui/qt/start_page/rewind_slider.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <QFontMetricsF>
 #include <QMouseEvent>
@@ -50,16 +51,16 @@ void RewindSlider::paintEvent(QPaintEvent*) {
 void RewindSlider::paint_marks(QPainter& painter) const {
   const QFontMetricsF metrics(theme_->font(Face::Label));
   double free_until = width();
-  for (auto mark = marks_.rbegin(); mark != marks_.rend(); ++mark) {
-    const Color color = mark->is_fault ? Color::Bad : Color::Text;
-    const QPointF at = place_of(mark->value);
+  for (const auto& mark : std::views::reverse(marks_)) {
+    const Color color = mark.is_fault ? Color::Bad : Color::Text;
+    const QPointF at = place_of(mark.value);
     paint_circle(painter, at, scaled(*theme_, 5), theme_->color(Color::Card),
                  QPen(theme_->color(color), 2));
-    const double wide = metrics.horizontalAdvance(mark->label) + 1;
+    const double wide = metrics.horizontalAdvance(mark.label) + 1;
     const double left = std::min(std::max(0.0, at.x() - wide / 2), free_until - wide);
     if (left < 0 || left + wide < at.x()) continue;
     paint_text(painter, *theme_, {Face::Label, color}, QRectF(left, 0, wide, metrics.height()),
-               Qt::AlignLeft, mark->label);
+               Qt::AlignLeft, mark.label);
     free_until = left - scaled(*theme_, 10);
   }
 }

@@ -40,7 +40,7 @@ class WholeLab : public ::testing::Test {
     if (!lab().task || guide().proof().is_playing() || user_.window().view() == WindowView::Result)
       return;
     const LabText* text = guide().goal()->text();
-    EXPECT_EQ(text->text(), lab().given);
+    EXPECT_EQ(text->source_text(), lab().given);
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << "action " << actions_;
   }
 

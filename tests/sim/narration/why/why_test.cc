@@ -74,6 +74,7 @@ std::vector<script::StateLine> moment_of(const sim::World& world) {
 
 std::vector<explain::WhatIfOffer> offers_of(const sim::Timeline& run, const Answer& answer) {
   std::vector<std::size_t> steps;
+  steps.reserve(answer.causes.size());
   for (const Cause& one : answer.causes) steps.push_back(one.position);
   return explain::what_if_offers(run, steps);
 }

@@ -183,8 +183,7 @@ Obstacle with_obstacle(const std::string& fact, Obstacle obstacle) {
 Obstacle process_obstacle(const sim::World& world, std::uint32_t no) {
   if (no == 0 || no > world.member_count()) return {};
   const server::Member& member = world.member(no);
-  if (!member.up())
-    return member_obstacle(Blocker::Kind::Down, no, text("n{} is down", no));
+  if (!member.up()) return member_obstacle(Blocker::Kind::Down, no, text("n{} is down", no));
   if (!world.is_paused(member_address(no))) return {};
   return member_obstacle(Blocker::Kind::Paused, no, text("n{} is paused", no));
 }

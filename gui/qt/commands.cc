@@ -172,15 +172,10 @@ void MainWindow::add_layout_commands() {
 void MainWindow::fill_panels(QMenu* menu) {
   QMenu* panels = menu->addMenu(phrase("Panels"));
   connect(panels, &QMenu::aboutToShow, this, [this, panels] {
-    if (!panels->isEmpty()) return;
-    std::map<QString, QString> by_title;
-    for (const QString& name : shell().panel_names()) by_title[shell().title_of(name)] = name;
-    for (const auto& [title, name] : by_title) {
-      panels->addAction(title, this, [this, panel = name] {
-        show_shell();
-        shell().add_to_layout(panel);
-      });
-    }
+    shell().fill_panel_menu(*panels, [this](const QString& panel) {
+      show_shell();
+      shell().add_to_layout(panel);
+    });
   });
 }
 

@@ -1,6 +1,6 @@
 # Pictures of a world, as plain values. Whoever shows them paints them: the window, or a browser. No Qt here.
 add_library(orrery_scene STATIC
-  base/icon.cc base/color.cc base/animation.cc base/panel_help.cc base/picture.cc base/text_measurer.cc base/table_layout.cc
+  base/icon.cc base/color.cc base/animation.cc base/panel_help.cc base/picture.cc base/text_measurer.cc base/row_list.cc
   base/utf8_text.cc base/view_state.cc base/word_wrap.cc
   queries/cluster_checks.cc queries/invariant_status.cc queries/labels_and_tooltips.cc queries/disk_and_wal_rows.cc queries/disk_labels.cc queries/search_by_name.cc
   queries/inspect.cc queries/inspect_disk.cc queries/inspector_reflection.cc queries/entry_message_lookup.cc queries/creating_step.cc queries/backend_page_rows.cc queries/metric_samples.cc
@@ -15,7 +15,7 @@ add_library(orrery_scene STATIC
   cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
   cluster/cluster_view.cc cluster/draw_clients.cc cluster/draw_links.cc cluster/draw_members.cc cluster/draw_messages.cc
   cluster/fault_lines.cc
-  views/scroll_window.cc
+  actions/failpoint_options.cc queries/plain_terms.cc
   base/canvas.cc queries/entry_effects.cc debugger/folded_tree.cc
   debugger/interval_tree_view.cc debugger/key_axis.cc base/key_labels.cc debugger/log_window.cc
   queries/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc

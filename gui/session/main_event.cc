@@ -32,8 +32,9 @@ std::size_t main_event(const narration::BranchSummary& summary, std::size_t from
   const auto offer = [&](Importance importance, std::size_t step) {
     if (step > from && step <= to) best = std::max(best, {importance, step});
   };
-  for (const narration::Landmark& mark : summary.landmarks())
-    offer(importance_of(mark), mark.position);
+  for (const narration::Landmark& mark : summary.landmarks()) {
+    if (!is_snapshot(mark)) offer(importance_of(mark), mark.position);
+  }
   for (const narration::Landmark& fault : summary.faults())
     offer(std::max(importance_of(fault), Importance::Result), fault.position);
   for (const narration::Bar& call : summary.calls()) {

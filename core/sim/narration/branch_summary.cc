@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/invariant_catalog.h"
 #include "sim/branches.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/recent_sentences.h"
@@ -162,6 +163,8 @@ void BranchSummary::look_at(const sim::Action& action) {
                              : step_narration.sentence.rank);
   const std::size_t position = ranks_.size();
   const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {
+    if (is_snapshot({.kind = one.kind, .label = {}, .text = {}}))
+      landmarks_.push_back({position, one.kind, one.tone, "snapshot", one.text});
     if (one.rank != Rank::Landmark) return;
     marks.push_back({position, one.kind, one.tone, one.label, one.text});
   };
@@ -251,9 +254,12 @@ std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std
 Sentence violated_invariant(const Violation& violation) {
   const auto row =
       std::ranges::find(kInvariantSummaries, violation.invariant, &ViolationRow::invariant);
-  const std::string description = row == kInvariantSummaries.end()
-                                      ? violation.invariant
-                                      : text("{} ({})", violation.invariant, row->description);
+  const Invariant* known = find_invariant(violation.invariant);
+  const std::string_view meaning = row != kInvariantSummaries.end() ? row->description
+                                   : known != nullptr               ? known->label
+                                                                    : "";
+  const std::string description =
+      meaning.empty() ? violation.invariant : text("{} ({})", violation.invariant, meaning);
   return {.kind = "broken-promise",
           .rank = Rank::Landmark,
           .tone = Tone::Lost,

@@ -31,6 +31,11 @@ struct Landmark {
   friend bool operator==(const Landmark&, const Landmark&) = default;
 };
 
+// A member saved or installed a Raft snapshot. Such steps can be frequent, so they do not have a landmark's rank.
+inline bool is_snapshot(const Landmark& mark) {
+  return mark.kind == "snapshot-on-disk" || mark.kind == "snapshot-installed";
+}
+
 // A client call from request to response. Calls made by client programs are left out.
 struct Bar {
   std::uint32_t client = 0;
@@ -51,7 +56,7 @@ class BranchSummary {
   // ranks()[i] is the rank of the step from position i to i + 1.
   const std::vector<Rank>& ranks() const { return ranks_; }
 
-  // Notable outcomes, such as elections and commits, ordered by position.
+  // Notable outcomes, such as elections, commits and snapshots, ordered by position.
   const std::vector<Landmark>& landmarks() const { return landmarks_; }
 
   // Injected faults, ordered by position. The cuts that make up one partition count as one fault.

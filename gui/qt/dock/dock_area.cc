@@ -20,10 +20,20 @@ namespace {
 constexpr double kGap = 8;
 constexpr double kLeastWidth = 150;
 constexpr double kLeastPinnedWidth = 290;
+constexpr double kEmptyWidth = 250;
 constexpr double kLeastHeight = 84;
 constexpr double kSidebarRatio = 0.36;  // its width relative to the views beside it
 constexpr double kEdge = 0.25;          // share of a card's size in which a drop splits it
 constexpr QSize kWindowSize(560, 420);
+
+constexpr const char* kIsEmptyProperty = "isEmpty";
+
+// The row or column that the splitter divides.
+Area& divided_area(Area& root, const Splitter& seam) {
+  Area* out = &root;
+  for (const int part : seam.way) out = &out->parts[static_cast<std::size_t>(part)];
+  return *out;
+}
 
 // Shows where a dragged panel would go.
 class DropMark : public QWidget {
@@ -97,6 +107,31 @@ void DockArea::set_link(const QString& name, const HeaderLink& link) {
   if (std::exchange(faces_.at(name).link, link) != link) show_header(name);
 }
 
+void DockArea::set_empty(const QString& name, bool is_empty) {
+  QWidget* widget = faces_.at(name).widget;
+  if (widget->property(kIsEmptyProperty).toBool() == is_empty) return;
+  widget->setProperty(kIsEmptyProperty, is_empty);
+  dragged_.reset();
+  show_cards();
+}
+
+bool DockArea::is_empty(const Area& area) const {
+  return std::ranges::all_of(stacks_in(area), [this](const Area* stack) {
+    const QWidget* alone =
+        stack->panels.size() == 1 ? faces_.at(stack->panels.front()).widget.data() : nullptr;
+    return alone != nullptr && alone->property(kIsEmptyProperty).toBool();
+  });
+}
+
+// A part without a share gets its minimum size.
+void DockArea::shrink_empty_parts(Area& area) const {
+  if (is_empty(area)) return;
+  for (Area& part : area.parts) {
+    if (is_empty(part)) part.share = 0;
+    shrink_empty_parts(part);
+  }
+}
+
 void DockArea::show_header(const QString& name) {
   PanelStack* card = card_of(name);
   if (card != nullptr && card->front() == name) card->show_header(faces_.at(name));
@@ -113,7 +148,9 @@ int DockArea::gap() const {
 Least DockArea::least() const {
   return [this](const Area& stack) {
     const bool is_pinned = !stack.front.isEmpty() && faces_.at(stack.front).is_pinned;
-    return QSize(whole(*theme_, is_pinned ? kLeastPinnedWidth : kLeastWidth),
+    return QSize(whole(*theme_, is_pinned         ? kLeastPinnedWidth
+                                : is_empty(stack) ? kEmptyWidth
+                                                  : kLeastWidth),
                  whole(*theme_, kLeastHeight));
   };
 }
@@ -165,7 +202,11 @@ const Area* DockArea::pinned_stack() const {
 }
 
 Area DockArea::shown_root() const {
-  if (find_stack(plan_.root, maximized_) == nullptr) return plan_.root;
+  if (find_stack(plan_.root, maximized_) == nullptr) {
+    Area out = plan_.root;
+    shrink_empty_parts(out);
+    return out;
+  }
   const Area* pinned = pinned_stack();
   if (pinned == nullptr || pinned->front == maximized_) return stack_of({maximized_});
   return row_of({stack_of({maximized_}, 3), stack_of({pinned->front})});
@@ -185,9 +226,13 @@ void DockArea::put_away() {
 }
 
 void DockArea::show_cards() {
-  const Area shown = shown_root();
+  Area shown = shown_root();
   const DockGeometry geometry = lay_out_plan(shown, content_bounds(), gap(), least());
   seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Splitter>();
+  std::erase_if(seams_, [&](const Splitter& seam) {
+    const auto first = divided_area(shown, seam).parts.begin() + seam.before;
+    return first[0].share == 0 || first[1].share == 0;
+  });
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
   for (std::size_t i = 0; i < cards_.size(); ++i) {
@@ -314,11 +359,7 @@ void DockArea::show_menu(const QString& panel, QPoint place) {
   }
   menu->addSeparator();
   QMenu* others = menu->addMenu(phrase("Add a panel here"));
-  for (const auto& [name, face] : faces_) {
-    if (stack == nullptr || stack->panels.contains(name)) continue;
-    others->addAction(face.title, this,
-                      [this, panel, other = name] { move_panel(other, {.panel = panel}); });
-  }
+  if (stack != nullptr) Q_EMIT panel_menu_needed(others, panel);
   others->setEnabled(!others->isEmpty());
   menu->popup(place);
 }
@@ -392,8 +433,23 @@ void DockArea::mouseMoveEvent(QMouseEvent* event) {
   }
   const QPoint way = event->pos() - dragged_from_;
   plan_.root = before_drag_;
-  move_seam(plan_.root, *dragged_, dragged_->is_upright ? way.x() : way.y(), content_bounds(),
-            gap(), least());
+  Area moved = shown_root();
+  move_seam(moved, *dragged_, dragged_->is_upright ? way.x() : way.y(), content_bounds(), gap(),
+            least());
+  // The parts with content divide their total share anew, and the empty ones keep theirs.
+  Area& area = divided_area(plan_.root, *dragged_);
+  const std::vector<Area>& sized = divided_area(moved, *dragged_).parts;
+  std::vector<std::size_t> resized;
+  double shares = 0;
+  double pixels = 0;
+  for (std::size_t i = 0; i < sized.size(); ++i) {
+    if (is_empty(sized[i]) && !is_empty(area)) continue;
+    resized.push_back(i);
+    shares += area.parts[i].share;
+    pixels += sized[i].share;
+  }
+  for (Area& part : area.parts) part.share *= pixels / shares;
+  for (const std::size_t i : resized) area.parts[i].share = sized[i].share;
   show_cards();
 }
 

@@ -3,6 +3,8 @@
 // on screen. Panels that are not visible are hidden widgets and draw nothing.
 #pragma once
 
+#include <QMenu>
+
 #include "gui/qt/dock/dock_geometry.h"
 #include "gui/qt/dock/dock_layout.h"
 #include "gui/qt/dock/panel_stack.h"
@@ -18,6 +20,8 @@ class DockArea : public QWidget {
   void add(const QString& name, const PanelFace& face);
   void set_subtitle(const QString& name, const QString& subtitle);
   void set_link(const QString& name, const HeaderLink& link);
+  // An empty panel that is alone in its stack shrinks to a notice. The layout keeps its size for when it has content.
+  void set_empty(const QString& name, bool is_empty);
 
   const std::map<QString, PanelFace>& faces() const { return faces_; }
 
@@ -44,6 +48,8 @@ class DockArea : public QWidget {
   void link_clicked(const QString& panel, QPoint place);
   // The user has moved, resized, floated or closed a panel.
   void rearranged();
+  // The receiver fills the menu with the panels that can join the stack of `host`.
+  void panel_menu_needed(QMenu* menu, const QString& host);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -57,6 +63,8 @@ class DockArea : public QWidget {
  private:
   void follow_plan();
   Area shown_root() const;
+  bool is_empty(const Area& area) const;
+  void shrink_empty_parts(Area& area) const;
   const Area* pinned_stack() const;
   void find_sidebar_place(const QString& name);
   void show_header(const QString& name);

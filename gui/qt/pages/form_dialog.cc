@@ -131,6 +131,7 @@ QWidget* FormDialog::make_combo_box(const FormField& field) {
     box->addItem(q(option.label), q(option.value));
     box->setItemData(box->count() - 1, q(option.hint), Qt::ToolTipRole);
   }
+  box->view()->setMinimumWidth(box->view()->sizeHintForColumn(0));
   box->setCurrentIndex(box->findData(q(field.value)));
   connect(box, &QComboBox::currentIndexChanged, this,
           [this, &field, box] { set_value(field.name, box->currentData().toString()); });
@@ -209,6 +210,9 @@ void FormDialog::refresh() {
   submit_->setEnabled(commands.has_value());
   error_->setVisible(!error_->text().isEmpty());
   const int wide = whole(*theme_, kFormWidth);
+  // The dialog's layout caches the height of the preview's box, and would squash the fields when the preview grows.
+  preview_->parentWidget()->layout()->activate();
+  preview_->parentWidget()->updateGeometry();
   layout()->activate();
   setFixedSize(wide, layout()->totalHeightForWidth(wide));
 }

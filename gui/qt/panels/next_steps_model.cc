@@ -5,6 +5,7 @@
 
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/plain_terms.h"
 
 namespace orrery::gui {
 namespace {
@@ -31,10 +32,12 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
   const bool is_up = run.member <= world.member_count() && world.member(run.member).up();
   const QString at = is_up ? q(describe_position(world.member(run.member), run.lane)) : QString();
   Doing out{member + u" "_s + lane, at.isEmpty() ? phrase("continues") : at};
+  // A narrow list has room for what the phase means, and not for its name.
+  out.brief_what = at.section(u" ("_s, 0, 0);
   // One long name would widen the first column of every row.
   if (lane.size() <= kShortLaneName) return out;
   out.brief_actor = member;
-  out.brief_what = at.isEmpty() ? lane : QString(lane + u": "_s + at);
+  out.brief_what = at.isEmpty() ? lane : QString(lane + u": "_s + out.brief_what);
   return out;
 }
 
@@ -55,7 +58,7 @@ Doing doing_of(const sim::World& world, const sim::Action& action) {
             {},
             phrase("call %1 times out").arg(timeout->call)};
   }
-  return {phrase("cluster"), q(sim::to_text(action))};
+  return {phrase("cluster"), q(action_meaning(action))};
 }
 
 // At coarser levels, disk-writing lanes and ticks count as routine.
@@ -103,8 +106,11 @@ NextGroup blocked_group(const sim::World& world) {
   for (const sim::BlockedAction& blocked : world.blocked(kShownBlocked)) {
     QString reason;
     if (!blocked.reasons.empty()) reason = q(describe_guard(blocked.reasons.back()));
-    out.rows.push_back(
-        {.actor = q(blocked.subject), .description = reason, .reason = reason, .ref = {}});
+    const auto action = sim::parse_action(blocked.subject);
+    out.rows.push_back({.actor = action ? doing_of(world, *action).actor : q(blocked.subject),
+                        .description = reason,
+                        .reason = reason,
+                        .ref = {}});
   }
   return out;
 }

@@ -44,6 +44,8 @@ class WindowShell : public QWidget {
   // Returns null if there is no such panel.
   QWidget* panel(const QString& name) const;
   QStringList panel_names() const;
+  // Replaces the menu's entries with the panels that apply to the run, in groups.
+  void fill_panel_menu(QMenu& menu, const std::function<void(const QString& panel)>& open);
   QString title_of(const QString& name) const { return dock_area_->faces().at(name).title; }
   // Whether the panel is open, even as a tab in the back.
   bool has_place_for(const QString& name) const {

@@ -16,10 +16,12 @@
 #include "gui/qt/shell/shell.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/scene/actions/value_actions.h"
+#include "gui/scene/base/panel_help.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
+#include "gui/session/panel_menu.h"
 
 namespace orrery::gui {
 
@@ -53,6 +55,11 @@ void WindowShell::add_panel(const QString& name, const char* title, PanelFace fa
     picture->set_name(name.toStdString());
     connect(picture, &PicturePanel::subtitle_changed, this,
             [this, name](const QString& subtitle) { dock_area_->set_subtitle(name, subtitle); });
+    // The signal may come while the panel is being painted, when it must not be resized.
+    connect(
+        picture, &PicturePanel::subtitle_changed, this,
+        [this, name, picture] { dock_area_->set_empty(name, picture->was_empty()); },
+        Qt::QueuedConnection);
   }
 }
 
@@ -87,6 +94,11 @@ void WindowShell::make_why_panel() {
 }
 
 void WindowShell::make_other_panels() {
+  connect(dock_area_, &DockArea::panel_menu_needed, this, [this](QMenu* menu, const QString& host) {
+    fill_panel_menu(*menu, [this, host](const QString& panel) {
+      if (panel != host) dock_area_->move_panel(panel, {.panel = host});
+    });
+  });
   next_steps_ = new NextStepsPanel(session_, theme_, this);
   add_panel(u"next-steps"_s, "Next steps", {.widget = next_steps_});
   lab_ = new LabPanel(session_, theme_, this);
@@ -114,6 +126,23 @@ QStringList WindowShell::panel_names() const {
   QStringList out;
   for (const auto& [name, face] : dock_area_->faces()) out << name;
   return out;
+}
+
+void WindowShell::fill_panel_menu(QMenu& menu,
+                                  const std::function<void(const QString& panel)>& open) {
+  qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+  menu.clear();
+  const auto add = [&](QMenu& to, std::string_view panel) {
+    to.addAction(title_of(q(panel)), this, [open, name = q(panel)] {
+        open(name);
+      })->setToolTip(q(scene::part_description(panel)));
+  };
+  for (const PanelGroup& group : panel_groups(session_->world(), has_panel())) {
+    QMenu* submenu = menu.addMenu(q(group.title));
+    submenu->setToolTipsVisible(true);
+    for (const std::string_view panel : group.panels) add(*submenu, panel);
+  }
+  if (has_guide_) add(menu, kGuidePanel);
 }
 
 void WindowShell::follow_link(const QString& panel, QPoint place) {

@@ -8,7 +8,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
-#include "gui/scene/timeline/key_events_line.h"
+#include "gui/session/timeline_strip.h"
 
 namespace orrery::gui {
 
@@ -37,15 +37,11 @@ QString branch_label(const BranchRow& row) {
 }  // namespace
 
 LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* parent)
-    : PicturePanel(
-          session, theme,
-          [](const Session& current, const Scene& scene) {
-            return draw_landmarks(current.timeline(), current.branch_summary(), current.steps(),
-                                  scene);
-          },
-          parent) {
+    : PicturePanel(session, theme, draw_timeline, parent) {
   setAccessibleName(phrase("timeline"));
   set_fits();
+  // A new mark changes no world, so only the console signals it.
+  connect(session, &Session::console_changed, this, &PicturePanel::stale);
 }
 
 std::size_t LandmarksPanel::position_under(QMouseEvent* event) {

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "gui/scene/actions/failpoint_options.h"
 #include "gui/scene/actions/forms_parts.h"
+#include "server/crash_points.h"
 
 namespace orrery::scene {
 namespace {
@@ -18,17 +20,34 @@ void crash_fields(const FormContext& context, Form& form) {
        .options = {{"", "Are lost (power failure)"},
                    {"all", "Survive (process crash)"},
                    {"torn 1", "One sector survives (torn write)"}}},
-      crash_point_field("", "When", "Now"),
+      crash_point_field(failpoint_activities(), "When", "Now"),
       {.name = "restart",
        .label = "Then restart it",
        .kind = FieldKind::Toggle,
        .hint = "The cluster runs until the member has replayed its WAL and there is a leader"}};
+  for (const FormOption& activity : failpoint_activities()) {
+    const std::vector<FormOption> points = failpoint_options(activity.value);
+    form.fields.insert(form.fields.end() - 1, {.name = activity.value,
+                                               .label = "At the failpoint",
+                                               .kind = FieldKind::One,
+                                               .value = points.front().value,
+                                               .options = points,
+                                               .depends_on = "point",
+                                               .depends_values = {activity.value}});
+  }
+}
+
+std::string chosen_failpoint(FormReader& read) {
+  // The web app's messages may name a failpoint directly.
+  if (server::find_crash_point(read.raw("point"))) return read.word("point");
+  const std::string activity = read.one("point");
+  return activity.empty() || read.error() ? "" : read.one(activity);
 }
 
 FormLines crash_lines(FormReader& read) {
   std::string command = "crash " + read.one("member");
   if (const std::string keep = read.one("keep"); !keep.empty()) command += " keep " + keep;
-  if (const std::string point = read.one("point"); !point.empty()) command += " at " + point;
+  if (const std::string point = chosen_failpoint(read); !point.empty()) command += " at " + point;
   if (!read.is_on("restart")) return {command};
   return {command, "restart " + read.one("member"), "settle election"};
 }

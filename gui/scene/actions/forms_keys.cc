@@ -5,6 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/actions/failpoint_options.h"
 #include "gui/scene/actions/forms_parts.h"
 #include "gui/scene/queries/member_status.h"
 #include "script/console/commands/compaction.h"
@@ -219,7 +220,8 @@ bool is_reached_in_batches_of_one(const sim::World& world, std::int64_t revision
 
 // A point that the compaction would miss is offered only if a batch limit of 1 makes it reach that point.
 FormField compaction_point_field(const sim::World& world, std::int64_t revision) {
-  FormField out = crash_point_field("compact", "Crash that member at", "Do not crash");
+  FormField out =
+      crash_point_field(failpoint_options("compact"), "Crash that member at", "Do not crash");
   const std::int64_t limit = world.config().settings.compaction.batch;
   for (FormOption& option : std::exchange(out.options, {})) {
     if (!why_missed(world, revision, limit, option.value).empty()) {

@@ -12,7 +12,6 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
-#include "server/crash_points.h"
 #include "sim/trace/lease_names.h"
 
 namespace orrery::scene {
@@ -203,18 +202,14 @@ std::string request_text(FormReader& read, const std::string& command) {
   return command + request_flags(read) + (read.is_on("background") ? " &" : "");
 }
 
-FormField crash_point_field(std::string_view prefix, std::string label, std::string none) {
+FormField crash_point_field(const std::vector<FormOption>& options, std::string label,
+                            std::string none) {
   FormField out{.name = "point",
                 .label = std::move(label),
                 .kind = FieldKind::One,
                 .options = {{"", std::move(none)}},
                 .hint = "The cluster runs until the member reaches the selected etcd failpoint"};
-  for (const std::string& name : server::crash_point_names()) {
-    // Names with a dot are Orrery's own names for phases, which the console offers.
-    if (name.starts_with(prefix) && name.find('.') == std::string::npos) {
-      out.options.push_back({name, name});
-    }
-  }
+  out.options.insert(out.options.end(), options.begin(), options.end());
   return out;
 }
 

@@ -110,8 +110,9 @@ void add_request_fields(const FormContext& context, Form& form, bool may_step);
 std::string request_flags(FormReader& read);
 std::string request_text(FormReader& read, const std::string& command);
 
-// An empty `prefix` offers every crash point.
-FormField crash_point_field(std::string_view prefix, std::string label, std::string none);
+// `none` labels the default, which precedes the options.
+FormField crash_point_field(const std::vector<FormOption>& options, std::string label,
+                            std::string none);
 FormField etcd_flags_field();
 std::string etcd_flags_text(FormReader& read);
 

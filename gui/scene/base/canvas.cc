@@ -111,7 +111,10 @@ void Canvas::field(const TextField& field, const std::string& hint) {
   const Rect inner = at.adjusted(px(23), 0, -px(4), 0);
   const std::string shown = is_set ? field.text : hint.empty() ? field.placeholder : hint;
   const Face face = is_set || !hint.empty() ? Face::MonoSmall : Face::Small;
-  write(inner, elide_middle(shown, {*scene_.metrics.measurer, face, inner.width()}),
+  write(inner,
+        face == Face::Small
+            ? fitting({shown, shown.substr(0, shown.find_first_of(" ,")), ""}, inner.width(), face)
+            : elide_middle(shown, {*scene_.metrics.measurer, face, inner.width()}),
         is_set ? Color::Text : Color::Muted, face);
   picture_.fields.push_back(field);
 }
@@ -183,18 +186,22 @@ void Canvas::controls(Rect& line) {
 
 void Canvas::empty_state(const Rect& area, const std::string& heading,
                          const std::string& explanation) {
-  const double pitch = px(18);
+  const double pitch = px(area.height() < px(72) ? 16 : 18);
   const Rect inner = area.adjusted(px(12), 0, -px(12), 0);
-  std::vector<std::string> lines = wrapped(*scene_.metrics.measurer, explanation, Face::Dense,
-                                           std::min(inner.width(), px(420)) - 2);
-  const auto max_lines = static_cast<std::size_t>(std::max(0.0, inner.height() / pitch - 1));
-  lines.resize(std::min(lines.size(), max_lines));
-  const double high = pitch * static_cast<double>(lines.size() + 1);
+  const TextMeasurer& measurer = *scene_.metrics.measurer;
+  std::vector<std::string> lines = wrapped(measurer, heading, Face::LabelStrong, inner.width() - 2);
+  const std::size_t heading_lines = lines.size();
+  std::ranges::move(
+      wrapped(measurer, explanation, Face::Dense, std::min(inner.width(), px(420)) - 2),
+      std::back_inserter(lines));
+  lines.resize(
+      std::min(lines.size(), static_cast<std::size_t>(std::max(0.0, inner.height() / pitch))));
+  const double high = pitch * static_cast<double>(lines.size());
   Rect line(inner.left(), inner.centre().y() - high / 2, inner.width(), pitch);
-  if (inner.height() >= pitch) write(line, heading, Color::Text, Face::LabelStrong, Align::Centre);
-  for (const std::string& one : lines) {
-    line.translate(0, pitch);
-    write(line, one, Color::Muted, Face::Dense, Align::Centre);
+  for (std::size_t i = 0; i < lines.size(); ++i, line.translate(0, pitch)) {
+    const bool is_heading = i < heading_lines;
+    write(line, lines[i], is_heading ? Color::Text : Color::Muted,
+          is_heading ? Face::LabelStrong : Face::Dense, Align::Centre);
   }
   picture_.item({.area = inner, .name = heading + " " + explanation});
 }
@@ -217,6 +224,15 @@ Picture Canvas::finish(std::string subtitle) {
     std::erase_if(picture_.fields, [&](const TextField& one) { return is_outside(one.area); });
   }
   return std::move(picture_);
+}
+
+Picture draw_empty_view(const Scene& scene, const std::string& heading,
+                        const std::string& explanation, std::string subtitle) {
+  Canvas canvas(scene);
+  canvas.forbid_zoom();
+  canvas.picture().mark_empty();
+  canvas.empty_state(Rect(Point(), scene.viewport_size), heading, explanation);
+  return canvas.finish(std::move(subtitle));
 }
 
 std::string with_commas(std::uint64_t number) {

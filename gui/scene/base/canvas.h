@@ -118,6 +118,10 @@ class Canvas {
   Picture picture_;
 };
 
+// The picture of a view for which the run has nothing yet. See Picture::is_empty().
+Picture draw_empty_view(const Scene& scene, const std::string& heading,
+                        const std::string& explanation, std::string subtitle = "none yet");
+
 // "1 key", "10,000 keys".
 std::string counted(std::uint64_t count, const std::string& noun);
 // "10,000".

@@ -36,7 +36,8 @@ constexpr std::array kParts{
             "The causes of what is selected, or of what the headline says, each tested by a "
             "replay. Click a link to go there."},
     PartRow{"landmarks",
-            "The timeline: leaders, client requests and faults. Drag along it to go to any time."},
+            "The timeline: leaders, requests, faults, snapshots, marks and violations. Click one, "
+            "or drag along the line."},
     PartRow{"history",
             "A client history, with one row per client. Operations that are not linearizable are "
             "framed and explained. Enter goes to the next violation."},

@@ -131,6 +131,11 @@ struct Picture {
   // Starts a group. The shapes added next belong to it.
   void begin(ShapeGroup part) { parts.push_back(std::move(part)); }
 
+  // A view is empty while the run has nothing of its kind, such as a lease. Its panel then gives its space away. A view
+  // changes its subtitle when this changes.
+  void mark_empty() { begin({.name = "empty", .quiet = true}); }
+  bool is_empty() const { return !parts.empty() && parts.back().name == "empty"; }
+
   // The last item that contains the point, or else the last whose line passes near it. Returns -1 if there is none.
   int item_at(Point point) const;
   // The picture as text, one item name per line, for copying and for screen readers.

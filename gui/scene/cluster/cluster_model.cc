@@ -241,12 +241,17 @@ std::vector<LinkTraffic> traffic_in_flight(const sim::World& world, const std::s
     if (state.queue.empty()) continue;
     LinkTraffic& link = links[{channel.from, channel.to}];
     link.total += state.queue.size();
-    for (std::size_t i = 0; i < state.queue.size() && (i < kMessagesRead || !selected.empty());
-         ++i) {
+    // On a held link, a request may wait behind any number of heartbeats.
+    bool has_content = false;
+    for (std::size_t i = 0;
+         i < state.queue.size() && (i < kMessagesRead || !has_content || !selected.empty()); ++i) {
       const sim::InFlight& message = state.queue[i];
       const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
       // The id's text ends with its number, which rules out most messages cheaply.
-      if (i >= kMessagesRead && !selected.ends_with(text("#{}", message.number))) continue;
+      const bool is_listed = i < kMessagesRead || (!has_content && !is_beat(message.payload));
+      if (!is_listed && (selected.empty() || !selected.ends_with(text("#{}", message.number))))
+        continue;
+      has_content = has_content || !is_beat(message.payload);
       link.messages.push_back({.id = id,
                                .carries = carried_by(world, message.payload),
                                .share = share_of_way(world, id, message.due),

@@ -6,6 +6,7 @@
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/member_status.h"
 
 namespace orrery::scene {
 namespace {
@@ -222,7 +223,10 @@ class MemberPainter {
   }
 
   void draw_log_summary(double top) {
-    const char* unknown = painter_.scene.now.config().program.empty() ? "log on disk" : "";
+    const sim::World& world = painter_.scene.now;
+    const char* unknown = "";
+    if (!member_.log.is_known && world.config().program.empty())
+      unknown = MemberLog(world.member(member_.no)).is_readable() ? "log on disk" : "no log";
     const std::string message = !member_.log.is_known   ? unknown
                                 : member_.log.last == 0 ? "empty log"
                                                         : text("snapshot at {}", member_.log.last);

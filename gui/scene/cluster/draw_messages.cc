@@ -120,13 +120,13 @@ class FlightPainter {
   }
 
   void draw_dot(const ShownMessage& message, const Line& way, double share) {
-    const bool is_beat = message.carries.tone == Tone::Beat;
-    const double radius = px(painter_.is_thumbnail() ? 5.5 : 8) * (is_beat ? 0.6 : 1);
+    const bool is_heartbeat = message.carries.tone == Tone::Beat;
+    const double radius = px(painter_.is_thumbnail() ? 5.5 : 8) * (is_heartbeat ? 0.6 : 1);
     const Rect at = painter_.take_place(way, share, Size(2 * radius, 2 * radius))
                         .value_or(Rect::around(way.point_at(share), radius));
     if (!painter_.area.contains(at)) return;
     begin(message);
-    if (is_beat) {
+    if (is_heartbeat) {
       canvas_.picture().circle(at.centre(), radius,
                                is_selected(message) ? Color::Accent : Color::Muted, Color::Card);
     } else {
@@ -151,6 +151,20 @@ class FlightPainter {
          .command = message.is_next ? deliver : std::string()});
   }
 
+  // Goes through all channels of the link, and then starts again.
+  sim::MessageId message_after(const sim::MessageId& shown) const {
+    std::optional<sim::MessageId> first;
+    for (const auto& [channel, state] : scene_.now.network().channels()) {
+      if (channel.from != shown.from || channel.to != shown.to) continue;
+      for (const sim::InFlight& message : state.queue) {
+        const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
+        if (shown < id) return id;
+        if (!first) first = id;
+      }
+    }
+    return first.value_or(shown);
+  }
+
   // A click on the count selects the next message of the link, which then gets the pill.
   void draw_count(const LinkTraffic& link, const Line& way, std::size_t count) {
     const std::string label = text("+{}", count);
@@ -166,7 +180,7 @@ class FlightPainter {
     canvas_.picture().item(
         {.area = *at,
          .name = text("{} from {} to {}", counted(count, "more message"), from, to),
-         .ref = message_ref(link.messages[1 % link.messages.size()].id)});
+         .ref = message_ref(message_after(first))});
   }
 
   ClusterPainter& painter_;

@@ -1,8 +1,10 @@
 #include "gui/scene/cluster/fault_lines.h"
 
 #include <algorithm>
+#include <map>
 
 #include "base/text.h"
+#include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/member_status.h"
@@ -74,6 +76,27 @@ void add_scheduling_faults(const sim::World& world, std::vector<FaultLine>& out)
   }
 }
 
+// One line for each direction of a link, with the first message that waits there, other than a heartbeat.
+void add_held_links(const sim::World& world, std::vector<FaultLine>& out) {
+  std::map<std::pair<server::Address, server::Address>, std::string> links;
+  for (const auto& [subject, is_held] : world.held()) {
+    if (subject.kind != sim::Subject::Kind::Message) continue;
+    std::string& waiting = links[{subject.channel.from, subject.channel.to}];
+    const sim::ChannelState* channel = world.network().channels().find(subject.channel);
+    for (std::size_t i = 0; channel != nullptr && i < channel->queue.size() && waiting.empty();
+         ++i) {
+      const server::Payload& payload = channel->queue[i].payload;
+      if (!is_beat(payload)) waiting = ": " + carried_by(world, payload).text;
+    }
+  }
+  for (const auto& [link, waiting] : links) {
+    const std::string from = server::to_text(link.first);
+    const std::string to = server::to_text(link.second);
+    const std::string brief = text("{} \u2192 {} is held", from, to);
+    out.push_back({brief + waiting, "Release", text("release {}->{}", from, to), brief});
+  }
+}
+
 }  // namespace
 
 std::vector<FaultLine> fault_lines(const Scene& scene) {
@@ -86,6 +109,7 @@ std::vector<FaultLine> fault_lines(const Scene& scene) {
         {narration::describe_fault(fault), "End", script::fault_command_of(sim::repair_of(fault))});
   }
   add_scheduling_faults(scene.now, out);
+  add_held_links(scene.now, out);
   return out;
 }
 

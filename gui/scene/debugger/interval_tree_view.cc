@@ -11,6 +11,7 @@
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/key_axis.h"
 #include "gui/scene/queries/entry_effects.h"
+#include "gui/scene/queries/member_status.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {
@@ -41,6 +42,9 @@ class TreePainter {
   Picture draw() {
     const double footer = canvas_.height() - px(kTreeFooter);
     if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down(footer);
+    if (members_with_watchers(scene_.now).empty() && members_with_watchers(scene_.before).empty())
+      return draw_empty_view(scene_, "No watcher watches a range.",
+                             "This tree holds prefix and range watches.");
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
     const double high = canvas_.height();
@@ -313,8 +317,26 @@ class TreePainter {
                   Align::Centre);
   }
 
+  // etcd ends the prefix "pods/" at "pods0". Returns that prefix's range, if it gives the node its max.
+  std::optional<Interval> directory_at_max(std::size_t node) const {
+    const Blob& end = nodes_[node].place.largest_end;
+    if (!end.view().ends_with('0')) return std::nullopt;
+    const Interval range{Blob(Bytes(end.view().substr(0, end.view().size() - 1)) + "/"), end};
+    return node_of(range) ? std::optional(range) : std::nullopt;
+  }
+
+  std::string max_gloss(std::size_t node) const {
+    const auto directory = directory_at_max(node);
+    return directory ? text(" (the first key after {})", range_label(*directory)) : "";
+  }
+
   std::string max_label(std::size_t node, double available_width) const {
-    const std::string end = range_end_label(nodes_[node].place.largest_end, prefix_);
+    const auto directory = directory_at_max(node);
+    const std::string end = directory ? range_label(*directory, prefix_)
+                                      : range_end_label(nodes_[node].place.largest_end, prefix_);
+    if (directory &&
+        canvas_.text_width("max: end of " + end, Face::Small) < available_width - px(9))
+      return "max: end of " + end;
     return "max " +
            elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }
@@ -344,13 +366,14 @@ class TreePainter {
               canvas_.fitting({title, count, with_commas(size_of(node))}, at.width() - px(9),
                               Face::SmallStrong),
               Face::SmallStrong, Color::Text, detail);
-    canvas_.picture().item({.area = at,
-                            .name = text("Collapsed: {}, largest range end {}{}. Click to expand.",
-                                         title, range_end_label(nodes_[node].place.largest_end, {}),
-                                         !reason.empty()    ? "; " + reason
-                                         : is_on_path(node) ? "; " + visited
-                                                            : ""),
-                            .view_action = text("row {}", node)});
+    canvas_.picture().item(
+        {.area = at,
+         .name = text("Collapsed: {}, largest range end {}{}. Click to expand.", title,
+                      range_end_label(nodes_[node].place.largest_end, {}) + max_gloss(node),
+                      !reason.empty()    ? "; " + reason
+                      : is_on_path(node) ? "; " + visited
+                                         : ""),
+         .view_action = text("row {}", node)});
   }
 
   Item node_item(std::size_t node) {

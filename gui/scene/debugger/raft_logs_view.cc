@@ -15,6 +15,7 @@
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/external_node/reported_state.h"
+#include "sim/narration/entry_durability.h"
 
 namespace orrery::scene {
 namespace {
@@ -438,7 +439,7 @@ class LogPainter {
   // "n3 refused it: request has auth revision 6, n3 has 7"; empty if no member did.
   std::string refusal_of(const raftpb::Entry& entry) const {
     const auto refuser = std::ranges::find_if(window_.rows(), [&](const LogRow& row) {
-      return window_.was_refused(row, entry.index.value());
+      return has_entry(row, entry) && window_.was_refused(row, entry.index.value());
     });
     if (refuser == window_.rows().end()) return {};
     const auth::AuthStore& auth = refuser->log.running()->auth;
@@ -450,19 +451,42 @@ class LogPainter {
                 auth.revision());
   }
 
+  static bool has_entry(const LogRow& row, const raftpb::Entry& entry) {
+    const raftpb::Entry* own = row.log.at(entry.index.value());
+    return own != nullptr && own->term == entry.term;
+  }
+
+  // A snapshot holds the entry that was committed at its index, which may be another one.
+  bool has_in_snapshot(const LogRow& row, const raftpb::Entry& entry) const {
+    return entry.index.value() < row.log.first() &&
+           std::ranges::any_of(
+               window_.rows(),
+               [&](const LogRow& other) {
+                 return has_entry(other, entry) && entry.index.value() <= other.log.committed();
+               });
+  }
+
+  bool has_on_disk(const LogRow& row, const raftpb::Entry& entry) const {
+    if (entry.index.value() < row.log.first()) return has_in_snapshot(row, entry);
+    const server::VolatileState* memory = row.log.running();
+    if (memory == nullptr || !scene_.now.config().program.empty()) return has_entry(row, entry);
+    // An entry that a new leader has overwritten in memory stays on disk until the next fsync.
+    return narration::is_on_disk(*memory, {.term = entry.term, .index = entry.index});
+  }
+
   std::string outcome_of(const LogRow& row, const raftpb::Entry& entry) const {
-    const auto has_it = [&](const LogRow& other) {
-      const raftpb::Entry* own = other.log.at(entry.index.value());
-      if (own == nullptr)
-        return entry.index.value() < other.log.first() && !window_.conflicts(row, entry);
-      const server::VolatileState* memory = other.log.running();
-      return own->term == entry.term && (memory == nullptr || is_on_disk(*memory, entry.index));
-    };
-    const auto count = std::ranges::count_if(window_.rows(), has_it);
+    const std::vector<LogRow>& rows = window_.rows();
+    const bool may_be_more =
+        !window_.conflicts(row, entry) && std::ranges::any_of(rows, [&](const LogRow& other) {
+          return entry.index.value() < other.log.first() && !has_in_snapshot(other, entry);
+        });
+    const std::string share = text(
+        "{}{} of {}", may_be_more ? "at least " : "",
+        std::ranges::count_if(rows, [&](const LogRow& other) { return has_on_disk(other, entry); }),
+        rows.size());
     // Only a program knows which of its saved keys hold entries.
-    if (!scene_.now.config().program.empty())
-      return text("in {} of {} logs", count, window_.rows().size());
-    std::string out = text("on {} of {} disks", count, window_.rows().size());
+    if (!scene_.now.config().program.empty()) return text("in {} logs", share);
+    std::string out = text("on {} disks", share);
     const auto effect = row.effects.find(entry.index.value());
     if (effect != row.effects.end() && effect->second != 0 && !scene_.hides_commit)
       out += text(", applied as revision {}", effect->second);
@@ -470,10 +494,11 @@ class LogPainter {
   }
 
   // "just applied on n1, n3": every member on which the step did the same to the entry.
-  std::string describe_touch(const LogRow& touched) const {
+  std::string describe_touch(const LogRow& touched, const raftpb::Entry& entry) const {
     std::vector<std::string> members;
     for (const LogRow& row : window_.rows()) {
-      if (row.touched == touched.touched && is_touched_alike(row, touched))
+      if (row.touched != touched.touched || !is_touched_alike(row, touched)) continue;
+      if (has_entry(row, entry) || has_in_snapshot(row, entry))
         members.push_back(text("n{}", row.no));
     }
     return text("{} on {}", touched.touched_how,
@@ -507,7 +532,7 @@ class LogPainter {
     const raftpb::Entry& entry = *row->log.at(index);
     const bool is_followed = row == followed && index == row->touched;
     const std::string title = text("Entry {}", index);
-    const std::string how = is_followed ? describe_touch(*row) + "; " : "";
+    const std::string how = is_followed ? describe_touch(*row, entry) + "; " : "";
     const std::string refusal = refusal_of(entry);
     const std::string outcome = refusal.empty() ? outcome_of(*row, entry) : refusal;
     const std::string summary = entry_summary(scene_.now, entry);

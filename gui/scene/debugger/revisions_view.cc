@@ -25,6 +25,7 @@ constexpr double kHeightForLegend = 340;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
 constexpr std::size_t kValueBytes = 40;
+constexpr int kShortHistory = 24;  // revisions
 constexpr std::size_t kMaxRowsAllTinted = 4;
 
 struct RecordLook {
@@ -132,23 +133,49 @@ class RevisionPainter {
     const double rows = std::max(
         1.0, std::floor((bottom_ - top_ - px(2)) / std::min(preferred_pitch, high / 7 + px(4))));
     pitch_ = std::min(px(34), (bottom_ - top_ - px(2)) / rows);
-    left_ = std::clamp(canvas_.width() * 0.32, px(110), px(340));
-    const double free = canvas_.width() - left_ - px(8);
-    // A short history or a wide panel leaves room for the values.
-    const double roomy = std::min(px(120), free / static_cast<double>(window_.last_possible()));
-    const double base =
-        free >= px(700) ? std::max(roomy, px(100)) : std::max(roomy, px(kRevisionColumn));
-    const double digits =
-        canvas_.text_width(text("<{}", window_.last_possible()), Face::DenseStrong) + px(4);
-    const double count = std::max(
-        2.0, std::floor(free / std::max({base * scene_.view.zoom_factor(), digits, px(28)})));
-    step_ = free / count;
-    const auto columns = static_cast<std::int64_t>(count) - 1;
+    const std::int64_t columns = lay_out_columns();
     window_.choose(columns, static_cast<std::size_t>(rows));
     const auto page = static_cast<std::int64_t>(rows);
     canvas_.scroll_rows({static_cast<std::int64_t>(window_.first_row()), 0,
                          static_cast<std::int64_t>(window_.row_total()) - page, page});
     canvas_.scroll_columns({window_.last(), columns + 1, window_.last_possible(), columns});
+  }
+
+  // The widths that the keys and the values of a short history need. A long one takes what it can get.
+  std::pair<double, double> needed_widths() const {
+    if (window_.last_possible() > kShortHistory) return {px(340), px(kRevisionColumn)};
+    RevisionWindow all(scene_, links_);
+    all.choose(kShortHistory, kShortHistory);
+    double keys = px(canvas_.width() < px(440) ? 64 : 110);
+    double values = px(all.job() != nullptr ? kRevisionColumn : 34);
+    for (const KeyLine& row : all.rows()) {
+      keys = std::max(keys, canvas_.text_width(key_text(row.key), Face::MonoStrong) + px(22));
+      for (const auto& [revision, record] : row.records)
+        values = std::max(values,
+                          canvas_.text_width(value_text(record.value), Face::SmallStrong) + px(8));
+    }
+    return {keys, std::min(values, px(kRevisionColumn))};
+  }
+
+  // Returns how many revisions get a column.
+  std::int64_t lay_out_columns() {
+    const auto [keys, values] = needed_widths();
+    left_ = std::min(keys, std::clamp(canvas_.width() * 0.32, px(110), px(340)));
+    const double free = canvas_.width() - left_ - px(8);
+    // A short history or a wide panel leaves room for the values.
+    const std::int64_t revisions = std::max<std::int64_t>(1, window_.last_possible() - 1);
+    const double roomy = std::min(px(120), free / static_cast<double>(revisions));
+    const double base =
+        std::max(roomy, free >= px(700) && values >= px(kRevisionColumn) ? px(100) : values);
+    const double digits =
+        canvas_.text_width(text("<{}", window_.last_possible()), Face::DenseStrong) + px(4);
+    const double count = std::max(
+        2.0,
+        std::floor(free / std::max({base * scene_.view.zoom_factor(), digits, px(28)}) + 1e-6));
+    step_ = free / count;
+    // If not all fit, one column stands for the earlier ones.
+    const auto columns = static_cast<std::int64_t>(count);
+    return columns >= revisions ? columns : columns - 1;
   }
 
   void draw_empty() {
@@ -315,7 +342,10 @@ class RevisionPainter {
     // The version is not shown here, because "v2" could be the value too.
     const std::string value = value_text(record.value);
     if (step_ < px(kColumnWithValue)) {
-      return canvas_.fitting({"= " + value, plain, "p"}, available_width, Face::SmallStrong);
+      return canvas_.fitting(
+          {"= " + value,
+           elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, available_width})},
+          available_width, Face::SmallStrong);
     }
     const double rest = available_width - canvas_.text_width("= ", Face::SmallStrong) - px(4);
     return "= " + elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, rest});
@@ -335,7 +365,7 @@ class RevisionPainter {
                    (is_written && record.state != KeyRecord::State::Missing),
         .related = record.revision == links_.revision && links_.has_key(row.key)};
     const RecordLook look = look_of(record, is_written);
-    const double inset = *look.word != '\0' || step_ < px(44) ? px(1.5) : px(6);
+    const double inset = *look.word != '\0' || step_ < px(kColumnWithValue) ? px(1.5) : px(6);
     const double high = std::min(px(20), pitch_ - px(4));
     const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
     // Red is for tombstones and lost records, so the selected record only gets a heavier outline.

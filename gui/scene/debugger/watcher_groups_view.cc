@@ -108,6 +108,10 @@ class WatcherPainter {
     canvas_.picture().begin({.name = "footer", .quiet = true});
     if (shown_.empty()) draw_empty(Rect(0, y, canvas_.width(), bottom_ - y));
     if (has_footer_) draw_footer();
+    if (shown_.empty() && members_with_watchers(scene_.now).empty()) {
+      canvas_.picture().mark_empty();
+      return canvas_.finish("none on any member");
+    }
     return canvas_.finish(subtitle());
   }
 
@@ -142,6 +146,9 @@ class WatcherPainter {
     has_second_line_ =
         free >= px(100) && (scene_.view.zoom > 0 || (scene_.view.zoom == 0 && has_space));
     pitch_ = px(has_second_line_ ? 40 : scene_.view.zoom < 0 ? kTightWatcherRow : 23);
+    has_buffer_line_ = has_second_line_ && canvas_.width() < px(520) &&
+                       free - headers >= px(55) * static_cast<double>(count);
+    if (has_buffer_line_) pitch_ = px(55);
     is_compact_ = free - headers < 3 * px(23);
     capacity_ = static_cast<std::size_t>(
         std::max(1.0, (free - (is_compact_ ? px(kSectionHeader) : headers)) / pitch_));
@@ -221,8 +228,8 @@ class WatcherPainter {
     });
     columns_.client_buffer = take(has_buffer ? 620 : 860, 80);
     columns_.waiting = take(520, 70);
-    columns_.channel = take(340, wide >= px(560) ? 90 : 56);
-    columns_.revision = take(440, 52);
+    columns_.channel = take(300, wide >= px(560) ? 90 : 56);
+    columns_.revision = take(330, 52);
     columns_.range_end = right - px(6);
   }
 
@@ -452,6 +459,21 @@ class WatcherPainter {
                   is_empty ? Face::Small : Face::SmallStrong);
   }
 
+  void draw_lower_lines(const ShownWatcher& one, const std::string& client, const Rect& first) {
+    const double left = columns_.waiting == 0 ? columns_.name : columns_.range;
+    const Rect line(left, first.bottom(), first.right() - left, px(15));
+    canvas_.write(line, client, Color::Muted, Face::Small);
+    if (!has_buffer_line_) return;
+    const SendQueueFill queue = send_queue_of(*memory_, one.line.watcher_key.stream);
+    const bool is_full = queue.responses > 0 && queue.bytes >= queue.quota;
+    std::string buffers = text("send queue {}{}", queue.responses, is_full ? ", full" : "");
+    if (one.owner.watch != nullptr)
+      buffers += text("; client buffer {}", one.owner.watch->buffered_events);
+    if (columns_.revision == 0) buffers += text("; minRev {}", one.line.watcher->min_revision);
+    canvas_.write(line.translated(0, line.height()), buffers, is_full ? Color::Warn : Color::Muted,
+                  Face::Small);
+  }
+
   void draw_line(const ShownWatcher& one, double y) {
     const watch::Watcher& watcher = *one.line.watcher;
     const std::string id = watch::to_text(one.line.watcher_key);
@@ -484,10 +506,7 @@ class WatcherPainter {
     const std::vector<std::string> status = status_of(one);
     write_status(status, cell(columns_.status, line.right()), highlight.touched);
     const std::string client = client_view_of(one);
-    if (has_second_line_) {
-      canvas_.write(Rect(columns_.range, line.bottom(), line.right() - columns_.range, px(15)),
-                    client, Color::Muted, Face::Small);
-    }
+    if (has_second_line_) draw_lower_lines(one, client, line);
     if (!status.front().empty()) parts.push_back(status.front());
     if (!client.empty()) parts.push_back(client);
     canvas_.picture().item(
@@ -501,13 +520,14 @@ class WatcherPainter {
       return canvas_.empty_state(area, "No watcher matches the filter.",
                                  "Type part of a key or of a watcher's name.");
     }
-    std::string elsewhere;
-    for (std::uint32_t no = 1; no <= scene_.now.member_count() && elsewhere.empty(); ++no) {
+    std::vector<std::string> elsewhere;
+    for (const std::uint32_t no : members_with_watchers(scene_.now)) {
       const std::size_t count = live_watcher_count(scene_.running(no));
-      if (count > 0) elsewhere = text("n{} has {}.", no, counted(count, "watcher"));
+      if (count > 0) elsewhere.push_back(text("n{} has {}.", no, counted(count, "watcher")));
     }
-    canvas_.empty_state(area, text("No watchers on n{}.", scene_.member),
-                        elsewhere.empty() ? "Start one with Watch, or: watch hello" : elsewhere);
+    canvas_.empty_state(
+        area, text("No watchers on n{}.", scene_.member),
+        elsewhere.empty() ? "Start one with Watch, or: watch hello" : joined(elsewhere, " "));
   }
 
   // The selected watcher if its reader is paused, or else a paused victim, or else any paused one.
@@ -591,6 +611,8 @@ class WatcherPainter {
   bool has_column_header_ = true;
   bool has_footer_ = true;
   bool has_second_line_ = false;
+  bool has_buffer_line_ =
+      false;  // a third line, for the columns that a narrow panel has no room for
   bool is_compact_ = false;
 };
 

@@ -95,7 +95,7 @@ class DiskPainter {
       if (segment != segments_.end()) {
         collect_records(path, *segment, &*segment == &segments_.back() ? records : 0);
       }
-      if (!file->synced()) rows_.push_back({Kind::Pending, &path});
+      if (!file->synced() && !is_spare_segment(path)) rows_.push_back({Kind::Pending, &path});
     }
   }
 
@@ -168,6 +168,21 @@ class DiskPainter {
     canvas_.picture().item({.area = line, .name = label, .view_action = "toggle " + *row.path});
   }
 
+  // etcd preallocates the next WAL segment without an fsync. It holds nothing that a crash could lose.
+  bool is_spare_segment(const std::string& path) const {
+    const disk::File* file = disk_.find_file(path);
+    return file != nullptr && path.starts_with(datadir::kWalDir) && path.ends_with(".tmp") &&
+           file->stored_size() == 0;
+  }
+
+  bool has_data_at_risk() const {
+    return std::ranges::any_of(paths_, [&](const std::string& path) {
+      const bool is_gone =
+          disk_.find_file(path) == nullptr && !disk_.names().durable().contains(path);
+      return !is_gone && !risk_of(path).empty();
+    });
+  }
+
   // What a crash would do to the file; empty if nothing.
   std::string risk_of(const std::string& path) const {
     const disk::File* file = disk_.find_file(path);
@@ -175,6 +190,7 @@ class DiskPainter {
       return disk_.names().durable().contains(path) ? "removed, but a crash restores it"
                                                     : "removed";
     }
+    if (is_spare_segment(path)) return {};
     if (!file->synced()) return counted(file->pending().size(), "write") + " not synced";
     return name_is_durable(disk_, path) ? "" : "name not synced";
   }
@@ -189,7 +205,9 @@ class DiskPainter {
     if (file != nullptr && old != nullptr && old->size() != file->size()) {
       size += text(", {} before", with_commas(old->size()));
     }
-    const std::string state = risk.empty() ? "synced" : risk;
+    const std::string state = is_spare_segment(path) ? "empty spare segment"
+                              : risk.empty()         ? "synced"
+                                                     : risk;
     const std::string whole = size.empty() ? state : size + ", " + state;
     draw_band(line, highlight, Color::Faint);
     canvas_.picture().item({.area = line,
@@ -207,7 +225,8 @@ class DiskPainter {
   void draw_pending(const DiskRow& row, Rect line) {
     const std::uint32_t pieces = disk_.find_file(*row.path)->pieces();
     const std::string lead = canvas_.fitting(
-        {text("{} unsynced. Crash, keeping the first", counted(pieces, "piece")), "Crash, keeping"},
+        {text("{} unsynced. Crash, keeping the first", counted(pieces, "disk operation")),
+         "Crash, keeping"},
         line.width() * 0.7, Face::Small);
     line = from_x(line, canvas_.write(line, lead, Color::Bad, Face::Small) + px(6));
     const double pitch =
@@ -221,13 +240,14 @@ class DiskPainter {
                     line.height() - 2);
       canvas_.outline(at, Color::Card, Color::Bad, 1, true);
       canvas_.write(at, std::to_string(piece), Color::Text, Face::Small, Align::Centre);
-      canvas_.picture().item(
-          {.area = at,
-           .name = text("crash n{}: in {}, only the first {} of {} unsynced pieces of data survive",
-                        scene_.member, *row.path, piece, pieces),
-           .command = member_.up() ? text("perform crash n{} keep none {}=torn:{}", scene_.member,
-                                          *row.path, piece)
-                                   : std::string()});
+      canvas_.picture().item({.area = at,
+                              .name = text("crash n{}: in {}, only the first {} of {} unsynced "
+                                           "sector writes and size changes survive",
+                                           scene_.member, *row.path, piece, pieces),
+                              .command = member_.up()
+                                             ? text("perform crash n{} keep none {}=torn:{}",
+                                                    scene_.member, *row.path, piece)
+                                             : std::string()});
     }
   }
 
@@ -277,7 +297,7 @@ class DiskPainter {
     canvas_.controls(line);
     if (!member_.up()) {
       canvas_.restart_link(line);
-    } else if (!disk_.unsynced().empty() || disk_.unsynced_names() > 0) {
+    } else if (has_data_at_risk()) {
       for (const char* keep : {"all", "none"}) {
         canvas_.link(
             line, keep,
@@ -291,7 +311,7 @@ class DiskPainter {
     }
     canvas_.write(
         line,
-        canvas_.fitting({"Everything is synced and survives a crash.", "All synced"}, line.width()),
+        canvas_.fitting({"All data is synced and survives a crash.", "All synced"}, line.width()),
         Color::Muted);
   }
 

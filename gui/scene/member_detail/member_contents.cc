@@ -5,9 +5,11 @@
 
 #include "datadir/entry_payload.h"
 #include "datadir/paths.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/member_detail/revision_origins.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
@@ -97,14 +99,13 @@ void add_row(std::vector<HeldChange>& out, BytesView row_key, BytesView value) {
     if (at->revision.sub == 1) out.back().description += " and more";
     return;
   }
-  const std::string key = narration::shown_key(pair->key, narration::kMaxCharacters);
+  const std::string key = key_text(pair->key);
   out.push_back({.revision = at->revision.main,
                  .key = pair->key,
                  .value = pair->value,
                  .is_deletion = at->tombstone,
-                 .description = at->tombstone
-                                    ? text("{} is deleted", key)
-                                    : text("{} = {}", key, narration::shown(pair->value))});
+                 .description = at->tombstone ? text("{} is deleted", key)
+                                              : text("{} = {}", key, bytes_text(pair->value))});
 }
 
 std::vector<HeldChange> unsaved_changes(const backend::Backend& backend) {

@@ -7,6 +7,7 @@
 #include "datadir/paths.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/memo.h"
+#include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_labels.h"
 #include "gui/scene/queries/member_status.h"
@@ -41,7 +42,9 @@ struct PagesLine {
   bool touched = false;
   Ref ref = {};
   std::string fold = {};
-  const TreeRow* page = nullptr;  // its text is made only if the line is on screen
+  const TreeRow* page = nullptr;         // its text is made only if the line is on screen
+  std::optional<std::string> part = {};  // of a wrapped text
+  bool is_continuation = false;
 };
 
 class PagesPainter {
@@ -140,7 +143,8 @@ class PagesPainter {
       std::size_t left = rows.size();
       for (const auto& [key, value] : rows) {
         if (left-- > max_rows) continue;
-        lines_.push_back({.text = text("{} {} {} {}", value ? "+" : "\u2212", name,
+        lines_.push_back({.text = text("{} {}{} {}", value ? "+" : "\u2212",
+                                       bucket == backend::Bucket::Key ? "" : name + " ",
                                        row_key_text(name, key.view()),
                                        value ? describe_row(name, key.view(), value->view()) : ""),
                           .indent = 10});
@@ -178,7 +182,23 @@ class PagesPainter {
     return text("{}, {} before", now, with_commas(rows_of(*before_, row.bucket)));
   }
 
+  void wrap_lines(double width) {
+    for (PagesLine& line : std::exchange(lines_, {})) {
+      if (line.page != nullptr || line.is_heading) {
+        lines_.push_back(std::move(line));
+        continue;
+      }
+      for (std::string& part : wrapped(*scene_.metrics.measurer, line.text, Face::Small,
+                                       width - px(line.indent + 10))) {
+        line.part = std::move(part);
+        lines_.push_back(line);
+        if (!std::exchange(line.is_continuation, true)) line.indent += 8;
+      }
+    }
+  }
+
   void draw_lines(const Rect& area) {
+    wrap_lines(area.width());
     const auto max_rows = static_cast<std::size_t>(std::max(1.0, area.height() / px(kPagesRow)));
     const auto touched = std::ranges::find(lines_, true, &PagesLine::touched);
     const auto [first, end] = canvas_.row_window(
@@ -197,26 +217,33 @@ class PagesPainter {
                             highlight.tint() == Color::None ? plain : highlight.tint());
     const std::string text =
         line.page == nullptr ? line.text : describe_tree_row(*pages_, *line.page);
-    canvas_.picture().item(
-        {.area = at,
-         .name = text + (line.note.empty() ? "" : ", " + line.note) + highlight.suffix(),
-         .ref = line.ref,
-         .view_action = line.fold.empty() ? "" : "toggle " + line.fold});
+    if (!line.is_continuation) {
+      canvas_.picture().item(
+          {.area = at,
+           .name = text + (line.note.empty() ? "" : ", " + line.note) + highlight.suffix(),
+           .ref = line.ref,
+           .view_action = line.fold.empty() ? "" : "toggle " + line.fold});
+    }
     if (!line.fold.empty()) {
       canvas_.picture().icon(scene_.view.opened.contains(line.fold) ? Icon::Down : Icon::Forward,
                              {at.left() + px(3), at.centre().y()}, px(9), Color::Accent);
     }
     at = from_x(at, at.left() + px(line.is_heading ? 12 : line.indent));
-    const double end =
-        canvas_.write(at, text, line.color, line.is_heading ? Face::SmallStrong : Face::Small);
+    const double end = canvas_.write(at, line.part.value_or(text), line.color,
+                                     line.is_heading ? Face::SmallStrong : Face::Small);
     canvas_.write(from_x(at, end + px(8)), line.note, Color::Muted, Face::Small, Align::Right);
   }
 
   // Cells shrink until all pages fit. Beyond the smallest size, a cell stands for several pages.
   void draw_map(const Rect& area) {
     const std::size_t count = pages_->found.pages.size();
+    // A cell that is high enough to name its kind is made wide enough too.
+    const double named = std::min(area.width(), canvas_.text_width("branch", Face::Small) + px(8));
+    const auto width_of = [&](double side) {
+      return side >= px(34) ? std::max(side, named) : side;
+    };
     const auto across = [&](double side) {
-      return static_cast<std::size_t>(std::max(1.0, area.width() / side));
+      return static_cast<std::size_t>(std::max(1.0, area.width() / width_of(side)));
     };
     const auto capacity = [&](double side) {
       return across(side) * static_cast<std::size_t>(std::max(1.0, area.height() / side));
@@ -227,8 +254,8 @@ class PagesPainter {
     for (std::size_t id = 0, cell = 0; id < count; id += group, ++cell) {
       const std::size_t row = cell / across(side);
       const double gap = side > px(16) ? 3 : 1;
-      const Rect at(area.left() + side * static_cast<double>(cell % across(side)),
-                    area.top() + side * static_cast<double>(row), side - gap, side - gap);
+      const Rect at(area.left() + width_of(side) * static_cast<double>(cell % across(side)),
+                    area.top() + side * static_cast<double>(row), width_of(side) - gap, side - gap);
       draw_cell(id, std::min(count, id + group), at);
     }
   }
@@ -258,8 +285,8 @@ class PagesPainter {
     if (kind_label_fits(at)) {
       const std::string kind(to_text(info.kind));
       canvas_.write(line.translated(0, px(13)),
-                    canvas_.fitting({kind, kind.substr(0, 4)}, at.width() - 2, Face::Small),
-                    Color::Muted, Face::Small, Align::Centre);
+                    canvas_.fitting({kind, ""}, at.width() - 2, Face::Small), Color::Muted,
+                    Face::Small, Align::Centre);
     }
   }
 

@@ -7,6 +7,7 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
+#include "gui/scene/base/row_list.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/member_detail/after_crash.h"
@@ -146,16 +147,15 @@ class StoragePainter {
     for (std::size_t i = 0; i < shown; ++i, line.translate(0, line.height())) {
       const HeldCall& call = held_.calls[i];
       const Ref ref{.kind = Ref::Kind::Client, .number = call.client};
-      const std::string more =
-          i + 1 == shown && shown < held_.calls.size()
-              ? text("; {} waiting", counted(held_.calls.size() - shown, "more request"))
-              : "";
+      if (i + 1 == shown && shown < held_.calls.size()) {
+        const std::string more = counted(held_.calls.size() - shown, "more request");
+        canvas_.link(line, more, {.name = more + " waiting", .view_action = "only requests"});
+      }
       draw_card(line, {.related = scene_.selected == ref}, is_ghost());
-      write_row(line, text("c{}: {}", call.client, call.asks), call.waits + more);
-      canvas_.picture().item(
-          {.area = line,
-           .name = text("c{}: {}, {}{}", call.client, call.asks, call.waits, more),
-           .ref = ref});
+      write_row(line, text("c{}: {}", call.client, call.asks), call.waits);
+      canvas_.picture().item({.area = line,
+                              .name = text("c{}: {}, {}", call.client, call.asks, call.waits),
+                              .ref = ref});
     }
   }
 
@@ -168,7 +168,10 @@ class StoragePainter {
 
   void write_row(Rect row, const std::string& text, const std::string& note) {
     row = row.adjusted(px(6), 0, -px(6), 0);
-    const std::string right = canvas_.fitting({note, ""}, row.width() * 0.45, Face::Small);
+    const std::string right = canvas_.fitting(
+        {note, ""},
+        std::max(row.width() * 0.45, row.width() - canvas_.text_width(text, Face::Dense) - px(10)),
+        Face::Small);
     canvas_.write(row, right, Color::Muted, Face::Small, Align::Right);
     row.set_width(row.width() - canvas_.text_width(right, Face::Small) - px(6));
     canvas_.write(row,
@@ -212,12 +215,18 @@ class StoragePainter {
   void draw_entries(const Rect& area, bool in_file) {
     const LogEnd& log = in_file ? held_.log_file : held_.log;
     const std::size_t shown = std::min(rows_in(area), log.cells.size());
-    const std::string count = !log.is_known      ? "unreadable"
-                              : log.last == 0    ? "empty"
-                              : shown == 0       ? text("up to entry {}", with_commas(log.last))
-                              : shown < log.last ? text("{} earlier", with_commas(log.last - shown))
-                                                 : "";
+    const std::string count = sim::is_wiped(scene_.now.member(scene_.member)) ? "wiped"
+                              : !log.is_known                                 ? "unreadable"
+                              : log.last == 0                                 ? "empty"
+                              : shown == 0 || in_file
+                                  ? text("up to entry {}", with_commas(log.last))
+                                  : "";
     Rect row = draw_heading(area, in_file ? "WAL" : "Raft log", count);
+    if (count.empty() && log_.first() + shown <= log.last) {
+      Rect heading(area.left() + px(56), area.top(), area.width() - px(56), px(kStorageLine));
+      const std::string earlier = with_commas(log.last + 1 - log_.first() - shown) + " earlier";
+      canvas_.link(heading, earlier, {.name = earlier + " entries", .view_action = "only entries"});
+    }
     for (const LogCell& cell : std::span(log.cells).last(shown)) {
       draw_entry(cell, row, in_file);
       row.translate(0, row.height());
@@ -327,9 +336,36 @@ class StoragePainter {
       after_;  // set if it is down, or the user asks what a crash would leave
 };
 
+// The whole list that one of the view's counts stands for. requires: the member is up
+Picture draw_storage_list(const Scene& scene, bool of_entries) {
+  RowList list(scene);
+  if (of_entries) {
+    const MemberLog log(scene.now.member(scene.member));
+    list.columns({"entry", "term", "content"});
+    for (std::uint64_t index = log.first(); index <= log.last(); ++index) {
+      const raftpb::Entry& entry = *log.at(index);
+      list.row({{text("{}", index)},
+                {text("{}", entry.term.value())},
+                {entry_summary(scene.now, entry)}},
+               {.ref = {Ref::Kind::Entry, scene.member, index}});
+    }
+  } else {
+    list.columns({"client", "request", "state"});
+    for (const HeldCall& call : read_holdings(scene.now, scene.member, kMaxStorageRows).calls)
+      list.row({{text("c{}", call.client)}, {call.asks}, {call.waits}});
+  }
+  Rect footer = list.draw();
+  list.canvas().link(footer, "Back", {.name = "Back to the write path", .view_action = "only"});
+  return list.canvas().finish(of_entries ? "the Raft log in memory" : "waiting requests");
+}
+
 }  // namespace
 
 Picture draw_storage(const Scene& scene) {
+  const bool lists_entries = scene.view.opened.contains("entries");
+  if ((lists_entries || scene.view.opened.contains("requests")) &&
+      scene.running(scene.member) != nullptr)
+    return draw_storage_list(scene, lists_entries);
   return StoragePainter(scene, scene.view.opened.contains("crash")).draw();
 }
 

@@ -95,6 +95,10 @@ RecordLabels snapshot_record(const walpb::Record& record) {
 std::string span_text(const PageFileRows& pages, const TreeRow& row) {
   const backend::PageView page = pages.found.file.page(row.page);
   if (page.count() == 0 || row.bucket.empty()) return {};
+  const auto oldest = mvcc::decode_bucket_key(page.leaf_key(0));
+  const auto newest = mvcc::decode_bucket_key(page.leaf_key(page.count() - 1));
+  if (row.bucket == "key" && oldest && newest)
+    return text(": revisions {} to {}", oldest->revision.main, newest->revision.main);
   const std::string first = row_key_text(row.bucket, page.leaf_key(0));
   const std::string last = row_key_text(row.bucket, page.leaf_key(page.count() - 1));
   if (first == last) return ": " + first;
@@ -202,8 +206,8 @@ std::string describe_tree_row(const PageFileRows& pages, const TreeRow& row) {
 std::string row_key_text(const std::string& bucket, BytesView key) {
   if (bucket == "key") {
     if (const auto row = mvcc::decode_bucket_key(key)) {
-      const std::string key_text = text("{}_{}", row->revision.main, row->revision.sub);
-      return row->tombstone ? key_text + "t" : key_text;
+      return text("revision {0} ({0}_{1}{2})", row->revision.main, row->revision.sub,
+                  row->tombstone ? "t" : "");
     }
   }
   return bytes_text(key, 20);
@@ -214,7 +218,7 @@ std::string describe_row(const std::string& bucket, BytesView key, BytesView val
     const auto row = mvcc::decode_bucket_key(key);
     const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
     if (row && pair) {
-      const std::string name = bytes_text(pair->key, 24);
+      const std::string name = bytes_text(pair->key, 96);
       if (row->tombstone) return "deleted " + name;
       return name + " = " + bytes_text(pair->value, 24);
     }
@@ -236,7 +240,22 @@ std::string describe_restart(const sim::World& world, std::uint32_t no) {
   constexpr std::string_view kSign = "disk  ";
   const std::size_t at = all.find(kSign);
   if (at == std::string::npos) return {};
-  return text("a restart would find: {}", until(all.substr(at + kSign.size()), "\n"));
+  std::string found(until(all.substr(at + kSign.size()), "\n"));
+  for (const auto& [brief, meaning] :
+       {std::pair<std::string_view, std::string_view>("key=", "revisions "),
+        {" sched=- fin=-", ""},
+        {" sched=", ", compaction scheduled at "},
+        {" fin=-", " and none finished"},
+        {" fin=", " and finished at "},
+        {" ci=", ", consistent index "},
+        {" authRev=", ", auth revision "},
+        {"t,", " (tombstone),"},
+        {"t}", " (tombstone)}"}}) {
+    for (auto i = found.find(brief); i != std::string::npos;
+         i = found.find(brief, i + meaning.size()))
+      found.replace(i, brief.size(), meaning);
+  }
+  return "a restart would find: " + found;
 }
 
 }  // namespace orrery::scene

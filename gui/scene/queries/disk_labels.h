@@ -48,10 +48,10 @@ std::string describe_meta_page(const backend::Meta& meta);
 std::string page_counts(const PageFileRows& pages);
 // "10 buckets", "3 rows, inline"
 std::string describe_bucket_row(const TreeRow& row);
-// "leaf 7: 12 rows, 88 %: 2_0 ... 13_0"; a bucket's name.
+// "leaf 7: 12 rows, 88 %: revisions 2 to 13"; a bucket's name.
 std::string describe_tree_row(const PageFileRows& pages, const TreeRow& row);
 
-// Formats a record's key: revisions as 12_0, other keys as text.
+// Formats a record's key: "revision 12 (12_0)" in the key bucket, and text in the others.
 std::string row_key_text(const std::string& bucket, BytesView key);
 // Describes a record of any bucket, such as "put hello = world1".
 std::string describe_row(const std::string& bucket, BytesView key, BytesView value);

@@ -53,7 +53,7 @@ InspectorNode inspect_file(const disk::File& file, const Ref& ref) {
   out.children = {{"cached", bytes_grouped(file.size())},
                   {"durable", bytes_grouped(file.durable().size())},
                   {"writes not synced", std::to_string(file.pending().size())},
-                  {"pieces a crash may lose", std::to_string(file.pieces())}};
+                  {"disk operations a crash may lose", std::to_string(file.pieces())}};
   std::size_t i = 0;
   for (const disk::FileChange& change : file.pending()) {
     if (i >= kReflectedItems) break;

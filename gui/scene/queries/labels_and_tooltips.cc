@@ -10,6 +10,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
+#include "gui/scene/queries/plain_terms.h"
 #include "sim/external_node/value_text.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
@@ -79,12 +80,6 @@ std::string describe_lane(const sim::World& world, const sim::RunLane& run) {
   if (sim::find_running(world, run.member) == nullptr) return lane;
   const std::string at = describe_position(world.member(run.member), run.lane);
   return at.empty() ? lane : lane + ": " + at;
-}
-
-bool is_beat(const server::Payload& payload) {
-  const auto* message = get_if<Message>(&payload);
-  return message != nullptr &&
-         (message->type == MessageType::Heartbeat || message->type == MessageType::HeartbeatResp);
 }
 
 std::string chip_text(const server::Payload& payload) {
@@ -178,7 +173,7 @@ std::string describe_action(const sim::World& world, const sim::Action& action) 
     return "c" + std::to_string(timeout->client) + ": deadline of call " +
            std::to_string(timeout->call);
   }
-  return sim::to_text(action);
+  return action_meaning(action);
 }
 
 std::string exact_text(const sim::World& world, const sim::Action& action) {
@@ -196,6 +191,8 @@ std::string describe_position(const server::Member& member, const server::LaneId
   std::string at = server::position_of(member, lane);
   constexpr std::string_view kCommit = "commit: ";
   if (lane.kind == server::LaneKind::Commit && at.starts_with(kCommit)) at.erase(0, kCommit.size());
+  const std::string meaning = phase_meaning(lane.kind, at);
+  if (meaning != at) return text("{} ({})", meaning, at);
   return at == server::to_text(lane) ? std::string() : at;
 }
 
@@ -205,6 +202,12 @@ bool is_only_deadline(const server::Member& member, const server::LaneId& lane) 
   if (handler == nullptr || handler->woken) return false;
   using Phase = server::HandlerLane::Phase;
   return handler->phase == Phase::WaitApply || handler->phase == Phase::WaitRead;
+}
+
+bool is_beat(const server::Payload& payload) {
+  const auto* message = get_if<Message>(&payload);
+  return message != nullptr &&
+         (message->type == MessageType::Heartbeat || message->type == MessageType::HeartbeatResp);
 }
 
 bool is_routine(const sim::World& world, const sim::Action& action) {
@@ -237,6 +240,7 @@ std::string due_text(Nanos now, Nanos due) {
 
 std::string describe_guard(const GuardRecord& guard) {
   std::string out = guard.description + (guard.held ? ": yes" : ": no");
+  if (const auto lock = lock_state(guard)) return text("{} ({})", out, *lock);
   for (std::size_t i = 0; i < guard.facts.size(); ++i) {
     const auto& [name, value] = guard.facts[i];
     out += text("{}{} {}", i == 0 ? " (" : ", ", name, value);

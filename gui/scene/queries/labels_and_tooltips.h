@@ -15,23 +15,25 @@ std::string describe_entry(const raftpb::Entry& entry);
 std::string describe_entry(const sim::World& world, const raftpb::Entry& entry);
 // "append 7 to 9, term 3"
 std::string describe_payload(const server::Payload& payload);
-// "n1: apply, take-tx", "MsgApp n1 to n2: append 7 to 9, term 3"
+// "n1 apply: locks the backend (take-tx)", "MsgApp n1 to n2: append 7 to 9, term 3"
 std::string describe_action(const sim::World& world, const sim::Action& action);
-// Uses etcd's exact names: "MsgAppResp from n1", "n1 apply: take-tx".
+// Uses etcd's exact names: "MsgAppResp from n1".
 std::string exact_text(const sim::World& world, const sim::Action& action);
-// A lane's next phase, such as "take-tx". A commit nested in another lane is marked as such.
+// A lane's next phase, such as "locks the backend (take-tx)". A commit nested in another lane is marked as such.
 std::string describe_position(const server::Member& member, const server::LaneId& lane);
 // Whether the lane is waiting for a response and is enabled only by its timeout.
 bool is_only_deadline(const server::Member& member, const server::LaneId& lane);
 // A message in a few words, for a narrow list: "MsgApp 215", "1 event".
 std::string brief_payload_text(const server::Payload& payload);
+// Whether the message is a heartbeat or the reply to one.
+bool is_beat(const server::Payload& payload);
 // Whether the action is a tick, a heartbeat or a timer poll, which lists fold away.
 bool is_routine(const sim::World& world, const sim::Action& action);
 // "1.234 567 s"
 std::string time_text(Nanos time);
 // "in 12.3 ms", "now"
 std::string due_text(Nanos now, Nanos due);
-// "the lock is free: no (owner 3)"
+// "the lock is free: no (held by the apply goroutine)"
 std::string describe_guard(const GuardRecord& guard);
 // The command as typed, with any password hash masked.
 std::string command_text(std::string_view line);

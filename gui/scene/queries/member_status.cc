@@ -72,6 +72,15 @@ std::size_t live_watcher_count(const server::VolatileState* memory) {
   return live;
 }
 
+std::vector<std::uint32_t> members_with_watchers(const sim::World& world) {
+  std::vector<std::uint32_t> out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory != nullptr && !memory->watches.watchers().empty()) out.push_back(no);
+  }
+  return out;
+}
+
 std::string divergence_of(const sim::World& world, std::uint32_t no) {
   const server::VolatileState* own = sim::find_running(world, no);
   if (own == nullptr || !is_between_entries(*own)) return {};

@@ -21,6 +21,8 @@ bool is_learner(const sim::World& world, std::uint32_t no);
 // The watchers in etcd's three groups. One that a compaction canceled lingers until its client cancels it too.
 // `memory` is null while the member is down.
 std::size_t live_watcher_count(const server::VolatileState* memory);
+// The members that have a watcher, even one that a compaction has canceled.
+std::vector<std::uint32_t> members_with_watchers(const sim::World& world);
 // Describes how a member differs from most others that have applied the same entries, as in
 // "auth revision 7, not 6". It is empty if the member agrees with them.
 std::string divergence_of(const sim::World& world, std::uint32_t no);

@@ -101,11 +101,14 @@ void draw_user_links(Canvas& canvas, const auth::AuthStore& store, const AuthSub
     const Rect at = cell_of(line, line.left(),
                             line.left() + canvas.text_width(label, Face::Dense) + canvas.px(10));
     if (at.right() + (left > 1 ? canvas.px(56) : 0) > line.right()) {
-      canvas.write(
-          line,
-          canvas.fitting({counted(left, left == store.users().size() ? "user" : "other"), ""},
-                         line.width()),
-          Color::Muted);
+      // Each click shows the next one of the users that have no link.
+      const auto later = std::ranges::find_if(store.users(), [&, &first = name](const auto& one) {
+        return one.first >= first && one.first > subject.user;
+      });
+      const std::string next = key_text(later == store.users().end() ? name : later->first);
+      const std::string count = counted(left, left == store.users().size() ? "user" : "other");
+      if (canvas.text_width(count, Face::DenseStrong) < line.width())
+        canvas.link(line, count, {.name = "Show user " + next, .view_action = "filter " + next});
       return;
     }
     if (name == subject.user) canvas.picture().round(at, Color::Faint);
@@ -148,10 +151,8 @@ Picture draw_auth_store(RequestFacts& facts, const Scene& scene, std::uint32_t m
   const auth::AuthStore& store = scene.running(member)->auth;
   const AuthSubject subject = auth_subject(facts, scene, member);
   if (store.users().empty() && store.roles().empty() && !members_disagree(subject)) {
-    canvas.empty_state(
-        Rect(Point(), scene.viewport_size), "No user and no role yet.",
-        "Request > Users and roles has an example. Permissions appear here as ranges of keys.");
-    return canvas.finish("auth is disabled");
+    return draw_empty_view(scene, "No user and no role yet.",
+                           "Request > Users and roles has an example.", "auth is disabled");
   }
   draw_auth_question(canvas, scene, subject, request_ref(facts, scene, subject.request));
   Rect area(Point(0, canvas.px(28)),
@@ -175,10 +176,10 @@ Picture draw_auth_store(RequestFacts& facts, const Scene& scene, std::uint32_t m
 }  // namespace
 
 Picture draw_auth(RequestFacts& facts, const Scene& scene) {
-  if (!facts.is_ready()) return draw_indexing(facts, scene);
-  if (sim::find_running(scene.now, scene.member) != nullptr) {
-    return draw_auth_store(facts, scene, scene.member);
-  }
+  const server::VolatileState* memory = sim::find_running(scene.now, scene.member);
+  if (!facts.is_ready())
+    return draw_indexing(facts, scene, memory != nullptr && memory->auth.users().empty());
+  if (memory != nullptr) return draw_auth_store(facts, scene, scene.member);
   Canvas canvas(scene);
   const double bottom = canvas.height() - canvas.px(kRequestFooter);
   canvas.empty_state(Rect(0, 0, canvas.width(), bottom), text("n{} is down.", scene.member),

@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/plain_terms.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
 #include "sim/trace/shown_result.h"
@@ -198,9 +199,10 @@ class EventsPainter {
 
   void draw_last_step(const Rect& band) {
     const trace::TraceEvent& event = event_at(total_ - 1);
-    const std::string what = event.kind == trace::EventKind::Request
-                                 ? facts_.requests().at(event.request).text
-                                 : event.text;
+    const std::string what =
+        event.kind == trace::EventKind::Request
+            ? facts_.requests().at(event.request).text
+            : event_meaning(facts_.timeline().action_before(event.step), event.text);
     canvas_.picture().begin({.name = "last step", .quiet = true});
     canvas_.rule(band.top() - px(2));
     const Rect line = band.adjusted(px(7), 0, -px(5), 0);
@@ -224,9 +226,14 @@ class EventsPainter {
         request.has_ended(position) ? elapsed_text(request.ended - request.began.value()) : "";
     canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, Color::Text,
                   face);
-    canvas_.write(cell_of(band, columns_.text, columns_.result - px(6)), single_line(request.text),
-                  Color::Text, face);
-    canvas_.write(cell_of(band, columns_.result, columns_.time - px(2)), result,
+    // A long request or result takes the room that the other one leaves.
+    const std::string command = single_line(request.text);
+    const double command_end = columns_.text + canvas_.text_width(command, face) + px(8);
+    const double result_start = columns_.time - canvas_.text_width(result, face) - px(4);
+    const double split = std::clamp(columns_.result, std::min(command_end, result_start),
+                                    std::max(command_end, result_start));
+    canvas_.write(cell_of(band, columns_.text, split - px(6)), command, Color::Text, face);
+    canvas_.write(cell_of(band, split, columns_.time - px(2)), result,
                   outcome_color(request.outcome_at(position)), face);
     canvas_.write(cell_of(band, columns_.time, columns_.end), took, Color::Muted, Face::Dense,
                   Align::Right);
@@ -239,7 +246,9 @@ class EventsPainter {
     const std::string user =
         event.at.no != 0 ? server::to_text(event.at) : std::string(to_text(event.kind));
     canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, color, face);
-    canvas_.write(cell_of(band, columns_.text, columns_.end), single_line(event.text), color, face);
+    const std::string meaning =
+        event_meaning(facts_.timeline().action_before(event.step), event.text);
+    canvas_.write(cell_of(band, columns_.text, columns_.end), single_line(meaning), color, face);
     return text("{}: {}", to_text(event.kind), single_line(event.text));
   }
 

@@ -15,12 +15,21 @@ namespace {
 
 // The lease lane looks for expired leases twice a second, and the revocation then needs a round of Raft.
 constexpr std::int64_t kRevocationMillis = 600;
+constexpr std::size_t kMeasuredKeys = 64;  // to choose the width of a lease's grid of keys
 
 struct LeaseRow {
   LeaseId id;
   const lease::Lease* lease = nullptr;           // null once it has ended
   const trace::LeaseHistory* history = nullptr;  // null if it is older than the run
   Highlight highlight = {};
+  // The keys that do not fit on its own line are listed below it, in a grid.
+  std::size_t key_columns = 1;
+  std::size_t key_lines = 0;
+  std::size_t first_line = 0;
+
+  std::size_t key_count() const { return lease == nullptr ? 0 : lease->keys.size(); }
+  std::size_t listed_keys() const { return std::min(key_count(), key_lines * key_columns); }
+  std::string fold() const { return text("keys {}", id.value()); }
 };
 
 // The running member with the primary lessor and the highest term; 0 if there is none.
@@ -52,9 +61,9 @@ class LeasesPainter {
     }
     list_leases();
     if (rows_.empty() && scene_.view.filter.empty()) {
-      canvas_.empty_state(all, "No lease yet.",
-                          "Grant one with Request > Lease. Its keys are deleted when it expires.");
-      return canvas_.finish("");
+      return draw_empty_view(
+          scene_, "No lease yet.",
+          "Grant one with Request > Lease. Its keys are deleted when it expires.");
     }
     const double bottom = canvas_.height() - px(kRequestFooter);
     const Rect area(Point(0, px(4)), Point(canvas_.width(), bottom - px(2)));
@@ -62,10 +71,16 @@ class LeasesPainter {
       canvas_.empty_state(area, "No lease matches the filter.",
                           "Type part of a name, user or key.");
     }
-    const RowWindow window = scroll_window(canvas_, scene_, area, rows_.size(), 0);
-    lay_out_columns(window);
-    for (std::size_t row = window.first; row < window.end; ++row) {
-      draw_lease(rows_[row], window.band(canvas_, row));
+    lay_out_columns();
+    const RowWindow window = scroll_window(canvas_, scene_, area, lay_out_lines(area), 0);
+    for (std::size_t line = window.first; line < window.end; ++line) {
+      const LeaseRow& row =
+          *std::prev(std::ranges::upper_bound(rows_, line, {}, &LeaseRow::first_line));
+      if (line == row.first_line) {
+        draw_lease(row, window.band(canvas_, line));
+      } else {
+        draw_keys(row, line - row.first_line - 1, window.band(canvas_, line));
+      }
     }
     draw_footer(bottom);
     const std::string count = counted(memory_->lessor.leases().size(), "lease");
@@ -147,12 +162,75 @@ class LeasesPainter {
     }
   }
 
-  void lay_out_columns(const RowWindow& window) {
-    const double wide = canvas_.width();
-    double names = px(18);
-    for (std::size_t row = window.first; row < window.end; ++row) {
-      names = std::max(names, canvas_.text_width(name_of(rows_[row]), Face::DenseStrong));
+  // Gives the lines that the leases leave free to their keys. Returns the number of lines.
+  std::size_t lay_out_lines(const Rect& area) {
+    const auto page = static_cast<std::size_t>(std::max(0.0, area.height() / px(20)));
+    std::size_t spare = page - std::min(page, rows_.size());
+    std::size_t lines = 0;
+    for (LeaseRow& row : rows_) {
+      row.first_line = lines++;
+      const bool is_open = !scene_.view.opened.empty() && scene_.view.opened.contains(row.fold());
+      if ((spare == 0 && !is_open) || !needs_key_list(row)) continue;
+      double widest = 0;
+      for (std::size_t i = 0; i < std::min(row.key_count(), kMeasuredKeys); ++i)
+        widest = std::max(widest, canvas_.text_width(key_at(row, i), Face::MonoDense));
+      row.key_columns =
+          static_cast<std::size_t>(std::max(1.0, key_list_width() / (widest + px(16))));
+      const std::size_t needed = (row.key_count() + row.key_columns - 1) / row.key_columns;
+      row.key_lines = is_open ? needed : std::min(needed, spare);
+      spare -= std::min(spare, row.key_lines);
+      lines += row.key_lines;
     }
+    return lines;
+  }
+
+  double key_list_width() const { return canvas_.width() - px(36); }
+  static std::string key_at(const LeaseRow& row, std::size_t index) {
+    return key_text(row.lease->keys.nth(index)->first.view());
+  }
+
+  bool needs_key_list(const LeaseRow& row) const {
+    return row.key_count() > 2 ||
+           (row.key_count() > 0 &&
+            canvas_.text_width(keys_text(row, 0), Face::Dense) > status_ - keys_ - px(8));
+  }
+
+  void draw_keys(const LeaseRow& row, std::size_t line, const Rect& band) {
+    Rect cell(px(26), band.top(), key_list_width() / static_cast<double>(row.key_columns),
+              band.height());
+    const std::size_t end = std::min(row.key_count(), (line + 1) * row.key_columns);
+    for (std::size_t i = line * row.key_columns; i < end; ++i, cell.translate(cell.width(), 0)) {
+      const std::string key = key_at(row, i);
+      canvas_.write(
+          cell,
+          elide_middle(key, {*scene_.metrics.measurer, Face::MonoDense, cell.width() - px(4)}),
+          Color::Text, Face::MonoDense);
+      canvas_.picture().item({.area = cell, .name = text("Key {} of lease {}", key, name_of(row))});
+    }
+  }
+
+  void draw_key_count(const LeaseRow& row, Rect cell) {
+    const bool is_open = scene_.view.opened.contains(row.fold());
+    const std::size_t hidden = row.key_count() - row.listed_keys();
+    if (hidden == 0 && !is_open) {
+      canvas_.write(cell, counted(row.key_count(), "key"));
+      return;
+    }
+    const std::string label =
+        is_open ? "Fold keys" : counted(hidden, row.key_lines > 0 ? "more key" : "key");
+    cell.set_width(std::min(cell.width(), canvas_.text_width(label, Face::DenseStrong) + 1));
+    canvas_.link(cell, label,
+                 {.name = text("{} of lease {}", label, name_of(row)),
+                  .view_action = "toggle " + row.fold()});
+  }
+
+  void lay_out_columns() {
+    const double wide = canvas_.width();
+    std::string longest;
+    for (const LeaseRow& row : rows_) {
+      if (std::string name = name_of(row); name.size() > longest.size()) longest = std::move(name);
+    }
+    const double names = std::max(px(18), canvas_.text_width(longest, Face::DenseStrong));
     holder_ = px(22) + names;
     gauge_ = holder_ + (wide >= px(560) ? px(58) : 0);
     time_ = gauge_ + (wide >= px(400) ? std::min(px(150), wide * 0.14) : 0);
@@ -183,16 +261,9 @@ class LeasesPainter {
       return canvas_.fitting({text("{} at revision {}", deleted, ended.revision), deleted},
                              available_width);
     }
-    const auto& keys = row.lease->keys;
-    if (keys.empty()) return "no keys";
-    const std::string first = key_text(keys.begin()->first.view());
-    if (keys.size() == 1)
-      return elide_middle(first, {*scene_.metrics.measurer, Face::Dense, available_width});
-    const std::string second =
-        keys.size() == 2 ? first + ", " + key_text(std::next(keys.begin())->first.view()) : "";
-    const std::string more = text("{} and {} more", first, with_commas(keys.size() - 1));
-    return canvas_.fitting({second.empty() ? more : second, more, counted(keys.size(), "key")},
-                           available_width);
+    if (row.key_count() == 0) return "no keys";
+    if (row.key_count() > 2) return counted(row.key_count(), "key");
+    return key_at(row, 0) + (row.key_count() == 2 ? ", " + key_at(row, 1) : "");
   }
 
   std::string status_text(const LeaseRow& row) const {
@@ -231,7 +302,7 @@ class LeasesPainter {
     draw_gauge(row, band);
     canvas_.write(cell_of(band, time_, keys_ - px(2)), time_text(row), color);
     const Rect keys = cell_of(band, keys_, status_ - px(6));
-    canvas_.write(keys, keys_text(row, keys.width() - 1), color);
+    if (!needs_key_list(row)) canvas_.write(keys, keys_text(row, keys.width() - 1), color);
     canvas_.write(cell_of(band, status_, band.right() - px(5)), status_text(row), Color::Muted);
     const Ref ref = row.lease == nullptr
                         ? request_ref(facts_, scene_, row.history->revocation)
@@ -244,6 +315,7 @@ class LeasesPainter {
                       time_text(row), keys_text(row, px(600)), status_text(row),
                       row.highlight.suffix()),
          .ref = ref});
+    if (needs_key_list(row)) draw_key_count(row, keys);
   }
 
   // The selected lease if it is running, or else the one that expires first.
@@ -299,7 +371,8 @@ class LeasesPainter {
 }  // namespace
 
 Picture draw_leases(RequestFacts& facts, const Scene& scene) {
-  return facts.is_ready() ? LeasesPainter(facts, scene).draw() : draw_indexing(facts, scene);
+  return facts.is_ready() ? LeasesPainter(facts, scene).draw()
+                          : draw_indexing(facts, scene, facts.requests().leases().empty());
 }
 
 }  // namespace orrery::scene

@@ -27,6 +27,7 @@ class RequestFacts {
   // The cursor's position. The panels show nothing that happens after it.
   std::size_t position() const { return timeline_->position(); }
   bool is_ready() const { return index_.steps() >= position(); }
+  const sim::Timeline& timeline() const { return *timeline_; }
   const trace::EventIndex& index() const { return index_; }
   const trace::RequestLog& requests() const { return index_.requests(); }
 

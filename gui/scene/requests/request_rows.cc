@@ -134,6 +134,14 @@ Picture draw_indexing(const RequestFacts& facts, const Scene& scene) {
   return canvas.finish("");
 }
 
+Picture draw_indexing(const RequestFacts& facts, const Scene& scene, bool is_empty_so_far) {
+  Picture out = draw_indexing(facts, scene);
+  if (!is_empty_so_far) return out;
+  out.mark_empty();
+  out.subtitle = "none so far";
+  return out;
+}
+
 Rect RowWindow::band(const Canvas& canvas, std::size_t row) const {
   return {canvas.px(5), top + pitch * static_cast<double>(row - first),
           canvas.width() - canvas.px(10), pitch - 1};

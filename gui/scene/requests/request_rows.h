@@ -36,6 +36,8 @@ std::string single_line(const std::string& text);
 
 // The picture of a panel while the index has not reached the cursor.
 Picture draw_indexing(const RequestFacts& facts, const Scene& scene);
+// The same for a panel that may be empty. It stays small while the part that is indexed has nothing for it.
+Picture draw_indexing(const RequestFacts& facts, const Scene& scene, bool is_empty_so_far);
 
 // The rows of a list that fit into an area.
 struct RowWindow {

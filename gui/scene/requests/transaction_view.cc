@@ -16,7 +16,8 @@ trace::RequestNumber shown_transaction(const RequestFacts& facts, const Scene& s
   const auto is_txn = [&](trace::RequestNumber no) {
     return no != 0 && holds_alternative<rpc::TxnRequest>(facts.requests().at(no).request);
   };
-  if (const trace::RequestNumber shown = shown_request(facts, scene); is_txn(shown)) return shown;
+  const trace::RequestNumber shown = facts.is_ready() ? shown_request(facts, scene) : 0;
+  if (is_txn(shown)) return shown;
   auto no = static_cast<trace::RequestNumber>(facts.requests().count(facts.position()));
   while (no != 0 && !is_txn(no)) --no;
   return no;
@@ -123,13 +124,10 @@ Picture draw_txn_lines(RequestFacts& facts, const Scene& scene, trace::RequestNu
 }  // namespace
 
 Picture draw_transaction(RequestFacts& facts, const Scene& scene) {
-  if (!facts.is_ready()) return draw_indexing(facts, scene);
   const trace::RequestNumber request = shown_transaction(facts, scene);
+  if (!facts.is_ready()) return draw_indexing(facts, scene, request == 0);
   if (request != 0 && facts.trace_of(request).txn) return draw_txn_lines(facts, scene, request);
-  Canvas canvas(scene);
-  canvas.empty_state(Rect(Point(), scene.viewport_size), "No transaction yet.",
-                     "Send one with Request > Transaction.");
-  return canvas.finish("");
+  return draw_empty_view(scene, "No transaction yet.", "Send one with Request > Transaction.");
 }
 
 }  // namespace orrery::scene

@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/plain_terms.h"
 #include "script/console/hidden_rule.h"
 #include "script/plain_code/plain_code.h"
 #include "script/plain_code/source_tokens.h"
@@ -33,7 +34,15 @@ constexpr std::size_t kMaxOutcomesShown = 3;
 
 // One row on screen: a line of code or the rest of a wrapped one, or an annotation below a traced line.
 struct CodeRow {
-  enum class Kind : std::uint8_t { Code, Faulty, Outcome, Executions, BreakOutcome, BreakMember };
+  enum class Kind : std::uint8_t {
+    Code,
+    Folded,
+    Faulty,
+    Outcome,
+    Executions,
+    BreakOutcome,
+    BreakMember
+  };
   Kind kind = Kind::Code;
   const SourceSite* site = nullptr;
   std::size_t indent = 0;  // units: characters
@@ -59,7 +68,8 @@ std::string break_command(const SourceSite& site, std::optional<bool> outcome,
 }
 
 std::string pill_text(const CodeRow& row) {
-  return script::outcome_text(*row.outcome) +
+  const std::optional<std::string> lock = lock_state(*row.outcome);
+  return (lock ? text("{}: {}", row.outcome->held, *lock) : script::outcome_text(*row.outcome)) +
          (row.more_outcomes == 0 ? "" : text(" (and {} more)", row.more_outcomes));
 }
 
@@ -147,6 +157,12 @@ class CodePainter {
                        .is_faulty = is_faulty,
                        .code = &part});
     }
+    if (first < model_.shown.line && model_.shown.line <= last && shown != nullptr) {
+      rows_.push_back({.kind = CodeRow::Kind::Folded,
+                       .site = shown,
+                       .indent = file_.line(shown->first_line).find_first_not_of(' '),
+                       .is_shown = true});
+    }
     if (is_faulty) {
       rows_.push_back({.kind = CodeRow::Kind::Faulty,
                        .indent = file_.line(first).find_first_not_of(' ') + 2,
@@ -215,6 +231,7 @@ class CodePainter {
     const Rect rest = from_x(at, column_x(row.indent));
     switch (row.kind) {
       case CodeRow::Kind::Code: return draw_code_row(row, at);
+      case CodeRow::Kind::Folded: return draw_folded_line(at, rest, *site);
       case CodeRow::Kind::Faulty: return draw_faulty_mark(rest);
       case CodeRow::Kind::Outcome: return draw_outcome(row, rest, *site);
       case CodeRow::Kind::Executions: return draw_executions(rest, *site);
@@ -286,6 +303,19 @@ class CodePainter {
     if (row.is_shown) item.name += "; shown";
     item.is_button = !item.command.empty();
     canvas_.picture().item(std::move(item));
+  }
+
+  // A link may name a line that the view folds away, such as the call that traces a function. Its number must be there.
+  void draw_folded_line(const Rect& at, const Rect& rest, const SourceSite& site) {
+    const Rect gutter(0, at.top(), canvas_.px(kCodeGutter - 10), at.height());
+    canvas_.write(gutter, text("{}", model_.shown.line), Color::Muted, Face::MonoDense,
+                  Align::Right);
+    canvas_.write(rest,
+                  site.is_condition ? "joined with the line above" : "the debugger's trace point",
+                  Color::Muted, Face::Small);
+    canvas_.picture().item({.area = at,
+                            .name = text("Show line {} as it is written", model_.shown.line),
+                            .view_action = text("toggle {}", kAsWritten)});
   }
 
   void draw_faulty_mark(const Rect& at) {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/member_status.h"
+#include "gui/scene/queries/plain_terms.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
 #include "script/console/hidden_rule.h"
@@ -133,11 +134,11 @@ class StoryPainter {
     if (model_.loaded == nullptr) {
       return {"An example, not your run",
               found ? text("Without this rule, the example violates {} at its step {}.",
-                           found->what.invariant, found->position)
+                           invariant_title(found->what.invariant), found->position)
                     : "The steps below show what happens without this rule."};
     }
     if (found) {
-      return {found->what.invariant + " is violated",
+      return {invariant_title(found->what.invariant) + " is violated",
               text("At step {}: {}", found->position, found->what.sentence), Color::Bad,
               Color::RemovedTint, Icon::Warn};
     }

@@ -164,15 +164,22 @@ KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const St
   const std::vector<Bar>& calls = branch_summary.calls();
   const std::vector<Landmark>& marks = branch_summary.landmarks();
   KeyEvents out{.faults = faults_and_pauses(branch_summary, steps)};
-  if (2 * calls.size() <= kTimelinePoints && marks.size() <= 2 * kTimelinePoints &&
+  for (const Landmark& mark : marks) {
+    if (is_snapshot(mark)) out.snapshots.push_back(&mark);
+  }
+  if (2 * calls.size() <= kTimelinePoints &&
+      marks.size() - out.snapshots.size() <= 2 * kTimelinePoints &&
       steps.watch_starts().size() <= kTimelinePoints) {
     for (const Bar& call : calls) assign_to_row(call, out);
-    std::ranges::copy_if(marks, std::back_inserter(out.marks),
-                         [&](const Landmark& mark) { return !lies_in_a_call(calls, mark); });
+    std::ranges::copy_if(marks, std::back_inserter(out.marks), [&](const Landmark& mark) {
+      return !is_snapshot(mark) && !lies_in_a_call(calls, mark);
+    });
     out.marks = group_repeats(out.marks, out.faults);
     return out;
   }
-  std::ranges::remove_copy_if(marks, std::back_inserter(out.marks), is_routine_mark);
+  std::ranges::remove_copy_if(marks, std::back_inserter(out.marks), [](const Landmark& mark) {
+    return is_routine_mark(mark) || is_snapshot(mark);
+  });
   out.marks = group_repeats(out.marks, out.faults);
   std::vector<std::size_t> ends{std::numeric_limits<std::size_t>::max()};
   for (const Landmark& one : out.marks) ends.push_back(one.position - 1);

@@ -34,6 +34,7 @@ struct KeyEvents {
   std::vector<narration::Landmark> marks = {};
   std::vector<narration::Landmark> faults = {};  // including paused readers
   std::vector<WorkloadSpan> workloads = {};
+  std::vector<const narration::Landmark*> snapshots = {};  // they point into the branch summary
 };
 
 KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const StepIndex& steps);

@@ -42,6 +42,7 @@ void keep_nearest(std::vector<std::size_t>& points, std::size_t cursor, std::siz
 struct FaultGroup {
   double x = 0;
   std::span<const narration::Landmark> faults;
+  std::size_t item = 0;  // its index in the picture
 
   // A crash must not hide behind its restart.
   const narration::Landmark& worst() const {
@@ -78,7 +79,8 @@ LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, 
 struct LandmarkLabel {
   double x = 0;
   std::string text;
-  bool comes_first = false;
+  std::size_t position = 0;  // where a click on it goes
+  int priority = 0;
   bool is_mark = false;
   double raised_end = 0;  // of a bar in the lower row of labels; 0 for all others
 };
@@ -116,17 +118,20 @@ class LandmarkPainter {
     });
   }
 
-  Picture draw() {
+  Picture draw(std::span<const TimelineFlag> flags) {
     draw_line();
     for (const WorkloadSpan& span : events_.workloads) draw_workload(span);
     for (const narration::Bar& bar : events_.calls) draw_call(bar);
-    // Their bars are in the row that the links' labels need.
-    if (scene_.why != nullptr && !scene_.why->answer.links.empty()) events_.concurrent.clear();
+    // Concurrent calls and flags are in the row that the links' labels need.
+    const bool has_links = scene_.why != nullptr && !scene_.why->answer.links.empty();
+    if (has_links) events_.concurrent.clear();
     for (const ConcurrentCalls& group : events_.concurrent) draw_concurrent(group);
+    draw_snapshots();
     for (const narration::Landmark& mark : events_.marks) draw_mark(mark);
+    if (!has_links) draw_flags(flags);
     // All faults get their icons before a label can take the room.
-    const std::vector<FaultGroup> groups = group_faults();
-    for (const FaultGroup& group : groups) draw_faults(group);
+    std::vector<FaultGroup> groups = group_faults();
+    for (FaultGroup& group : groups) draw_faults(group);
     for (const FaultGroup& group : groups | std::views::reverse) label_faults(group);
     draw_cursor();
     draw_branches();
@@ -153,7 +158,7 @@ class LandmarkPainter {
   // would overlap another is omitted.
   void draw_labels() {
     std::ranges::stable_sort(labels_, std::ranges::greater(), [&](const LandmarkLabel& one) {
-      return std::tuple(one.comes_first, has_two_rows_ && one.is_mark, one.x);
+      return std::tuple(one.priority, has_two_rows_ && one.is_mark, one.x);
     });
     std::size_t placed = 0;
     for (const LandmarkLabel& one : labels_) {
@@ -187,6 +192,7 @@ class LandmarkPainter {
     if (is_high && one.raised_end == 0 && !above_.is_free(one.x - 1, one.x + 1)) return false;
     const double top = middle_ - (is_high ? 26 : 11) * factor_ - height;
     picture_.text(Rect(left, top, width, height), one.text, Color::Text, Face::Label);
+    item(Rect(left, top, width, height), text("Go to step {}", one.position), one.position);
     row.take(left - 4, left + width);
     if (one.raised_end != 0) return true;
     picture_.line({one.x, top + 3}, {one.x, middle_ - (one.is_mark ? 8 : 3)}, Color::Muted);
@@ -209,7 +215,7 @@ class LandmarkPainter {
     // The label may reach a little past the span, since the marks next to it are mostly faults, labeled below.
     for (const std::string& label : span.labels) {
       if (measurer_.width(label, Face::Label) > to - from + 40) continue;
-      labels_.push_back({.x = from - 3, .text = label, .comes_first = true});
+      labels_.push_back({.x = from - 3, .text = label, .position = span.from, .priority = 1});
       break;
     }
     // Without a command, dragging inside the span moves the cursor.
@@ -241,7 +247,7 @@ class LandmarkPainter {
   void draw_call(const narration::Bar& bar) {
     if (!is_apart(scale_.x_of(bar.from), last_call_)) return;
     const Rect area = draw_bar(bar, middle_, 8, 9);
-    labels_.push_back({area.left() - 3, bar.label});
+    labels_.push_back({area.left() - 3, bar.label, end_of(bar)});
     item(area, text("c{}: {}", bar.client, bar.label), end_of(bar));
   }
 
@@ -250,7 +256,10 @@ class LandmarkPainter {
     if (!is_apart(scale_.x_of(bar.from), last_concurrent_)) return;
     const Rect area = draw_bar(bar, middle_ - (has_labels_ ? 19 : 14) * factor_, 6, 6);
     raised_.take(area.left() - 2, area.right());
-    labels_.push_back({.x = area.left() - 7, .text = bar.label, .raised_end = area.right()});
+    labels_.push_back({.x = area.left() - 7,
+                       .text = bar.label,
+                       .position = end_of(bar),
+                       .raised_end = area.right()});
     item(area, group.count == 1 ? text("c{}: {}", bar.client, bar.label) : bar.label, end_of(bar));
   }
 
@@ -261,9 +270,66 @@ class LandmarkPainter {
                     mark.tone == narration::Tone::Lost ? Color::Bad : Color::Muted, 2.6);
     labels_.push_back({.x = centre.x(),
                        .text = mark.label,
-                       .comes_first = mark.tone == narration::Tone::Lost,
+                       .position = mark.position,
+                       .priority = mark.tone == narration::Tone::Lost ? 1 : 0,
                        .is_mark = true});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
+  }
+
+  // Snapshots are squares, as in Raft logs. One square stands for those that follow closely.
+  void draw_snapshots() {
+    const auto& all = events_.snapshots;
+    for (auto first = all.begin(); first != all.end();) {
+      const narration::Landmark& mark = **first;
+      const Point centre(scale_.x_of(mark.position), middle_);
+      const auto end = std::ranges::upper_bound(first + 1, all.end(),
+                                                scale_.position_at(centre.x() + kPointWidth), {},
+                                                &narration::Landmark::position);
+      const std::string count = end - first == 1 ? "" : text(" \u00d7{}", end - first);
+      picture_.box(Rect::around(centre, 4), Color::Accent, Color::Card);
+      item(Rect::around(centre, 5), text("Snapshot{}: {}", count, mark.text), mark.position);
+      if (first == all.begin() || end == all.end())
+        labels_.push_back({centre.x(), mark.label + count, mark.position, -1, true});
+      first = end;
+    }
+  }
+
+  // All icons are placed before any label, and close ones move apart.
+  void draw_flags(std::span<const TimelineFlag> flags) {
+    const double radius = 7 * factor_;
+    const double y = middle_ - (has_labels_ ? 19 : 14) * factor_;
+    const std::size_t first_item = picture_.items.size();
+    double x = -radius;
+    for (const TimelineFlag& flag : flags) {
+      const double foot = scale_.x_of(flag.position);
+      x = std::min(std::max(foot, x + 2 * radius), scene_.viewport_size.width() - radius);
+      const Color color = flag.is_violation ? Color::Bad : Color::Accent;
+      picture_.line({foot, middle_}, {x, y + radius}, color, 2);
+      picture_.circle({x, y}, radius, Color::Card);
+      picture_.icon(flag.is_violation ? Icon::Warn : Icon::Flag, {x, y}, 2 * radius, color);
+      above_.take(std::min(foot, x - radius), x + radius);
+      item(Rect::around({x, y}, radius),
+           text("{} at step {}: {}", flag.is_violation ? "Invariant violated" : "Mark",
+                flag.position, flag.name),
+           flag.position);
+    }
+    for (std::size_t i = 0; has_labels_ && i < flags.size(); ++i)
+      label_flag(flags[i], picture_.items[first_item + i].area);
+  }
+
+  // Extends `area`, which holds the flag's icon, over the label.
+  void label_flag(const TimelineFlag& flag, Rect& area) {
+    const std::string label = flag.is_violation ? "violation" : flag.name;
+    const double width = measurer_.width(label, Face::LabelStrong) + 2;
+    for (const double left : {area.right() + 2, area.left() - 2 - width}) {
+      const Rect at(left, area.top(), width, area.height());
+      if (left < 0 || at.right() > scene_.viewport_size.width()) continue;
+      if (!above_.is_free(left, at.right()) || !raised_.is_free(left, at.right())) continue;
+      above_.take(left - 2, at.right() + 2);
+      picture_.text(at, label, flag.is_violation ? Color::Bad : Color::Accent, Face::LabelStrong);
+      area = area.united(at);
+      return;
+    }
   }
 
   // Reserves a span in the row below the line. Returns false if it is taken or out of bounds.
@@ -310,13 +376,16 @@ class LandmarkPainter {
     return out;
   }
 
-  void draw_faults(const FaultGroup& group) {
+  void draw_faults(FaultGroup& group) {
     const Color color = color_of(group.worst());
     const double x = group.x;
     const double sign = 7 * factor_;
     std::vector<std::string> sentences;
     for (const narration::Landmark& fault : group.faults) sentences.push_back(fault.text);
-    item(Rect(x - sign, middle_, sign + reach_of(group), 32 * factor_), joined(sentences, " "),
+    group.item = picture_.items.size();
+    // The item will include its label, and must not cover the line above that.
+    const double top = middle_ + (has_labels_ ? 11 * factor_ : 0);
+    item(Rect(x - sign, top, sign + reach_of(group), 21 * factor_), joined(sentences, " "),
          group.worst().position);
     if (!has_labels_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
     below_.take(x - sign, x + reach_of(group));
@@ -336,8 +405,10 @@ class LandmarkPainter {
     const double gap = reach_of(group) + 3;
     const auto write = [&](double left, double y, const std::string& label, Face face) {
       const double height = measurer_.height(face);
-      picture_.text(Rect(left, y - height / 2, measurer_.width(label, face) + 2, height), label,
-                    color_of(fault), face);
+      const Rect at(left, y - height / 2, measurer_.width(label, face) + 2, height);
+      picture_.text(at, label, color_of(fault), face);
+      Rect& area = picture_.items[group.item].area;
+      area = area.united(at);
     };
     const double width = measurer_.width(fault.label, Face::Label) + 2;
     if (take_below(x + gap, x + gap + width + 4))
@@ -398,22 +469,31 @@ class LandmarkPainter {
     }
   }
 
-  void draw_branch(double x, const std::string& name) {
-    const double height = measurer_.height(Face::Label);
-    const double below =
-        std::min(middle_ + (has_labels_ ? 32 : 14) * factor_, scene_.viewport_size.height() - 2);
-    const double slope = 14 * factor_;
-    const double width = has_labels_ ? measurer_.width(name, Face::Label) + 2 : 24;
-    double left = x + slope;
-    while (!take_below(left, left + width)) {
-      left += 12;
-      if (left + width > scene_.viewport_size.width()) return;
+  // Reserves the free span below the line that is nearest to `x`, and returns its left end.
+  std::optional<double> take_nearest_below(double x, double width) {
+    for (int away = 0; away < scene_.viewport_size.width(); away += 8) {
+      for (const double left : {x + away, x - away}) {
+        if (take_below(left, left + width)) return left;
+      }
     }
-    picture_.line({x, middle_}, {x + slope, below}, Color::Muted, 2);
-    picture_.line({x + slope, below}, {left + width, below}, Color::Muted, 2);
-    const Rect label_rect(left, below - height - 1, width, height);
-    if (has_labels_) picture_.text(label_rect, name, Color::Accent, Face::Label);
-    picture_.item({.area = label_rect.adjusted(-4, 0, 4, 4),
+    return std::nullopt;
+  }
+
+  // The line to the branch's name runs between the timeline and the row of labels, so that it crosses none of them.
+  void draw_branch(double x, const std::string& name) {
+    const double side = 14 * factor_;
+    const double width = side + (has_labels_ ? measurer_.width(name, Face::Label) + 4 : 0);
+    const std::optional<double> left = take_nearest_below(x - side / 2, width);
+    if (!left) return;
+    const double y = std::min(fault_row(), scene_.viewport_size.height() - side / 2);
+    const Rect label_rect(*left, y - side / 2, width, side);
+    const Point corner(*left + side / 2, middle_ + 12 * factor_);
+    picture_.line({x, middle_ + 4}, {x, corner.y()}, Color::Accent);
+    picture_.line({x, corner.y()}, corner, Color::Accent);
+    picture_.icon(Icon::Branch, {corner.x(), y}, side, Color::Accent);
+    if (has_labels_)
+      picture_.text(label_rect.adjusted(side + 2, 0, 0, 0), name, Color::Accent, Face::Label);
+    picture_.item({.area = label_rect.adjusted(0, -2, 0, 2),
                    .name = text("the branch {}: where it diverges from this one", name),
                    .command = "switch " + name});
   }
@@ -448,6 +528,9 @@ class LandmarkPainter {
         above_.take(left, left + width);
         picture_.text(Rect(left, middle_ - 11 * factor_ - height, width, height), label,
                       is_alarming(links[i]) ? Color::Bad : Color::Text, Face::Label);
+        picture_.item({.area = picture_.shapes.back().at,
+                       .name = label,
+                       .view_action = text("why link {}", i + 1)});
         break;
       }
     }
@@ -555,8 +638,8 @@ LandmarkScale scale_of(const sim::Timeline& timeline,
 
 Picture draw_landmarks(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
-                       const Scene& scene) {
-  return LandmarkPainter(timeline, key_events_of(branch_summary, steps), scene).draw();
+                       const Scene& scene, std::span<const TimelineFlag> flags) {
+  return LandmarkPainter(timeline, key_events_of(branch_summary, steps), scene).draw(flags);
 }
 
 }  // namespace orrery::scene

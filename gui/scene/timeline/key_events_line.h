@@ -3,6 +3,7 @@
 // thousand heartbeats between them.
 #pragma once
 
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -30,8 +31,16 @@ LandmarkScale scale_of(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
                        double width);
 
+// A step that the user has marked, or the first one that violated an invariant.
+struct TimelineFlag {
+  std::size_t position = 0;
+  std::string name;
+  bool is_violation = false;
+};
+
+// requires: the flags are ordered by position
 Picture draw_landmarks(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
-                       const Scene& scene);
+                       const Scene& scene, std::span<const TimelineFlag> flags = {});
 
 }  // namespace orrery::scene

@@ -5,12 +5,14 @@
 #include <utility>
 #include <vector>
 
+#include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/requests/request_rows.h"
 #include "gui/scene/views/views.h"
 #include "sim/invariants/linearization.h"
 #include "sim/narration/key_and_entry_format.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -19,20 +21,7 @@ using client::Call;
 using client::Client;
 using client::Watch;
 
-constexpr std::size_t kCalls = 24;  // the newest calls shown per client
-
-struct Shown {
-  std::uint64_t number = 0;
-  const Call* call = nullptr;
-};
-
-std::vector<Shown> newest_calls(const Client& client) {
-  std::vector<Shown> out;
-  const auto& calls = client.calls();
-  std::size_t skip = calls.size() > kCalls ? calls.size() - kCalls : 0;
-  for (auto at = calls.nth(skip); at != calls.end(); ++at) out.push_back({at->first, &at->second});
-  return out;
-}
+constexpr std::size_t kLeastCalls = 3;  // of each client, before its earlier calls are folded
 
 // Maps each client and call to its linearization point, which is empty if there is none.
 using Moments = std::map<std::pair<std::uint32_t, std::uint64_t>, std::optional<Nanos>>;
@@ -65,190 +54,155 @@ std::string answer_of(const Call& call) {
 
 class ClientsPainter {
  public:
-  explicit ClientsPainter(const Scene& scene) : scene_(scene), writer_(picture_, scene.metrics) {
-    const Metrics& m = scene.metrics;
-    left_ = m.ch * 9;
-    row_ = m.line + 4;
-    y_ = m.gap;
-    track_ = std::max(scene.viewport_size.width() - left_ - 2 * m.gap, m.ch * 60);
-    find_times();
-    moments_ = moments_of(scene.now);
-  }
+  explicit ClientsPainter(const Scene& scene)
+      : scene_(scene),
+        list_(scene),
+        canvas_(list_.canvas()),
+        first_(scene.now.now()),
+        moments_(moments_of(scene.now)) {}
 
   Picture draw() {
-    const Metrics& m = scene_.metrics;
-    if (scene_.now.clients().empty()) {
-      write_line("No requests yet. Try: put hello world1", Color::Muted, Face::Small);
-    } else {
-      draw_axis();
-    }
-    for (const auto& [no, client] : scene_.now.clients()) draw_client(no, *client);
-    picture_.size = Size(left_ + track_ + 2 * m.gap, y_ + m.gap);
-    return std::move(picture_);
+    list_.columns({"request", "via", "result", "time"});
+    const std::size_t shown = calls_per_client();
+    for (const auto& [no, client] : scene_.now.clients()) add_client(no, *client, shown);
+    Rect footer = list_.draw();
+    canvas_.legend_item(footer, "took effect", [&](const Rect& at) { draw_effect(at.centre()); });
+    canvas_.legend_item(footer, "call to response", [&](const Rect& at) {
+      canvas_.outline(at, Color::AddedTint, Color::Good, 1, false);
+    });
+    canvas_.legend_item(footer, "pending", [&](const Rect& at) {
+      canvas_.outline(at, Color::None, Color::Muted, 1, true);
+    });
+    const std::string clients = counted(scene_.now.clients().size(), "client");
+    return canvas_.finish(first_ == scene_.now.now() ? clients
+                                                     : text("{}; the last {}", clients,
+                                                            due_text(first_, scene_.now.now())));
   }
 
  private:
-  void write_line(const std::string& line, Color color, Face face) {
-    y_ += writer_.write({scene_.metrics.gap, y_}, left_ + track_, line, color, face) + 4;
+  // As many as fill the panel.
+  std::size_t calls_per_client() const {
+    const auto page =
+        static_cast<std::size_t>(std::max(0.0, canvas_.height() / canvas_.px(20) - 3));
+    std::size_t shown = page;
+    for (; shown > kLeastCalls; --shown) {
+      std::size_t rows = 0;
+      for (const auto& [no, client] : scene_.now.clients())
+        rows += 1 + client->watches().size() + std::min(client->calls().size(), shown + 1);
+      if (rows <= page) break;
+    }
+    return std::max(shown, kLeastCalls);
   }
 
-  // Right of its client's name.
-  void beside(std::uint32_t no, const std::string& line, Color color) {
-    const double high = writer_.write({left_, y_ + 2}, track_, line, color, Face::Small);
-    picture_.items.back().name = text("c{} {}", no, line);
-    y_ += std::max(row_, high + 6);
-  }
-
-  void find_times() {
-    last_ = scene_.now.now();
-    first_ = last_;
-    for (const auto& [no, client] : scene_.now.clients()) {
-      for (const Shown& one : newest_calls(*client)) first_ = std::min(first_, one.call->invoked);
-      for (const auto& [call_id, call] : client->external_clients().calls()) {
-        first_ = std::min(first_, call.asked);
-      }
+  void add_client(std::uint32_t no, const Client& client, std::size_t shown) {
+    const auto& calls = client.calls();
+    const std::size_t watches = client.watches().size();
+    list_.heading(text("c{}", no),
+                  text("{}, {} {}", counted(calls.size(), "call"), watches,
+                       watches == 1 ? "watch" : "watches"),
+                  {.kind = Ref::Kind::Client, .number = no});
+    const std::size_t skipped = list_.fold_earlier(text("c{}", no), calls.size(), shown, "call");
+    for (auto at = calls.nth(skipped); at != calls.end(); ++at) add_call(no, at->first, at->second);
+    for (const auto& [stream, watch] : client.watches()) add_watch(no, watch);
+    // An external client's completed calls are not kept.
+    for (const auto& [id, call] : client.external_clients().calls()) {
+      const std::string request = narration::describe_request(call.request);
+      list_.row(
+          {{request},
+           {text("n{}", call.via)},
+           {"waits", Color::Muted},
+           bar(call.asked, {}, {}, Color::Muted)},
+          {.name = text("c{} external client {} at n{}: {}, pending", no, id, call.via, request)});
+    }
+    for (const auto& [id, stream] : client.external_clients().streams()) {
+      const std::string state =
+          text("{} responses, {} bytes unread", stream.responses, stream.unread);
+      list_.row(
+          {{"watch"}, {text("n{}", stream.via)}, {state}},
+          {.name = text("c{} watch of external client {} at n{}: {}", no, id, stream.via, state)});
     }
   }
 
-  double x_of(Nanos time) const {
-    const auto span = static_cast<double>((last_ - first_.value()).value());
-    if (span <= 0) return left_;
-    return left_ + track_ * static_cast<double>((time - first_.value()).value()) / span;
+  void add_call(std::uint32_t no, std::uint64_t number, const Call& call) {
+    const auto moment = moments_.find({no, number});
+    const std::optional<Nanos> effect = moment == moments_.end() ? std::nullopt : moment->second;
+    const bool is_violation = moment != moments_.end() && !effect;
+    const Color color = !call.answer                         ? Color::Muted
+                        : call.answer->error || is_violation ? Color::Bad
+                                                             : Color::Good;
+    const std::string request = bytes_text(single_line(call.line), 160);
+    const std::string result = answer_of(call) + (is_violation ? "; not linearizable" : "");
+    const Client* before = sim::find_client(scene_.before, no);
+    const Call* old = before == nullptr ? nullptr : before->calls().find(number);
+    list_.row({{request},
+               {text("n{}", call.via)},
+               {result, color},
+               bar(call.invoked, call.returned, effect, color)},
+              {.name = text("c{} #{} n{}: {}  \u2192 {}; called at {}, returned at {}{}", no,
+                            number, call.via, request, result, time_text(call.invoked),
+                            call.returned ? time_text(*call.returned) : "not yet",
+                            effect ? "; took effect at " + time_text(*effect) : ""),
+               .ref = {.kind = Ref::Kind::Client, .number = no}},
+              old == nullptr || old->returned != call.returned);
   }
 
-  void draw_axis() {
-    const Metrics& m = scene_.metrics;
-    picture_.text(Rect(left_, y_, track_ / 2, m.small), time_text(first_), Color::Muted,
-                  Face::Small);
-    picture_.text(Rect(left_ + track_ / 2, y_, track_ / 2, m.small), time_text(last_), Color::Muted,
-                  Face::Small, Align::Right);
-    y_ += m.small + 4;
-    picture_.line(Point(left_, y_), Point(left_ + track_, y_), Color::Frame);
-    y_ += 4;
-  }
-
-  void draw_client(std::uint32_t no, const Client& client) {
-    const Metrics& m = scene_.metrics;
-    const Rect name(m.gap, y_, left_ - m.gap, m.line);
-    picture_.text(name, text("c{}", no), Color::Text, Face::Bold);
-    picture_.item({.area = name,
-                   .name = text("c{}: {} calls, {} watches", no, client.calls().size(),
-                                client.watches().size()),
-                   .ref = {.kind = Ref::Kind::Client, .number = no}});
-    for (const Shown& one : newest_calls(client)) draw_call(no, one);
-    for (const auto& [stream, watch] : client.watches()) draw_watch(no, watch);
-    for (const auto& [call_id, call] : client.external_clients().calls())
-      draw_external_client(no, call_id, call);
-    for (const auto& [call_id, stream] : client.external_clients().streams())
-      draw_stream(no, call_id, stream);
-    y_ += m.gap;
-  }
-
-  // A bar from call to response. An open end means that there is no response yet.
-  void draw_call(std::uint32_t no, const Shown& one) {
-    const Metrics& m = scene_.metrics;
-    if (y_ > scene_.visible.bottom() || y_ + row_ < scene_.visible.top()) {
-      y_ += row_;
-      return;
-    }
-    const Call& call = *one.call;
-    const double from = x_of(call.invoked);
-    const double to = std::max(x_of(call.returned.value_or(last_)), from + 3);
-    const bool failed = call.answer && call.answer->error.has_value();
-    const Rect bar(from, y_ + 2, to - from, m.line - 2);
-    picture_.add({.kind = Shape::Kind::Round,
-                  .at = bar,
-                  .fill = failed ? Color::RemovedTint : Color::AddedTint,
-                  .pen = failed ? Color::Bad : Color::Frame,
-                  .dashed = !call.returned});
-    const std::string label = text("{}  \u2192 {}", command_text(call.line), answer_of(call));
-    const double wide = 0.9 * m.ch * static_cast<double>(letters(label)) + m.gap;
-    const bool fits_right = to + wide < left_ + track_;
-    const double x =
-        fits_right ? to + m.gap : std::max(left_ + 2, std::min(from + 4, left_ + track_ - wide));
-    picture_.text(Rect(x, y_, left_ + track_ - x, m.line), label, failed ? Color::Bad : Color::Text,
-                  Face::Small);
-    const std::string effect = draw_moment({no, one.number});
-    picture_.item({.area = Rect(left_, y_, track_, row_),
-                   .name = text("c{} #{} n{}: {}; called at {}, returned at {}", no, one.number,
-                                call.via, label, time_text(call.invoked),
-                                call.returned ? time_text(*call.returned) : "not yet") +
-                           effect,
-                   .ref = {.kind = Ref::Kind::Client, .number = no}});
-    y_ += row_;
-  }
-
-  // Marks the linearization point on the call's bar and returns its description. A call that has none is crossed out.
-  std::string draw_moment(const std::pair<std::uint32_t, std::uint64_t>& whose) {
-    const auto found = moments_.find(whose);
-    if (found == moments_.end()) return {};
-    const Metrics& m = scene_.metrics;
-    if (!found->second) {
-      picture_.line(Point(left_, y_ + row_ / 2), Point(left_ + track_, y_ + row_ / 2), Color::Bad,
-                    2);
-      return "; no instant between call and return is consistent with the revisions: not "
-             "linearizable";
-    }
-    picture_.circle({x_of(*found->second), y_ + 1 + m.line / 2}, m.line / 6, Color::Accent,
-                    Color::Card);
-    return "; took effect at " + time_text(*found->second);
-  }
-
-  // An external client's bar is always open, because its completed calls are not kept.
-  void draw_external_client(std::uint32_t no, client::CallId call_id,
-                            const client::ExternalClients::Call& call) {
-    const Metrics& m = scene_.metrics;
-    const double from = x_of(call.asked);
-    const Rect bar(from, y_ + 2, std::max(x_of(last_) - from, 3.0), m.line - 2);
-    picture_.add({.kind = Shape::Kind::Round,
-                  .at = bar,
-                  .fill = Color::AddedTint,
-                  .pen = Color::Frame,
-                  .dashed = true});
-    const std::string label = text("external client {} at n{}: {}, pending", call_id, call.via,
-                                   narration::describe_request(call.request));
-    picture_.text(Rect(left_ + m.gap, y_, track_, m.line), label, Color::Text, Face::Small);
-    picture_.item({.area = Rect(left_, y_, track_, row_),
-                   .name = text("c{} {}", no, label),
-                   .ref = {.kind = Ref::Kind::Client, .number = no}});
-    y_ += row_;
-  }
-
-  void draw_stream(std::uint32_t no, client::CallId call_id,
-                   const client::ExternalClients::Stream& stream) {
-    const std::string line =
-        text("watch of external client {} at n{}: {} responses, {} bytes unread", call_id,
-             stream.via, stream.responses, stream.unread);
-    beside(no, line, Color::Text);
-  }
-
-  void draw_watch(std::uint32_t no, const Watch& watch) {
+  void add_watch(std::uint32_t no, const Watch& watch) {
     std::int64_t next = watch.request.start_revision;
     for (const rpc::WatchResponse& response : watch.responses) {
       if (!response.events.empty()) next = response.events.back().kv.mod_revision + 1;
     }
-    const std::string awaited = next == 0 ? "the next event" : "revision " + std::to_string(next);
-    const std::string line = text("{} at n{}: {}, {} events, waiting for {}", watch.name, watch.via,
-                                  client::to_text(watch.state), watch.events, awaited);
-    const std::string paused = watch.is_read() ? "" : ", does not read";
-    beside(no, line + paused, watch.state == Watch::State::Open ? Color::Text : Color::Warn);
+    const bool is_open = watch.state == Watch::State::Open;
+    const std::string awaited = next == 0 ? "the next event" : text("revision {}", next);
+    const std::string progress = !watch.is_read() ? "does not read"
+                                 : is_open        ? "waiting for " + awaited
+                                                  : "";
+    const std::string state(client::to_text(watch.state));
+    list_.row({{"watch " + watch.name},
+               {text("n{}", watch.via)},
+               {text("{}, {}", state, counted(watch.events, "event")),
+                is_open ? Color::Text : Color::Warn},
+               {progress, Color::Muted}},
+              {.name = text("c{} {} at n{}: {}, {} events{}", no, watch.name, watch.via, state,
+                            watch.events, progress.empty() ? "" : ", " + progress)});
+  }
+
+  void draw_effect(Point at) { canvas_.picture().circle(at, canvas_.px(3), Color::Accent); }
+
+  // All bars share one time axis, from the first listed call until now. The dot is the linearization point.
+  ListCell bar(Nanos from, std::optional<Nanos> to, std::optional<Nanos> effect, Color color) {
+    first_ = std::min(first_, from);
+    return {.paint = [=, this](const Rect& track) {
+      const Nanos now = scene_.now.now();
+      const double margin = canvas_.px(5);
+      const auto x_of = [&](Nanos time) {
+        const double share =
+            static_cast<double>(time - first_) / std::max(1.0, static_cast<double>(now - first_));
+        return track.left() + margin + share * (track.width() - 2 * margin);
+      };
+      const double y = track.centre().y();
+      canvas_.picture().line({track.left(), y}, {track.right(), y}, Color::Line);
+      const Color fill = !to                   ? Color::Card
+                         : color == Color::Bad ? Color::RemovedTint
+                                               : Color::AddedTint;
+      canvas_.outline(Rect(Point(x_of(from) - margin, y - margin),
+                           Point(x_of(to.value_or(now)) + margin, y + margin)),
+                      fill, color, 1, !to);
+      if (effect) draw_effect({x_of(*effect), y});
+    }};
   }
 
   const Scene& scene_;
-  Picture picture_;
-  WordWrapper writer_;
-  double left_ = 0;
-  double row_ = 0;
-  double y_ = 0;
-  double track_ = 1;
+  RowList list_;
+  Canvas& canvas_;
   Nanos first_;
-  Nanos last_;
   Moments moments_;
 };
 
 }  // namespace
 
 Picture draw_clients(const Scene& scene) {
+  if (scene.now.clients().empty())
+    return draw_empty_view(scene, "No requests yet.", "Try Put, or: put hello world1");
   return ClientsPainter(scene).draw();
 }
 

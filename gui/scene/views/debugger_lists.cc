@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/base/word_wrap.h"
 
 namespace orrery::scene {
 namespace {
@@ -24,18 +25,12 @@ double list_scale(const Scene& scene) {
   return scene.metrics.percent / 100.0;
 }
 
-Picture draw_empty_list(const Scene& scene, std::initializer_list<const char*> lines) {
+Picture draw_empty_list(const Scene& scene, const std::string& explanation) {
   Picture picture{.size = scene.viewport_size};
   const double margin = 11 * list_scale(scene);
-  double top = margin / 2;
-  std::string whole_text;
-  for (const char* line : lines) {
-    picture.text(Rect(margin, top, scene.viewport_size.width() - 2 * margin, scene.metrics.line),
-                 line, Color::Muted, Face::Dense);
-    top += scene.metrics.line;
-    whole_text += (whole_text.empty() ? "" : " ") + std::string(line);
-  }
-  picture.item({.area = Rect(0, 0, scene.viewport_size.width(), top), .name = whole_text});
+  WordWrapper(picture, scene.metrics)
+      .write({margin, margin / 2}, scene.viewport_size.width() - 2 * margin, explanation,
+             Color::Muted, Face::Dense);
   return picture;
 }
 
@@ -124,7 +119,7 @@ Picture draw_breakpoints(const script::Interpreter& interpreter, const Scene& sc
                     .is_highlighted = stopped});
   }
   if (rows.empty())
-    return draw_empty_list(scene, {"None. Use Add, or right-click", "a value to break on it."});
+    return draw_empty_list(scene, "None. Use Add, or right-click a value to break on it.");
   return draw_debugger_list(scene, rows);
 }
 
@@ -140,18 +135,19 @@ Picture draw_pinned_values(const script::Interpreter& interpreter, const Scene& 
                     .has_changed = pin.changed()});
   }
   if (rows.empty())
-    return draw_empty_list(scene, {"None. Use Add, or right-click", "a value to pin it."});
+    return draw_empty_list(scene, "None. Use Add, or right-click a value to pin it.");
   return draw_debugger_list(scene, rows);
 }
 
 Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const Scene& scene) {
   const bool is_program = !scene.now.config().program.empty();
   if (lines.empty() && is_program) {
-    return draw_empty_list(scene, {"What your program prints to standard error appears here.",
-                                   "It has printed nothing up to this step."});
+    return draw_empty_list(scene,
+                           "What your program prints to standard error appears here. It has "
+                           "printed nothing up to this step.");
   }
   if (lines.empty())
-    return draw_empty_list(scene, {"This member has logged nothing up to this step."});
+    return draw_empty_list(scene, "This member has logged nothing up to this step.");
   const double height = scene.metrics.line + 1;
   const double letter = scene.metrics.measurer->width("0", Face::MonoDense);
   const double text_left = 17 * letter;

@@ -3,15 +3,14 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "gui/scene/base/table_layout.h"
+#include "gui/scene/base/row_list.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 #include "sim/external_node/event_summary.h"
 #include "sim/external_node/value_text.h"
 
 namespace orrery::scene {
 namespace {
-
-constexpr std::size_t kExchanges = 12;  // the newest exchanges shown per member
 
 std::string describe_event(const std::string& event) {
   const external_node::EventSummary summary = external_node::summarize_event(event);
@@ -33,40 +32,42 @@ std::string disk_text_of(const server::ProgramState& program) {
   return out.empty() ? "nothing on disk" : out;
 }
 
-void draw_program(const Scene& scene, std::uint32_t no, TableLayout& sheet) {
+void add_program(const Scene& scene, std::uint32_t no, std::size_t shown, RowList& list) {
   const server::Member& member = scene.now.member(no);
   const server::ProgramState& program = *member.program();
-  sheet.line(text("n{}", no), Color::Text, Face::Bold);
-  if (!member.up()) {
-    sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Color::Bad);
-  }
-  sheet.hint(disk_text_of(program));
-  sheet.head({{"event", 7, true}, {"received", 60}, {"response", 60}});
+  list.heading(text("n{}", no), text("{}; {}", role_label(member), disk_text_of(program)),
+               {.kind = Ref::Kind::Member, .member = no});
+  if (!member.up() && !member.panic_text().empty()) list.note(member.panic_text(), Color::Bad);
+  const server::ProgramState* old =
+      no <= scene.before.member_count() ? scene.before.member(no).program() : nullptr;
   const std::size_t count = program.events.size();
-  const std::uint64_t before = program.event_count - count;
-  for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {
-    const bool is_answered = i < program.answers.size();
-    sheet.row({{.text = std::to_string(before + i + 1), .color = Color::Muted},
-               {.text = describe_event(program.events[i])},
-               {.text = is_answered ? external_node::describe_answer(program.answers[i]) : "waits",
-                .color = is_answered ? Color::Text : Color::Muted}});
+  for (std::size_t i = list.fold_earlier(text("n{}", no), count, shown, "event"); i < count; ++i) {
+    const std::uint64_t number = program.event_count - count + i + 1;
+    const ListCell response = i < program.answers.size()
+                                  ? ListCell{external_node::describe_answer(program.answers[i])}
+                                  : ListCell{"waits", Color::Muted};
+    list.row(
+        {{std::to_string(number), Color::Muted}, {describe_event(program.events[i])}, response}, {},
+        old != nullptr && number > old->event_count);
   }
-  sheet.gap();
 }
 
 }  // namespace
 
 Picture draw_programs(const Scene& scene) {
-  TableLayout sheet(scene);
   if (scene.now.config().program.empty()) {
-    sheet.hint(
-        "These members run etcd. To run your own program instead, use `cluster 3 --program "
-        "\"python3 node.py\"`.");
-  } else {
-    sheet.hint("Your program's events and responses: " + scene.now.config().program);
-    for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) draw_program(scene, no, sheet);
+    return draw_empty_view(scene, "These members run etcd.",
+                           "To run your own program, try: cluster 3 --program \"python3 node.py\"");
   }
-  return sheet.finish();
+  RowList list(scene);
+  const double rows =
+      (list.canvas().height() / list.canvas().px(20) - 2.2) / scene.now.member_count();
+  list.columns({"event", "received", "response"});
+  // Each member also needs a heading and a fold.
+  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no)
+    add_program(scene, no, static_cast<std::size_t>(std::max(2.0, rows - 2.3)), list);
+  list.canvas().write(list.draw(), scene.now.config().program, Color::Muted, Face::MonoSmall);
+  return list.canvas().finish("your program's events and responses");
 }
 
 }  // namespace orrery::scene

@@ -1,7 +1,7 @@
 // Draws one member's HTTP/2 connections with their streams, flow-control windows, blocked data and frames in flight.
 #include <algorithm>
 
-#include "gui/scene/base/table_layout.h"
+#include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
@@ -33,54 +33,53 @@ std::optional<InFlightFrame> in_flight_frame(const sim::InFlight& message) {
   return std::nullopt;
 }
 
-// How much of the window is left.
-void draw_window(const Metrics& m, const Http2Connection& connection, const OutStream& stream,
-                 TableLayout& sheet) {
-  const double full = std::min(m.ch * 30, sheet.available_width() - 4 * m.gap);
-  const auto whole = std::max<double>(1, connection.settings().window);
-  const double left = std::clamp(static_cast<double>(stream.window) / whole, 0.0, 1.0);
-  sheet.picture().box(Rect(4 * m.gap, sheet.y(), full, 5), Color::Faint);
-  sheet.picture().box(Rect(4 * m.gap, sheet.y(), full * left, 5), Color::Accent);
+ListCell window_gauge(Canvas& canvas, double share) {
+  return {.paint = [&canvas, share](const Rect& cell) {
+    const Rect gauge = cell.adjusted(0, canvas.px(4), 0, -canvas.px(4));
+    canvas.picture().round(gauge, Color::Line);
+    if (share > 0)
+      canvas.picture().round(
+          Rect(gauge.top_left(), Size(gauge.width() * std::min(share, 1.0), gauge.height())),
+          Color::Accent);
+  }};
 }
 
-void draw_stream(const Scene& scene, std::uint32_t client, const Http2Connection& connection,
-                 std::uint64_t number, const OutStream& stream, TableLayout& sheet) {
-  const Metrics& m = scene.metrics;
-  const auto* found = sim::find_client(scene.now, client);
-  const client::Watch* watch = found == nullptr ? nullptr : found->watch_on(number);
-  const std::string watch_name = watch == nullptr ? std::string("?") : watch->name;
-  const bool closed = stream.window <= 0;
-  const std::string state = closed                              ? "window closed"
-                            : watch != nullptr && watch->paused ? "reader paused"
-                                                                : "window open";
-  const std::string description =
-      text("stream {} ({}): {}, {} bytes left; {} bytes queued (messages: {})", number, watch_name,
-           state, stream.window, stream.queued, stream.queue.size());
-  const double wide = sheet.available_width() - 4 * m.gap;
-  const Rect at(4 * m.gap, sheet.y(), wide, sheet.writer().height(description, Face::Normal, wide));
-  if (closed) sheet.picture().box(at, Color::RemovedTint);
-  sheet.skip(
-      sheet.writer().write(at.top_left(), wide, description, closed ? Color::Bad : Color::Text));
-  sheet.picture().items.back().ref = {.kind = Ref::Kind::Client, .number = client};
-  draw_window(m, connection, stream, sheet);
-  sheet.skip(8);
+void add_streams(const Scene& scene, std::uint32_t client, const Http2Connection& connection,
+                 RowList& list) {
+  const client::Client* owner = sim::find_client(scene.now, client);
+  const server::VolatileState* before = scene.running_before(scene.member);
+  const Http2Connection* earlier = before == nullptr ? nullptr : before->connections.find(client);
+  for (const auto& [number, stream] : connection.streams()) {
+    const client::Watch* watch = owner == nullptr ? nullptr : owner->watch_on(number);
+    const std::string name =
+        watch == nullptr ? text("{}", number) : text("{} ({})", number, watch->name);
+    const bool is_closed = stream.window <= 0;
+    const char* state = is_closed                           ? "window closed"
+                        : watch != nullptr && watch->paused ? "reader paused"
+                                                            : "window open";
+    const OutStream* old = earlier == nullptr ? nullptr : earlier->streams().find(number);
+    const double share =
+        static_cast<double>(stream.window) / std::max<double>(1, connection.settings().window);
+    list.row({{name, Color::Text, Face::DenseStrong},
+              window_gauge(list.canvas(), share),
+              {text("{} B", stream.window)},
+              {text("{} B", stream.queued), stream.queued > 0 ? Color::Warn : Color::Muted},
+              {state, is_closed ? Color::Bad : Color::Muted}},
+             {.name = text("stream {}: {}, {} bytes left; {} bytes queued (messages: {})", name,
+                           state, stream.window, stream.queued, stream.queue.size()),
+              .ref = {.kind = Ref::Kind::Client, .number = client}},
+             old == nullptr || old->window != stream.window || old->queued != stream.queued);
+  }
 }
 
-void draw_frame(const sim::ChannelId& id, const InFlightFrame& frame, const Rect& at,
-                TableLayout& sheet) {
-  const bool even = frame.stream % 2 == 0;
-  sheet.picture().add({.kind = Shape::Kind::Round,
-                       .at = at,
-                       .fill = even ? Color::ChangedTint : Color::AddedTint,
-                       .pen = Color::Text,
-                       .width = frame.last ? 2.5 : 1,
-                       .dashed = even});
-  sheet.picture().text(
-      at,
-      text("s{} \u00b7 {}{}", frame.stream, frame.bytes, frame.last ? " \u25a0" : std::string()),
-      Color::Text, Face::MonoSmall, Align::Centre);
+void draw_frame(Canvas& canvas, const sim::ChannelId& id, const InFlightFrame& frame,
+                const Rect& at) {
+  canvas.outline(at, frame.stream % 2 == 0 ? Color::Faint : Color::Card, Color::Text,
+                 frame.last ? 2.2 : 1, false);
+  canvas.write(at, text("stream {}: {} B", frame.stream, frame.bytes), Color::Text, Face::Small,
+               Align::Centre);
   const sim::MessageId message{id.from, id.to, id.channel, frame.number};
-  sheet.picture().item(
+  canvas.picture().item(
       {.area = at,
        .name = text("frame of stream {} {}: {}, {} bytes", frame.stream,
                     frame.last ? "that ends a message" : "in the middle of a message",
@@ -88,74 +87,66 @@ void draw_frame(const sim::ChannelId& id, const InFlightFrame& frame, const Rect
        .ref = {.kind = Ref::Kind::Message, .member = id.from.no, .text = sim::to_text(message)}});
 }
 
-// The frames between member and client, the next to arrive first; a row per stream shows the interleaving.
-void draw_flight(const Scene& scene, std::uint32_t client, TableLayout& sheet) {
-  const Metrics& m = scene.metrics;
+// The frames are in the order of their arrival, which shows how the streams interleave.
+void add_frames_in_flight(const Scene& scene, std::uint32_t client, RowList& list) {
   const sim::ChannelId id{server::member_address(scene.member), server::client_address(client),
                           server::Channel::Calls};
   const sim::ChannelState* channel = scene.now.network().channels().find(id);
-  if (channel == nullptr || channel->queue.empty()) return;
-  sheet.picture().text(Rect(3 * m.gap, sheet.y(), sheet.available_width(), m.line),
-                       "in flight, the next to arrive first:", Color::Muted, Face::Small);
-  sheet.skip(m.line);
-  const double pace = m.ch * 11;
-  double x = 4 * m.gap;
+  if (channel == nullptr) return;
+  Canvas& canvas = list.canvas();
+  const double pitch = canvas.px(116);
+  const auto across =
+      static_cast<std::size_t>(std::max(1.0, (canvas.width() - canvas.px(20)) / pitch));
+  std::vector<std::vector<InFlightFrame>> lines;
   for (const sim::InFlight& message : channel->queue) {
     const auto frame = in_flight_frame(message);
     if (!frame) continue;
-    if (x + pace > m.gap + sheet.available_width()) {
-      x = 4 * m.gap;
-      sheet.skip(m.line + 8);
-    }
-    draw_frame(id, *frame, Rect(x, sheet.y(), pace - 4, m.line + 4), sheet);
-    x += pace;
+    if (lines.empty() || lines.back().size() == across) lines.emplace_back();
+    lines.back().push_back(*frame);
   }
-  sheet.skip(m.line + 10);
-}
-
-void draw_connection(const Scene& scene, std::uint32_t client, const Http2Connection& connection,
-                     TableLayout& sheet) {
-  const Metrics& m = scene.metrics;
-  const double top = sheet.y();
-  const std::string description = text(
-      "c{} \u2192 n{}: connection window {} of 65535, {} frames sent, {} bytes including headers",
-      client, scene.member, connection.window(), connection.frames(), connection.bytes());
-  sheet.skip(sheet.writer().write({2 * m.gap, sheet.y() + 2}, sheet.available_width() - 2 * m.gap,
-                                  description, Color::Text, Face::Bold));
-  sheet.picture().items.back().ref = {.kind = Ref::Kind::Client, .number = client};
-  sheet.skip(6);
-  for (const auto& [number, stream] : connection.streams()) {
-    draw_stream(scene, client, connection, number, stream, sheet);
+  if (!lines.empty()) list.note("Frames in flight, the next to arrive first:");
+  for (std::vector<InFlightFrame>& line : lines) {
+    list.drawing(24, [&canvas, id, pitch, frames = std::move(line)](const Rect& area) {
+      Rect at(area.left(), area.top() + 1, pitch - canvas.px(5), canvas.px(19));
+      for (const InFlightFrame& frame : frames) {
+        draw_frame(canvas, id, frame, at);
+        at.translate(pitch, 0);
+      }
+    });
   }
-  draw_flight(scene, client, sheet);
-  sheet.picture().round(Rect(m.gap, top, sheet.available_width(), sheet.y() - top), Color::None,
-                        Color::Frame);
-  sheet.skip(m.gap);
 }
 
 }  // namespace
 
 Picture draw_frames(const Scene& scene) {
-  TableLayout sheet(scene, 34);
   const auto* memory = scene.running(scene.member);
-  if (memory == nullptr) {
-    sheet.line(text("n{} is down", scene.member), Color::Bad, Face::Bold);
-    return sheet.finish(sheet.available_width());
+  if (memory == nullptr || memory->connections.empty()) {
+    return draw_empty_view(
+        scene,
+        text("n{} {}.", scene.member, memory == nullptr ? "is down" : "has no watch connection"),
+        "A client's first watch opens a connection. Try: watch a --window 100", "no connections");
   }
+  RowList list(scene);
+  list.columns({"stream", "window", "left", "queued", "state"});
   std::uint64_t streams = 0;
-  for (const auto& [client, connection] : memory->connections)
-    streams += connection.streams().size();
-  sheet.line(text("n{}: connections {}, streams {}, watchers {}", scene.member,
-                  memory->connections.size(), streams, live_watcher_count(memory)),
-             Color::Text, Face::Bold);
-  if (memory->connections.empty()) {
-    sheet.line("A connection is opened by a client's first watch. Try: watch a --window 100",
-               Color::Muted);
-  }
   for (const auto& [client, connection] : memory->connections) {
-    draw_connection(scene, client, connection, sheet);
+    streams += connection.streams().size();
+    list.heading(text("n{} \u2192 c{}", scene.member, client),
+                 text("connection window {} B; {} sent, {} B", connection.window(),
+                      counted(connection.frames(), "frame"), connection.bytes()),
+                 {.kind = Ref::Kind::Client, .number = client});
+    add_streams(scene, client, connection, list);
+    add_frames_in_flight(scene, client, list);
   }
-  return sheet.finish(sheet.available_width());
+  Rect footer = list.draw();
+  Canvas& canvas = list.canvas();
+  canvas.legend_item(footer, "flow-control window left", window_gauge(canvas, 1).paint);
+  canvas.legend_item(footer, "last frame of a message", [&](const Rect& at) {
+    canvas.outline(at, Color::Card, Color::Text, 2.2, false);
+  });
+  return canvas.finish(text("{}, {}, {}", counted(memory->connections.size(), "HTTP/2 connection"),
+                            counted(streams, "stream"),
+                            counted(live_watcher_count(memory), "watcher")));
 }
 
 }  // namespace orrery::scene

@@ -15,6 +15,7 @@ namespace {
 constexpr double kMetricsRow = 19;
 constexpr double kMetricsFooter = 24;
 constexpr double kLeastChart = 54;
+constexpr std::int64_t kMainColumns = 8;  // they include the consistent index
 
 struct MetricColumn {
   std::string title;
@@ -129,7 +130,9 @@ class MetricsPainter {
   }
 
   double width_of(const MetricColumn& column) const {
-    double out = canvas_.text_width("\u2260 " + column.title, Face::SmallStrong);
+    // A wide panel reserves room for the sign, so that its columns stay in place.
+    const bool has_sign = column.differs || canvas_.width() >= px(420);
+    double out = canvas_.text_width((has_sign ? "\u2260 " : "") + column.title, Face::SmallStrong);
     for (const std::string& value : column.values) {
       out = std::max(out, canvas_.text_width(value, Face::DenseStrong));
     }
@@ -148,16 +151,32 @@ class MetricsPainter {
       draw_member(static_cast<std::uint32_t>(i + 1), row_top(i - first));
     const auto count = std::ssize(columns_);
     const std::int64_t from = std::min<std::int64_t>(scene_.view.column.value_or(0), count - 1);
-    std::int64_t at = from;
-    for (double x = left(); at < count; ++at) {
-      const MetricColumn& column = columns_[static_cast<std::size_t>(at)];
-      const double width = width_of(column);
-      if (x + width > canvas_.width() - px(6)) break;
-      draw_column(column, Rect(x, px(3), width, px(kMetricsRow)), first, end);
-      x += width;
+    const double height = row_top(end - first);
+    std::int64_t at = draw_columns(from, {left(), px(3)}, first, end);
+    double top = height;
+    // The columns that do not fit continue below. The main ones take room from the charts.
+    while (at < count &&
+           top + height + px(6 + kLeastChart * (at < kMainColumns ? 1 : 3)) <= bottom) {
+      for (std::size_t i = first; i < end; ++i)
+        canvas_.write(Rect(px(28), top + row_top(i - first), px(22), px(kMetricsRow)),
+                      text("n{}", i + 1), Color::Text, Face::DenseStrong);
+      at = draw_columns(at, {px(50), top + px(3)}, first, end);
+      top += height;
     }
     canvas_.scroll_columns({from, 0, at == count ? from : count - 1, 2 * (at - from)});
-    return row_top(end - first);
+    return top;
+  }
+
+  // Draws the columns from `at` on for the members from `first` to `end`. Returns the first one that does not fit.
+  std::int64_t draw_columns(std::int64_t at, Point corner, std::size_t first, std::size_t end) {
+    for (; at < std::ssize(columns_); ++at) {
+      const MetricColumn& column = columns_[static_cast<std::size_t>(at)];
+      const Rect head(corner, Size(width_of(column), px(kMetricsRow)));
+      if (head.right() > canvas_.width() - px(6)) break;
+      draw_column(column, head, first, end);
+      corner = head.top_right();
+    }
+    return at;
   }
 
   double row_top(std::size_t row) const {
@@ -199,8 +218,8 @@ class MetricsPainter {
                   column.differs ? ink : Color::Muted,
                   column.differs ? Face::SmallStrong : Face::Small, Align::Right);
     for (std::size_t i = first; i < end; ++i) {
-      const Rect cell(head.left() + px(2), row_top(i - first) + 1, head.width() - px(2),
-                      head.height() - 2);
+      const Rect cell(head.left() + px(2), head.top() - px(3) + row_top(i - first) + 1,
+                      head.width() - px(2), head.height() - 2);
       if (column.changed[i]) canvas_.picture().round(cell, kTouchedTint);
       canvas_.write(cell.adjusted(0, 0, -px(4), 0), column.values[i], ink,
                     column.changed[i] ? Face::DenseStrong : Face::Dense, Align::Right);
@@ -287,7 +306,7 @@ class MetricsPainter {
     add("just changed", kTouchedTint);
     if (!has_charts) return;
     add(text("alert: over {} apart in {} samples", kTolerance, kAlertAfter), Color::RemovedTint);
-    add("briefly apart", Color::Faint);
+    add("apart, no alert", Color::Faint);
   }
 
   const Scene& scene_;

@@ -6,7 +6,6 @@
 #include "base/assert.h"
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
-#include "gui/scene/views/scroll_window.h"
 #include "gui/scene/views/side_by_side_view.h"
 
 namespace orrery::scene {
@@ -22,11 +21,6 @@ Picture of_scene(const RunFacts&, const Scene& scene) {
 template <Picture (*kDraw)(RequestFacts&, const Scene&)>
 Picture of_requests(const RunFacts& run, const Scene& scene) {
   return kDraw(run.requests(), scene);
-}
-
-template <DrawView kDraw, ScrollAnchor kAnchor = ScrollAnchor::Top>
-Picture scrolled(const RunFacts& run, const Scene& scene) {
-  return draw_scrolled(run, scene, kDraw, kAnchor);
 }
 
 // A view of a part of etcd, which an external program does not have.
@@ -79,16 +73,16 @@ constexpr std::array kPictureRows{
     of_member("pages", "Pages", of_etcd<of_scene<draw_pages>>),
     of_cluster("metrics", "Metrics", of_etcd<metrics_of>),
     of_member("compare", "Side by side", draw_side_by_side, MemberTopic::Store),
-    of_member("frames", "Frames", of_etcd<scrolled<of_scene<draw_frames>>>, MemberTopic::Watchers),
-    of_member("old-watch", "v2 watch", of_etcd<scrolled<of_scene<draw_old_watch>>>),
+    of_member("frames", "Frames", of_etcd<of_scene<draw_frames>>, MemberTopic::Watchers),
+    of_member("old-watch", "v2 watch", of_etcd<of_scene<draw_old_watch>>),
     of_cluster("events", "Events", of_requests<draw_events>),
     of_cluster("request-trace", "Request trace", of_requests<draw_request_trace>),
     of_member("auth", "Auth", of_etcd<of_requests<draw_auth>>, MemberTopic::Store),
     of_cluster("transaction", "Transaction", of_etcd<of_requests<draw_transaction>>),
     of_cluster("leases", "Leases", of_etcd<of_requests<draw_leases>>),
-    of_cluster("clients", "Clients", scrolled<of_scene<draw_clients>, ScrollAnchor::Bottom>),
-    of_cluster("evidence", "Evidence", of_etcd<scrolled<evidence_of>>),
-    of_cluster("programs", "Programs", scrolled<of_scene<draw_programs>, ScrollAnchor::Bottom>),
+    of_cluster("clients", "Clients", of_scene<draw_clients>),
+    of_cluster("evidence", "Evidence", of_etcd<evidence_of>),
+    of_cluster("programs", "Programs", of_scene<draw_programs>),
 };
 
 // Storage with "If it crashed now" switched on.

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "gui/scene/base/table_layout.h"
+#include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -22,7 +22,8 @@ using server::VolatileState;
 
 constexpr std::size_t kWrites = 24;  // the newest
 
-Cell seen_on(const sim::World& world, std::uint32_t member, const AcknowledgedWriteStatus& write) {
+ListCell seen_on(const sim::World& world, std::uint32_t member,
+                 const AcknowledgedWriteStatus& write) {
   const KeptAt found = find_write(world, member, write);
   const bool deleted = write.event.type == mvccpb::EventType::Delete;
   switch (found.kept) {
@@ -38,32 +39,36 @@ Cell seen_on(const sim::World& world, std::uint32_t member, const AcknowledgedWr
   return {};
 }
 
-void draw_matrix(const Scene& scene, TableLayout& sheet) {
-  sheet.line("Acknowledged writes on each member", Color::Text, Face::Bold);
-  const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, kWrites);
+void list_matrix(const Scene& scene, RowList& list) {
+  list.heading("Acknowledged writes on each member");
+  // Each click on the link below the table lists four times as many.
+  std::size_t shown = kWrites;
+  while (scene.view.opened.contains(text("writes {}", shown))) shown *= 4;
+  const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, shown + 1);
   if (writes.empty()) {
-    sheet.hint("No write has been acknowledged yet. Try: put hello world1 --via n1");
+    list.note("No write has been acknowledged yet. Try: put hello world1 --via n1");
     return;
   }
-  std::vector<Column> columns{{"revision", 8, true}, {"write", 30}, {"via", 5}};
+  std::vector<std::string> columns{"revision", "write", "via"};
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    columns.push_back({text("n{}", no), 11});
+    columns.push_back(text("n{}", no));
   }
-  sheet.head(std::move(columns));
-  for (const auto& write : writes | std::views::reverse) {
+  list.columns(columns);
+  for (const auto& write : writes | std::views::reverse | std::views::take(shown)) {
     const auto& kv = write.event.kv;
     const bool deleted = write.event.type == mvccpb::EventType::Delete;
     const std::string what =
-        deleted ? "delete " + bytes_text(kv.key.view(), 24)
-                : bytes_text(kv.key.view(), 14) + " = " + bytes_text(kv.value.view(), 12);
-    std::vector<Cell> cells{{.text = std::to_string(kv.mod_revision)},
-                            {.text = what, .face = Face::Mono},
-                            {.text = text("n{}", write.via)}};
+        deleted ? "delete " + bytes_text(kv.key.view(), 96)
+                : bytes_text(kv.key.view(), 96) + " = " + bytes_text(kv.value.view());
+    std::vector<ListCell> cells{{.text = std::to_string(kv.mod_revision)},
+                                {.text = what, .face = Face::MonoDense},
+                                {.text = text("n{}", write.via)}};
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
       cells.push_back(seen_on(scene.now, no, write));
     }
-    sheet.row(cells, {.ref = revision_ref(write.via, kv.mod_revision, bytes_text(kv.key.view()))});
+    list.row(cells, {.ref = revision_ref(write.via, kv.mod_revision, bytes_text(kv.key.view()))});
   }
+  if (writes.size() > shown) list.link("Show earlier writes", text("toggle writes {}", shown));
 }
 
 // The key that is selected, else the one written last.
@@ -79,33 +84,27 @@ std::optional<Blob> reader_key(const Scene& scene) {
 }
 
 // Shows what each member would return for a serializable read now.
-void draw_reader(const Scene& scene, TableLayout& sheet) {
+void list_reader(const Scene& scene, RowList& list) {
   const auto key = reader_key(scene);
   if (!key) return;
-  sheet.gap();
-  sheet.line("What each member returns for a read of " + bytes_text(key->view(), 30), Color::Text,
-             Face::Bold);
-  sheet.head({{"member", 9},
-              {"value", 24},
-              {"changed at", 11, true},
-              {"version", 8, true},
-              {"header revision", 15, true}});
+  list.heading("What each member returns for a read of " + bytes_text(key->view(), 96));
+  list.columns({"member", "value", "changed at", "version", "header revision"});
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     const VolatileState* memory = scene.running(no);
     if (memory == nullptr) {
-      sheet.row({{.text = text("n{}", no)}, {.text = "down", .color = Color::Muted}});
+      list.row({{.text = text("n{}", no)}, {.text = "down", .color = Color::Muted}});
       continue;
     }
     const std::int64_t now = memory->store.current_revision();
     const auto found = memory->store.find(memory->backend, backend::View::Read, key->view(), now);
     const bool there = found && *found;
-    sheet.row({{.text = text("n{}", no), .face = Face::Bold},
-               {.text = there ? bytes_text((*found)->value.view(), 24) : "no such key",
-                .color = there ? Color::Text : Color::Muted,
-                .face = Face::Mono},
-               {.text = there ? std::to_string((*found)->mod_revision) : std::string()},
-               {.text = there ? std::to_string((*found)->version) : std::string()},
-               {.text = std::to_string(now)}});
+    list.row({{.text = text("n{}", no), .face = Face::DenseStrong},
+              {.text = there ? bytes_text((*found)->value.view(), 24) : "no such key",
+               .color = there ? Color::Text : Color::Muted,
+               .face = Face::MonoDense},
+              {.text = there ? std::to_string((*found)->mod_revision) : std::string()},
+              {.text = there ? std::to_string((*found)->version) : std::string()},
+              {.text = std::to_string(now)}});
   }
 }
 
@@ -124,11 +123,11 @@ std::uint64_t first_log_difference(const VolatileState& a, const VolatileState& 
   return 0;
 }
 
-Cell verdict(bool suspicious, const std::string& text) {
+ListCell verdict(bool suspicious, const std::string& text) {
   return {.text = text, .color = suspicious ? Color::Bad : Color::Good};
 }
 
-Cell logs_verdict(const std::vector<const VolatileState*>& members) {
+ListCell logs_verdict(const std::vector<const VolatileState*>& members) {
   for (const VolatileState* one : members) {
     const std::uint64_t at = first_log_difference(*members.front(), *one);
     if (at != 0) return verdict(true, "they differ at index " + std::to_string(at));
@@ -138,7 +137,8 @@ Cell logs_verdict(const std::vector<const VolatileState*>& members) {
 
 // Whether members with equal applied indexes have the same value.
 template <class Of>
-Cell state_verdict(const std::vector<const VolatileState*>& members, const char* what, Of&& of) {
+ListCell state_verdict(const std::vector<const VolatileState*>& members, const char* what,
+                       Of&& of) {
   bool compared = false;
   for (const VolatileState* one : members) {
     for (const VolatileState* two : members) {
@@ -155,7 +155,7 @@ Cell state_verdict(const std::vector<const VolatileState*>& members, const char*
   return verdict(false, "equal at the same applied index");
 }
 
-Cell replay_verdict(const std::vector<const VolatileState*>& members) {
+ListCell replay_verdict(const std::vector<const VolatileState*>& members) {
   for (const VolatileState* one : members) {
     if (one->consistent_on_disk < one->consistent) continue;
     if (one->consistent_on_disk > one->applied) {
@@ -166,15 +166,13 @@ Cell replay_verdict(const std::vector<const VolatileState*>& members) {
   return verdict(false, "no consistent index is ahead of its log");
 }
 
-void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
+void list_hypotheses(const Scene& scene, RowList& list) {
   const std::vector<const VolatileState*> members = sim::all_running(scene.now);
   if (members.empty()) return;
-  sheet.gap();
-  sheet.line("Possible causes of divergence, with evidence", Color::Text, Face::Bold);
-  sheet.head({{"hypothesis", 45}, {"now", 38}});
-  const auto row = [&](const char* invariant, const char* artefact, const Cell& now) {
-    sheet.row({{.text = invariant}, now});
-    sheet.paragraph(text("evidence: {}", artefact), Color::Muted, 3);
+  list.heading("Possible causes of divergence, with evidence");
+  list.columns({"hypothesis", "now", "evidence"});
+  const auto row = [&](const char* invariant, const char* artefact, const ListCell& now) {
+    list.row({{invariant}, now, {artefact, Color::Muted}});
   };
   row("The members committed different entries", "the logs: orrery dump-logs",
       logs_verdict(members));
@@ -192,7 +190,7 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
 
 // -- violated invariants, in the order of their violation
 
-void draw_invariants(TableLayout& sheet, std::vector<CheckStatus> lights) {
+void list_invariants(RowList& list, std::vector<CheckStatus> lights) {
   std::erase_if(lights, [](const CheckStatus& status) {
     return status.state != CheckStatus::State::Broken && status.state != CheckStatus::State::Healed;
   });
@@ -201,29 +199,35 @@ void draw_invariants(TableLayout& sheet, std::vector<CheckStatus> lights) {
   std::ranges::stable_sort(lights, {}, [](const CheckStatus& status) {
     return status.since.value_or(std::numeric_limits<std::size_t>::max());
   });
-  sheet.line("Violated invariants, earliest first", Color::Text, Face::Bold);
-  sheet.head({{"step", 6, true}, {"now", 15}, {"claim", 34}});
+  list.heading("Violated invariants, earliest first");
+  list.columns({"step", "now", "invariant"});
   for (const CheckStatus& status : lights) {
     const bool broken = status.state == CheckStatus::State::Broken;
-    sheet.row({{.text = status.since ? std::to_string(*status.since) : "now"},
-               {.text = broken ? "\u2717 violated" : "! holds again",
-                .color = broken ? Color::Bad : Color::Warn},
-               {.text = status.name, .face = Face::Bold}},
-              {.command = status.since ? "jump " + std::to_string(*status.since) : std::string()});
-    sheet.paragraph(status.sentence, Color::Muted, 3);
+    list.row({{.text = status.since ? std::to_string(*status.since) : "now"},
+              {.text = broken ? "\u2717 violated" : "! holds again",
+               .color = broken ? Color::Bad : Color::Warn},
+              {.text = status.name, .face = Face::DenseStrong}},
+             {.command = status.since ? "jump " + std::to_string(*status.since) : std::string()});
+    list.note(status.sentence);
   }
-  sheet.gap();
 }
 
 }  // namespace
 
 Picture draw_evidence(const Scene& scene, const std::vector<CheckStatus>& lights) {
-  TableLayout sheet(scene);
-  draw_invariants(sheet, lights);
-  draw_matrix(scene, sheet);
-  draw_reader(scene, sheet);
-  draw_hypotheses(scene, sheet);
-  return sheet.finish();
+  RowList list(scene);
+  list_invariants(list, lights);
+  list_matrix(scene, list);
+  list_reader(scene, list);
+  list_hypotheses(scene, list);
+  Rect footer = list.draw();
+  Canvas& canvas = list.canvas();
+  canvas.legend_item(footer, "has the write",
+                     [&](const Rect& at) { canvas.write(at, "\u2713", Color::Good); });
+  canvas.legend_item(footer, "has it at another revision", [&](const Rect& at) {
+    canvas.write(at, "!", Color::Warn, Face::Dense, Align::Centre);
+  });
+  return canvas.finish("whether the members agree");
 }
 
 }  // namespace orrery::scene

@@ -142,9 +142,9 @@ class LabPlaythrough : public ::testing::TestWithParam<const char*> {
   bool is_broken() { return !in_state(*session_, CheckStatus::State::Broken).empty(); }
 
   void expect_the_violation() {
-    click_menu(u"View"_s, {u"Panels"_s, u"Invariants"_s});
+    click_menu(u"View"_s, {u"Panels"_s, u"Debugging"_s, u"Invariants"_s});
     EXPECT_TRUE(is_seen(u"checks"_s));
-    click_menu(u"View"_s, {u"Panels"_s, u"Evidence"_s});
+    click_menu(u"View"_s, {u"Panels"_s, u"Debugging"_s, u"Evidence"_s});
     EXPECT_TRUE(is_seen(u"evidence"_s));
     EXPECT_TRUE(evidence_says().contains(u"Violated invariants"_s));
     for (const CheckStatus& status : session_->checks()) {

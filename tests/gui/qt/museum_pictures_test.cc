@@ -146,19 +146,21 @@ TEST_P(MuseumPictures, ThePanelsShowTheExpectedEvidenceOfEachHistoricalBug) {
   apply_theme(Theme());
 }
 
-const Stand kA1{.name = "A1",
-                .script = "lost-delete.crank",
-                .question = "No error, no event, for ever.",
-                .member = 1,
-                .expected_texts = {
-                    {"checks", "\u2717 A watch misses nothing: n1: the compaction at 7 removed"},
-                    {"evidence", "write delete k1, via n1, n1 \u2717 no trace"},
-                    {"revisions",
-                     "k1 at revision 7, deleted; acknowledged to a client, but this member has no"},
-                    {"pages", "a restart would find: key={3,4,5,6} sched=7 fin=7"},
-                    {"watchers", "(late), watches "},
-                    {"watchers", ": awaits new events"},
-                    {"auth", "No user and no role yet"}}};
+const Stand kA1{
+    .name = "A1",
+    .script = "lost-delete.crank",
+    .question = "No error, no event, for ever.",
+    .member = 1,
+    .expected_texts = {
+        {"checks", "\u2717 A watch misses nothing: n1: the compaction at 7 removed"},
+        {"evidence", "write delete k1, via n1, n1 \u2717 no trace"},
+        {"revisions",
+         "k1 at revision 7, deleted; acknowledged to a client, but this member has no"},
+        {"pages",
+         "a restart would find: revisions {3,4,5,6}, compaction scheduled at 7 and finished at 7"},
+        {"watchers", "(late), watches "},
+        {"watchers", ": awaits new events"},
+        {"auth", "No user and no role yet"}}};
 
 const Stand kA1Mended{
     .name = "A1-mended",
@@ -168,22 +170,25 @@ const Stand kA1Mended{
     .expected_texts = {{"checks", "\u2713 Election Safety"},
                        {"evidence", "write delete k1, via n1, n1 \u2713"},
                        {"revisions", "k1 at revision 7, deleted"},
-                       {"pages", "a restart would find: key={3,4,5,6,7t} sched=7 fin=7"},
+                       {"pages",
+                        "a restart would find: revisions {3,4,5,6,7 (tombstone)}, compaction "
+                        "scheduled at 7 and finished at 7"},
                        {"watchers", "(late), watches "},
                        {"watchers", ": received 7; awaits new events"},
                        {"auth", "No user and no role yet"}}};
 
-const Stand kA2{.name = "A2",
-                .script = "three-years.crank",
-                .question = "Both reads were linearizable",
-                .member = 3,
-                .expected_texts = {
-                    {"checks", "\u2717 Equal auth revision: n3 has auth revision 7"},
-                    {"evidence", "Violated invariants, earliest first"},
-                    {"revisions", "/t/1 at revision 4, put x; acknowledged to a client, but this"},
-                    {"pages", "a restart would find: key={2,3} sched=- fin=- ci=12 authRev=6"},
-                    {"watchers", "synced"},
-                    {"auth", "n3: auth revision 7, diverged"}}};
+const Stand kA2{
+    .name = "A2",
+    .script = "three-years.crank",
+    .question = "Both reads were linearizable",
+    .member = 3,
+    .expected_texts = {
+        {"checks", "\u2717 Equal auth revision: n3 has auth revision 7"},
+        {"evidence", "Violated invariants, earliest first"},
+        {"revisions", "/t/1 at revision 4, put x; acknowledged to a client, but this"},
+        {"pages", "a restart would find: revisions {2,3}, consistent index 12, auth revision 6"},
+        {"watchers", "synced"},
+        {"auth", "n3: auth revision 7, diverged"}}};
 
 const Stand kA2Mended{
     .name = "A2-mended",
@@ -193,7 +198,7 @@ const Stand kA2Mended{
     .expected_texts = {{"checks", "! Equal auth revision: holds again, but was violated"},
                        {"evidence", "Violated invariants, earliest first"},
                        {"revisions", "/t/1 at revision 4, put"},
-                       {"pages", "a restart would find: key={2,3,4,5,6}"},
+                       {"pages", "a restart would find: revisions {2,3,4,5,6}"},
                        {"watchers", "synced"},
                        {"auth", "Yes: allowed by role root"}}};
 

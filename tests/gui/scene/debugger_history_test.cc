@@ -258,7 +258,7 @@ TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
   const std::string written = text_in(draw_revisions(scene({900, 400})));
   EXPECT_TRUE(script::has(written, "|= 2|")) << written;
-  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|put|")) << written;
+  EXPECT_TRUE(script::has(written, "|dog|") && !script::has(written, "|put|")) << written;
 }
 
 TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {

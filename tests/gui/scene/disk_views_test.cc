@@ -233,7 +233,7 @@ TEST(PagesView, WritesInTheUncommittedBackendBatchAreShownAsPending) {
   ASSERT_TRUE(world.perform(put("fresh", "value")));
   const auto applied = [](const World& w) { return w.member(1).running().backend.pending() > 0; };
   ASSERT_TRUE(run_until(world, applied));
-  EXPECT_TRUE(names(draw_pages(tall_scene_of(world, world)), "+ key 62_0 fresh = value"));
+  EXPECT_TRUE(names(draw_pages(tall_scene_of(world, world)), "+ revision 62 (62_0) fresh = value"));
 }
 
 TEST(PagesView, NewlyWrittenPagesAreShownAsUnreferencedUntilAMetaPagePointsToThem) {

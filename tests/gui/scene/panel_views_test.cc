@@ -19,8 +19,8 @@ TEST(PanelViews, AreLegibleFromTheSmallestPanelToAFullScreen) {
     run.run("put a 1\nback 3\nrepeat 30 put /registry/pods/default/web-% running");
     for (const char* line : {"put hello world &\nstep 14", "crash n1", "restart n1\nstep 9"}) {
       run.run(line);
-      for (const char* name :
-           {"messages", "storage", "after-crash", "disk", "pages", "metrics", "compare"}) {
+      for (const char* name : {"messages", "storage", "after-crash", "disk", "pages", "metrics",
+                               "compare", "clients", "evidence"}) {
         for (const Size viewport_size :
              {kSmallestPanel, Size(360, 420), Size(500, 250), Size(1920, 900)}) {
           SCOPED_TRACE(
@@ -48,8 +48,9 @@ TEST(PanelViews, ALongTableScrollsInsideItsPanel) {
   const Size viewport_size(700, 200);
   EXPECT_EQ(run.draw("clients", viewport_size).size, viewport_size);
   EXPECT_TRUE(names(run.draw("clients", viewport_size), "put k40 v"));
+  apply_view_action(run.view, "toggle c1");
   apply_view_action(run.view, "row 0");
-  EXPECT_TRUE(names(run.draw("clients", viewport_size), "put k17 v"));
+  EXPECT_TRUE(names(run.draw("clients", viewport_size), "put k1 v"));
   EXPECT_FALSE(names(run.draw("clients", viewport_size), "put k40 v"));
 }
 

@@ -84,6 +84,13 @@ class TracedProgram : public ::testing::Test {
   SourceWorkspace workspace_;
 };
 
+TEST_F(TracedProgram, TheProgramsViewListsEventsAndResponsesAtAnySize) {
+  for (const Size size : {Size(240, 120), Size(350, 320), Size(1200, 700)})
+    expect_legible(shown_.draw("programs", size), size);
+  EXPECT_TRUE(names(shown_.draw("programs"), "event 2, received timer fires: tick, response "));
+  EXPECT_TRUE(names(shown_.draw("programs"), "on disk: ticks 4"));
+}
+
 TEST_F(TracedProgram, ReportsItsFieldsWithoutAChangeAndWithoutChangingTheRun) {
   const Digest before = shown_.world().digest();
 

@@ -139,7 +139,7 @@ TEST_F(RequestPanels, AnEventCanBeFilteredExpandedAndFollowedToItsStep) {
   act(item_with(draw(draw_events), "Go to step").command);
   view_ = {};
   EXPECT_THAT(panel_text(draw_events),
-              ContainsRegex("Step [0-9]+: deliver[^\n]*MsgApp[^\n]*touched"));
+              ContainsRegex("Step [0-9]+: message from[^\n]*MsgApp[^\n]*touched"));
 }
 
 TEST_F(RequestPanels, ARequestLinksToItsEntryAndRevisionAndBack) {

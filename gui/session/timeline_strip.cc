@@ -1,0 +1,38 @@
+#include "gui/session/timeline_strip.h"
+
+#include <algorithm>
+
+#include "gui/session/controller.h"
+#include "sim/branches.h"
+
+namespace orrery::gui {
+namespace {
+
+// A mark of another branch is on this one too, if it lies before their fork.
+bool is_on_current_branch(const sim::Timeline& timeline, const script::TimelineMark& mark) {
+  for (sim::BranchId id = 0; id < timeline.branches().size(); ++id) {
+    if (timeline.branches()[id].name != mark.branch) continue;
+    return mark.position <= sim::common_past(timeline, id, timeline.branch());
+  }
+  return false;
+}
+
+}  // namespace
+
+scene::Picture draw_timeline(const Controller& controller, const scene::Scene& scene) {
+  std::vector<scene::TimelineFlag> flags;
+  if (!controller.is_busy()) {
+    for (const scene::CheckStatus& check : controller.checks()) {
+      if (check.since) flags.push_back({*check.since, check.name, true});
+    }
+  }
+  for (const script::TimelineMark& mark : controller.interpreter().marks().all()) {
+    if (is_on_current_branch(controller.timeline(), mark))
+      flags.push_back({mark.position, mark.name});
+  }
+  std::ranges::stable_sort(flags, {}, &scene::TimelineFlag::position);
+  return scene::draw_landmarks(controller.timeline(), controller.branch_summary(),
+                               controller.steps(), scene, flags);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,106 @@
+// Tests how the window spends its space, with real fonts: empty panels, cut text, forms, the panel menu and the timeline.
+#include "gui/qt/shell/timeline_bar.h"
+#include "tests/gui/qt/workspace_fixture.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+class WindowSpace : public Workspace {
+ protected:
+  void expect_no_cut_text() {
+    const Scene scene = scene_of(session(), window().theme(), {}, {});
+    for (const LayoutSpec& layout : layouts()) {
+      shell().show_layout(layout);
+      user_.settle();
+      user_.settle();
+      for (const QString& name : shell().panel_names()) {
+        auto* panel = qobject_cast<PicturePanel*>(shell().panel(name));
+        if (panel == nullptr || !panel->isVisible()) continue;
+        for (const Shape& shape : panel->picture().shapes) {
+          EXPECT_TRUE(shape.text.empty() || scene.metrics.measurer->width(shape.text, shape.face) <=
+                                                shape.at.width() + 0.5)
+              << "cut in " << name.toStdString() << " at " << shape.at.width() << ": "
+              << shape.text;
+        }
+      }
+    }
+  }
+};
+
+TEST_F(WindowSpace, NoTextIsCutInAnyLayoutAt1280By800) {
+  window().resize(1280, 800);
+  expect_no_cut_text();
+  run({"until leader != none", "workload --keys=30 --watchers=6", "lease grant 60",
+       "put hello world"});
+  expect_no_cut_text();
+  run({"partition leader", "run 3s", "crash n2", "put hello again &", "run 200ms"});
+  expect_no_cut_text();
+}
+
+TEST_F(WindowSpace, AnEmptyPanelGivesItsSpaceAwayUntilItHasContent) {
+  shell().show_layout(*find_layout("requests")->layout);
+  run({"until leader != none", "role add r"});
+  ASSERT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() == 84; }));
+  const int auth = card(u"auth"_s).height();
+  run({"lease grant 60"});
+  EXPECT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() > 150; }));
+  EXPECT_LT(card(u"auth"_s).height(), auth);
+  EXPECT_EQ(card(u"transaction"_s).height(), 84);
+}
+
+TEST_F(WindowSpace, NoChoiceSquashesAForm) {
+  run({"until leader != none"});
+  choose(u"Client"_s, u"Maintenance"_s);
+  auto* operation = form()->findChild<QComboBox*>();
+  for (int i = 0; i < operation->count(); ++i) {
+    operation->setCurrentIndex(i);
+    user_.settle();
+    EXPECT_GE(operation->height(), operation->sizeHint().height())
+        << operation->currentText().toStdString();
+  }
+}
+
+TEST_F(WindowSpace, ThePanelMenuGroupsEveryPanelThatAppliesToEtcd) {
+  QMenu menu;
+  QStringList missing = shell().panel_names();
+  shell().fill_panel_menu(menu, [&](const QString& panel) { missing.removeOne(panel); });
+  for (const QMenu* group : menu.findChildren<QMenu*>()) {
+    EXPECT_LE(group->actions().size(), 7);
+    for (QAction* action : group->actions()) action->trigger();
+  }
+  EXPECT_EQ(missing.join(u' ').toStdString(), "event goroutines lab programs variables why");
+}
+
+TEST_F(WindowSpace, TheTimelineShowsTheMarksAndViolationsOfItsBranch) {
+  const auto has = [&](const char* name) {
+    return q(shell().timeline()->landmarks()->picture().text_twin()).contains(q(name));
+  };
+  run({"until leader != none", "settle", "mark early", "put a 1"});
+  run({"mark late"});
+  EXPECT_TRUE(has(": early") && has(": late"));
+  run({"back 5", "put b 2", "always not n1.exists(\"c\")"});
+  EXPECT_TRUE(has(": early") && !has(": late") && !has("Invariant violated"));
+  session().execute(u"put c 3 --via n1"_s);
+  user_.settle();
+  EXPECT_TRUE(has("Invariant violated at step"));
+}
+
+TEST_F(WindowSpace, SourceNumbersTheLineThatTheHeadlineLinksTo) {
+  shell().show_layout(*find_layout("source")->layout);
+  run({"until leader != none", "put a 1", "put a 2", "compact 3 &"});
+  for (int i = 0; i < 70; ++i) {
+    run({"step"});
+    const QString link = q(session().headline_source().text);
+    if (link.isEmpty()) continue;
+    shell().show_source(link);
+    EXPECT_GT(std::ranges::count(view(u"source"_s).picture().shapes,
+                                 link.section(u':', -1).toStdString(), &Shape::text),
+              0)
+        << link.toStdString();
+  }
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -16,21 +16,24 @@
 namespace orrery::explain {
 namespace {
 
-// Runs a change to its end at once.
+// Runs a change to its end, unless the caller cancels it.
 class WhatIfRun {
  public:
   WhatIfRun(const sim::Timeline& timeline, const RunChange& change, const WhatIfOptions& options)
       : source_(timeline,
                 std::max(options.end.value_or(branch_length(timeline)), last_step(change)),
                 sim::Timeline(timeline).world_at(0).steps() == 0),
-        trials_(source_, options.programs) {
-    source_.advance(source_.end());
+        trials_(source_, options.programs),
+        progress_callback_(options.progress_callback) {
+    while (!source_.is_done() && goes_on()) source_.advance(kSlice);
+    if (is_canceled_) return;
     trials_.whole_replay(change);
-    trials_.advance(SIZE_MAX);
+    finish_trial();
     replay_ = trials_.whole_replay(change);
   }
 
   Result<const ChangedReplay*> replay() const {
+    if (is_canceled_) return fail(Errc::Budget, "the replay was canceled");
     if (!replay_->has_failed()) return replay_;
     return fail(Errc::InvalidState,
                 source_.timeline().config().program.empty()
@@ -48,6 +51,17 @@ class WhatIfRun {
   }
 
  private:
+  static constexpr std::size_t kSlice = 100;  // steps
+
+  bool goes_on() {
+    is_canceled_ = is_canceled_ || !progress_callback_.lasts(0, 0);
+    return !is_canceled_;
+  }
+
+  void finish_trial() {
+    while (trials_.is_pending() && goes_on()) trials_.advance(kSlice);
+  }
+
   static std::size_t last_step(const RunChange& change) {
     return change.omitted.empty() ? change.fixed_from : change.omitted.back();
   }
@@ -60,7 +74,7 @@ class WhatIfRun {
     }
     trials_.set_goal(goal_of(*question));
     trials_.result_of(change);
-    trials_.advance(SIZE_MAX);
+    finish_trial();
     OutcomeCheck check = trials_.result_of(change);
     return is_different(check) ? std::optional(std::move(check.clause)) : std::nullopt;
   }
@@ -84,6 +98,8 @@ class WhatIfRun {
 
   ReplaySource source_;
   Trials trials_;
+  ProgressCallback progress_callback_;
+  bool is_canceled_ = false;
   const ChangedReplay* replay_ = nullptr;  // not state
 };
 
@@ -177,17 +193,17 @@ Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_
   }
   const RunChange change{.omitted = left_out->steps};
   WhatIfRun run(timeline, change, options);
+  const std::string outcome = run.replay() ? run.changed_outcome(change, question) : "";
   const auto replay = run.replay();
   if (!replay) return fail(replay.error());
   const std::size_t first = left_out->steps.front();
-  return Counterfactual{
-      .title = "Without " + left_out->name,
-      .question = left_out->question,
-      .sentence = text("Without {}, {}.", left_out->name, run.changed_outcome(change, question)),
-      .command = text("without {} --to-end", step),
-      .branch = text("without-{}", step),
-      .fork = first - 1,
-      .actions = (*replay)->actions()};
+  return Counterfactual{.title = "Without " + left_out->name,
+                        .question = left_out->question,
+                        .sentence = text("Without {}, {}.", left_out->name, outcome),
+                        .command = text("without {} --to-end", step),
+                        .branch = text("without-{}", step),
+                        .fork = first - 1,
+                        .actions = (*replay)->actions()};
 }
 
 Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t step,
@@ -202,11 +218,13 @@ Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t 
   return counterfactual_of_fix(change, **replay, run.changed_outcome(change, nullptr));
 }
 
-sim::Timeline with_branch(sim::Timeline timeline, const Counterfactual& other) {
+sim::Timeline with_branch(sim::Timeline timeline, const Counterfactual& other,
+                          const ProgressCallback& progress_callback) {
   check(timeline.jump(other.fork) && timeline.start_branch(free_branch_name(timeline, other)),
         "a counterfactual begins at a position of its run");
   timeline.begin_command(other.command);
   for (const sim::Action& action : other.actions) {
+    if (timeline.position() % 100 == 0 && !progress_callback.lasts(0, 0)) break;
     check(timeline.perform(action).has_value(), "a replayed action can be performed again");
   }
   return timeline;

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/progress_callback.h"
 #include "base/result.h"
 #include "sim/external_node_interface.h"
 #include "sim/question/question.h"
@@ -32,6 +33,7 @@ struct WhatIfOptions {
   sim::ExternalNodeInterface programs = {};  // for a run of a student's own Raft
   std::optional<std::size_t> end =
       {};  // the position to replay up to; by default the branch's last
+  ProgressCallback progress_callback = {};  // canceling gives a Budget error
 };
 
 // Replays the branch without the fault or command of this step. A partition is left out as a whole. The sentence
@@ -46,8 +48,10 @@ Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_
 Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t step,
                                      std::string_view names, const WhatIfOptions& options = {});
 
-// Returns a copy of the timeline that has the counterfactual as a new branch, with the cursor at its tip.
-sim::Timeline with_branch(sim::Timeline timeline, const Counterfactual& other);
+// Returns a copy of the timeline that has the counterfactual as a new branch, with the cursor at its tip. If it is
+// canceled, the branch is incomplete.
+sim::Timeline with_branch(sim::Timeline timeline, const Counterfactual& other,
+                          const ProgressCallback& progress_callback = {});
 
 // The position of `other`'s current branch that corresponds to `position` of `run`'s: the same action at the same
 // simulated time if there is one, or else the last step that is not later.

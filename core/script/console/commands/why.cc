@@ -227,7 +227,8 @@ Result<void> why_command(Interpreter& on, const Arguments& arguments) {
 Result<void> without_command(Interpreter& on, const Arguments& arguments) {
   const std::size_t position = on.timeline().position();
   const std::size_t step = arguments.count("N", position);
-  explain::WhatIfOptions options{.programs = on.programs()};
+  explain::WhatIfOptions options{.programs = on.programs(),
+                                 .progress_callback = on.progress_callback()};
   if (!arguments.is_on("--to-end")) options.end = position;
   if (arguments.has("--fix") && on.in_lab()) {
     return fail(Errc::Unsupported,

@@ -27,7 +27,8 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline) {
 }
 
 RunVersion version_of(const script::Interpreter& run) {
-  RunVersion out{.timelines = run.timelines(), .steps = {}, .setup = script::record_setup(run)};
+  RunVersion out{
+      .timelines = run.timelines(), .steps = {}, .setup = script::record_setup_without_hits(run)};
   for (const sim::Branch& one : run.timeline().branches()) out.steps.push_back(one.actions.size());
   return out;
 }
@@ -41,7 +42,7 @@ bool has_own_work(const script::Interpreter& run, const RunVersion& then) {
       if (narration::is_act_of_people(actions[at])) return true;
     }
   }
-  return script::record_setup(run) != then.setup;
+  return script::record_setup_without_hits(run) != then.setup;
 }
 
 RunOrigin origin_of_file(const std::string& path) {

@@ -36,11 +36,12 @@ std::string break_arguments(const Trigger& trigger) {
 }
 
 // Line numbers change between releases, so a source line is also stored as FUNCTION+OFFSET.
-RecordedProbe probe_of(const Breakpoint& one) {
+RecordedProbe probe_of(const Breakpoint& one, std::uint64_t hits) {
   RecordedProbe out{.kind = ProbeKind::Break,
                     .label = std::to_string(one.number),
                     .text = (one.stops_from > 1 ? text("hit {} ", one.stops_from) : "") +
                             break_arguments(one.trigger)};
+  if (hits > 0) out.text = text("hits {} {}", hits, out.text);
   if (one.trigger.kind != Trigger::Kind::Line) return out;
   const SourceSite& site = one.trigger.site;
   const SourceFile* file = source_file(site.file);
@@ -74,6 +75,15 @@ Result<std::string> current_line(std::string_view saved, std::string_view functi
   const unsigned line =
       found == nullptr ? place->line : std::min(found->first_line + offset, found->last_line);
   return text("{}:{}", short_file_name(place->file->path()), line);
+}
+
+// Removes a leading "hits COUNT" and returns the count. A condition cannot begin like that.
+std::uint64_t take_hit_count(std::string_view& arguments) {
+  const std::vector<std::string_view> fields = split_fields(arguments);
+  if (fields.size() < 3 || fields[0] != "hits") return 0;
+  const auto hits = whole_number(fields[1]);
+  if (hits) arguments.remove_prefix(static_cast<std::size_t>(fields[2].data() - arguments.data()));
+  return hits.value_or(0);
 }
 
 class SetupParser {
@@ -149,7 +159,9 @@ class SetupParser {
     const bool is_anchored = probe.kind == ProbeKind::SourceBreak;
     const std::string_view whole = probe.text;
     const std::string_view anchor = whole.substr(0, is_anchored ? whole.find(' ') : 0);
-    auto arguments = arguments_in(probe, "break", whole.substr(anchor.size()));
+    std::string_view rest = whole.substr(anchor.size());
+    const std::uint64_t hits = take_hit_count(rest);
+    auto arguments = arguments_in(probe, "break", rest);
     if (!arguments) return fail(arguments.error());
     if (is_anchored) {
       const std::size_t plus = anchor.rfind('+');
@@ -166,8 +178,10 @@ class SetupParser {
     }
     auto trigger = trigger_on_any_branch(*arguments);
     if (!trigger) return leave_out(probe, trigger.error());
-    out_.setup.breakpoints.push_back(
-        {.number = number, .trigger = std::move(*trigger), .stops_from = arguments->count("N", 1)});
+    out_.setup.breakpoints.push_back({.number = number,
+                                      .trigger = std::move(*trigger),
+                                      .hits = hits,
+                                      .stops_from = arguments->count("N", 1)});
     return {};
   }
 
@@ -195,14 +209,13 @@ class SetupParser {
   ParsedSetup out_;
 };
 
-}  // namespace
-
-RecordedSetup record_setup(const Interpreter& run) {
+RecordedSetup recorded_setup_of(const Interpreter& run, bool has_hits) {
   RecordedSetup out;
   for (const TimelineMark& one : run.marks().all()) {
     out.marks.push_back({.name = one.name, .at = {.branch = one.branch, .step = one.position}});
   }
-  for (const Breakpoint& one : run.breakpoints()) out.probes.push_back(probe_of(one));
+  for (const Breakpoint& one : run.breakpoints())
+    out.probes.push_back(probe_of(one, has_hits ? one.hits : 0));
   for (const Pin& one : run.pins().all()) {
     out.probes.push_back({ProbeKind::Pin, std::to_string(one.number), to_text(one.expression)});
   }
@@ -214,6 +227,16 @@ RecordedSetup record_setup(const Interpreter& run) {
     out.probes.push_back({ProbeKind::Always, one.name, from + to_text(one.invariant)});
   }
   return out;
+}
+
+}  // namespace
+
+RecordedSetup record_setup(const Interpreter& run) {
+  return recorded_setup_of(run, true);
+}
+
+RecordedSetup record_setup_without_hits(const Interpreter& run) {
+  return recorded_setup_of(run, false);
 }
 
 Result<ParsedSetup> parse_setup(std::string_view file, const RecordedSetup& recorded,

@@ -11,6 +11,8 @@
 namespace orrery::script {
 
 RecordedSetup record_setup(const Interpreter& run);
+// The same without the breakpoints' hit counts, which change when the cursor moves.
+RecordedSetup record_setup_without_hits(const Interpreter& run);
 
 struct ParsedSetup {
   DebuggerSetup setup;

@@ -58,6 +58,7 @@ class LabProgress {
   // means the unvaried lab.
   const std::string& file() const { return file_; }
   const std::string& worlds() const { return worlds_; }
+  const script::Script& whole_script() const { return script_.script(); }
   // What differs from the lab as it is written.
   const Variation& variation() const { return variation_; }
 

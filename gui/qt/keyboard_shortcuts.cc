@@ -40,12 +40,6 @@ bool has_key(const WindowCommand& command, const QKeyCombination& pressed) {
   });
 }
 
-bool starts_a_command(const QKeyEvent& event) {
-  const bool is_chord =
-      (event.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier)) != 0;
-  return !is_chord && !event.text().isEmpty() && event.text().front().isLetter();
-}
-
 // Whether the focused widget has a use of its own for a key that is also a shortcut.
 bool is_used_by_focus(int key) {
   QWidget* focus = QApplication::focusWidget();
@@ -80,25 +74,27 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
                       widget->window()->parentWidget() != nullptr &&
                       widget->window()->parentWidget()->window() == this;
   if (widget->window() != this && !floats) return false;
-  // During a long command, the only accepted input is to stop it.
-  if (is_hand) return session_->is_busy() && !notices_->isAncestorOf(widget);
-  const auto* key = static_cast<QKeyEvent*>(event);
-  if (session_->is_busy()) {
-    if (key->key() == Qt::Key_Escape) session_->stop();
-    return true;
-  }
+  const bool must_wait = session_->input().is_holding();
+  if (is_hand) return must_wait && hold_click(widget);
+  auto* key = static_cast<QKeyEvent*>(event);
+  if (must_wait) return hold_key(widget, *key), true;
   if (QApplication::activeModalWidget() != nullptr ||
       QApplication::activePopupWidget() != nullptr) {
     return false;
   }
   if (tour_->isVisible()) return false;  // the tour handles its own keys
   if (blank_->isVisible()) return blank_->hide(), true;
-  if (!shows_shell() || is_typing() || !starts_a_command(*key)) return on_key(pressed_key(*key));
+  return start_command(*key) || on_key(pressed_key(*key));
+}
+
+bool MainWindow::start_command(const QKeyEvent& key) {
+  if (!shows_shell() || is_typing() || !is_character(key) || !key.text().front().isLetter())
+    return false;
   CommandLine* line = shell().console()->line();
   activateWindow();
   line->setFocus();
   line->end(false);
-  line->insert(key->text());
+  line->insert(key.text());
   return true;
 }
 

@@ -319,7 +319,9 @@ void MainWindow::show_view(WindowView view) {
   if (view == WindowView::Result) views_->setCurrentWidget(&result());
   give_space_to_current(*views_);
   refresh_title();
-  main_part()->setFocus();
+  // A lab may change the layout while the user is typing the next command.
+  const CommandLine* line = shows_shell() ? shell().console()->line() : nullptr;
+  if (line == nullptr || !line->hasFocus() || line->text().isEmpty()) main_part()->setFocus();
   follow_question();
   if (view == WindowView::Result) result().look();
 }

@@ -3,7 +3,7 @@
 // Pages do not know each other and are created when they are first shown.
 //   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keyboard_shortcuts.cc (key routing),
 //          key_help.cc, files.cc (open, export, drop), open_runs.cc (title, save, close),
-//          progress.cc (long operations), notices.cc, saved_settings.cc
+//          progress.cc and input_during_work.cc (long operations), notices.cc, saved_settings.cc
 #pragma once
 
 #include <optional>
@@ -178,6 +178,8 @@ class MainWindow : public QMainWindow {
 
   // -- keyboard_shortcuts.cc
   bool is_typing() const;
+  // Sends a letter that is typed outside a text field to the console. Returns false for any other key.
+  bool start_command(const QKeyEvent& key);
   bool on_key(const QKeyCombination& pressed);
   // These return whether the key was handled, or nothing if a menu command may take it.
   std::optional<bool> on_key_while_typing(int key, bool is_text);
@@ -186,6 +188,12 @@ class MainWindow : public QMainWindow {
   bool on_enter();
   bool on_digit(int number);
   bool on_lecture_key(int key);
+
+  // -- input_during_work.cc
+  void stop_work();
+  void hold_key(const QWidget* receiver, QKeyEvent& key);
+  // Returns false if the widget may have the click now.
+  bool hold_click(QWidget* widget);
 
   // -- progress.cc
   void look_up();

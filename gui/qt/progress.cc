@@ -27,7 +27,7 @@ void MainWindow::look_up() {
                                                 .arg(q(time_text(session_->world().now())))
                                           : work,
                            .act = phrase("Stop (Escape)"),
-                           .on_act = [this] { session_->stop(); }});
+                           .on_act = [this] { stop_work(); }});
   }
   QCoreApplication::processEvents();
 }

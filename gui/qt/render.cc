@@ -93,7 +93,7 @@ void highlight_last_command(Session& session) {
     if (command.at < end) start = command.at;
   }
   session.scrub(start);
-  session.scrub(end);
+  session.replay_to(end);
 }
 
 // A panel, or one of the shell's fixed parts.
@@ -121,6 +121,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   const auto summarized = [&session] { return session.branch_summary().ranks().size(); };
   for (std::size_t last = 0; std::exchange(last, summarized()) < summarized();)
     QCoreApplication::processEvents();
+  session.advance_checks(SIZE_MAX);
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);
   MainWindow window(&session, theme);
@@ -194,6 +195,7 @@ Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder
   show(window, order);
   std::size_t parts = 0;
   while (session.lab_player().continue_lab()) {
+    session.advance_checks(SIZE_MAX);
     settle_events();
     const QString file =
         QStringLiteral("%1/%2.png").arg(folder).arg(++parts, 2, 10, QLatin1Char('0'));

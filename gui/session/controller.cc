@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/creating_step.h"
+#include "gui/scene/queries/inspect.h"
 #include "gui/session/explainer.h"
 #include "script/console/syntax/parser.h"
 
@@ -17,6 +18,13 @@ std::uint32_t member_hit_at(const sim::Timeline& timeline, std::size_t position)
   if (position == 0) return 0;
   const scene::StepMark last = scene::mark_of(timeline.action_before(position));
   return last.kind == scene::StepKind::Fault ? last.owner : 0;
+}
+
+bool has_request_since(const sim::Timeline& timeline, std::size_t position) {
+  for (std::size_t at = position + 1; at <= timeline.position(); ++at) {
+    if (holds_alternative<sim::Submit>(timeline.action_before(at))) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -64,7 +72,8 @@ bool Controller::perform(const std::string& line) {
   show(outcome);
   for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
   if (is_new_run) return !outcome.error.has_value();
-  moved(before, skips_ahead(*command, line));
+  const bool is_refused = outcome.error && position() == before.position;
+  moved(before, is_refused ? Route::Steps : route_of(*command, line));
   announce_runs();
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
@@ -156,13 +165,26 @@ void Controller::echo(const std::string& line) {
   notify(Change::Console);
 }
 
+void Controller::note(const std::string& line) {
+  say(LineKind::Note, line);
+  notify(Change::Console);
+}
+
 void Controller::scrub(std::size_t position) {
-  if (is_busy()) return;
+  move_quietly(position, Route::Travel);
+}
+
+void Controller::replay_to(std::size_t position) {
+  move_quietly(position, Route::Steps);
+}
+
+void Controller::move_quietly(std::size_t position, Route route) {
+  if (is_busy() || position == this->position()) return;
   const Place before = place();
   const std::string line = text("jump {}", std::min(position, branch().length()));
   const auto jump = script::parse_command_text("", line);
   if (!jump || session().execute(*jump, line).error) return;
-  moved(before);
+  moved(before, route);
 }
 
 Controller::Place Controller::place() const {
@@ -172,50 +194,83 @@ Controller::Place Controller::place() const {
           .length = branch().length()};
 }
 
-// Whether the command let many steps run without aiming at the last one, as Continue, Settle and a request do.
-bool Controller::skips_ahead(const script::Command& command, const std::string& line) const {
-  const bool aims = course::is_command(
-      command.body, {"step", "forward", "jump", "switch", "next-execution", "counterexample"});
-  if (aims || line.starts_with("continue steps") || interpreter().break_met()) return false;
+// A command skips if it lets many steps run without aiming at the last one, as Continue, Settle and a request do.
+Controller::Route Controller::route_of(const script::Command& command,
+                                       const std::string& line) const {
+  if (course::is_command(command.body, {"jump", "switch"})) return Route::Travel;
+  const bool aims =
+      course::is_command(command.body, {"step", "forward", "next-execution", "counterexample"});
+  if (aims || line.starts_with("continue steps") || interpreter().break_met()) return Route::Steps;
   // `until` stops at the step that made its condition true, which is news unless that was the clock.
-  return !line.starts_with("until ") || position() == 0 ||
-         scene::mark_of(timeline().action_before(position())).kind == scene::StepKind::Tick;
+  const bool skips =
+      !line.starts_with("until ") || position() == 0 ||
+      scene::mark_of(timeline().action_before(position())).kind == scene::StepKind::Tick;
+  return skips ? Route::Skip : Route::Steps;
 }
 
-void Controller::moved(const Place& before, bool reports_main_event) {
+void Controller::moved(const Place& before, Route route) {
   lab_player_.check_task_later();
   // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
   const bool is_another_run =
       is_another_run_ || (before.position > 0 && timelines_ != interpreter().timelines());
-  const Place now = place();
-  const bool is_same_line =
-      std::pair(now.branch, now.length) == std::pair(before.branch, before.length);
-  const bool grown = forget_old_timeline() || !is_same_line;
-  if (is_same_line && !grown && now.position == before.position) return;
+  const bool is_same_branch = timeline().branch() == before.branch;
+  const bool grown = forget_old_timeline() || !is_same_branch || branch().length() != before.length;
+  if (!grown && position() == before.position && route != Route::Travel) return;
   if (grown) {
     document().has_strayed = true;
     index_.follow();
   }
-  if (!pinned_) {
-    // Going forward, views highlight all that the action changed; going back, only the step that led here.
-    const bool forwards =
-        now.position > before.position && (now.branch == before.branch || grown) && !is_another_run;
-    base_ = forwards ? before.world : world_before(timeline());
-  }
-  // An action that ends with a fault, such as a compaction with a crash point, is about the member that it hit.
-  const std::uint32_t hit = member_hit_at(timeline(), now.position);
-  follower_.follow(pinned_ ? before.world : base_, world(),
-                   hit != 0 ? hit : default_member(world()));
+  if (is_another_run) pinned_ = false;
   forget_derived();
-  const std::size_t from = now.branch == before.branch ? before.position : branch().fork;
-  if (reports_main_event && !is_another_run && now.position > from + 1) skipped_from_ = from;
-  explainer_->follow_cursor();
-  if (const std::size_t headline = cursor_narration().position; headline != 0 && hit == 0) {
-    follower_.follow_action(timeline().action_before(headline));
+  // A breakpoint often stops at a minor step, and the headline must be about the line that it links to.
+  narrates_exact_step_ = interpreter().break_met();
+  if (route == Route::Travel || is_another_run || position() <= before.position) {
+    show_step_alone();
+  } else {
+    show_steps_since(before, route);
   }
-  if (selection_.drop_if_gone(world())) announce_selection();
+  has_other_requests_ =
+      is_another_run || !is_same_branch || has_request_since(timeline(), before.length);
+  if (is_outdated(selected())) {
+    selection_.drop_item();
+    announce_selection();
+  }
   if (grown) notify(Change::History);
   notify(Change::Cursor);
+}
+
+// Uses only the timeline, so that every route to a step and the saved run give the same screen.
+void Controller::show_step_alone() {
+  // Without the recent steps, stepping back through one member's work would show another member at each heartbeat.
+  constexpr std::size_t kRecentSteps = 16;
+  const sim::World before = world_before(timeline());
+  if (!pinned_) base_ = before;
+  explainer_->follow_cursor();
+  follower_ = {};
+  for (std::size_t at = position() - std::min(position(), kRecentSteps) + 1; at < position(); ++at)
+    follower_.follow_action(timeline().action_before(at));
+  follow_members(before, position());
+}
+
+void Controller::show_steps_since(const Place& before, Route route) {
+  if (!pinned_) base_ = before.world;
+  const std::size_t from = timeline().branch() == before.branch ? before.position : branch().fork;
+  if (route == Route::Skip && position() > from + 1) skipped_from_ = from;
+  explainer_->follow_cursor();
+  follow_members(before.world, cursor_narration().position);
+}
+
+// An action that ends with a fault, such as a compaction with a crash point, is about the member that it hit.
+void Controller::follow_members(const sim::World& before, std::size_t step) {
+  const std::uint32_t hit = member_hit_at(timeline(), position());
+  follower_.follow(before, world(), hit != 0 ? hit : default_member(world()));
+  if (step != 0 && hit == 0) follower_.follow_action(timeline().action_before(step));
+}
+
+// A key press must not act on a message that has since been delivered. Requests are numbered along their branch.
+bool Controller::is_outdated(const scene::Ref& item) const {
+  return item.kind == scene::Ref::Kind::Request ? has_other_requests_
+                                                : !scene::is_there(world(), item);
 }
 
 // A lab's next part and `compact --batch-limit` each replace the timeline of the current run.
@@ -236,7 +291,7 @@ void Controller::forget_timeline() {
 }
 
 void Controller::forget_derived() {
-  tells_exact_step_ = false;
+  narrates_exact_step_ = false;
   skipped_from_.reset();
   cursor_narration_.reset();
   index_.forget_checks();
@@ -281,7 +336,7 @@ bool Controller::go_to_origin(const scene::Ref& ref) {
 void Controller::set_detail(scene::StepGranularity detail) {
   if (detail_ == detail) return;
   detail_ = detail;
-  cursor_narration_.reset();
+  narrate_again();
   notify(Change::Cursor);
 }
 

@@ -4,7 +4,7 @@
 //
 // Every action, whether typed or clicked, is a line of the command language, so everything can be scripted and
 // replayed. Notifications carry no data: views read world() and base() themselves. A long command polls the
-// front end, which may repaint or stop it; other actions are refused until it ends.
+// front end, which may stop it. Other actions are refused until it ends, so the front end queues its input.
 //
 // The other jobs have a class each: RunList (open runs), LabPlayer, Selection, RunIndex (facts about the whole run),
 // LongWork, and Explainer (Why? and side by side).
@@ -51,9 +51,13 @@ class Controller : public scene::RunFacts {
   // Runs a line without echoing it or making it an undo step. The caller echoes a summary with echo().
   bool execute_quietly(const std::string& line);
   void echo(const std::string& line);
+  // Prints a remark of the front end in the console.
+  void note(const std::string& line);
   bool jump(std::size_t position);
   // Moves the cursor without an echo, during a drag.
   void scrub(std::size_t position);
+  // The same for an animation: going forward, views highlight all that changes on the way.
+  void replay_to(std::size_t position);
   // One step at the granularity of detail().
   bool step();
   // Steps to the next event of at least this rank.
@@ -127,6 +131,8 @@ class Controller : public scene::RunFacts {
 
   // -- Long work
   bool is_busy() const { return work_.is_running(); }
+  // The run is between two commands' results, and nothing derived from it is valid. Views keep their last picture.
+  bool is_changing_run() const { return is_busy() && work_.description().empty(); }
   // Runs long work that is not a command. `act` should report its progress often. requires: !is_busy()
   void work(std::string description,
             const std::function<void(ProgressCallback progress_callback)>& act);
@@ -135,11 +141,18 @@ class Controller : public scene::RunFacts {
   // Ends the running command before its next step.
   void stop() { work_.stop(); }
 
+  // -- Invariants that a long command has left unchecked. The front end calls advance_checks() while it is idle.
+  bool has_pending_checks() const { return !is_busy() && index_.unchecked_steps() > 0; }
+  void advance_checks(std::size_t max_steps = 256);
+  // "Checking invariants: 47,735 steps left"; empty unless has_pending_checks().
+  std::string pending_checks_text() const;
+
   // -- Queries
   const script::Interpreter& interpreter() const { return session().interpreter(); }
   const sim::Timeline& timeline() const override { return interpreter().timeline(); }
   const sim::World& world() const { return timeline().world(); }
-  // What views compare world() with: the world before the last action, or the pinned one.
+  // What views compare world() with: the pinned world, the one before a command that ran forward, or else the one
+  // before the last step.
   const sim::World& base() const { return base_; }
   bool has_pinned_base() const { return pinned_; }
   std::size_t position() const { return timeline().position(); }
@@ -147,6 +160,8 @@ class Controller : public scene::RunFacts {
   std::vector<BranchRow> branches() const { return branch_rows(timeline()); }
   CursorPosition stand() const { return stand_of(timeline()); }
   const scene::Ref& selected() const { return selection_.item(); }
+  // Whether the cursor's last move ended such a selection: its item is gone, or is no longer the user's last request.
+  bool is_outdated(const scene::Ref& item) const;
   // Why the last action failed; empty if it succeeded.
   const std::string& error_message() const { return error_message_; }
   // One sentence on what was found in the data directories or the fuzzer's run that is open; otherwise empty.
@@ -166,6 +181,8 @@ class Controller : public scene::RunFacts {
   scene::Choices choices_for(const scene::Ref& item) const;
   // What the headline says: the chosen link of Why?, the main event of the last command, or the step at the cursor.
   const CursorNarration& cursor_narration() const;
+  // "at step 644" if that is before the cursor, and otherwise empty.
+  std::string headline_moment() const;
   // The code of that same step.
   scene::SourceLink headline_source() const;
   std::size_t headline_source_step() const;
@@ -213,7 +230,7 @@ class Controller : public scene::RunFacts {
     Runs,         // open_runs() has changed
     Idled,        // a step let time pass, and nothing more will happen without input
     WorkBegan,    // a command or other long work starts
-    WorkEnded,
+    WorkEnded,    // its results have not been announced yet
   };
 
   // The few ways in which the front ends are meant to behave differently.
@@ -244,8 +261,6 @@ class Controller : public scene::RunFacts {
   // -- What a front end may use
   // Serves waiting external clients without moving a cursor that is in the past.
   void serve_clients();
-  // Indexes the steps made so far, so that a repaint during a long command can show them.
-  void index_new_steps();
   ProgressCallback progress_callback() { return work_.progress_callback(); }
   // Null if no lab is open.
   Lesson* lesson() { return document().lesson.get(); }
@@ -263,6 +278,13 @@ class Controller : public scene::RunFacts {
     std::size_t length = 0;
   };
 
+  // How the cursor got to its step.
+  enum class Route : std::uint8_t {
+    Steps,   // views highlight all that changed on the way
+    Skip,    // likewise, and the headline reports the main event
+    Travel,  // the screen must not depend on where the cursor was before
+  };
+
   RunDocument& document() const { return runs_.current(); }
   course::FileSession& session() const { return document().session(); }
 
@@ -275,8 +297,12 @@ class Controller : public scene::RunFacts {
   void complain(const Error& error);
   bool refuse(std::string description);
   Place place() const;
-  void moved(const Place& before, bool reports_main_event = false);
-  bool skips_ahead(const script::Command& command, const std::string& line) const;
+  void moved(const Place& before, Route route = Route::Steps);
+  void move_quietly(std::size_t position, Route route);
+  void show_step_alone();
+  void show_steps_since(const Place& before, Route route);
+  void follow_members(const sim::World& before, std::size_t step);
+  Route route_of(const script::Command& command, const std::string& line) const;
   bool forget_old_timeline();
   void forget_timeline();
   void forget_derived();
@@ -287,6 +313,7 @@ class Controller : public scene::RunFacts {
   bool play_phases(std::size_t phases);
   CursorNarration narrate_cursor() const;
   void follow_summary();
+  void narrate_again();
 
   // -- controller_open.cc
   void become_busy(std::string description = {});
@@ -328,10 +355,11 @@ class Controller : public scene::RunFacts {
   std::uint64_t played_ = 0;   // new steps that Play has not echoed yet
   std::string error_message_;
   bool branched_ = false;
+  bool has_other_requests_ = false;  // the last move sent a request, or left the branch
   bool starts_over_ = false;  // a part was restarted, so the next new branch is not announced
   scene::StepGranularity detail_ = scene::StepGranularity::Engineer;
   // Narrate the step at the cursor even if it is minor; cleared when the cursor moves.
-  bool tells_exact_step_ = false;
+  bool narrates_exact_step_ = false;
   // Where the last command began, if the headline reports its main event; cleared likewise.
   std::optional<std::size_t> skipped_from_;
   mutable std::optional<CursorNarration> cursor_narration_;

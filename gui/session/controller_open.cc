@@ -7,10 +7,13 @@
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/lab_completion.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/queries/invariant_status.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "host/importer/find_data_dirs.h"
 #include "platform/files.h"
+#include "script/console/hidden_rule.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/syntax/parser.h"
 
@@ -28,6 +31,19 @@ void look_through(course::FileSession& run, const ProgressCallback& progress_cal
     at.report(false);
   }
   (void)at.go_to(end);
+}
+
+// A script waits for Continue, but must not wait on the default cluster if it has its own. Opening starts no program.
+// Returns the line that was played, if any.
+std::string start_own_cluster(course::LabProgress& progress) {
+  const auto commands = course::commands_of(progress.whole_script());
+  const auto* cluster =
+      commands.empty() ? nullptr : get_if<script::Cluster>(&commands.front()->body);
+  if (cluster == nullptr || !cluster->program.empty()) return {};
+  const auto scene = progress.next_scene();
+  if (scene && *scene) return (*scene)->line;
+  (void)progress.approach(0);  // Continue reports the error
+  return {};
 }
 
 // Keys as Kubernetes stores them, with updates and a deletion, and watchers whose ranges overlap.
@@ -97,6 +113,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   }
   const auto begun = lesson->course.approach(0);
   if (!begun) return begun;
+  const std::string played = is_script ? start_own_cluster(lesson->course) : "";
   lesson->record.begin(0, lesson->course.worlds(), lesson->course.edition());
   lab->has_points = lesson->stepping == Stepping::Reader;
   lab->done = course::parts_done(lesson->course, lesson->record);
@@ -107,6 +124,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
          .saved = std::move(version),
          .lesson = std::move(lesson),
          .lab = std::move(*lab)});
+  if (!played.empty()) echo(script::with_rules_hidden(played));
   if (!error.empty()) say(LineKind::Error, error);
   return {};
 }
@@ -119,6 +137,8 @@ void Controller::become_busy(std::string description) {
 void Controller::become_idle() {
   work_.end();
   index_.resume();
+  lab_player_.check_task_later();
+  notify(Change::WorkEnded);
 }
 
 void Controller::work(std::string description,
@@ -126,11 +146,17 @@ void Controller::work(std::string description,
   become_busy(std::move(description));
   act(progress_callback());
   become_idle();
-  notify(Change::WorkEnded);
 }
 
-void Controller::index_new_steps() {
-  if (timelines_ == interpreter().timelines()) index_.follow_steps();
+void Controller::advance_checks(std::size_t max_steps) {
+  if (!has_pending_checks() || !index_.check_steps(max_steps)) return;
+  if (scene::summarize_invariants(checks()).is_violated) explainer_->follow_cursor();
+  notify(Change::History);
+}
+
+std::string Controller::pending_checks_text() const {
+  if (!has_pending_checks()) return {};
+  return text("Checking invariants: {} left", scene::counted(index_.unchecked_steps(), "step"));
 }
 
 // Runs the line in a new session, which opens only if the line succeeds.

@@ -23,13 +23,13 @@ void Controller::enter_run() {
   is_another_run_ = false;
   branched_ = false;
   starts_over_ = false;
-  base_ = world();
   pinned_ = false;
   selection_ = {};
   error_message_.clear();
   forget_timeline();
   index_.follow();
   forget_derived();
+  show_step_alone();
   lab_player_.check_task_later();
   announce_runs();
   for (const Change one : {Change::Lab, Change::Selection, Change::History, Change::Cursor,
@@ -97,7 +97,8 @@ void Controller::keep_replaced(void* controller, const script::Interpreter& repl
 bool Controller::separate_replaced(const script::Command& command) {
   std::unique_ptr<course::FileSession> other = std::move(replaced_);
   if (!other) return false;
-  if (document().lesson) {
+  const bool is_script = lab().source.ends_with(".crank") && !lab().task;
+  if (document().lesson && !is_script) {
     // A lab's record replays the command in the lab's own session, so the lab keeps the new run.
     keep_lab_work(*other);
     runs_.forget_saved();
@@ -105,10 +106,9 @@ bool Controller::separate_replaced(const script::Command& command) {
   }
   other->interpreter().end_live_line();
   std::swap(session(), *other);
+  if (is_script) other->interpreter().leave_lab();
   const RunId old = document().id;
   begin(unedited_document(std::move(other), origin_of(command)));
-  base_ = world_before(timeline());
-  notify(Change::Cursor);
   const RunDocument* kept = runs_.find(old);
   if (kept != nullptr && is_edited(*kept)) {
     say(LineKind::Note, text("This is a new run. {} stays open beside it.", kept->origin.name));

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
@@ -107,10 +108,10 @@ CursorNarration Controller::narrate_cursor() const {
     sentence.text = scene::with_quotes(link->sentence);
     return out;
   }
-  const Rank limit = tells_exact_step_ ? Rank::Quiet : limit_of(detail_);
+  const Rank limit = narrates_exact_step_ ? Rank::Quiet : limit_of(detail_);
   // The summary of a long command catches up in slices, and the headline follows then.
   const bool is_summarized = branch_summary().ranks().size() >= position();
-  if (tells_exact_step_ || !skipped_from_ || !is_summarized)
+  if (narrates_exact_step_ || !skipped_from_ || !is_summarized)
     return narration_at_cursor(timeline(), branch_summary(), limit);
   const std::size_t step = main_event(branch_summary(), *skipped_from_, position());
   return narration_of_step(timeline(), branch_summary(), step, limit);
@@ -118,9 +119,20 @@ CursorNarration Controller::narrate_cursor() const {
 
 // The branch summary has caught up.
 void Controller::follow_summary() {
-  cursor_narration_.reset();
-  if (skipped_from_) explainer_->follow_cursor();
+  narrate_again();
   notify(Change::History);
+}
+
+// Why? asks about what the headline says, so it must follow when the headline turns to another step.
+void Controller::narrate_again() {
+  const std::optional<CursorNarration> before = std::exchange(cursor_narration_, std::nullopt);
+  if (!explainer_->is_open()) return;
+  if (!before || before->position != cursor_narration().position) explainer_->follow_cursor();
+}
+
+std::string Controller::headline_moment() const {
+  const std::size_t step = cursor_narration().position;
+  return step == 0 || step == position() ? "" : "at step " + scene::with_commas(step);
 }
 
 scene::SourceLink Controller::headline_source() const {
@@ -131,10 +143,10 @@ scene::SourceLink Controller::headline_source() const {
   return scene::source_link(interpreter(), headline_source_step());
 }
 
-// A breakpoint's line is what the user has asked to see, and a program's handler runs in a minor step of its own.
+// A program's handler runs in a minor step of its own.
 std::size_t Controller::headline_source_step() const {
   const bool is_program_step = !world().config().program.empty() && !skipped_from_;
-  return interpreter().break_met() || is_program_step ? position() : cursor_narration().position;
+  return is_program_step ? position() : cursor_narration().position;
 }
 
 std::vector<SmallerStep> Controller::smaller_steps() const {
@@ -148,7 +160,7 @@ bool Controller::jump(std::size_t position) {
 bool Controller::go_to_violation(std::size_t position) {
   if (!jump(position)) return false;
   // The violating step is often a minor one, and the last narrated step may belong to a healthy member.
-  tells_exact_step_ = true;
+  narrates_exact_step_ = true;
   cursor_narration_.reset();
   const std::uint32_t owner =
       position == 0 ? 0U : scene::mark_of(timeline().action_before(position)).owner;

@@ -61,7 +61,7 @@ Result<explain::WhyQuestion> Explainer::choose_question() const {
   const sim::Timeline& timeline = host_.timeline();
   // Users select a member to keep the panels on it, and that says nothing about a later step.
   const bool is_pin = selected_.kind == scene::Ref::Kind::Member &&
-                      (selected_at_ != host_.stand() || host_.tells_exact_step_);
+                      (selected_at_ != host_.stand() || host_.narrates_exact_step_);
   if (const auto topic = is_pin ? std::nullopt : scene::topic_of(selected_)) {
     if (auto question = explain::ask_why(timeline, *topic)) return question;
   }
@@ -72,8 +72,9 @@ Result<explain::WhyQuestion> Explainer::choose_question() const {
     if (auto question = explain::ask_why(timeline, {.kind = WhyTopic::Kind::Violation}))
       return question;
   }
-  const std::size_t told = since == host_.position() ? since : host_.cursor_narration().position;
-  const WhyTopic step{.step = told == 0 ? host_.position() : told};
+  const std::size_t narrated =
+      since == host_.position() ? since : host_.cursor_narration().position;
+  const WhyTopic step{.step = narrated == 0 ? host_.position() : narrated};
   // ask_why() would check the invariants of the whole run again, which the banner has done.
   return since == 0 ? explain::question_about(timeline, step) : explain::ask_why(timeline, step);
 }
@@ -87,13 +88,13 @@ explain::WhyOptions Explainer::options() const {
 void Explainer::ask(Result<explain::WhyQuestion> question) {
   is_stale_ = false;
   is_held_ = false;
-  asked_at_ = host_.stand();
-  asked_length_ = host_.branch().length();
+  question_position_ = host_.stand();
+  question_length_ = host_.branch().length();
   link_.reset();
   model_ = {};
   job_.reset();
-  if (question && harm_ && harm_->length == asked_length_ && harm_->at.branch == asked_at_.branch &&
-      harm_->answer.question == *question) {
+  if (question && harm_ && harm_->length == question_length_ &&
+      harm_->at.branch == question_position_.branch && harm_->answer.question == *question) {
     model_.answer = harm_->answer;
   } else if (question) {
     job_.emplace(host_.timeline(), *std::move(question), options());
@@ -153,8 +154,8 @@ void Explainer::changed() {
 void Explainer::follow_cursor() {
   follow_branch();
   if (!is_open_) return;
-  const bool is_same_run =
-      asked_at_.branch == host_.branch().name && asked_length_ == host_.branch().length();
+  const bool is_same_run = question_position_.branch == host_.branch().name &&
+                           question_length_ == host_.branch().length();
   if (!is_same_run) {
     link_.reset();
     is_held_ = false;

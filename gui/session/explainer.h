@@ -109,8 +109,8 @@ class Explainer {
   bool is_stale_ = false;
   // Once the user has clicked into an answer, it stays while they look around. Until then it follows the cursor.
   bool is_held_ = false;
-  CursorPosition asked_at_;
-  std::size_t asked_length_ = 0;  // of the branch
+  CursorPosition question_position_;
+  std::size_t question_length_ = 0;  // of the branch
 
   scene::Ref selected_;
   CursorPosition selected_at_;

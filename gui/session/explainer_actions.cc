@@ -62,10 +62,10 @@ scene::WhyModel::Tests tests_after(std::string_view verb, scene::WhyModel::Tests
 }  // namespace
 
 std::string Explainer::apply(std::string_view action) {
-  const std::vector<std::string_view> words = split_fields(action);
-  if (words.size() < 2 || words[0] != kWhyPanel || host_.is_busy()) return {};
-  const std::string_view verb = words[1];
-  const std::string_view argument = words.size() > 2 ? words[2] : std::string_view();
+  const std::vector<std::string_view> fields = split_fields(action);
+  if (fields.size() < 2 || fields[0] != kWhyPanel || host_.is_busy()) return {};
+  const std::string_view verb = fields[1];
+  const std::string_view argument = fields.size() > 2 ? fields[2] : std::string_view();
   if (verb == "tick") return model_.is_playing ? play_next_link() : "";
   model_.is_playing = verb == "play" && model_.answer.links.size() > 1;
   if (verb == "play") return show_link(0);
@@ -133,17 +133,25 @@ std::string Explainer::play_next_link() {
 // Goes to the outcome, because that is where the two runs are meant to differ.
 std::string Explainer::what_if(std::size_t step) {
   if (!is_open_ || is_stale_ || model_.answer.links.empty()) return {};
+  // The front end handles events during the replay, and may close the answer.
+  const explain::WhyQuestion question = model_.answer.question;
   Result<explain::Counterfactual> other;
-  host_.work("Replaying the run.", [&](const ProgressCallback& /*progress_callback*/) {
-    other = explain::what_if_without(host_.timeline(), step, &model_.answer.question,
-                                     {.programs = options().programs});
+  std::unique_ptr<SideBySide> side;
+  host_.work("Replaying the run.", [&](const ProgressCallback& progress_callback) {
+    other = explain::what_if_without(
+        host_.timeline(), step, &question,
+        {.programs = options().programs, .progress_callback = progress_callback});
+    if (!other) return;
+    side = std::make_unique<SideBySide>(host_, *other, progress_callback);
+    side->trace(progress_callback);
   });
+  if (host_.work_.is_stopped() || !is_open_) return {};
   if (!other) {
     host_.refuse(other.error().detail);
     return {};
   }
   const explain::WhyLink& outcome = model_.answer.links.back();
-  other_ = std::make_unique<SideBySide>(host_, *other);
+  other_ = std::move(side);
   const bool is_request = model_.answer.question.topic.kind == explain::WhyTopic::Kind::Request;
   const std::string view = comparable_view(panel_of(outcome));
   if (!is_request && !view.empty()) other_->show_view(view);
@@ -175,8 +183,6 @@ void Explainer::follow_branch() {
 }
 
 void Explainer::complete(scene::Scene& scene, std::string_view panel) {
-  // A repaint during a long command may see a timeline that the answer is not about.
-  if (host_.is_busy() && panel != kWhyPanel) return;
   if (is_open_) {
     scene.why = &model_;
     scene.causes = scene::cause_markers(model_);

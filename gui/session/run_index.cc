@@ -1,5 +1,6 @@
 #include "gui/session/run_index.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/text.h"
@@ -22,12 +23,8 @@ void RunIndex::reset() {
 }
 
 void RunIndex::follow() {
-  follow_steps();
-  follow_summary();
-}
-
-void RunIndex::follow_steps() {
   steps_.update(host_.timeline());
+  follow_summary();
 }
 
 void RunIndex::resume() {
@@ -64,12 +61,36 @@ void RunIndex::defer_tracing() {
   if (std::exchange(is_tracing_due_, true)) return;
   host_.defer([this] {
     is_tracing_due_ = false;
-    if (!host_.is_busy()) host_.notify(Controller::Change::Selection);
+    host_.notify(Controller::Change::Selection);
   });
 }
 
+void RunIndex::forget_checks() {
+  checks_.reset();
+  is_catching_up_ = false;
+}
+
+std::size_t RunIndex::unchecked_steps() const {
+  const std::size_t left = host_.interpreter().steps_to_look_at();
+  // A lab's goal can check the rest meanwhile, and one more slice must then refresh checks_.
+  if (is_catching_up_) return std::max<std::size_t>(left, 1);
+  return left > scene::kStepsCheckedAtOnce ? left : 0;
+}
+
+bool RunIndex::check_steps(std::size_t max_steps) {
+  const script::Interpreter& run = host_.interpreter();
+  const std::size_t before = run.steps_to_look_at();
+  const std::size_t left = before - std::min(before, max_steps);
+  run.monitor().log().findings(run.timeline(), host_.position() - left);
+  is_catching_up_ = left > 0;
+  if (left == 0) checks_.reset();
+  return left == 0;
+}
+
 const std::vector<scene::CheckStatus>& RunIndex::checks() {
-  if (!checks_) checks_ = scene::lights_of(host_.session().interpreter(), hashes_);
+  if (checks_) return *checks_;
+  checks_ = scene::lights_of(host_.session().interpreter(), hashes_);
+  is_catching_up_ = unchecked_steps() > 0;
   return *checks_;
 }
 

@@ -25,11 +25,13 @@ class RunIndex {
   void reset();
   // Catches up with the steps that the timeline has gained, or with its other branch.
   void follow();
-  // The part of follow() that is cheap enough for a repaint during a long command.
-  void follow_steps();
   // Schedules a slice that was due during long work.
   void resume();
-  void forget_checks() { checks_.reset(); }
+  void forget_checks();
+  // The steps before the cursor that checks() does not cover; 0 if they are so few that it checks them itself.
+  std::size_t unchecked_steps() const;
+  // Checks some of those steps, and returns true if none is left.
+  bool check_steps(std::size_t max_steps);
   // From now on, requests() leaves a long backlog to deferred slices.
   void trace_in_slices() { traces_in_slices_ = true; }
 
@@ -51,6 +53,7 @@ class RunIndex {
   bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
   bool is_slice_skipped_ = false;  // one was due during long work, and follows it
   std::optional<std::vector<scene::CheckStatus>> checks_;
+  bool is_catching_up_ = false;  // until check_steps() reaches the cursor
   scene::HashCache hashes_;
   scene::Sampler sampler_;
   scene::RequestFacts requests_;

@@ -39,12 +39,6 @@ bool Selection::move(int by, const sim::World& world) {
   return false;
 }
 
-bool Selection::drop_if_gone(const sim::World& world) {
-  if (item_.kind == scene::Ref::Kind::Nothing || scene::is_there(world, item_)) return false;
-  item_ = {};
-  return true;
-}
-
 void Selection::show(const scene::Ref& ref) {
   item_ = ref;
   // Selecting a message keeps the chosen member; clearing the selection clears it.

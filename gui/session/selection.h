@@ -10,14 +10,14 @@
 
 namespace orrery::gui {
 
-// The functions that change the selection return whether they did.
+// select() and move() return whether they changed the selection.
 class Selection {
  public:
   bool select(const scene::Ref& ref);
   // Moves through the history: -1 is the previous selection and 1 the next. Skips items that `world` does not have.
   bool move(int by, const sim::World& world);
-  // A key press must not act on a selected message that has since been delivered.
-  bool drop_if_gone(const sim::World& world);
+  // Keeps the chosen member and the history.
+  void drop_item() { item_ = {}; }
 
   const scene::Ref& item() const { return item_; }
   // The member that was last selected, directly or through one of its items; 0 if none.

@@ -37,12 +37,20 @@ SideBySide::SideBySide(const Controller& host, sim::BranchId branch)
   shown_.switch_command = "switch " + shown_.title;
 }
 
-SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& other)
-    : SideBySide(host, explain::with_branch(host.timeline(), other)) {
+SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& other,
+                       const ProgressCallback& progress_callback)
+    : SideBySide(host, explain::with_branch(host.timeline(), other, progress_callback)) {
   shown_.own_title = "This run";
   shown_.title = other.title;
   shown_.sentence = other.sentence;
   shown_.switch_command = other.command;
+}
+
+void SideBySide::trace(const ProgressCallback& progress_callback) {
+  constexpr std::size_t kSlice = 500;  // steps
+  requests_ = host_.requests();
+  while (progress_callback.lasts(0, 0) && !requests_->follow(timeline_, kSlice)) {
+  }
 }
 
 const scene::OtherRun& SideBySide::follow() {

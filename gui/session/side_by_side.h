@@ -20,7 +20,12 @@ class SideBySide : public scene::RunFacts {
  public:
   // requires: `branch` is one of the host's, and not the current one
   SideBySide(const Controller& host, sim::BranchId branch);
-  SideBySide(const Controller& host, const explain::Counterfactual& other);
+  // If it is canceled, the object must be discarded.
+  SideBySide(const Controller& host, const explain::Counterfactual& other,
+             const ProgressCallback& progress_callback = {});
+
+  // Traces the other run now, which its first picture would otherwise do in one piece.
+  void trace(const ProgressCallback& progress_callback);
 
   // Nothing for a counterfactual.
   std::optional<sim::BranchId> branch() const { return branch_; }

@@ -78,10 +78,11 @@ class Person {
     for (const QString& line : q(lines).split(u';', Qt::SkipEmptyParts)) {
       succeeded = session_.execute(line) && succeeded;
     }
-    // The timeline's summary of a long run is built in slices, which must not be charged to a step.
+    // A long run is summarized and checked in slices, which must not be charged to a step.
     do {
       wait(200);
-    } while (session_.branch_summary().ranks().size() < session_.branch().length());
+    } while (session_.branch_summary().ranks().size() < session_.branch().length() ||
+             session_.has_pending_checks());
     return succeeded;
   }
 

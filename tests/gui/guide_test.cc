@@ -485,6 +485,14 @@ TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
   EXPECT_NE(guide.text(), guide_text);
 }
 
+TEST(FirstMinutes, ACommandThatEndsTheAnimationKeepsItsFirstLetter) {
+  Student student(kNarratedLab);
+  student.click(student.guide().continue_button());
+  ASSERT_TRUE(student.guide().proof().is_playing());
+  student.enter(u"print 1"_s);
+  EXPECT_EQ(student.session().typed().back().toStdString(), "print 1");
+}
+
 TEST(FirstMinutes, ADoubleClickOnContinueDoesNotSkipTheElection) {
   Student student(kNarratedLab);
   student.double_click(student.guide().continue_button());

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include <QApplication>
+#include <QKeyEvent>
+#include <QLineEdit>
 #include <QWidget>
 #include <QWindow>
 
@@ -144,7 +146,7 @@ void AnswerReveal::watch() {
 }
 
 void AnswerReveal::turn() {
-  session_->scrub(stops_[next_]);
+  session_->replay_to(stops_[next_]);
   const narration::Sentence& sentence = session_->cursor_narration().telling.sentence;
   const int letters = static_cast<int>(sentence.text.size() + sentence.why.size());
   timer_.setInterval(std::clamp(letters * kPerLetter, kShortestStop, kLongestStop));
@@ -156,11 +158,11 @@ void AnswerReveal::finish() {
   timer_.stop();
   qApp->removeEventFilter(this);
   const bool is_watched = !std::exchange(previous_narration_, {}).isEmpty();
-  if (answered_ || is_watched) session_->scrub(stops_.back());
+  if (answered_ || is_watched) session_->replay_to(stops_.back());
   Q_EMIT changed();
 }
 
-// A key or click ends the animation and does nothing else.
+// A key or click ends the animation and does nothing else, unless it is part of a command for the console.
 bool AnswerReveal::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
   // A window reports the second click of a double click as a press. Widgets get a different event for it.
@@ -173,7 +175,11 @@ bool AnswerReveal::eventFilter(QObject* watched, QEvent* event) {
   const QWidget* beside = guide_->window()->parentWidget();
   if (!is_in(guide_->window()) && (beside == nullptr || !is_in(beside->window()))) return false;
   finish();
-  return true;
+  const QString typed =
+      event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->text() : QString();
+  const auto* line = qobject_cast<QLineEdit*>(QApplication::focusWidget());
+  return typed.isEmpty() ||
+         (!typed.front().isLetter() && (line == nullptr || line->text().isEmpty()));
 }
 
 }  // namespace orrery::gui

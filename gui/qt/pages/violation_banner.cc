@@ -38,9 +38,11 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
   connect(shorter_, &QAbstractButton::clicked, this, &ViolationBanner::shrink);
   connect(save_, &QAbstractButton::clicked, this, &ViolationBanner::ask_for_file);
   connect(rerun_, &QAbstractButton::clicked, this, [this] { session_->execute(u"rerun"_s); });
-  connect(session_, &Session::cursor_moved, this, &ViolationBanner::mark);
-  connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
-  connect(session_, &Session::explanation_changed, this, &ViolationBanner::mark);
+  for (const auto signal :
+       {&Session::cursor_moved, &Session::history_changed, &Session::console_changed,
+        &Session::lab_changed, &Session::explanation_changed}) {
+    connect(session_, signal, this, &ViolationBanner::mark);
+  }
   hide();
   mark();
 }
@@ -54,7 +56,7 @@ void ViolationBanner::mark() {
 
 void ViolationBanner::look() {
   posted_ = false;
-  if (session_->is_busy()) return;
+  if (session_->is_changing_run()) return;
   if (session_->lab().keeps_secret() || session_->explainer().explains_violation()) return hide();
   // The earliest violation is shown, because later ones are usually its consequences.
   const std::size_t now = session_->position();

@@ -77,8 +77,10 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
   horizontalHeader()->setStretchLastSection(true);
   verticalHeader()->hide();
   verticalHeader()->setMinimumSectionSize(8);
-  new RefreshCoalescer(this, session_, {&Session::cursor_moved, &Session::console_changed},
-                       [this] { refresh(); });
+  new RefreshCoalescer(
+      this, session_,
+      {&Session::cursor_moved, &Session::history_changed, &Session::console_changed},
+      [this] { refresh(); });
   connect(this, &QAbstractItemView::clicked, this, &ChecksPanel::open_row);
 }
 

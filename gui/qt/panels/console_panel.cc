@@ -4,11 +4,14 @@
 #include <ranges>
 
 #include <QKeyEvent>
+#include <QPointer>
 #include <QScrollBar>
+#include <QTextBlock>
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/checks_progress.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
@@ -19,6 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 // units: pixels at 100 %
 constexpr double kPromptHeight = 32;
 constexpr double kTranscriptHeight = 180;
+constexpr double kLeastTranscriptHeight = 80;
 
 // Returns the prefix that all candidates share.
 QString common_start(const std::vector<std::string>& words) {
@@ -65,7 +69,7 @@ CommandLine::CommandLine(Session* session, QWidget* parent) : QLineEdit(parent),
     const QString line = text();
     clear();
     recalled_ = -1;
-    session_->execute(line);
+    if (!line.trimmed().isEmpty()) Q_EMIT entered(line);
   });
 }
 
@@ -120,6 +124,8 @@ void CommandLine::keyPressEvent(QKeyEvent* event) {
     recall(1);
   } else {
     QLineEdit::keyPressEvent(event);
+    // QLineEdit passes Enter on to its parents, where it would count as a second key after the command.
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) event->accept();
   }
 }
 
@@ -141,33 +147,24 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
       line_(new CommandLine(session, this)),
       run_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Run"), this)),
       summary_(new ElidedLabel(theme, Face::MonoDense, Color::Muted, this)),
-      toggle_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
-  auto* column = new_column(this, 0, {4, 1, 4, 1});
-  column->setSizeConstraint(QLayout::SetNoConstraint);
-  column->addWidget(log_, 1);
-  auto* row = new_row(nullptr, 4, {8, 2, 4, 2});
-  row->addWidget(prompt_);
-  row->addWidget(line_, 1);
-  row->addWidget(run_);
-  row->addWidget(summary_, 1);
-  row->addWidget(toggle_);
-  column->addLayout(row);
-  summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-  summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-  toggle_->set_compact(true);
-  run_->set_compact(true);
-  run_->hide();
+      toggle_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
+      grip_(new QWidget(this)),
+      waiting_(new ElidedLabel(theme, Face::MonoDense, Color::Warn, this)),
+      cancel_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Cancel"), this)) {
+  lay_out();
   setFocusProxy(line_);
   connect(run_, &QAbstractButton::clicked, line_, &QLineEdit::returnPressed);
-  connect(line_, &QLineEdit::textChanged, this, [this](const QString& text) {
-    run_->setVisible(!text.isEmpty());
-    if (!text.isEmpty()) typed_at_ = session_->position();
-  });
+  connect(line_, &QLineEdit::textChanged, this,
+          [this](const QString& text) { run_->setVisible(!text.isEmpty()); });
   connect(toggle_, &QAbstractButton::clicked, this, [this] { show_transcript(log_->isHidden()); });
-  // The line's own handler runs the command first.
-  connect(line_, &QLineEdit::returnPressed, this, [this] {
-    if (log_->isHidden() && has_long_answer()) show_transcript(true);
+  connect(line_, &CommandLine::entered, this, [this](const QString& line) {
+    session_->input().submit(line, [panel = QPointer<ConsolePanel>(this), line] {
+      if (panel != nullptr) panel->run_line(line);
+    });
   });
+  connect(cancel_, &QAbstractButton::clicked, this, [this] { session_->input().cancel(); });
+  connect(session_, &Session::input_changed, this, &ConsolePanel::show_waiting);
+  on_events(parent, {QEvent::Resize}, [this] { fit(); });
   line_->setFrame(false);
   log_->setReadOnly(true);
   log_->setUndoRedoEnabled(false);
@@ -185,22 +182,81 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   show_transcript(false);
 }
 
+void ConsolePanel::lay_out() {
+  auto* column = new_column(this, 0, {4, 0, 4, 1});
+  column->setSizeConstraint(QLayout::SetNoConstraint);
+  column->addWidget(grip_);
+  column->addWidget(log_, 1);
+  auto* row = new_row(nullptr, 4, {8, 3, 4, 2});
+  row->addWidget(prompt_);
+  row->addWidget(line_, 1);
+  row->addWidget(run_);
+  for (ElidedLabel* label : {summary_, waiting_}) {
+    row->addWidget(label, 1);
+    label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  }
+  add_all(row, {cancel_, new ChecksProgress(session_, theme_, this), toggle_});
+  column->addLayout(row);
+  for (Button* button : {toggle_, run_, cancel_}) button->set_compact(true);
+  run_->hide();
+  cancel_->setFocusPolicy(Qt::NoFocus);
+  cancel_->setToolTip(phrase("Discard the waiting input. Escape also stops the running command."));
+  grip_->setFixedHeight(7);
+  grip_->setCursor(Qt::SplitVCursor);
+}
+
 void ConsolePanel::show_transcript(bool shown) {
   log_->setVisible(shown);
-  summary_->setVisible(!shown);
+  grip_->setVisible(shown);
+  show_waiting();
   toggle_->set_label(Icon::None, shown ? phrase("Hide console") : phrase("Show console"));
   fit();
 }
 
 void ConsolePanel::fit() {
-  setFixedHeight(whole(*theme_, shows_transcript() ? kTranscriptHeight : kPromptHeight));
+  if (!shows_transcript()) return setFixedHeight(whole(*theme_, kPromptHeight));
+  const int usual = whole(*theme_, kTranscriptHeight);
+  const int largest = std::max(usual, parentWidget()->height() * 3 / 5);
+  const int chosen = dragged_height_ != 0 ? dragged_height_ : usual;
+  setFixedHeight(shows_help_ ? largest : std::min(chosen, largest));
+}
+
+void ConsolePanel::mousePressEvent(QMouseEvent* event) {
+  drag_base_.reset();
+  if (shows_transcript() && grip_->geometry().contains(event->position().toPoint()))
+    drag_base_ = height() + event->globalPosition().toPoint().y();
+}
+
+void ConsolePanel::mouseMoveEvent(QMouseEvent* event) {
+  if (!drag_base_) return;
+  dragged_height_ = std::max(whole(*theme_, kLeastTranscriptHeight),
+                             *drag_base_ - event->globalPosition().toPoint().y());
+  shows_help_ = false;
+  fit();
 }
 
 // The panels show what a command that advances the run did, so its trace does not open the transcript.
+void ConsolePanel::run_line(const QString& line) {
+  const std::size_t before = session_->position();
+  session_->execute(line);
+  const bool is_query = session_->position() == before || is_request_for_data(line);
+  if (log_->isHidden() && is_query && has_long_answer()) show_transcript(true);
+}
+
+void ConsolePanel::show_waiting() {
+  const QStringList labels = session_->input().labels();
+  const bool waits = !labels.isEmpty();
+  const QString count = labels.size() > 2 ? u" (%1)"_s.arg(labels.size()) : QString();
+  waiting_->setText(waits ? phrase("Waiting%1: %2").arg(count, labels.join(u" \u00b7 "_s))
+                          : QString());
+  waiting_->setToolTip(u"<pre>"_s + labels.join(u'\n').toHtmlEscaped() + u"</pre>"_s);
+  waiting_->setVisible(waits);
+  cancel_->setVisible(waits);
+  summary_->setVisible(!waits && !shows_transcript());
+}
+
 bool ConsolePanel::has_long_answer() const {
-  if (session_->typed().isEmpty()) return false;
-  const bool has_moved = session_->position() != typed_at_;
-  if (has_moved && !is_request_for_data(session_->typed().back())) return false;
   qsizetype count = 0;
   for (const ConsoleLine& line : session_->console() | std::views::reverse) {
     if (line.kind == ConsoleLine::Kind::Command) break;
@@ -233,7 +289,6 @@ void ConsolePanel::restyle() {
   log_->clear();
   shown_ = 0;
   append_new();
-  fit();
 }
 
 void ConsolePanel::append_new() {
@@ -246,10 +301,16 @@ void ConsolePanel::append_new() {
   end.movePosition(QTextCursor::End);
   // One click can print hundreds of steps. Outside an edit block, Qt lays out each line three times.
   end.beginEditBlock();
+  QTextCursor command;
   for (; shown_ < lines.size(); ++shown_) {
     const ConsoleLine& line = lines[shown_];
     const LineLook look = look_of(line.kind);
     if (!log_->document()->isEmpty()) end.insertBlock();
+    if (line.kind == ConsoleLine::Kind::Command) {
+      shows_help_ = line.text == u"help";
+      command = end;
+      command.setKeepPositionOnInsert(true);
+    }
     QTextCharFormat format;
     format.setForeground(theme_->color(look.sign_color));
     end.insertText(q(look.sign), format);
@@ -257,7 +318,10 @@ void ConsolePanel::append_new() {
     end.insertText(line.text, format);
   }
   end.endEditBlock();
+  fit();
   log_->to_end();
+  if (shows_help_ && !command.isNull())
+    log_->verticalScrollBar()->setValue(command.block().firstLineNumber());
   show_summary();
 }
 

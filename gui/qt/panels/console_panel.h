@@ -1,6 +1,9 @@
 // The console is where commands are typed, and where every click appears as a command. It is one line high and shows
-// the last command and its result beside the prompt, until the user opens the transcript.
+// the last command and its result beside the prompt, until the user opens the transcript. Input that waits for long
+// work is listed there too.
 #pragma once
+
+#include <optional>
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -21,6 +24,7 @@ class CommandLine : public QLineEdit {
 
  Q_SIGNALS:
   void candidates(const QString& text);
+  void entered(const QString& line);
 
  protected:
   bool event(QEvent* event) override;
@@ -59,10 +63,22 @@ class ConsolePanel : public BackgroundWidget {
   Button* run_button() { return run_; }
   void show_transcript(bool shown);
   bool shows_transcript() const { return !log_->isHidden(); }
+  // The top edge of the open transcript, which the user drags to resize it.
+  QWidget* grip() { return grip_; }
+  // "Waiting: put a 1"; empty if no input waits.
+  QString waiting() const { return waiting_->text(); }
+  Button* cancel_button() { return cancel_; }
+
+ protected:
+  void mousePressEvent(QMouseEvent* event) override;
+  void mouseMoveEvent(QMouseEvent* event) override;
 
  private:
+  void lay_out();
   void fit();
+  void run_line(const QString& line);
   void show_summary();
+  void show_waiting();
   bool has_long_answer() const;
   void append_new();
   void restyle();
@@ -74,8 +90,14 @@ class ConsolePanel : public BackgroundWidget {
   Button* run_;
   ElidedLabel* summary_;
   Button* toggle_;
-  std::size_t typed_at_ = 0;  // the position when the line was last edited
-  std::size_t shown_ = 0;     // lines of the session's console
+  QWidget* grip_;
+  ElidedLabel* waiting_;
+  Button* cancel_;
+  int dragged_height_ = 0;  // 0 until the user has resized the transcript
+  std::optional<int>
+      drag_base_;  // the height plus the pointer's y on the screen, when the grip was pressed
+  bool shows_help_ = false;  // the last command's output is a page to read
+  std::size_t shown_ = 0;    // lines of the session's console
 };
 
 }  // namespace orrery::gui

@@ -99,6 +99,9 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
     fresh_ = false;
     viewport()->update();
   });
+  connect(session_, &Session::rested, this, [this] {
+    if (!fresh_) viewport()->update();
+  });
   on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
 }
 
@@ -174,7 +177,7 @@ void PicturePanel::hide_bars() {
 
 // At most two passes: the first finds the size, and the second redraws if the scroll bars changed.
 void PicturePanel::refresh() {
-  if (fresh_) return;
+  if (fresh_ || session_->is_changing_run()) return;
   if (cursor_moved_ && motion_ != Motion::None && !picture_.parts.empty()) before_ = picture_;
   follow_session();
   const std::string subtitle = picture_.subtitle;
@@ -418,7 +421,10 @@ void PicturePanel::keyPressEvent(QKeyEvent* event) {
 }
 
 void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
-  const auto take = [this](const scene::Choice& choice) { session_->take(choice); };
+  const auto take = [this, ref = item.ref](const scene::Choice& choice) {
+    if (!choice.look.empty()) session_->select(ref);
+    session_->take(choice);
+  };
   const Choices choices = session_->choices_for(item.ref);
   if (!choices.rows.empty()) {
     menu.addSection(q(choices.title));
@@ -441,7 +447,8 @@ void PicturePanel::show_menu(int item, QPoint place) {
   auto* menu = new_popup(this);
   if (item >= 0) {
     const Item one = picture().items[static_cast<std::size_t>(item)];
-    focus(item);
+    // Selecting a member would pin the panels to it.
+    if (one.ref.kind != Ref::Kind::Member) focus(item);
     add_item_actions(*menu, one);
   }
   for (const auto& [gesture, label] :

@@ -11,9 +11,12 @@ namespace orrery::gui {
 RefreshCoalescer::RefreshCoalescer(QWidget* widget, const Session* session,
                                    std::initializer_list<void (Session::*)()> changes,
                                    std::function<void()> refresh)
-    : QObject(widget), widget_(widget), refresh_(std::move(refresh)) {
+    : QObject(widget), widget_(widget), session_(session), refresh_(std::move(refresh)) {
   widget->installEventFilter(this);
   for (const auto change : changes) connect(session, change, this, &RefreshCoalescer::mark);
+  connect(session, &Session::rested, this, [this] {
+    if (due_) mark();
+  });
 }
 
 void RefreshCoalescer::mark() {
@@ -31,8 +34,8 @@ bool RefreshCoalescer::eventFilter(QObject* watched, QEvent* event) {
 
 void RefreshCoalescer::run() {
   posted_ = false;
-  if (!due_) return;
-  due_ = false;
+  if (!due_ || session_->is_changing_run()) return;
+  due_ = session_->is_busy();  // some widgets refresh only in part then
   refresh_();
 }
 

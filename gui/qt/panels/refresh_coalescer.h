@@ -1,5 +1,6 @@
 // RefreshCoalescer refreshes a widget at most once per event loop iteration, and only while it is visible. Signals
-// and palette or font changes only mark it dirty, and a hidden panel refreshes when it is shown.
+// and palette or font changes only mark it dirty, and a hidden panel refreshes when it is shown. During a long
+// command, the widget keeps showing the moment before it.
 #pragma once
 
 #include <functional>
@@ -29,6 +30,7 @@ class RefreshCoalescer : public QObject {
   void run();
 
   QWidget* widget_;
+  const Session* session_;
   std::function<void()> refresh_;
   bool due_ = true;
   bool posted_ = false;

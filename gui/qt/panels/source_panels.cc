@@ -11,19 +11,15 @@ SourcePanels::SourcePanels(Session* session, const Theme* theme, QObject* parent
   connect(&playback_, &QTimer::timeout, this, [this] { apply("counterexample", "tick"); });
   // Setting a breakpoint changes no world, so only the console signals it.
   connect(session_, &Session::console_changed, this, &SourcePanels::redraw);
-  connect(session_, &Session::rested, this, &SourcePanels::redraw);
 }
 
 PicturePanel* SourcePanels::make_panel(const char* name, QWidget* parent) {
-  // A repaint during a long command keeps the old picture, because tracing would slow the command down.
-  const auto draw = [this, name, last = Picture()](const Session& shown,
-                                                   const Scene& scene) mutable {
-    if (shown.is_busy()) return last;
-    last = workspace_.draw(name, shown.interpreter(), shown.runs(), scene);
+  const auto draw = [this, name](const Session& shown, const Scene& scene) {
+    Picture out = workspace_.draw(name, shown.interpreter(), shown.runs(), scene);
     if (name == std::string_view("source") && workspace_.is_counting()) {
       QTimer::singleShot(0, this, &SourcePanels::redraw);
     }
-    return last;
+    return out;
   };
   auto* panel = new PicturePanel(session_, theme_, draw, parent);
   panel->set_fits();

@@ -73,8 +73,13 @@ bool Session::take(const scene::Choice& choice) {
     if (!choice.look.empty()) Q_EMIT panel_focus_requested(q(choice.look));
     return !choice.look.empty();
   }
-  if (!choice.is_draft) return execute(q(choice.command));
-  Q_EMIT drafted(q(choice.command));
+  const QString line = q(choice.command);
+  if (choice.is_draft) {
+    Q_EMIT drafted(line);
+    return true;
+  }
+  if (!input_.is_holding()) return execute(line);
+  input_.submit(line, [this, line] { execute(line); });
   return true;
 }
 
@@ -126,7 +131,6 @@ void Session::defer(std::function<void()> task) {
 
 void Session::report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) {
   if (!look_up_ || since_look_.elapsed() < kBlockedMillis) return;
-  index_new_steps();
   look_up_();
   since_look_.restart();
 }

@@ -13,6 +13,7 @@
 #include <QStringList>
 
 #include "gui/qt/paint/theme.h"
+#include "gui/qt/session/input_queue.h"
 #include "gui/qt/session/open_lab.h"
 #include "gui/qt/session/world_server.h"
 #include "gui/scene/actions/context_actions.h"
@@ -74,6 +75,7 @@ class Session : public QObject, public Controller {
   // NOLINTEND(bugprone-derived-method-shadowing-base-method)
 
   // -- Only in the Qt application
+  InputQueue& input() { return input_; }
   // Carries out an entry of a context menu.
   bool take(const scene::Choice& choice);
   // `look_up` is called every few dozen milliseconds during long work, so that the window can process events.
@@ -101,8 +103,10 @@ class Session : public QObject, public Controller {
   void runs_changed();
   // A step let time pass, and nothing more will happen without input.
   void idled();
-  // Long work has ended.
+  // A command or other long work has ended. Its results follow, so a receiver may only schedule its reaction.
   void rested();
+  // Other input waits in input().
+  void input_changed();
   // The user should get to edit this command before it runs.
   void drafted(const QString& line);
   // The named panel should show the selection.
@@ -126,6 +130,7 @@ class Session : public QObject, public Controller {
   void stop_listening(script::Interpreter& run) override { server_.close(run); }
 
   WorldServer server_{nullptr};
+  InputQueue input_{this};
   std::vector<ConsoleLine> console_;
   QStringList typed_;
   std::function<void()> look_up_;

@@ -3,6 +3,7 @@
 #include <QMenu>
 
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/shell/tool_bar.h"
@@ -16,20 +17,27 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      sentence_(new ElidedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      sentence_(new WrappedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      moment_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       source_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
-      reason_(new ElidedLabel(theme, Face::Label, Color::Muted, this)),
+      reason_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       minor_steps_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       why_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Why?"), this)) {
   sentence_->setAccessibleName(phrase("last step"));
-  source_->set_compact(true);
-  auto* row = new_row(this, 12, {18, 3, 12, 4});
-  add_all(row, {sentence_, source_});
-  // The reason gets only the room that the sentence leaves.
-  reason_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-  row->addWidget(reason_, 1);
-  add_all(row, {minor_steps_, why_});
-  minor_steps_->set_compact(true);
+  // Both lines fit beside the buttons, so the panels move only for a sentence that wraps.
+  auto* row = new_row(this, 12, {18, 0, 12, 1});
+  auto* lines = new_column(nullptr);
+  add_all(lines, {sentence_, reason_});
+  row->addLayout(lines, 1);
+  auto* buttons = new_row(nullptr, 8, {0, 3, 0, 3});
+  add_all(buttons, {moment_, source_, minor_steps_, why_});
+  row->addLayout(buttons);
+  for (Label* line : {sentence_, reason_}) line->setMinimumWidth(1);
+  for (Button* link : {moment_, source_, minor_steps_}) link->set_compact(true);
+  moment_->setToolTip(phrase("The panels show a later step. Go back to this one."));
+  connect(moment_, &QAbstractButton::clicked, this,
+          [this] { session_->jump(session_->cursor_narration().position); });
+  on_events(this, {QEvent::Resize}, [this] { fit(); });
   connect(minor_steps_, &QAbstractButton::clicked, this, &Headline::show_minor_steps);
   connect(source_, &QAbstractButton::clicked, this, &Headline::source_requested);
   connect(why_, &QAbstractButton::clicked, this, &Headline::why_requested);
@@ -50,16 +58,25 @@ void Headline::refresh() {
   const std::size_t minor = is_by_phase ? 0 : session_->cursor_narration().smaller;
   reason_->setText(is_by_phase ? QString() : q(sentence.why));
   reason_->setToolTip(sentence_->toolTip());
-  minor_steps_->setVisible(minor > 0);
-  minor_steps_->set_label(Icon::None, minor == 1 ? phrase("after 1 minor step")
-                                                 : phrase("after %1 minor steps").arg(minor));
+  const QString count =
+      minor == 1 ? phrase("after 1 minor step") : phrase("after %1 minor steps").arg(minor);
+  minor_steps_->set_label(Icon::None, minor == 0 ? QString() : count);
+  moment_->set_label(Icon::None, q(session_->headline_moment()));
+  moment_->setVisible(!moment_->text().isEmpty());
+  fit();
   if (is_new && isVisible()) announce(sentence_);
 
-  if (session_->is_busy()) return;
   const scene::SourceLink link = session_->headline_source();
   source_->setVisible(!link.text.empty());
   source_->set_label(Icon::None, q(link.text));
   source_->setToolTip(q(link.tooltip));
+}
+
+// In a narrow window, the sentence needs all the room. Its tooltip has the reason.
+void Headline::fit() {
+  const bool is_wide = width() >= whole(*theme_, 760);
+  reason_->setVisible(is_wide && !reason_->text().isEmpty());
+  minor_steps_->setVisible(is_wide && !minor_steps_->text().isEmpty());
 }
 
 void Headline::show_minor_steps() {

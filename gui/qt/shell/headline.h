@@ -1,5 +1,6 @@
 // The Headline says what the last step or command did and why it matters. It links to the code that did the work and
-// to the minor steps before it, and offers "Why?".
+// to the minor steps before it, and offers "Why?". If it reports an earlier step than the panels show, it says which.
+// Long sentences wrap.
 #pragma once
 
 #include <QWidget>
@@ -19,6 +20,7 @@ class Headline : public QWidget {
   QString sentence() const { return sentence_->text(); }
   QString reason() const { return reason_->text(); }
   Button* minor_steps() { return minor_steps_; }
+  Button* moment() { return moment_; }
   Button* source() { return source_; }
   Button* why() { return why_; }
 
@@ -31,14 +33,16 @@ class Headline : public QWidget {
 
  private:
   void refresh();
+  void fit();
   void show_minor_steps();
 
   Session* session_;
   const Theme* theme_;
   narration::Tone tone_ = narration::Tone::Neutral;
-  ElidedLabel* sentence_;
+  Label* sentence_;
+  Button* moment_;
   Button* source_;
-  ElidedLabel* reason_;
+  Label* reason_;
   Button* minor_steps_;
   Button* why_;
 };

@@ -188,10 +188,13 @@ void WindowShell::write_headers() {
                .opens_menu = true});
   }
   const auto invariants = summarize_invariants(session_->checks());
+  const bool has_unchecked =
+      std::ranges::count(session_->checks(), CheckStatus::State::Unknown, &CheckStatus::state) > 0;
   dock_area_->set_link(
       u"next-steps"_s,
       {.text = q(invariants.text),
-       .short_text = invariants.is_violated ? q(invariants.brief) : phrase("Invariants"),
+       .short_text =
+           invariants.is_violated || has_unchecked ? q(invariants.brief) : phrase("Invariants"),
        .color = invariants.is_violated ? Color::Bad : Color::Accent});
   dock_area_->set_subtitle(u"checks"_s, q(invariants.text));
 }

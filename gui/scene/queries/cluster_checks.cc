@@ -118,8 +118,11 @@ std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint3
   if (member == 0 || !world.member(member).up()) return std::nullopt;
   const server::VolatileState& memory = world.member(member).running();
   if (memory.store.index().size() > kHashedKeys) return std::nullopt;
+  // The index has no values. Another branch or run may have written others to the same keys at the same revisions.
+  const backend::Rows& batch =
+      memory.backend.batch()[static_cast<std::size_t>(backend::Bucket::Key)];
   const Key key{.member = member,
-                .applied = memory.applied.value(),
+                .records = mix(digest_of(memory.backend.committed())) + digest_of(batch),
                 .revision = memory.store.current_revision(),
                 .compacted = memory.store.compact_revision(),
                 .index = digest_of(memory.store.index())};

@@ -1,5 +1,5 @@
 // Evaluates the cluster-wide invariants in one world, for the status lights of the Checks panel. Key hashes are
-// cached per member and applied index, and are skipped for stores so large that hashing would cause a visible delay.
+// cached by the contents of the store, and are skipped for stores so large that hashing would cause a visible delay.
 #pragma once
 
 #include <map>
@@ -34,7 +34,7 @@ class HashCache {
  private:
   struct Key {
     std::uint32_t member = 0;
-    std::uint64_t applied = 0;
+    Digest records = 0;
     std::int64_t revision = 0;
     std::int64_t compacted = 0;
     Digest index = 0;

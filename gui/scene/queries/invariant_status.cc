@@ -15,9 +15,7 @@ namespace {
 
 using State = CheckStatus::State;
 
-// Checking more steps would be a noticeable delay, so that waits for `show violations`.
-constexpr std::size_t kLookedAtAtOnce = 3'000;  // steps
-constexpr std::int64_t kSmallHistory = 1'000;   // revisions
+constexpr std::int64_t kSmallHistory = 1'000;  // revisions
 constexpr std::size_t kSmallCalls = 1'000;
 
 bool is_small(const sim::World& world) {
@@ -108,9 +106,8 @@ CheckStatus status_of(const ListedInvariant& invariant, const script::Report& re
   update_status(out, gather_invariant(report, invariant.name), invariant.repairable);
   if (out.state == State::Holds && invariant.at_rest && !report.settled) {
     out.state = State::Unknown;
-    out.sentence =
-        "checked only when the cluster is idle, all members are up and there are at most 1,000 "
-        "revisions";
+    out.sentence = is_small(world) ? "checked when all members are up and idle"
+                                   : "checked on request in a run this large";
     out.check_command = "show violations";
   }
   if (out.invariant == "AcknowledgedWriteSurvives") check_kept(out, world);
@@ -122,8 +119,10 @@ bool has_status_indicator(std::string_view invariant) {
          std::ranges::find(kCheckedElsewhere, invariant) != kCheckedElsewhere.end();
 }
 
-std::string unchecked_steps_text(std::size_t steps) {
-  return text("not checked for the last {} steps; click, or run `show violations`", steps);
+void mark_unchecked(CheckStatus& status) {
+  status.state = State::Unknown;
+  status.sentence = "not checked yet";
+  status.check_command = "show violations";
 }
 
 // Invariants that are rarely violated are listed only when they are.
@@ -151,18 +150,14 @@ CheckStatus unlit(std::string_view invariant) {
 }
 
 std::vector<CheckStatus> invariant_lights(const std::optional<script::Report>& report,
-                                          std::size_t unseen, const sim::World& world) {
+                                          const sim::World& world) {
   std::vector<CheckStatus> out;
   for (const ListedInvariant& invariant : kLit) {
     if (report) {
       out.push_back(status_of(invariant, *report, world));
       continue;
     }
-    CheckStatus status = status_named(invariant.name);
-    status.state = State::Unknown;
-    status.sentence = unchecked_steps_text(unseen);
-    status.check_command = "show violations";
-    out.push_back(std::move(status));
+    mark_unchecked(out.emplace_back(status_named(invariant.name)));
   }
   if (report) add_others(*report, out);
   return out;
@@ -190,7 +185,7 @@ InvariantSummary summarize_invariants(const std::vector<CheckStatus>& lights) {
   }
   if (unknown == 0) return {text("Invariants: all {} hold", holding), "Invariants hold"};
   return {text("Invariants: {} hold, {} not checked yet", holding, unknown),
-          text("{} invariants hold", holding)};
+          text("{} unchecked", unknown)};
 }
 
 std::vector<CheckStatus> lights_of(script::Interpreter& run, HashCache& hashes) {
@@ -198,21 +193,20 @@ std::vector<CheckStatus> lights_of(script::Interpreter& run, HashCache& hashes) 
   std::vector<CheckStatus> out = check_lights(world, hashes);
   const bool has_program = !world.config().program.empty();
   if (has_program) adapt_to_program(out, world);
-  const std::size_t unseen = run.steps_to_look_at();
   std::optional<script::Report> report;
-  if (unseen <= kLookedAtAtOnce) report = run.report(is_small(world));
+  if (run.steps_to_look_at() <= kStepsCheckedAtOnce) report = run.report(is_small(world));
   if (report) add_earlier_violations(out, *report);
   // Without the report, nothing at all is known about external nodes.
   for (CheckStatus& status : out) {
-    if (report || !has_program || status.state != State::Holds) continue;
-    status.state = State::Unknown;
-    status.sentence = unchecked_steps_text(unseen);
-    status.check_command = "show violations";
+    if (!report && has_program && status.state == State::Holds) mark_unchecked(status);
   }
-  std::ranges::move(invariant_lights(report, unseen, world), std::back_inserter(out));
+  std::ranges::move(invariant_lights(report, world), std::back_inserter(out));
   if (has_program) add_recorded_failure(out, run.timeline());
-  for (const script::WatchedInvariant& invariant : run.invariants())
+  for (script::WatchedInvariant invariant : run.invariants()) {
+    // A violation after the cursor has not happened yet.
+    if (invariant.broken_at > run.timeline().position()) invariant.broken_at.reset();
     out.push_back(invariant_status(invariant));
+  }
   return out;
 }
 

@@ -12,20 +12,24 @@
 
 namespace orrery::scene {
 
+// lights_of() leaves a longer backlog unchecked, because checking it would be a noticeable delay.
+inline constexpr std::size_t kStepsCheckedAtOnce = 3'000;
+
 // A light with the invariant's description and no status yet.
 // requires: the invariant is in base/invariant_catalog.h
 CheckStatus unlit(std::string_view invariant);
 
-// `report` is empty if too many steps remain to be checked, and their number is shown instead.
+// `report` is empty if too many steps remain to be checked.
 std::vector<CheckStatus> invariant_lights(const std::optional<script::Report>& report,
-                                          std::size_t unseen, const sim::World& world);
+                                          const sim::World& world);
 
 // check_lights() sees only the current state of Orrery's own members. A violation at an earlier step, or by an
 // external node, is known only to the report; this function marks it in `lights`.
 void add_earlier_violations(std::vector<CheckStatus>& lights, const script::Report& report);
 
 // One line for a panel's header, and a shorter form of it: "Invariants: 15 hold, 4 not checked yet".
-// It says that all hold only if every invariant was checked and none was ever violated.
+// It says that all hold only if every invariant was checked and none was ever violated. Both forms count the
+// unchecked ones.
 struct InvariantSummary {
   std::string text;
   std::string brief;

@@ -13,11 +13,13 @@
 namespace orrery::scene {
 namespace {
 
-// "auth revision: 8 on n1, n2; 9 on n3; 8 in the request"
-std::string auth_revisions_text(const AuthSubject& subject) {
+// "auth revision: 8 on n1, n2; 9 on n3; 8 in request r6". The members' are those at the cursor, as in the banner,
+// even if they checked the request at older ones.
+std::string auth_revisions_text(const Scene& scene, const AuthSubject& subject) {
   std::map<std::uint64_t, std::vector<std::string>> members;
-  for (const MemberAuth& one : subject.members) {
-    if (one.is_up) members[one.revision].push_back(text("n{}", one.member));
+  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
+    if (const auto* state = scene.running(no))
+      members[state->auth.revision()].push_back(text("n{}", no));
   }
   std::vector<std::string> parts;
   parts.reserve(members.size() + 1);
@@ -170,7 +172,7 @@ Picture draw_auth_store(RequestFacts& facts, const Scene& scene, std::uint32_t m
     canvas.empty_state(area, "No user or role matches.", "Type part of a name.");
   }
   draw_user_links(canvas, store, subject, draw_auth_footer(canvas, scene, hidden));
-  return canvas.finish(auth_revisions_text(subject));
+  return canvas.finish(auth_revisions_text(scene, subject));
 }
 
 }  // namespace

@@ -79,8 +79,10 @@ class TracePainter {
       line.translate(0, px(16));
     }
     const std::size_t hidden = trace_.spans.size() - (window.end - window.first);
-    return canvas_.finish(text("{}{}; click a bar to go to its step",
+    const bool is_older = request_.no < latest_request(facts_, scene_);
+    return canvas_.finish(text("{}{}{}; click a bar to go to its step",
                                trace::request_name(request_.no),
+                               is_older ? ", an older request" : "",
                                hidden == 0 ? "" : text(", {} more spans", with_commas(hidden))));
   }
 

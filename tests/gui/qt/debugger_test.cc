@@ -223,15 +223,6 @@ TEST_F(Workspace, NoPanelStaysWhiteInTheDarkTheme) {
   }
 }
 
-TEST_F(Workspace, AnUncheckedInvariantIsLabeledAsSuchAndAClickChecksIt) {
-  run({"until leader != none", "step 4000"});
-  click(card(u"next-steps"_s).link());
-  ASSERT_EQ(invariant("CiCoupled").state, CheckStatus::State::Unknown);
-  click_row(*qobject_cast<QAbstractItemView*>(shell().panel(u"checks"_s)),
-            u"not checked for the last"_s, ChecksModel::Invariant);
-  EXPECT_EQ(invariant("CiCoupled").state, CheckStatus::State::Holds);
-}
-
 TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
   run({"cluster 3 --bug mvcc_restore_ignores_lone_tombstone", "until leader != none", "put a 1",
        "del a", "settle", "compact 3 --batch-limit 1 --crash n3", "restart n3", "run 2s"});

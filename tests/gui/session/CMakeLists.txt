@@ -1,7 +1,7 @@
 # The controller that both front ends share, tested without either.
 orrery_test(controller
   SOURCES lab_points_test.cc notable_steps_test.cc open_runs_test.cc random_actions_test.cc saving_test.cc
-          explainer_test.cc headline_test.cc
+          explainer_test.cc headline_test.cc one_moment_test.cc
   USES session)
 
 if(ORRERY_BENCH)

@@ -1,0 +1,178 @@
+// Tests that all that the controller shows is about one step of one run, and that unchecked invariants catch up.
+#include <algorithm>
+
+#include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/source/source_workspace.h"
+#include "gui/session/explainer.h"
+#include "tests/gui/session/headless_controller.h"
+
+namespace orrery::gui {
+namespace {
+
+void finish_background_work(HeadlessController& on) {
+  while (on.run_deferred() || on.has_pending_checks() || on.explainer().has_work()) {
+    on.advance_checks();
+    on.explainer().advance();
+  }
+}
+
+TEST(OneMoment, TheHeadlineItsLinkAndWhyStayOnOneStepWhenTheGranularityChanges) {
+  using enum scene::StepGranularity;
+  HeadlessController on;
+  on.explore();
+  on.explainer().open();
+  for (const char* lines :
+       {"crash n1|repeat 3 put a %|restart n1|run 1s", "back 7", "step 1500", "jump 300"}) {
+    on.type(lines);
+    for (const auto detail : {Engineer, Student, Storage}) {
+      SCOPED_TRACE(lines);
+      on.set_detail(detail);
+      finish_background_work(on);
+      const std::size_t step = on.cursor_narration().position;
+      EXPECT_EQ(on.headline_source_step(), step);
+      EXPECT_EQ(on.explainer().model().answer.question.position, step);
+      EXPECT_EQ(on.headline_moment().empty(), step == on.position());
+    }
+  }
+}
+
+TEST(OneMoment, ABreakpointOnAMinorStepIsWhatTheHeadlineReports) {
+  HeadlessController on;
+  on.explore();
+  on.set_detail(scene::StepGranularity::Student);
+  on.type("break message MsgHeartbeatResp|continue within 1s");
+  EXPECT_EQ(on.cursor_narration().position, on.position());
+  EXPECT_NE(on.cursor_narration().telling.sentence.text, "");
+}
+
+TEST(OneMoment, ASelectedRequestSurvivesTimeTravelButNotANewRequestOrAnotherBranch) {
+  HeadlessController on;
+  on.explore();
+  const scene::Ref request{.kind = scene::Ref::Kind::Request, .text = "r2"};
+  on.select(request);
+  on.type("back 200|forward 200|run 100ms");
+  EXPECT_EQ(on.selected(), request);
+  for (const char* lines : {"put a 1", "back 9|crash n1", "switch main"}) {
+    on.select(request);
+    on.type(lines);
+    EXPECT_EQ(on.selected(), scene::Ref()) << lines;
+  }
+}
+
+TEST(OneMoment, AUserInvariantHoldsBeforeTheStepThatViolatesIt) {
+  HeadlessController on;
+  on.type("step 20|always alive: n2.status == up");
+  on.execute("crash n2");
+  ASSERT_EQ(on.checks().back().state, scene::CheckStatus::State::Broken);
+  on.type("back");
+  EXPECT_EQ(on.checks().back().state, scene::CheckStatus::State::Holds);
+}
+
+TEST(NothingOutlivesItsRun, AHashIsNotReusedForOtherValuesAtTheSameRevision) {
+  for (const char* restart : {"cluster 3|until leader != none|settle", "jump start"}) {
+    HeadlessController on;
+    on.type("until leader != none|settle|mark start|put a 1|settle");
+    const std::string first = on.hash_badge(1);
+    on.type(restart);
+    on.type("put a 2|settle");
+    EXPECT_NE(on.hash_badge(1), first) << restart;
+    EXPECT_EQ(scene::summarize_invariants(on.checks()).brief, "Invariants hold") << restart;
+  }
+}
+
+TEST(NothingOutlivesItsRun, AScriptOpensOnItsOwnClusterAndANewClusterDoesNotTakeItsTitle) {
+  HeadlessController on;
+  ASSERT_TRUE(on.open({on.write("five.crank", "# Five\ncluster 5\nstep 9\n")}));
+  EXPECT_THAT(on.cursor_narration().telling.sentence.text, ::testing::StartsWith("5 members"));
+  const RunId script = on.current_run().id;
+
+  on.type("cluster 1");
+  EXPECT_EQ(on.current_run().name, "Untitled");
+  EXPECT_FALSE(on.lab().is_open() || on.interpreter().in_lab());
+
+  ASSERT_TRUE(on.switch_run(script));
+  on.lab_player().continue_lab();
+  EXPECT_EQ(on.world().member_count(), 5U);
+  EXPECT_EQ(on.position(), 9U);
+}
+
+TEST(NothingOutlivesItsRun, APinnedBaseEndsWithItsPartOfTheLab) {
+  HeadlessController on;
+  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader));
+  while (!on.lab().task) ASSERT_TRUE(on.lab_player().continue_lab());
+  on.type("put x 1");
+  on.pin_base();
+  on.lab_player().begin_part(1);
+  EXPECT_FALSE(on.has_pinned_base());
+}
+
+TEST(HitCounts, AreSavedWithTheRunButAreNoEdit) {
+  HeadlessController on;
+  on.explore();
+  on.type("break hit 3 message MsgHeartbeat|continue within 1s|save " + on.path("a.orrery"));
+  HeadlessController other;
+  ASSERT_TRUE(other.open({on.path("a.orrery")}));
+  EXPECT_EQ(other.breakpoints().at(0).hits, 3U);
+  other.type("reverse-continue");
+  EXPECT_EQ(other.breakpoints().at(0).hits, 4U);
+  EXPECT_FALSE(other.has_unsaved());
+}
+
+TEST(PendingChecks, CatchUpInBoundedSlicesAcrossTimeTravelAndFindWhatOnePassFinds) {
+  HeadlessController on;
+  on.type(
+      "cluster 3 --bug mvcc_restore_ignores_lone_tombstone|until leader != none|put a 1|del a|"
+      "settle|compact 3 --batch-limit 1 --crash n3|restart n3|step 5000");
+  EXPECT_EQ(scene::summarize_invariants(on.checks()).brief, "11 unchecked");
+  EXPECT_THAT(on.pending_checks_text(), ::testing::StartsWith("Checking invariants: 5,"));
+  on.advance_checks(100);
+  EXPECT_EQ(on.interpreter().steps_to_look_at(), on.position() - 100);
+  on.type("back 500|crash n1");
+  script::Interpreter at_once(on.timeline());
+  at_once.report(false);
+  scene::HashCache hashes;
+
+  finish_background_work(on);
+
+  EXPECT_EQ(on.pending_checks_text(), "");
+  EXPECT_TRUE(scene::summarize_invariants(on.checks()).is_violated);
+  EXPECT_TRUE(on.checks() == scene::lights_of(at_once, hashes));
+}
+
+class StoppingController : public HeadlessController {
+ public:
+  std::size_t polls = 0;
+  std::size_t stops_at = SIZE_MAX;
+
+ private:
+  void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {
+    if (++polls == stops_at) stop();
+  }
+};
+
+TEST(WhatIfReplay, PollsTheFrontEndThroughoutAndCanBeStoppedAtAnyPoint) {
+  StoppingController on;
+  on.explore();
+  on.type("partition n3");
+  const std::string what_if = text("why without {}", on.position());
+  on.execute("put a 1 --endpoints=n3");
+  on.explainer().open();
+  finish_background_work(on);
+  on.polls = 0;
+  on.explainer().apply(what_if);
+  ASSERT_FALSE(on.explainer().featured_panels().empty());
+  const std::size_t all = on.polls;
+  ASSERT_GT(all, on.position() / 100);
+  on.explainer().stop_featuring();
+
+  for (const std::size_t poll : {std::size_t{1}, all / 3, all / 2, all * 3 / 4}) {
+    on.polls = 0;
+    on.stops_at = poll;
+    on.explainer().apply(what_if);
+    EXPECT_TRUE(on.explainer().featured_panels().empty()) << poll;
+    EXPECT_LE(on.polls, poll + 1);
+  }
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -200,8 +200,8 @@ std::string read_page(const std::string& folder, const Variation& variation,
 }
 
 bool is_declaration(const script::CommandBody& body) {
-  return is_command(body, {"limit", "vary", "focus", "hint", "points", "forbid", "wrong", "layout",
-                           "reading", "faulty-line"});
+  return is_command(body, {"limit", "vary", "focus", "hint", "points", "forbid", "right", "wrong",
+                           "layout", "reading", "faulty-line"});
 }
 
 }  // namespace orrery::course

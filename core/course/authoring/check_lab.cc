@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/authoring/mistake_checks.h"
+#include "course/authoring/outcome_checks.h"
 #include "course/authoring/text_checks.h"
 #include "course/faulty_line.h"
 #include "course/grade.h"
@@ -34,7 +35,7 @@ std::string answer_to(const script::Ask& ask, bool is_right) {
   return std::to_string(is_right ? ask.right : other);
 }
 
-std::vector<std::string> commands_in_mistake(std::string_view line) {
+std::vector<std::string> commands_in_attempt(std::string_view line) {
   constexpr std::string_view kSeparator = " ; ";
   std::vector<std::string> out;
   for (auto at = line.find(kSeparator); at != std::string_view::npos; at = line.find(kSeparator)) {
@@ -76,6 +77,7 @@ class Checker {
       const auto way = solve(part);
       if (!way) return fail(way.error());
       attempts.push_back(attempts_at(course_.parts()[part], *way));
+      check_outcomes(attempts.back(), *way);
     }
     if (const auto graded = grade_attempts(starts_, attempts); !graded) return graded;
     for (std::size_t part = 0; part < report_.parts; ++part) {
@@ -160,21 +162,40 @@ class Checker {
       }
     }
     for (std::size_t i = part.first; i < part.behind; ++i) {
-      const script::Arguments* incorrect = script::arguments_of(commands_[i]->body, "wrong");
-      if (incorrect != nullptr) out.push_back(incorrect_attempt(*incorrect, way));
+      if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "wrong"))
+        out.push_back(written_attempt(TestAttempt::Kind::Incorrect, *line, way));
+      if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "right"))
+        out.push_back(written_attempt(TestAttempt::Kind::Alternative, *line, way));
     }
     if (is_as_written()) std::ranges::move(omissions(way), std::back_inserter(out));
     return out;
   }
 
-  TestAttempt incorrect_attempt(const script::Arguments& incorrect, const Way& way) {
-    TestAttempt out{TestAttempt::Kind::Incorrect, incorrect.place(), {}};
-    for (const std::string& line :
-         commands_in_mistake(course_.as_at_start(incorrect.text("TEXT")))) {
+  // requires: the course is at the student's turn in the part of these attempts
+  void check_outcomes(const std::vector<TestAttempt>& attempts, const Way& way) {
+    const std::size_t number = course_.part() + 1;
+    bool has_second_solution = false;
+    for (const TestAttempt& one : attempts) {
+      const std::string finding = unexpected_outcome(course_, one);
+      if (!finding.empty()) mistake(one.place, text("part {}: {}", number, finding));
+      if (one.kind == TestAttempt::Kind::Alternative && differs_from(way, one))
+        has_second_solution = true;
+    }
+    const Part& part = course_.parts()[course_.part()];
+    if (has_second_solution || (part.goals.empty() && part.trials.empty())) return;
+    const std::string note = text(
+        "part {}: no second solution was tried; add a `right` line with other commands", number);
+    report_.notes.push_back(script::fail_at(place_of(part), note).value().detail);
+  }
+
+  TestAttempt written_attempt(TestAttempt::Kind kind, const script::Arguments& written,
+                              const Way& way) {
+    TestAttempt out{kind, written.place(), {}};
+    for (const std::string& line : commands_in_attempt(course_.as_at_start(written.text("TEXT")))) {
       const auto command = script::parse_command_text("", line);
       if (command) out.lines.push_back(line);
       if (!command)
-        mistake(incorrect.place(), text("`{}` is not a command: {}", line, command.error().detail));
+        mistake(written.place(), text("`{}` is not a command: {}", line, command.error().detail));
     }
     // An attempt that gives its own answers is wrong because of them.
     const auto is_answer = [](const std::string& line) { return first_word(line) == "answer"; };

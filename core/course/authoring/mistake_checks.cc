@@ -29,6 +29,20 @@ std::vector<std::string> solution_without(const Way& way, const script::Command*
   return out;
 }
 
+std::vector<std::string> decisive_lines(const std::vector<std::string>& lines) {
+  std::vector<std::string> out;
+  for (std::string_view line : lines) {
+    constexpr std::string_view kQuietly = "quietly ";
+    if (line.starts_with(kQuietly)) line.remove_prefix(kQuietly.size());
+    if (is_one_of(first_word(line),
+                  {"answer", "expect", "print", "show", "step", "run", "settle", "until"}))
+      continue;
+    const auto command = script::parse_command_text("", std::string(line));
+    if (command) out.push_back(script::to_text(command->body));
+  }
+  return out;
+}
+
 std::vector<std::string> followed_by(std::vector<std::string> lines, const std::string& line) {
   lines.push_back(line);
   return lines;
@@ -112,6 +126,10 @@ std::vector<TestAttempt> omissions(const Way& way) {
   return out;
 }
 
+bool differs_from(const Way& way, const TestAttempt& attempt) {
+  return decisive_lines(attempt.lines) != decisive_lines(solution_without(way, nullptr));
+}
+
 // Each round is one record with one attempt for every part.
 Result<void> grade_attempts(const TaskStarts& starts,
                             std::vector<std::vector<TestAttempt>>& attempts) {
@@ -150,6 +168,7 @@ std::string finding_of(const TestAttempt& attempt) {
   switch (attempt.kind) {
     case Solution: return why.empty() ? "" : "the reference solution loses a point: " + why;
     case Hint: return why.empty() ? "" : "the commands in the last hint lose a point: " + why;
+    case Alternative: return why.empty() ? "" : "this right attempt loses a point: " + why;
     case Idle:
       return got.points == 0 ? "" : "a student who answers wrongly and takes one step " + score;
     case Waiting:

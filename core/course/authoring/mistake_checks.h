@@ -23,13 +23,14 @@ struct Way {
 
 struct TestAttempt {
   enum class Kind : std::uint8_t {
-    Solution,   // must get all points
-    Hint,       // the commands of the last hint; must get all points
-    Idle,       // wrong answers and one step; must get none
-    Waiting,    // wrong answers and `settle`; must get none
-    Stepping,   // right answers and many steps; must lose points
-    Incorrect,  // right answers and a `wrong` line; must lose points
-    Omission,   // the solution without one line; should lose points
+    Solution,     // must get all points
+    Hint,         // the commands of the last hint; must get all points
+    Idle,         // wrong answers and one step; must get none
+    Waiting,      // wrong answers and `settle`; must get none
+    Stepping,     // right answers and many steps; must lose points
+    Incorrect,    // right answers and a `wrong` line; must lose points
+    Omission,     // the solution without one line; should lose points
+    Alternative,  // right answers and a `right` line; must get all points
   };
 
   Kind kind = Kind::Solution;
@@ -43,6 +44,9 @@ std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& 
                                           const script::TextPlace& place);
 // One attempt for each line of the solution that does more than inspect or let time pass.
 std::vector<TestAttempt> omissions(const Way& way);
+
+// Whether the attempt differs from the solution in more than inspecting and letting time pass.
+bool differs_from(const Way& way, const TestAttempt& attempt);
 
 // Grades the attempts, which are listed by part. Errors: those of the lab's script.
 Result<void> grade_attempts(const TaskStarts& starts,

@@ -55,7 +55,8 @@ restart n1
 settle
 goal all m: m.status == up as Every member is up
 goal all m: m.value("hello") == "world1" as Every member has the key
-wrong put hello world1 --via=n2 ; settle
+right restart n1 ; put hello world1 --via=n2 ; run 5s
+wrong put hello world1 --via=n2 ; settle ; expect n1.status == down
 
 # Part 2
 cluster 3 --seed 1 --as v3.6.0
@@ -73,6 +74,7 @@ hold n1->n3 MsgApp
 put hello world1
 settle
 goal leader.exists("hello") and not n3.exists("hello") and settled as Only n3 lacks the key
+right partition n3 ; put hello world1 --via=n1 ; settle
 wrong put hello world1 ; settle
 )";
 

@@ -92,7 +92,7 @@ class TextChecker {
     } else if (const script::Arguments* goal = script::arguments_of(body, "goal")) {
       take_names(script::to_text(goal->expression("CONDITION")));
     } else if (!holds_alternative<script::Say>(body) &&
-               !is_command(body, {"task", "hint", "wrong", "reading", "points"})) {
+               !is_command(body, {"task", "hint", "right", "wrong", "reading", "points"})) {
       const std::string line = script::to_text(body);
       take_names(line);
       if ((line + " ").find("cluster 1 ") != std::string::npos) backed_.insert("n1");

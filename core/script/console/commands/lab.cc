@@ -351,10 +351,17 @@ constexpr std::array kLabCommands{
                .example = "forbid cluster --bug",
                .act = state,
                .check = check_forbidden},
+    CommandRow{.name = "right",
+               .usage = "TEXT",
+               .help =
+                   "lists the commands of another solution to a lab task, which must get all "
+                   "points. Only `orrery lab check` plays them, and tests each `expect` among them",
+               .example = "right crash n1 ; expect leader == none ; run 5s",
+               .act = state},
     CommandRow{.name = "wrong",
                .usage = "TEXT",
                .help = "lists the commands of an attempt at a lab task that must lose points. Only "
-                       "`orrery lab check` plays them",
+                       "`orrery lab check` plays them, and tests each `expect` among them",
                .example = "wrong crash n1 ; run 5s",
                .act = state},
     CommandRow{.name = "layout",

@@ -19,17 +19,38 @@ bool is_command(const std::string& line, std::string_view name) {
   return command && script::arguments_of(command->body, name) != nullptr;
 }
 
-// Returns no answer at the end of input or on an empty line.
-TerminalAnswer read_answer(platform::LineEditor& reader, const script::Ask& ask) {
+// `is_shown` means that the simulation will show the answer, which `reveal` then reports.
+TerminalAnswer ask(const script::Ask& question, bool is_shown, const course::OutputFormat& style,
+                   platform::LineEditor* reader) {
+  out(course::question_text(question, style));
+  TerminalAnswer input;
+  if (reader != nullptr) {
+    if (reader->is_interactive()) input = prompt_for_answer(*reader, question);
+  } else if (platform::is_terminal(platform::StandardStream::In) &&
+             platform::is_terminal(platform::StandardStream::Out)) {
+    platform::LineEditor own("", {});
+    input = prompt_for_answer(own, question);
+  }
+  if (!is_shown && !input.quits) out(course::answer_text(question, input.answer, style));
+  return input;
+}
+
+}  // namespace
+
+TerminalAnswer prompt_for_answer(platform::LineEditor& reader, const script::Ask& ask,
+                                 const ReadOnlyCommands& commands) {
   const std::string prompt =
-      ask.query.empty()
-          ? text("  your choice (1-{}, or Enter to see the answer): ", ask.choices.size())
-          : "  your answer (or Enter to see the correct answer): ";
+      ask.query.empty() ? text("  your choice (1-{}, or Enter to skip it): ", ask.choices.size())
+                        : "  your answer (or Enter to skip it): ";
   while (const auto line = reader.read_line(prompt)) {
     const std::size_t begin = line->find_first_not_of(' ');
     if (begin == std::string::npos) return {};
     std::string answer = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
     if (is_command(answer, "quit")) return {.answer = {}, .quits = true};
+    if (const auto output = commands ? commands(answer) : std::nullopt) {
+      out(*output);
+      continue;
+    }
     if (answer.starts_with(kAnswerCommand))
       answer = std::string(trimmed(std::string_view(answer).substr(kAnswerCommand.size())));
     const bool asks_for_help = is_command(answer, "help") || is_command(answer, "hint");
@@ -39,30 +60,13 @@ TerminalAnswer read_answer(platform::LineEditor& reader, const script::Ask& ask)
                                         : form.error().detail;
     why.front() = 'E';
     out(
-        text("  {}. Press Enter to skip the question, or type `quit`; other commands work "
+        text("  {}. Press Enter to skip the question, or type `quit`; {} commands work "
              "after the question.\n",
-             why));
+             why, commands ? "`show`, `print` and `get` work now, and other" : "other"));
   }
-  return {};
+  // The end of the input must not cost the question's points.
+  return {.answer = {}, .quits = true};
 }
-
-// `is_shown` means that the simulation will show the answer, which `reveal` then reports.
-TerminalAnswer ask(const script::Ask& question, bool is_shown, const course::OutputFormat& style,
-                   platform::LineEditor* reader) {
-  out(course::question_text(question, style));
-  TerminalAnswer input;
-  if (reader != nullptr) {
-    if (reader->is_interactive()) input = read_answer(*reader, question);
-  } else if (platform::is_terminal(platform::StandardStream::In) &&
-             platform::is_terminal(platform::StandardStream::Out)) {
-    platform::LineEditor own("", {});
-    input = read_answer(own, question);
-  }
-  if (!is_shown && !input.quits) out(course::answer_text(question, input.answer, style));
-  return input;
-}
-
-}  // namespace
 
 course::OutputFormat terminal_style() {
   return {.colour = platform::wants_colour(platform::StandardStream::Out),

@@ -1,6 +1,7 @@
 // Prints the scenes of a script or lab on the terminal, and asks their questions.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -20,6 +21,13 @@ struct TerminalAnswer {
   std::optional<std::string> answer;
   bool quits = false;
 };
+
+// Returns the output of a line that is a read-only command, and nothing for any other line.
+using ReadOnlyCommands = std::function<std::optional<std::string>(const std::string& line)>;
+
+// Prompts until the user answers, skips the question with an empty line, or quits.
+TerminalAnswer prompt_for_answer(platform::LineEditor& reader, const script::Ask& ask,
+                                 const ReadOnlyCommands& commands = {});
 
 // Prints a scene. In an interactive session a question waits for an answer, which is judged at once if the script
 // knows the result, and otherwise at `reveal`. `reader` is the existing console, or null. `became` is printed between

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "course/open_goal.h"
 #include "course/question_scores.h"
 #include "course/record_integrity.h"
 #include "script/console/show/unmet_goals.h"
-#include "script/language/expression/evaluate.h"
 
 namespace orrery::course {
 
@@ -19,21 +19,6 @@ namespace {
 // Limits the interpreter's progress callbacks while it replays a part. One occurs every 16 steps and in each `repeat`
 // iteration.
 constexpr std::uint64_t kMaxProgressCallbacks = 40'000;
-
-// The last position of the student's run, from this one on, at which all of them held; 0 = never.
-std::size_t last_time(script::Interpreter& run, std::size_t from,
-                      const std::vector<TaskCondition>& conditions) {
-  std::size_t out = 0;
-  sim::World world = run.world_at(from);
-  const auto holds = [&](const TaskCondition& one) {
-    return script::holds(one.expression, script::WorldTerms(world)).value_or(false);
-  };
-  for (std::size_t at = from;; ++at) {
-    if (std::ranges::all_of(conditions, holds)) out = at;
-    if (at == run.timeline().position()) return out;
-    if (!world.perform(run.timeline().action_before(at + 1))) return out;
-  }
-}
 
 // What the task asks for, each condition by itself.
 struct RequiredConditions {
@@ -86,7 +71,7 @@ void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions
       continue;
     }
     if (!counts && out.points > before) --out.points;
-    if (!done) done = last_time(run, same_run ? from : 0, conditions.all);
+    if (!done) done = last_step_meeting(run, same_run ? from : 0, conditions.all);
     const std::string late =
         *done == 0 ? "" : text(" The goal held at step {}, but not afterward.", *done);
     out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", one.goal_text(),
@@ -306,9 +291,8 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
   return out;
 }
 
-Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
+Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
   const std::vector<Attempt>& attempts = record.attempts;
-  const std::string name = courses.default_starts().lab().parts()[part].name;
   const bool keeps_first_answers = courses.default_starts().lab().keeps_first_answers();
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
@@ -322,9 +306,8 @@ Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecor
   if (best && lacks_show_me(record)) {
     refuse_edited("The record was edited: a `show me` was removed from it.", *best);
   }
-  if (best) return as_part(std::move(*best), name);
-  auto nothing = grade_lines(courses.default_starts(), part, {}, false);
-  return nothing ? Result<PartGrade>(as_part(std::move(*nothing), name)) : fail(nothing.error());
+  if (best) return *std::move(best);
+  return grade_lines(courses.default_starts(), part, {}, false);
 }
 
 }  // namespace
@@ -390,7 +373,25 @@ Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record) {
   for (std::size_t part = 0; part < parts; ++part) {
     auto one = grade_part(courses, part, record.part(part));
     if (!one) return fail(one.error());
-    out.parts.push_back(std::move(*one));
+    out.parts.push_back(
+        as_part(std::move(*one), courses.default_starts().lab().parts()[part].name));
+  }
+  return out;
+}
+
+std::vector<std::size_t> parts_worth_retrying(const LabProgress& course, const LabRecord& record) {
+  const LabRecord current = record.of_edition(course.edition());
+  const auto is_winnable = [&](const QuestionGrade& one) {
+    return one.points < one.max_points && !(one.is_answered && course.keeps_first_answers());
+  };
+  Courses courses{TaskStarts(course)};
+  std::vector<std::size_t> out;
+  for (std::size_t part = 0; part < course.parts().size(); ++part) {
+    const auto best = grade_part(courses, part, current.part(part));
+    if (!best) continue;
+    if (best->task.points < best->task.max_points ||
+        std::ranges::any_of(best->questions, is_winnable))
+      out.push_back(part);
   }
   return out;
 }

@@ -53,6 +53,9 @@ Result<Grade> grade(LabProgress course, const LabRecord& record);
 // requires: `record` has only attempts of that edition
 Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record);
 
+// The parts in which another attempt can earn more points. It cannot change a first answer that counts.
+std::vector<std::size_t> parts_worth_retrying(const LabProgress& course, const LabRecord& record);
+
 // The points available for the current part's task at the moment that the student takes control.
 std::size_t task_worth(LabProgress& course);
 

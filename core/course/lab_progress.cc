@@ -99,7 +99,8 @@ bool LabProgress::has_next_scene() const {
 }
 
 bool LabProgress::is_task_next() const {
-  if (way_) return false;
+  // A question below the task needs the room that the passage would have.
+  if (way_ || parts_[part_].asks) return false;
   const auto commands = commands_of(script_.script());
   bool has_task = false;
   for (std::size_t at = stage_.position(); at < parts_[part_].turn; ++at) {
@@ -109,6 +110,14 @@ bool LabProgress::is_task_next() const {
     if (!has_task && !is_check && !is_declaration(body)) return false;
   }
   return has_task;
+}
+
+bool LabProgress::is_answer_shown_before_task() const {
+  const auto commands = commands_of(script_.script());
+  for (std::size_t at = stage_.position(); at < parts_[part_].turn; ++at) {
+    if (is_command(commands[at]->body, {"reveal"})) return true;
+  }
+  return false;
 }
 
 void LabProgress::begin_way(std::size_t until) {

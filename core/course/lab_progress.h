@@ -86,6 +86,8 @@ class LabProgress {
   bool has_next_scene() const;
   // Whether the scenes that are left only state the task, so that a front end need not pause before them.
   bool is_task_next() const;
+  // Whether one of the scenes that are left is a `reveal`.
+  bool is_answer_shown_before_task() const;
   // Makes next_scene() play the part's reference solution, from its start to the command `until`.
   void begin_way(std::size_t until);
 

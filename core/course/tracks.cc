@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 
@@ -100,6 +101,14 @@ bool is_built_in(const Lab& lab) {
   return place_in_course(lab) < kCourse.size();
 }
 
+std::string track_position(const Lab& lab) {
+  if (!is_built_in(lab)) return text("Lab {}", lab.number);
+  const auto row = kCourse.begin() + static_cast<std::ptrdiff_t>(place_in_course(lab));
+  const auto first = std::ranges::find(kCourse, row->track, &CourseRow::track);
+  return text("{} {}", std::ranges::find(kTracks, row->track, &TrackRow::name)->title,
+              row - first + 1);
+}
+
 std::vector<Lab> in_teaching_order(const std::vector<Lab>& labs) {
   std::vector<Lab> out = labs;
   std::ranges::stable_sort(out, {}, place_in_course);
@@ -117,6 +126,16 @@ std::vector<Track> course_map(const std::vector<Lab>& labs) {
     TrackLab one{.lab = lab, .title = topic_of(lab), .needs = {}};
     std::ranges::remove_copy(row.needs, std::back_inserter(one.needs), 0);
     out.back().labs.push_back(std::move(one));
+  }
+  return out;
+}
+
+std::vector<std::string> prerequisites_of(const TrackLab& lab) {
+  std::vector<std::string> out;
+  out.reserve(lab.needs.size());
+  for (const int number : lab.needs) {
+    const std::string_view name = std::ranges::find(kCourse, number, &CourseRow::number)->name;
+    out.push_back(track_position({.folder = {}, .number = number, .name = std::string(name)}));
   }
   return out;
 }

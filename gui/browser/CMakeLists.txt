@@ -7,7 +7,7 @@ add_library(orrery_page_lab STATIC
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${lab}/script_player.cc
   ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/file_session.cc ${lab}/program_gate.cc ${lab}/script_files.cc
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
-  ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc ${lab}/tracks.cc
+  ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
   ${lab}/faq.cc ${catalog}
   ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc)
 target_link_libraries(orrery_page_lab PUBLIC orrery_console orrery_fuzz PRIVATE orrery_warnings)

@@ -28,9 +28,10 @@ struct TaskState {
   State state = State::Open;
   CursorPosition done_at = {};  // where the goal last held; the branch is empty if it never did
   bool is_left = false;         // the student has asked to skip it
-  std::string closing = {};     // the part's closing text, while the goal holds
-  std::size_t worth = 0;        // the points that skipping it costs
-  bool is_kept = false;         // an earlier attempt already earned the points
+  std::string closing =
+      {};                 // the part's closing text if Done, else how to close the task, if known
+  std::size_t worth = 0;  // the points that skipping it costs
+  bool is_kept = false;   // an earlier attempt already earned the points
   std::vector<course::GoalCondition> conditions = {};
   std::string faulty_line = {};  // FILE:LINE, while the goal holds; empty if the part names none
 
@@ -112,6 +113,8 @@ struct LabBookmark {
 
 // Reads the lab's number, its name and the names of its parts from the headings of lab.md.
 LabState parse_lab_headings(std::string title, std::string_view markdown);
+// See course::track_position().
+std::string position_in_track(const OpenLabState& lab);
 // Finds the lab with the next number in the same folder.
 std::optional<LabState> find_next_lab(const OpenLabState& lab);
 // Accepts a folder with lab.md and scenario.crank, a lab's name or number, or a *.crank file.

@@ -3,8 +3,10 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "course/faulty_line.h"
 #include "course/lab_completion.h"
+#include "course/open_goal.h"
 #include "gui/session/controller.h"
 #include "script/console/hidden_rule.h"
 
@@ -16,6 +18,22 @@ std::string joined_lines(const std::vector<std::string>& lines) {
   std::string out;
   for (const std::string& line : lines) out += (out.empty() ? "" : "\n") + line;
   return out;
+}
+
+void explain_open_goal(course::LabProgress& course, const std::string& branch, TaskState& task) {
+  const course::OpenGoal goal =
+      task.done_at.branch.empty() ? course::examine_open_goal(course) : course::OpenGoal();
+  if (goal.held_at != 0) task.done_at = {.branch = branch, .position = goal.held_at};
+  if (task.done_at.branch.empty()) {
+    task.state = TaskState::State::Open;
+    task.closing =
+        goal.is_pending ? "The result is on its way: press Continue in the toolbar." : "";
+    return;
+  }
+  task.state = TaskState::State::Undone;
+  task.closing =
+      text("The goal held at step {}. {}", task.done_at.position,
+           task.is_kept ? "You keep its points." : "Go back there to complete the task.");
 }
 
 }  // namespace
@@ -133,6 +151,10 @@ bool LabPlayer::show_scene(const course::LabScene& scene) {
     offer_hints();
   }
   if (course::is_declaration(scene.command.body)) return true;
+  // The guide shows the task and the verdict, and the setup's commands can give an answer away.
+  const bool is_setup = lesson().stepping == Stepping::Reader && !lesson().plays_way;
+  if (is_setup && course::is_command(scene.command.body, {"quietly", "task", "reveal"}))
+    return true;
   if (hidden_faults().until == 0)
     host_.say(LineKind::Command, script::with_rules_hidden(scene.line));
   host_.show(scene.outcome);
@@ -294,8 +316,7 @@ void LabPlayer::check_task() {
     now.is_left = false;
     now.closing = joined_lines(course.closing_text());
   } else {
-    now.state = now.done_at.branch.empty() ? TaskState::State::Open : TaskState::State::Undone;
-    now.closing.clear();
+    explain_open_goal(course, host_.stand().branch, now);
   }
   now.conditions = course.checklist();
   const bool shows_line = now.state == TaskState::State::Done && !part.faulty_line.empty();

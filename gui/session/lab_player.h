@@ -50,6 +50,8 @@ class LabPlayer {
   bool look_back(std::size_t part, std::size_t step);
 
   // -- Queries
+  // See course::parts_worth_retrying(). It takes as long as grading.
+  std::vector<std::size_t> parts_worth_retrying() const;
   // The view and the item that the current part of the lab is about.
   std::optional<course::LabInitialView> focus() const;
   // Whether the part's question about commitIndex is still to be answered.

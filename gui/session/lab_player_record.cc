@@ -72,6 +72,11 @@ Result<course::Grade> LabPlayer::grade_lab() {
   return grade;
 }
 
+std::vector<std::size_t> LabPlayer::parts_worth_retrying() const {
+  if (host_.is_busy() || !is_open()) return {};
+  return course::parts_worth_retrying(lesson().course, lesson().record);
+}
+
 void LabPlayer::take_grade(const course::Grade& grade) {
   // The parts of another edition are not those on screen.
   if (grade.edition != lesson().course.edition()) return lesson().graded.clear();

@@ -20,8 +20,9 @@ const std::string kProgram = "'" ORRERY_PROGRAM "'";
 TEST(LabProgram, ListsTheLabsByTrackWithTheirPrerequisites) {
   const ProcessResult result = orrery("lab");
   EXPECT_EQ(result.status, 0) << result.err;
-  EXPECT_TRUE(result.out.starts_with("Consensus\n  1  first-watch        ")) << result.out;
-  EXPECT_NE(result.out.find(", after 5, 12\n\nStorage and MVCC\n  6  power-cut "),
+  EXPECT_TRUE(result.out.starts_with("Consensus\n  1. Writes and watches (")) << result.out;
+  EXPECT_NE(result.out.find(", after Consensus 5, Consensus 7\n     orrery lab missing-rule (or "
+                            "29)\n\nStorage and MVCC\n  1. "),
             std::string::npos);
 }
 
@@ -34,8 +35,8 @@ TEST(LabProgram, ThePartFlagStartsAtThatPartAndRejectsOneOutOfRange) {
                "watch hello --rev=6 &\nsettle\ncontinue\n"
                "print w1.events\n");
     EXPECT_EQ(result.status, 0) << result.err;
-    EXPECT_TRUE(
-        result.out.starts_with("Lab 1: Writes and watches\nPart 3 of 4: Watching from the past\n"))
+    EXPECT_TRUE(result.out.starts_with(
+        "Consensus 1: Writes and watches\nPart 3 of 4: Watching from the past\n"))
         << result.out;
     EXPECT_NE(result.out.find("\n8\n"), std::string::npos);
     EXPECT_NE(result.out.find("That was one solution."), std::string::npos);
@@ -129,12 +130,41 @@ TEST(LabProgram, AQuestionExplainsTheExpectedInputAndAcceptsQuit) {
   for (const char* how : {"lab", "play"}) {
     Terminal terminal(text("{} {} '{}/labs/04-log-repair'", kProgram, how, ORRERY_SOURCE_DIR));
     ASSERT_TRUE(terminal.shows("your choice"));
-    terminal.type("show logs");
+    terminal.type("crash n1");
     ASSERT_TRUE(terminal.shows("Expected a number from 1 to 3."));
     terminal.type(" quit ");
     EXPECT_EQ(terminal.end(), 0);
     EXPECT_FALSE(terminal.shows("Task: ", std::chrono::milliseconds(1)));
   }
+}
+
+TEST(LabProgram, AQuestionFollowsItsEvidenceAndAllowsReadOnlyCommands) {
+  Terminal terminal(text("{} lab 4 --part 2 --record {}", kProgram, scratch("evidence.json")));
+  ASSERT_TRUE(terminal.shows("> show logs"));
+  ASSERT_TRUE(terminal.shows("your answer"));
+  terminal.type("print count(members) + 100");
+  ASSERT_TRUE(terminal.shows("107"));
+  EXPECT_TRUE(terminal.shows("your answer"));
+}
+
+TEST(LabProgram, PipedInputSeesAnAnswerOnlyOnceTheQuestionNoLongerCounts) {
+  EXPECT_EQ(orrery("lab 14", "show members\n").out.find("The answer is"), std::string::npos);
+  const std::string record = scratch("piped.json");
+  for (const auto& [typed, score] : {std::pair{"show members\nanswer 2\n", "Part 1: 1 of 3"},
+                                     std::pair{"step\nanswer 2\n", "Part 1: 0 of 3"}}) {
+    EXPECT_EQ(orrery("lab 14 --record " + record, typed).status, 0);
+    EXPECT_NE(orrery("grade 14 " + record).out.find(score), std::string::npos) << typed;
+    ::unlink(record.c_str());
+  }
+}
+
+TEST(LabProgram, AnOpenGoalSaysThatItsResultIsOnItsWayOrWasRunPast) {
+  EXPECT_NE(orrery("lab 1 --part 3", "watch hello --rev=6\n").out.find("on its way"),
+            std::string::npos);
+  EXPECT_EQ(orrery("lab 1 --part 3", "watch hello --rev=5\n").out.find("on its way"),
+            std::string::npos);
+  EXPECT_NE(orrery("lab 4", "drop n1->n3 MsgApp\nrun 1s\n").out.find("The goal held at step"),
+            std::string::npos);
 }
 
 TEST(LabProgram, PlayOnATerminalMentionsHowToSolveTheLabYourself) {

@@ -162,6 +162,38 @@ TEST_F(LabGoals, TheCheckFindsBadHintsGoalsAndTexts) {
               HasSubstr("61 words"));
 }
 
+TEST_F(LabGoals, TheCheckTestsASecondSolutionAndWhatHappensOnTheWay) {
+  using testing::HasSubstr;
+  const auto with = [&](const std::string& line) {
+    return mistakes_with("wrong put a x ; put b y", line);
+  };
+  const auto notes = [&] { return joined(check_lab(lab_, 0).notes, "\n"); };
+  EXPECT_EQ(with("right put b x ; expect leader.keys == 1 ; put a y"), "");
+  EXPECT_EQ(notes(), "");
+  EXPECT_EQ(with("right put a x ; run 1s ; put b x"), "");
+  EXPECT_THAT(notes(), HasSubstr("no second solution"));
+  EXPECT_THAT(with("right put b x"), HasSubstr("right attempt loses a point"));
+  EXPECT_THAT(with("right put b x ; expect leader.keys == 2 ; put a y"),
+              HasSubstr("`expect leader.keys == 2` fails"));
+  EXPECT_THAT(with("wrong put a x ; expect leader.keys == 0"), HasSubstr("fails"));
+  EXPECT_THAT(with("wrong expect leader == " + at_task().as_at_start("{leader}")),
+              HasSubstr("(with --student"));
+  EXPECT_THAT(mistakes_with("then `put b x`", "`put b x`, `crash n1`"),
+              HasSubstr("does not allow"));
+}
+
+TEST_F(LabGoals, APartIsWorthRetryingOnlyForItsTaskOrAnUnansweredQuestion) {
+  const auto is_worth_retrying = [&](const std::vector<std::string>& lines) {
+    LabRecord record;
+    attempt(record, lines);
+    return !parts_worth_retrying(at_task(), record).empty();
+  };
+  EXPECT_TRUE(is_worth_retrying({"answer 2", "put a x"}));
+  EXPECT_TRUE(is_worth_retrying({"put a x", "put b x"}));
+  EXPECT_FALSE(is_worth_retrying({"answer 3", "put a x", "put b x"}));
+  EXPECT_FALSE(is_worth_retrying({"answer ?", "put a x", "put b x"}));
+}
+
 // A click by event passes over the short moment, and nothing is narrated during the long wait.
 TEST_F(LabGoals, TheCheckFindsAGoalThatSteppingReachesOnlyBrieflyOrLate) {
   for (const char* goal : {"steps == {steps} + 177", "now > {now} + 30s"}) {
@@ -196,7 +228,9 @@ class BuiltInLab : public testing::TestWithParam<Lab> {};
 // The check includes the limits on words, which it enforces in labs with hints.
 TEST_P(BuiltInLab, PassesTheLabCheckInStudentsVariants) {
   const std::size_t variants = std::getenv("ORRERY_LONG") == nullptr ? 2 : 50;
-  EXPECT_EQ(joined(check_lab(GetParam(), variants).mistakes, "\n"), "");
+  const LabReport report = check_lab(GetParam(), variants);
+  EXPECT_EQ(joined(report.mistakes, "\n"), "");
+  EXPECT_THAT(report.notes, testing::Each(testing::Not(testing::HasSubstr("no second solution"))));
 }
 
 INSTANTIATE_TEST_SUITE_P(Labs, BuiltInLab, testing::ValuesIn(labs_in(ORRERY_SOURCE_DIR "/labs")),

@@ -51,6 +51,13 @@ TEST_P(LabText, EndsWithKeyTermsAndAtLeastTwoExamQuestions) {
       std::any_of(exam, review.end(), [](const auto& one) { return one.starts_with("2. "); }));
 }
 
+// A terminal has no mouse, and its `continue` skips the part.
+TEST_P(LabText, GivesNoInstructionThatWorksOnlyInTheWindow) {
+  const std::string scenario = *platform::read_file(lab_.scenario());
+  for (const char* word : {"Click", "click", "Continue", "Point at", "point at", "Drag"})
+    EXPECT_EQ(scenario.find(word), std::string::npos) << lab_.name << ": " << word;
+}
+
 // The choices of a question are shuffled, so none may refer to its neighbors.
 TEST_P(LabText, NoChoiceRefersToAnotherChoice) {
   const std::string scenario = *platform::read_file(lab_.scenario());

@@ -129,7 +129,7 @@ TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
   Guide& guide = student.guide();
   EXPECT_TRUE(is_seen(guide.goal()));
   EXPECT_EQ(guide.goal()->displayed_text(), u"Write b = 2, until every member has it."_s);
-  EXPECT_EQ(guide.continue_button()->text(), u"Not done yet"_s);
+  EXPECT_EQ(guide.continue_button()->text(), u"Skip this task\u2026"_s);
   EXPECT_EQ(guide.task()->closing(), QString());
   student.put(u"b 2"_s);
   EXPECT_EQ(guide.goal()->state(), u"Done: this is what the task asks for."_s);
@@ -141,7 +141,7 @@ TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
   for (int i = 0; i < 9 && student.lab().task->state == TaskState::State::Done; ++i) {
     student.press(Qt::Key_F10, Qt::ControlModifier);
   }
-  EXPECT_TRUE(guide.goal()->state().startsWith(u"The task's goal was met at step"_s))
+  EXPECT_TRUE(guide.goal()->state().startsWith(u"The goal held at step"_s))
       << "what it says holds where the reader is: " << guide.goal()->state().toStdString();
   student.click(guide.task()->to_done());
   EXPECT_LE(student.session().position(), done_at);

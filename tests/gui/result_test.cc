@@ -199,7 +199,7 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
 TEST_F(LabPoints, TheButtonThatRevealsAnAnswerShowsItsCostAndSkipsTheQuestion) {
   while (!lab().waits_for_answer()) driver().press(Qt::Key_Return, Qt::ControlModifier);
   QuestionCard* question = driver().window().guide().question();
-  EXPECT_EQ(question->skip()->text(), u"Show me (costs 1 point)"_s);
+  EXPECT_EQ(question->skip()->text(), u"Skip the question (costs 1 point)"_s);
   driver().window().guide().proof().finish();
   driver().click(question->skip());
   EXPECT_FALSE(lab().waits_for_answer());

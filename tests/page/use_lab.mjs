@@ -70,7 +70,7 @@ async function finishPart(name) {
 }
 
 async function expectSameAfterReload() {
-  const state = () => Promise.all(['#where', '#goal', '#guide-body h2', '#continue'].map((one) => page.text(one)));
+  const state = () => Promise.all(['#where', '#goal', '#guide-body h2', '#continue', '.prediction'].map((one) => page.ask(`document.querySelector('${one}')?.textContent`)));
   const before = await state();
   await page.until('location.hash.includes("lab=")');
   await page.reload();
@@ -113,6 +113,8 @@ const byMouse = {
 const byKeys = {
   async catchUp() {
     await type('watch k --rev=3');
+    await page.until('document.querySelector("#goal").textContent.includes("on its way")');
+    assert.match(await page.text('#continue'), /^Skip this task/);
     for (let i = 0; i < 40 && !await page.ask(has('#goal.done')); ++i) await page.press('F10');
   },
   async fillBuffers() {
@@ -159,6 +161,7 @@ try {
   const points = await page.text('#sheet h2');
   assert.match(points, /^12 of 12 points/, await page.text('#sheet'));
   assert.match(await page.text('#sheet'), /Your code/);
+  assert.doesNotMatch(await page.text('#sheet'), /[*`]/);
   await screenshot('points');
   assert.deepEqual(page.faults, []);
   console.log(`By ${hand} alone, lab 9 earns ${points}, with its goal always on screen.`);

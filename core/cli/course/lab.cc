@@ -5,6 +5,7 @@
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/course/lab_evidence.h"
 #include "cli/course/lab_list.h"
 #include "cli/print.h"
 #include "cli/repl.h"
@@ -16,8 +17,10 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/lab_review.h"
+#include "course/open_goal.h"
 #include "course/question_scores.h"
 #include "course/scoring/answer_form.h"
+#include "course/tracks.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
@@ -28,6 +31,14 @@
 namespace orrery::cli {
 
 namespace {
+
+// "Consensus 6: Timeouts" in place of "Lab 7: Timeouts".
+std::string heading_with_position(const course::LabProgress& course) {
+  const auto lab = course::find_lab(platform::folder_of(course.file()), {});
+  const std::size_t colon = course.title().find(": ");
+  if (!lab || !course::is_built_in(*lab) || colon == std::string::npos) return course.title();
+  return course::track_position(*lab) + course.title().substr(colon);
+}
 
 class Lesson {
  public:
@@ -55,8 +66,8 @@ class Lesson {
  private:
   int begin(std::size_t part) {
     const std::string& name = course_.parts()[part].name;
-    out(text("{}\nPart {} of {}{}\n", course_.title(), part + 1, course_.parts().size(),
-             name.empty() ? "" : ": " + name));
+    out(text("{}\nPart {} of {}{}\n", heading_with_position(course_), part + 1,
+             course_.parts().size(), name.empty() ? "" : ": " + name));
     say(course_.parts()[part].paragraphs);
     keep();
     record_.begin(part, course_.worlds(), course_.edition());
@@ -69,51 +80,96 @@ class Lesson {
     over_ = 0;
     was_done_ = false;
     leads_there_ = true;
-    const auto begun =
-        course_.begin(part, [this](const course::LabScene& scene) { set_the_scene(scene); });
-    if (!begun) return stopped(begun.error());
-    if (conversation_.is_left()) return kHolds;
+    open_goal_ = {};
+    view_.clear();
+    if (const auto there = course_.approach(part); !there) return stopped(there.error());
+    return play_setup();
+  }
+
+  // Plays the part up to the student's turn, or to a question that piped input must answer first.
+  int play_setup() {
+    is_paused_ = false;
+    while (course_.has_next_scene() && !is_paused_ && !conversation_.is_left()) {
+      const auto scene = course_.next_scene();
+      if (!scene) return stopped(scene.error());
+      set_the_scene(**scene);
+    }
+    if (!is_paused_ && !conversation_.is_left()) begin_turn();
+    return kHolds;
+  }
+
+  void begin_turn() {
+    const course::Part& part = course_.parts()[course_.part()];
     course_.set_look_up(goes_on);
     is_done_ = course_.is_reached();
     checklist_ = course_.checklist();
     if (course_.has_hints()) print_checklist();
-    if (!course_.parts()[part].reading.empty()) say({"Read: " + course_.parts()[part].reading});
-    if (!course_.parts()[part].hints.empty()) {
-      out("\nYour turn: `hint` gives a hint, `task` repeats the goal, `again` restarts this part,\n"
-          "`continue` goes to the next part; `help` lists the commands, `quit` exits.\n");
-      return kHolds;
+    if (!part.forbidden.empty()) say({"Not allowed in this task: " + joined(part.forbidden, ", ")});
+    if (!part.reading.empty()) say({"Read: " + part.reading});
+    if (!part.hints.empty()) {
+      out("\nYour turn: `step story` runs to the next event, and `run 1s` lets time pass. `hint` "
+          "gives a hint,\n"
+          "`task` repeats the goal, `again` restarts this part, and `continue` skips it. `help` "
+          "lists the\n"
+          "commands, and `quit` exits.\n");
+    } else if (course_.has_hints() && !part.has_task) {
+      out(course_.is_last() ? "\nThis was the last part. `quit` exits.\n"
+                            : "\nThis part has no task. `continue` goes to the next part.\n");
+    } else {
+      out("\nYour turn: `step story` runs to the next narrated event, `show me` shows a "
+          "solution,\n`again` restarts this part, `continue` skips it; `help` lists the "
+          "commands, `quit` exits.\n");
     }
-    out("\nYour turn: `step story` runs to the next narrated event, `show me` shows a "
-        "solution,\n`again` restarts this part, `continue` goes to the next part; `help` lists the "
-        "commands, `quit` exits.\n");
-    return kHolds;
+  }
+
+  void set_the_scene(const course::LabScene& scene) {
+    const bool is_task = course::is_command(scene.command.body, {"task"});
+    const auto* question = get_if<script::Ask>(&scene.outcome.demand);
+    is_task_shown_ = is_task_shown_ || is_task;
+    if (is_task || question != nullptr) print_view();
+    if (question != nullptr) return pose(*question);
+    if (course::is_command(scene.command.body, {"reveal"})) {
+      if (!std::exchange(open_question_, {})) return;  // its answer has been printed
+    }
+    out(course::narrate(scene, terminal_style()));
+  }
+
+  void print_view() {
+    const std::string before = std::exchange(view_, focus_view_text(course_));
+    if (view_ != before) out(view_);
   }
 
   // Questions below the task are answered at the prompt. In a pipe, every question is, by a following line such as
   // `answer 2`.
-  void set_the_scene(const course::LabScene& scene) {
-    if (conversation_.is_left()) return;
-    is_task_shown_ = is_task_shown_ || script::arguments_of(scene.command.body, "task") != nullptr;
-    const auto* question = get_if<script::Ask>(&scene.outcome.demand);
-    if (question != nullptr) open_question_ = *question;
-    if (question != nullptr && (looks_back_ || repeat_answer(*question))) return;
-    if (question != nullptr && (is_task_shown_ || !conversation_.reader().is_interactive())) {
-      out(course::question_text(*question, terminal_style()) +
-          "  Type `answer` followed by your prediction when you are ready.\n");
+  void pose(const script::Ask& question) {
+    open_question_ = question;
+    if (looks_back_ || repeat_answer(question)) return;
+    out(course::question_text(question, terminal_style()));
+    if (is_task_shown_ || !conversation_.reader().is_interactive()) {
+      is_paused_ = course_.is_answer_shown_before_task();
+      out(is_paused_ ? "  Type `answer` followed by your prediction. A command that changes the "
+                       "run skips the question.\n"
+                     : "  Type `answer` followed by your prediction when you are ready.\n");
       return;
     }
-    const TerminalAnswer input = show_scene(scene, terminal_style(), &conversation_.reader());
-    if (input.quits) conversation_.leave();
-    if (question == nullptr || input.quits) return;
-    // A skipped question shows its answer, so it must be on record if only the first answer counts.
-    if (!input.answer && course_.keeps_first_answers())
-      return keep_line(text("answer {}", course::kNoAnswer));
-    if (!input.answer) ++skipped_;
-    if (!input.answer) return;
-    keep_line(course::answer_line(*question, *input.answer));
+    const TerminalAnswer input = prompt_for_answer(
+        conversation_.reader(), question,
+        [this](const std::string& line) { return read_only_output(course_.session(), line); });
+    if (input.quits) return conversation_.leave();
+    if (input.answer) {
+      keep_line(course::answer_line(question, *input.answer));
+      course_.answer(*input.answer);
+    }
+    // Otherwise the simulation has yet to show the answer.
+    if (!input.answer || posed()->ask.is_revealed()) print_answer();
     keep_typed();
-    course_.answer(*input.answer);
   }
+
+  const std::optional<script::PosedQuestion>& posed() const {
+    return course_.session().interpreter().question().posed();
+  }
+
+  bool is_unanswered() const { return open_question_ && posed() && !posed()->answer; }
 
   // Returns true if an earlier attempt has answered the question for good.
   bool repeat_answer(const script::Ask& question) {
@@ -131,8 +187,14 @@ class Lesson {
     return true;
   }
 
-  Result<void> admit(const script::Command& command) const {
+  Result<void> admit(const script::Command& command) {
     const script::Arguments* answer = script::arguments_of(command.body, "answer");
+    const bool leaves_question_open =
+        is_inspection(command.body) || course::is_command(command.body, {"answer", "quit", "hint"});
+    while (is_paused_ && !leaves_question_open) {
+      print_answer();
+      if (play_setup() != kHolds) return fail(Errc::InvalidState, "the lab's script has stopped");
+    }
     if (answer == nullptr || !open_question_) return course_.allows(command);
     return course::check_answer_form(*open_question_, answer->text("TEXT"));
   }
@@ -179,11 +241,16 @@ class Lesson {
     if (conversation_.reader().is_interactive()) keep();
   }
 
-  // The simulation may already have revealed the answer.
+  // A skipped question shows its answer, so it must be on record if only the first answer counts.
+  void skip_question() {
+    if (course_.keeps_first_answers()) return keep_line(text("answer {}", course::kNoAnswer));
+    ++skipped_;
+  }
+
   void print_answer() {
-    const auto& posed = course_.session().interpreter().question().posed();
-    if (!open_question_ || !posed || posed->ask.is_revealed()) return;
-    out("\n" + course::answer_text(*open_question_, posed->answer, terminal_style()));
+    if (!open_question_ || !posed()) return;
+    if (is_unanswered()) skip_question();
+    out("\n" + course::answer_text(*open_question_, posed()->answer, terminal_style()));
     open_question_.reset();
   }
 
@@ -220,6 +287,8 @@ class Lesson {
       });
       if (!done) return stopped(done.error());
       if (conversation_.is_left()) return kHolds;
+      if (is_unanswered()) skip_question();
+      open_question_.reset();
       say(course_.closing_text());
       out("\nThat was one solution. `again` lets you try it yourself, `continue` goes to the next "
           "part.\n");
@@ -234,8 +303,34 @@ class Lesson {
     return kHolds;
   }
 
+  void follow_during_question(const script::Command& command) {
+    if (course::is_command(command.body, {"hint"}))
+      say({"The hints are for the task, which follows this question."});
+    const script::Arguments* answer = script::arguments_of(command.body, "answer");
+    if (answer == nullptr) return;
+    keep_line(line_of(command.body));
+    course_.answer(answer->text("TEXT"));
+    if (play_setup() != kHolds) conversation_.leave();
+  }
+
+  void print_open_goal(const script::Command& command) {
+    if (was_done_ || is_inspection(command.body)) return;
+    const course::OpenGoal before = std::exchange(open_goal_, course::examine_open_goal(course_));
+    if (before == open_goal_ && !course::is_command(command.body, {"task"})) return;
+    if (open_goal_.is_pending) out("The result is on its way: `run 10s` lets time pass.\n");
+    if (open_goal_.held_at == 0) return;
+    out(text(
+        "The goal held at step {0}, but the run went past it. `jump {0}` completes the task.\n",
+        open_goal_.held_at));
+  }
+
   // Records the line, and announces when the task is done.
   void follow(const script::Command& command) {
+    const bool is_answer = course::is_command(command.body, {"answer"}) && !is_unanswered();
+    // The interpreter has printed the verdict, if it knows it.
+    if (is_answer && posed() && posed()->ask.is_revealed()) open_question_.reset();
+    if (is_paused_) return follow_during_question(command);
+    if (is_answer && was_done_) print_answer();
     // With arguments, `continue` runs the cluster and belongs in the record.
     const script::Arguments* onward = script::arguments_of(command.body, "continue");
     const bool moves_on = course::is_command(command.body, {"quit"}) ||
@@ -252,12 +347,21 @@ class Lesson {
     }
     over_ = over.size();
     if (is_done_) return;
-    if (!course_.is_reached()) return print_score(command);
+    if (course_.is_reached()) return announce_done();
+    if (!moves_on) print_open_goal(command);
+    print_score(command);
+  }
+
+  void announce_done() {
     is_done_ = true;
     was_done_ = true;
     if (!looks_back_) record_.reach();
     keep();
-    print_answer();
+    if (is_unanswered()) {
+      say({"The question is still open: type `answer` followed by your prediction."});
+    } else {
+      print_answer();
+    }
     say(course_.closing_text());
     print_faulty_line();
     out("Done: this is what the task asks for");
@@ -283,9 +387,8 @@ class Lesson {
   // Answers are recorded as text, not as numbers.
   std::string line_of(const script::CommandBody& body) const {
     const script::Arguments* answer = script::arguments_of(body, "answer");
-    const auto& posed = course_.session().interpreter().question().posed();
-    if (answer == nullptr || !posed) return script::to_text(body);
-    return course::answer_line(posed->ask, answer->text("TEXT"));
+    if (answer == nullptr || !posed()) return script::to_text(body);
+    return course::answer_line(posed()->ask, answer->text("TEXT"));
   }
 
   void print_unmet_goals() {
@@ -319,6 +422,9 @@ class Lesson {
   course::PartRecord earlier_;                // the attempts at this part before the current one
   std::vector<script::Ask> questions_;        // the part's questions so far
   std::vector<course::GoalCondition> checklist_;  // as it was last shown
+  course::OpenGoal open_goal_;                    // as it was last reported
+  std::string view_;                              // the part's view as it was last printed
+  bool is_paused_ = false;                        // the setup waits for an answer from piped input
   std::size_t hints_shown_ = 0;
   bool looks_back_ = false;
   std::size_t attempt_ = 0;     // the attempt being viewed

@@ -24,18 +24,16 @@ std::size_t parts_done_in(const course::Lab& lab, const course::LabProgress& pro
       std::ranges::count(course::parts_done_on_map(progress, *record), true));
 }
 
-Result<std::string> listed_lab(const course::TrackLab& one) {
+Result<std::string> listed_lab(const course::TrackLab& one, std::size_t position) {
   const auto course = course::LabProgress::open(one.lab.folder);
   if (!course) return fail(course.error());
   const std::size_t parts = course->parts().size();
   const std::size_t done = parts_done_in(one.lab, *course);
   const std::string all = narration::count_text(parts, "part");
-  std::vector<std::string> needs;
-  needs.reserve(one.needs.size());
-  for (const int number : one.needs) needs.push_back(std::to_string(number));
-  return text("{:>3}  {:<18} {} ({}){}\n", one.lab.number, one.lab.name, one.title,
+  const std::vector<std::string> needs = course::prerequisites_of(one);
+  return text("{:>3}. {} ({}){}\n     orrery lab {} (or {})\n", position, one.title,
               done == 0 ? all : text("{} of {} done", done, all),
-              needs.empty() ? "" : ", after " + joined(needs, ", "));
+              needs.empty() ? "" : ", after " + joined(needs, ", "), one.lab.name, one.lab.number);
 }
 
 }  // namespace
@@ -48,8 +46,8 @@ int list_labs() {
   }
   for (const course::Track& track : tracks) {
     out(text("{}{}\n", &track == &tracks.front() ? "" : "\n", track.title));
-    for (const course::TrackLab& one : track.labs) {
-      const auto line = listed_lab(one);
+    for (std::size_t i = 0; i < track.labs.size(); ++i) {
+      const auto line = listed_lab(track.labs[i], i + 1);
       if (!line) return stopped(line.error());
       out(*line);
     }

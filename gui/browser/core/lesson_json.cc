@@ -8,10 +8,12 @@
 #include "base/strings/split.h"
 #include "course/lab_catalog.h"
 #include "course/lab_completion.h"
+#include "course/question_scores.h"
 #include "course/tracks.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/queries/lab_focus.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::browser {
 namespace {
@@ -24,6 +26,13 @@ std::string answer_given(const gui::LabState& lab) {
   return lab.typed.empty() ? std::to_string(*lab.answer) : lab.typed;
 }
 
+void add_verdict(const script::Ask& ask, const std::string& answer, Json& out) {
+  out["why"] = ask.explanation;
+  if (!ask.is_revealed()) return;
+  out["right"] = script::is_right(ask, answer);
+  out["answer"] = ask.choices.empty() ? Json(ask.found) : Json(ask.right);
+}
+
 // The right answer is sent only after the student has answered.
 Json question_json(const PageSession& session) {
   const gui::LabState& lab = session.lab();
@@ -33,13 +42,25 @@ Json question_json(const PageSession& session) {
   const bool is_revealed_since =
       posed && posed->ask.question == lab.question->question && posed->ask.is_revealed();
   const script::Ask& ask = is_revealed_since ? posed->ask : *lab.question;
-  Json out{{"text", ask.question}, {"choices", ask.choices}};
+  Json out{{"text", ask.question}, {"choices", ask.choices}, {"worth", lab.question_worth()}};
   if (!lab.malformed.empty()) out["malformed"] = lab.malformed;
   if (!lab.answer) return out;
   out["answered"] = answer_given(lab);
-  if (ask.is_revealed()) out["right"] = script::is_right(ask, answer_given(lab));
-  if (ask.is_revealed()) out["answer"] = ask.choices.empty() ? Json(ask.found) : Json(ask.right);
-  out["why"] = ask.explanation;
+  add_verdict(ask, answer_given(lab), out);
+  return out;
+}
+
+// The answer that counts for the part's last question. It comes from the record, so it survives a reload.
+Json prediction_json(const gui::Lesson& lesson) {
+  if (lesson.questions.empty()) return nullptr;
+  course::PartRecord record = lesson.attempts_at(lesson.course.part());
+  if (!lesson.course.keeps_first_answers()) std::ranges::reverse(record.attempts);
+  const auto answer = course::first_answer(lesson.questions, record);
+  if (!answer || *answer == course::kNoAnswer) return nullptr;
+  const script::Ask& ask = lesson.questions.back();
+  const std::uint32_t choice = script::choice_of(ask, *answer);
+  Json out{{"guess", choice == 0 ? *answer : ask.choices[choice - 1]}, {"choices", ask.choices}};
+  add_verdict(ask, *answer, out);
   return out;
 }
 
@@ -51,6 +72,16 @@ Json parts_json(const gui::Lesson& lesson) {
                    {"told", part.paragraphs},
                    {"reached", course::is_part_done(part, lesson.attempts_at(i))},
                    {"has_way", part.has_way}});
+  }
+  return out;
+}
+
+// The words with which a command in the lab's text can begin.
+Json command_names_json() {
+  Json out = Json::array({"as", "etcdctl"});
+  for (const script::CommandRow& row : script::command_table()) {
+    out.push_back(std::string(row.name));
+    if (!row.alias.empty()) out.push_back(std::string(row.alias));
   }
   return out;
 }
@@ -100,13 +131,20 @@ Json lab_state_json(PageSession& session) {
           {"task", lab.task ? kStates.at(static_cast<std::size_t>(task.state)) : ""},
           {"conditions", conditions_json(task)},
           {"worth", task.worth},
+          {"kept", task.is_kept},
+          {"why_open", is_open ? task.closing : ""},
+          {"held_at", task.done_at.position},
+          {"prediction", prediction_json(lesson)},
+          {"position", gui::position_in_track(lab)},
+          {"commands", command_names_json()},
+          {"topic", lab.name},
           {"hints", lab.hints},
           {"hint_count", lab.hint_count},
           {"earlier", lab.earlier},
           {"reading", lab.reading},
           {"layout", lab.layout},
           {"faulty_line", task.faulty_line},
-          {"closing", lines_in(task.closing)},
+          {"closing", lines_in(is_open ? std::string_view() : std::string_view(task.closing))},
           {"too_much", lesson.course.over_limits()},
           {"undone", is_open ? lesson.course.left_undone() : ""},
           {"focus", focus_json(session)},
@@ -200,6 +238,11 @@ Json lab_answer(PageSession& session, const Json& question) {
   if (operation == "on") session.lab_player().continue_lab();
   if (operation == "answer") answer_question(session, question.at("words").get<std::string>());
   if (operation == "again") session.lab_player().begin_task_again();
+  if (operation == "back") session.lab_player().return_to_done();
+  if (operation == "review") {
+    session.lab_player().look_back(question.at("part").get<std::size_t>(),
+                                   question.at("step").get<std::size_t>());
+  }
   if (operation == "hint") session.lab_player().show_hint();
   if (operation == "show") session.lab_player().show_way();
   if (operation == "grade") return grade_json(session);
@@ -224,6 +267,7 @@ Json tracks_json(const Json& records) {
                       {"name", one.lab.name},
                       {"title", one.title},
                       {"needs", one.needs},
+                      {"after", course::prerequisites_of(one)},
                       {"done", parts_done_json(one.lab, records)}});
     }
     out.push_back({{"title", std::string(track.title)}, {"labs", std::move(labs)}});
@@ -234,7 +278,8 @@ Json tracks_json(const Json& records) {
 Json labs_json() {
   Json out = Json::array();
   for (const course::Lab& one : course::all_labs()) {
-    out.push_back({{"number", one.number}, {"name", one.name}});
+    const std::string title = course::course_map({one}).front().labs.front().title;
+    out.push_back({{"number", one.number}, {"name", one.name}, {"title", title}});
   }
   return out;
 }

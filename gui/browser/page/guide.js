@@ -4,7 +4,7 @@
 
 class Guide {
   constructor(run, draft, host, help) {
-    Object.assign(this, { run, draft, host, lab: null, number: 0, name: '', guess: '', expected: null, way: [], runId: null });
+    Object.assign(this, { run, draft, host, lab: null, number: 0, name: '', way: [], runId: null });
     this.panel = host.add(new Panel({ name: 'lab', title: 'Lab', help }, at('guide')));
     run.addEventListener('view', () => this.showStrip());
     at('to-guide').onclick = () => host.reveal('lab');
@@ -37,9 +37,13 @@ class Guide {
   // Opens the lab where it was left. With a `record` from a file, or the first time, it opens at the first part that is not done.
   async open({ name }, record, part = record ? undefined : Guide.place(name)?.part) {
     const resume = !record && Guide.place(name)?.part === part ? Guide.place(name) : undefined;
-    Object.assign(this, { lab: null, guess: '', expected: null, way: [] });
+    Object.assign(this, { lab: null, way: [] });
     const lab = await this.run.lab({ do: 'open', lab: name, record: record || Guide.kept(name) || '{}', part, resume });
-    return lab ? this.take(lab) : false;
+    if (!lab) return false;
+    this.take(lab);
+    // The caller puts the focus into the guide, which must be on screen by then.
+    await this.opening;
+    return true;
   }
 
   async tell(more) {
@@ -53,10 +57,22 @@ class Guide {
     return lines.filter(({ kind, text }) => kind === 'command' && !/^(reveal|goal|say|expect)\b/.test(text)).map(({ text }) => text);
   }
 
+  // "The tour, page 8 (docs/tour/08-watch.md)" names a file, which the site has as a page.
+  static withTourLinks(reading) {
+    return reading.replace(/([^;\s][^;]*) \(docs\/(tour\/[\w-]+)\.md\)/g, '[$1]($2.html)');
+  }
+
+  static cost(points) {
+    return points ? ` (costs ${points} point${points === 1 ? '' : 's'})` : '';
+  }
+
   take(lab) {
     const isNew = lab.part !== this.lab?.part || lab.name !== this.lab?.name;
     Object.assign(this, { lab, name: lab.name, number: lab.number, runId: this.currentRun });
-    if (isNew) this.showFocus(lab.focus, lab.layout);
+    Words.commands = lab.commands;
+    if (isNew) this.opening = this.showFocus(lab.focus, lab.layout);
+    // The console's output belongs to the last part, and takes the room that the new text needs.
+    if (isNew) at('hide-said').click();
     this.show();
     this.keep();
     return true;
@@ -113,14 +129,10 @@ class Guide {
     if (lab.question && !('answered' in lab.question) && !lab.task) {
       return this.host.reveal('lab').then(() => at('guide-body').querySelector('.choices button, .choices input')?.focus());
     }
-    // What was expected is compared with what the reader does next.
-    this.expected = this.guess ? { guess: this.guess, question: lab.question } : null;
-    this.guess = '';
     return this.tell({ do: 'on' });
   }
 
-  answer(words, shown = words) {
-    this.guess = words === '?' ? '' : shown;
+  answer(words) {
     return this.tell({ do: 'answer', words });
   }
 
@@ -135,14 +147,14 @@ class Guide {
     }
     const hadFocus = at('guide').contains(document.activeElement);
     const part = lab.parts[lab.part];
-    this.panel.setSubtitle(`part ${lab.part + 1} of ${lab.parts.length}`);
+    this.panel.setSubtitle(`${lab.position}, part ${lab.part + 1} of ${lab.parts.length}`);
     at('guide-parts').replaceChildren(...lab.parts.map((one, i) => this.partButton(one, i)));
     at('goal').hidden = !this.hasGoal;
     at('goal').className = this.hasGoal ? `card task ${lab.task}` : '';
     at('goal').replaceChildren(...this.goal());
     const folded = (title, passages) => (passages.length
       ? make('details', {}, make('summary', {}, title), ...passages.flatMap((one) => Words.paragraphs(one, this.draft))) : '');
-    const reading = lab.reading ? make('p', { className: 'label' }, `Read: ${lab.reading}`) : '';
+    const reading = lab.reading ? make('p', { className: 'label' }, 'Read: ', ...Words.line(Guide.withTourLinks(lab.reading))) : '';
     // At a task, a lab without hints repeats all that it has said, a paragraph in each line.
     const said = Words.paragraphs(lab.said.replace(/\n(?!\|)/g, '\n\n'), this.draft);
     at('guide-body').replaceChildren(make('h2', {}, part.name.charAt(0).toUpperCase() + part.name.slice(1)), ...this.outcome(), ...this.wayShown(),
@@ -151,6 +163,7 @@ class Guide {
     const page = [lab.part, lab.said, lab.task, lab.question?.text].join();
     if (page !== this.page) at('guide-body').scrollTop = 0;
     else if (lab.hints.length > this.hintsShown) [...at('guide-body').querySelectorAll('.hint')].at(-1)?.scrollIntoView({ block: 'nearest' });
+    if (page !== this.page) [...at('guide-body').querySelectorAll('.choices [aria-pressed]')].at(-1)?.scrollIntoView({ block: 'nearest' });
     this.page = page;
     this.hintsShown = lab.hints.length;
     this.showContinue();
@@ -186,7 +199,7 @@ class Guide {
     at('goal-strip').hidden = !lab || this.panel.isVisible || !this.host.side.has('lab');
     if (at('goal-strip').hidden) return;
     at('goal-strip').className = lab.task;
-    at('goal-strip').firstChild.replaceChildren(...lab.task ? this.goal() : [`Lab ${this.number}: ${lab.parts[lab.part].name}`]);
+    at('goal-strip').firstChild.replaceChildren(...lab.task ? this.goal() : [`${lab.topic}: ${lab.parts[lab.part].name}`]);
   }
 
   wayShown() {
@@ -210,7 +223,7 @@ class Guide {
     const choices = question.choices.length ? question.choices.map((words, i) => this.choice(words, i)) : [this.blank(isAnswered)];
     const verdict = isAnswered ? this.verdict(question)
       : [question.malformed ? make('p', { className: 'bad', role: 'alert' }, `Not accepted: ${question.malformed}.`) : '',
-        make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, 'Skip the prediction')];
+        make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, `Skip the prediction${Guide.cost(question.worth)}`)];
     return [make('div', { className: 'card choices', role: 'group', 'aria-label': question.text }, ...head, ...choices, ...verdict)];
   }
 
@@ -219,12 +232,12 @@ class Guide {
     const isTaken = question.answered === String(i + 1);
     const isRight = String(question.answer) === String(i + 1);
     return make('button', { type: 'button', disabled: 'answered' in question, 'aria-pressed': isTaken,
-      className: `${isTaken ? 'taken' : ''}${isRight ? ' right' : ''}`, onclick: () => this.answer(String(i + 1), words) },
+      className: `${isTaken ? 'taken' : ''}${isRight ? ' right' : ''}`, onclick: () => this.answer(String(i + 1)) },
     make('span', {}, ...Words.line(words)));
   }
 
   blank(isAnswered) {
-    const input = make('input', { 'aria-label': 'Your answer', autocomplete: 'off', disabled: isAnswered, value: this.guess });
+    const input = make('input', { 'aria-label': 'Your answer', autocomplete: 'off', disabled: isAnswered, value: this.lab.question.answered ?? '' });
     const send = make('button', { type: 'submit', disabled: isAnswered }, 'Answer');
     const onsubmit = (event) => {
       event.preventDefault();
@@ -236,17 +249,17 @@ class Guide {
   verdict({ right, answer, why, choices }) {
     if (right === undefined) return [make('p', { className: 'label' }, 'Continue to see what the cluster does.')];
     const words = right ? 'Correct.' : `Incorrect. The answer is: ${choices[answer - 1] ?? answer}.`;
-    return [make('p', { className: right ? 'good' : 'bad' }, make('b', {}, words), ' ', ...Words.line(why))];
+    return [make('p', { className: right ? 'good' : 'bad' }, make('b', {}, ...Words.line(words)), ' ', ...Words.line(why))];
   }
 
   goal() {
-    const { task, given, conditions, worth } = this.lab;
-    const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.',
-      undone: 'The goal was met at an earlier step, but is not met at the current step.', open: '' };
+    const { task, given, conditions, worth, why_open: whyOpen, held_at: heldAt } = this.lab;
+    const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.' };
+    const back = task === 'undone' ? make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, `Back to step ${heldAt}`) : '';
     if (!this.hasGoal) return [];
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
       make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
-    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), ' ', states[task] ?? ''),
+    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), ' ', states[task] ?? make('b', {}, whyOpen)), back,
       ...Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
   }
 
@@ -258,11 +271,11 @@ class Guide {
   }
 
   expectation() {
-    if (!this.expected?.question || !this.lab.task) return [];
-    const { guess, question } = this.expected;
+    const question = this.lab.prediction;
+    if (!question) return [];
     const isKnown = this.lab.task === 'done' && question.right !== undefined;
     const mark = question.right ? 'done' : 'wrong';
-    return [make('div', { className: `card prediction ${isKnown ? mark : ''}` }, make('p', { className: 'label' }, `Your prediction: ${guess}`),
+    return [make('div', { className: `card prediction ${isKnown ? mark : ''}` }, make('p', { className: 'label' }, 'Your prediction: ', ...Words.line(question.guess)),
       ...(isKnown ? this.verdict(question) : []))];
   }
 
@@ -279,7 +292,9 @@ class Guide {
     const { lab } = this;
     const waits = lab.question && !('answered' in lab.question) && !lab.task;
     const isLast = lab.part + 1 === lab.parts.length;
-    const next = isLast ? 'Finish the lab' : `Continue to part ${lab.part + 2}`;
+    const skips = ['open', 'undone'].includes(lab.task) && !lab.kept;
+    const onward = isLast ? 'Finish the lab' : `Continue to part ${lab.part + 2}`;
+    const next = skips ? `Skip this task${Guide.cost(lab.worth)}` : onward;
     const words = waits ? 'Not answered yet' : lab.over ? 'See your points' : lab.task || lab.part_over ? next : 'Continue';
     at('continue').textContent = words;
     at('continue').className = !waits && (lab.over || lab.task === 'done' || !lab.task) ? 'first' : '';
@@ -296,10 +311,10 @@ class Guide {
   async showPoints() {
     const grade = await this.run.lab({ do: 'grade' });
     if (!grade) return;
-    const lost = ({ why, step }) => make('li', {}, ...Words.line(why), step
-      ? make('button', { type: 'button', className: 'link', onclick: () => at('sheet').close() || this.run.execute(`jump ${step}`) }, `Step ${step}`) : '');
+    const lost = ({ why, step }, part) => make('li', {}, ...Words.line(why), step
+      ? make('button', { type: 'button', className: 'link', onclick: () => at('sheet').close() || this.tell({ do: 'review', part, step }) }, `Step ${step}`) : '');
     const parts = grade.parts.map((one, i) => make('section', {},
-      make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, `${one.points} of ${one.most}`)), make('ul', {}, ...one.lost.map(lost))));
+      make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, `${one.points} of ${one.most}`)), make('ul', {}, ...one.lost.map((point) => lost(point, i)))));
     const save = make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record');
     const code = await this.codePoints();
     if (code) parts.push(make('section', {}, make('h3', {}, 'Your code', make('span', { className: 'points' }, code.of ? `${code.points} of ${code.of}` : 'not graded')), make('p', {}, code.note)));
@@ -324,7 +339,7 @@ class Guide {
     if (!file) return;
     // How to begin it in the window or the terminal is nothing for whoever is in it.
     const text = file.text.replace(/^# .*\n/, '').replace(/:\n\n(?: {4}.*\n)*? {4}\.\/labs\/start.*\n(?: {4}.*\n)*/, '.\n');
-    openSheet(`Lab ${this.number}`, ...Words.page(text), ...await this.handOut(file.text));
+    openSheet(this.lab.topic, ...Words.page(text), ...await this.handOut(file.text));
   }
 
   // What its text has behind the parts: a function to write, or more to try.

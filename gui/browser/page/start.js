@@ -56,7 +56,7 @@ class Start {
   async showFront() {
     const last = Kept.get('last');
     const next = last && Guide.place(last.name);
-    if (last) at('next-lab').textContent = `Continue lab ${last.number}${next ? `, part ${next.part + 1}` : ''}`;
+    if (last) at('next-lab').textContent = `Continue: ${this.labs.find(({ name }) => name === last.name)?.title ?? last.name}${next ? `, part ${next.part + 1}` : ''}`;
     const drafts = Documents.drafts().length;
     at('reopen').hidden = drafts === 0;
     Object.assign(at('drafts'), { hidden: drafts < 2, textContent: `${drafts} unsaved runs` });
@@ -121,11 +121,11 @@ class Start {
 
   async showTracks(tracks) {
     const section = async ({ title, labs }) => make('section', {}, make('h2', {}, title),
-      make('div', { className: 'shelf' }, ...await Promise.all(labs.map((one) => this.labCard(one)))));
+      make('div', { className: 'shelf' }, ...await Promise.all(labs.map((one, i) => this.labCard(one, i + 1)))));
     at('labs').replaceChildren(...await Promise.all(tracks.map(section)));
   }
 
-  async labCard(lab) {
+  async labCard(lab, position) {
     const path = `labs/${String(lab.number).padStart(2, '0')}-${lab.name}/lab.md`;
     const { text } = await this.run.core.ask('file', { path });
     const [, amount, unit] = text.match(/(?:About|The lab takes about) (\d+(?: to \d+)?) (min|h)/) ?? [];
@@ -133,9 +133,9 @@ class Start {
     const { done } = lab;
     const count = done.filter(Boolean).length;
     const marks = Array.from({ length: parts }, (_, i) => make('i', { className: done[i] ? 'done' : '' }));
-    const about = [amount ? `${amount} ${unit}` : '', lab.needs.length ? `after ${lab.needs.join(', ')}` : ''].filter(Boolean).join(', ');
-    return make('button', { type: 'button', className: 'lab', onclick: () => this.page.beginLab({ number: lab.number, name: lab.name }) },
-      make('b', {}, String(lab.number)), make('span', { className: 'name' }, lab.title), make('small', {}, about),
+    const about = [amount ? `${amount} ${unit}` : '', lab.needs.length ? `after ${lab.after.join(', ')}` : ''].filter(Boolean).join(', ');
+    return make('button', { type: 'button', className: 'lab', title: `Lab ${lab.number}`, onclick: () => this.page.beginLab({ number: lab.number, name: lab.name }) },
+      make('b', {}, String(position)), make('span', { className: 'name' }, lab.title), make('small', {}, about),
       make('span', { className: 'parts', role: 'img', 'aria-label': `${count} of ${parts} parts done` }, ...marks));
   }
 }

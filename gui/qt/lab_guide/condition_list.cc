@@ -23,7 +23,7 @@ void ConditionList::show_conditions(const std::vector<course::GoalCondition>& co
   rows_.clear();
   for (const course::GoalCondition& one : shown_) {
     auto* row = new MarkedLabel(theme_, Face::Label, Color::Text, this);
-    row->say(with_capital(q(one.name)));
+    row->say(q(one.name));
     row->setAccessibleDescription(one.holds ? phrase("holds") : phrase("does not hold"));
     column_->addWidget(row);
     row->show();

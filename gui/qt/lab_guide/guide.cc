@@ -62,6 +62,10 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
     if (isVisible() && session_->lab().is_open()) show_text(session_->lab());
   });
   connect(proof_, &AnswerReveal::changed, this, &Guide::refresh);
+  // Wrapped texts reach their heights in several passes, and the console can take room at any time.
+  connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] {
+    if (session_->lab().waits_for_answer()) show_what_to_do();
+  });
   spoke_at_ = session_->stand();
   spoken_ = session_->lab().text_counter;
   refresh();
@@ -93,6 +97,7 @@ void Guide::lay_out() {
   place->addWidget(parts_, 1);
   column->addLayout(place);
   add_all(column, {title_, goal_});
+  column->addWidget(task_->to_done(), 0, Qt::AlignLeft);
   column->addWidget(scroll_, 1);
   column->addWidget(continue_);
   continue_->set_key(QStringLiteral("Ctrl+Enter"));
@@ -101,8 +106,10 @@ void Guide::lay_out() {
   setFocusProxy(continue_);
 }
 
-// The goal may take all but the room for the title, the button and one line of text.
+// The goal may take all but the room for the button and two lines of text. A short guide does without its title.
 void Guide::fit() {
+  title_->setVisible(!place_->isHidden() && !title_->text().isEmpty() &&
+                     height() >= whole(*theme_, 360));
   goal_->fit(width(), std::max(height() / 3, height() - whole(*theme_, 124)));
 }
 
@@ -214,13 +221,12 @@ void Guide::refresh() {
 }
 
 void Guide::show_lab(const OpenLab& lab) {
-  const QString name = lab.number == 0 ? lab.title : phrase("Lab %1").arg(lab.number);
+  const QString name = lab.number == 0 ? lab.title : q(position_in_track(lab));
   const QString place = phrase(" \u00b7 Part %1 of %2").arg(lab.part() + 1).arg(lab.parts.size());
   place_->setText(lab.parts.size() < 2 ? name : name + place);
   parts_->refresh();
   parts_->setVisible(lab.parts.size() > 1);
   title_->setText(with_capital(lab.parts[static_cast<qsizetype>(lab.part())]));
-  title_->setVisible(!title_->text().isEmpty());
   show_text(lab);
   show_continue(lab);
 }
@@ -238,7 +244,7 @@ void Guide::show_continue(const OpenLab& lab) {
   const QString end = lab.number == 0 ? phrase("The script has ended") : phrase("The lab is over");
   if (lab.is_over()) return show(Kind::Plain, end);
   if (!lab.task) return show(Kind::Primary, phrase("Continue"));
-  if (!lab.task->may_be_left()) return show(Kind::Dim, phrase("Not done yet"));
+  if (!lab.task->may_be_left()) return show(Kind::Dim, phrase("Skip this task\u2026"));
   const bool is_done = lab.task->state == TaskState::State::Done;
   const auto part = lab.next_part();
   const QString next = part ? phrase("Go on to part %1").arg(*part + 1) : phrase("End the lab");
@@ -273,6 +279,10 @@ void Guide::show_what_to_do() {
   // Deferred until the new texts are laid out.
   QTimer::singleShot(0, this, [this] {
     if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *verdict_, *task_);
+    if (question_->isVisible() && !question_->choices().empty()) {
+      scroll_to(*scroll_, *question_, *question_->choices().back());
+      return scroll_->ensureWidgetVisible(question_->choices().back(), 0, 2);
+    }
     const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
     // With hints, the passage beside the goal is what to read first.
     const bool starts_task = next == task_ && !was_done_ && session_->lab().hint_count > 0;

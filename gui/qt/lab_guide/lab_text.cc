@@ -5,7 +5,9 @@
 #include <QUrl>
 
 #include "gui/qt/paint/glossary.h"
+#include "gui/qt/paint/inline_code.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::gui {
 
@@ -13,7 +15,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
+// A value such as `0` is code too, but nothing to send.
 QString as_link(const QString& line) {
+  const QString name = line.section(u' ', 0, 0);
+  if (name != u"as" && name != u"etcdctl" && script::find_command(name.toStdString()) == nullptr)
+    return as_code(line);
   const QString address = QString::fromLatin1(QUrl::toPercentEncoding(line));
   return u"<a href=\"%1\" style=\"text-decoration:none\">%2</a>"_s.arg(address,
                                                                        line.toHtmlEscaped());

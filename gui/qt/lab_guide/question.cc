@@ -121,9 +121,10 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
 // The student may skip the question, and is told what that costs.
 void QuestionCard::show_skip(bool is_open) {
   const std::size_t worth = session_->lab().question_worth();
-  skip_->set_label(Icon::None, worth == 0   ? phrase("Skip the prediction")
-                               : worth == 1 ? phrase("Show me (costs 1 point)")
-                                            : phrase("Show me (costs %1 points)").arg(worth));
+  skip_->set_label(Icon::None, worth == 0 ? phrase("Skip the prediction")
+                               : worth == 1
+                                   ? phrase("Skip the question (costs 1 point)")
+                                   : phrase("Skip the question (costs %1 points)").arg(worth));
   skip_->setVisible(is_open);
 }
 

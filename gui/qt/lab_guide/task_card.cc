@@ -20,10 +20,9 @@ QString goal_state(const OpenLab& lab) {
       return phrase("This task is not checked. Continue when you are ready.");
     case TaskState::State::Done: return phrase("Done: this is what the task asks for.");
     case TaskState::State::Undone:
-      return phrase("The task's goal was met at step %1, but is not met at the current step.")
-          .arg(lab.task->done_at.position);
     case TaskState::State::Open: break;
   }
+  if (!lab.task->closing.empty()) return q(lab.task->closing);
   return lab.task->is_left
              ? phrase("Not done yet: the task's goal is not met. Keep trying, or skip the task.")
              : QString();
@@ -60,11 +59,11 @@ void GoalCard::refresh() {
                                : phrase("Goal"));
   conditions_->show_conditions(lab.task ? lab.task->conditions
                                         : std::vector<course::GoalCondition>());
-  head_->set_color(is_done_ ? Color::Good : Color::Accent);
   text_label_->say(lab.given);
   state_->setText(goal_state(lab));
   state_->set_color(is_done_ ? Color::Good : Color::Text);
   state_->setVisible(!state_->text().isEmpty());
+  head_->setVisible(state_->isHidden());
   update();
 }
 
@@ -100,7 +99,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
   auto* column = new_column(this, 8);
   add_all(column, {action_buttons_, expected_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
-  add_all(ways, {to_line_, to_done_, again_, show_me_});
+  add_all(ways, {to_line_, again_, show_me_});
   column->addLayout(ways);
   show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
   connect(again_, &QAbstractButton::clicked, this,
@@ -114,6 +113,11 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
 void TaskCard::refresh(const QString& expected) {
   const OpenLab& lab = session_->lab();
   setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
+  const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
+  to_done_->setVisible(was_done);
+  if (was_done) {
+    to_done_->set_label(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
+  }
   if (!lab.task && !lab.shows_way) return;
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done;
@@ -123,14 +127,9 @@ void TaskCard::refresh(const QString& expected) {
                          : phrase("Your prediction: %1. Complete the task to check it.")
                                .arg(without_marks(expected)));
   expected_->setVisible(!expected.isEmpty());
-  closing_->say(lab.task ? q(lab.task->closing) : QString());
+  closing_->say(is_done ? q(lab.task->closing) : QString());
   closing_->setVisible(!closing_->source_text().isEmpty());
   to_line_->setVisible(lab.task && !lab.task->faulty_line.empty());
-  const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
-  to_done_->setVisible(was_done);
-  if (was_done) {
-    to_done_->set_label(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
-  }
   show_me_->setVisible(lab.task && !is_done);
 }
 

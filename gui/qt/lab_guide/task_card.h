@@ -64,7 +64,7 @@ class TaskCard : public QWidget {
   Label* expected_;
   LabText* closing_;
   Button* to_line_;  // to the faulty line in Source
-  Button* to_done_;  // to the step at which it was done
+  Button* to_done_;  // to the step at which it was done; the guide places it below the goal
   Button* again_;
   Button* show_me_;
 };

@@ -83,6 +83,13 @@ void PartResult::add_reason(std::size_t part, const course::LostPoint& lost, con
   ways_.push_back(way);
 }
 
+void PartResult::show_as_final() {
+  if (is_whole_) return;
+  for (Button* way : ways_) way->hide();
+  layout()->addWidget(new WrappedLabel(theme_, Face::Label, Color::Muted, this,
+                                       phrase("Only the first answer to a question counts.")));
+}
+
 void PartResult::paintEvent(QPaintEvent* event) {
   BackgroundWidget::paintEvent(event);
   QPainter painter(this);
@@ -103,7 +110,7 @@ ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
       bar_(new PointsBar(theme, &grade_, page_)),
       cards_(new_column(nullptr, 12)),
       again_(new Button(theme, Button::Kind::Primary, Icon::Restart,
-                        phrase("Retry for the missing points"), page_)),
+                        phrase("Retry the unfinished parts"), page_)),
       next_(new Button(theme, Button::Kind::Plain, Icon::Play, {}, page_)),
       save_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Save as a page\u2026"),
                        page_)),
@@ -169,16 +176,17 @@ void ResultPage::show_code(const OpenLab& lab) {
 
 void ResultPage::show_grade(const course::Grade& grade) {
   grade_ = grade;
+  const std::vector<std::size_t> winnable = missing();
   headline_->setText(points_text(grade.points(), grade.max_points()));
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     auto* one = new PartResult(theme_, i, grade.parts[i], page_);
     connect(one, &PartResult::step_requested, this, &ResultPage::open_at);
+    if (!std::ranges::binary_search(winnable, i)) one->show_as_final();
     cards_->addWidget(one);
     parts_.push_back(one);
   }
-  const bool has_all = grade.points() == grade.max_points();
-  again_->setVisible(!has_all);
-  next_->set_kind(has_all ? Button::Kind::Primary : Button::Kind::Plain);
+  again_->setVisible(!winnable.empty());
+  next_->set_kind(winnable.empty() ? Button::Kind::Primary : Button::Kind::Plain);
   show_next();
   save_->setVisible(grade.max_points() > 0);
   note_->setText(
@@ -195,11 +203,8 @@ void ResultPage::open_at(std::size_t part, std::size_t step) {
 }
 
 std::vector<std::size_t> ResultPage::missing() const {
-  std::vector<std::size_t> out;
-  for (std::size_t i = 0; i < grade_.parts.size(); ++i) {
-    if (grade_.parts[i].points < grade_.parts[i].max_points) out.push_back(i);
-  }
-  return out;
+  if (grade_.points() == grade_.max_points()) return {};
+  return session_->lab_player().parts_worth_retrying();
 }
 
 void ResultPage::show_next() {

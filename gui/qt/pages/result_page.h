@@ -25,6 +25,8 @@ class PartResult : public BackgroundWidget {
   const QStringList& reasons() const { return reasons_; }
   // In the order of the reasons.
   const std::vector<Button*>& ways() const { return ways_; }
+  // Offers no retry, because none can earn the missing points.
+  void show_as_final();
 
  Q_SIGNALS:
   // 0 = from the part's beginning

@@ -14,6 +14,7 @@
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/start_page/lab_grid.h"
 
 namespace orrery::gui {
 
@@ -31,6 +32,16 @@ constexpr double kLabFoot = 8;  // a lab's height without its name
 QSizeF wrapped(const Theme& theme, Face face, const QString& text, double width) {
   const QRectF bounds(0, 0, width, 10'000);
   return QFontMetricsF(theme.font(face)).boundingRect(bounds, Qt::TextWordWrap, text).size();
+}
+
+// From 1. A teacher's own lab may have the number of a built-in one.
+std::ptrdiff_t place_on_shelf(const LabCardText& card) {
+  const std::vector<LabSummary>& labs = shelf_labs();
+  const auto lab = std::ranges::find_if(labs, [&](const LabSummary& one) {
+    return one.number == card.number && one.name == card.name;
+  });
+  if (lab == labs.end()) return card.number;
+  return lab - std::ranges::find(labs, lab->track, &LabSummary::track) + 1;
 }
 
 }  // namespace
@@ -140,10 +151,13 @@ void LabCard::show_done(std::size_t parts) {
   QString about =
       content_.duration.isEmpty() ? done : phrase("%1, %2").arg(content_.duration, done);
   QStringList needs;
-  for (const int number : content_.needs) needs.push_back(phrase("lab %1").arg(number));
-  if (!needs.isEmpty()) about = phrase("%1. Take first: %2").arg(about, needs.join(u", "));
+  for (const int number : content_.needs) {
+    const auto lab = std::ranges::find(shelf_labs(), number, &LabSummary::number);
+    if (lab != shelf_labs().end()) needs.push_back(lab->name);
+  }
+  if (!needs.isEmpty()) about = phrase("%1. Take first: %2").arg(about, needs.join(u"; "));
   setAccessibleDescription(about);
-  setToolTip(about);
+  setToolTip(phrase("Lab %1: %2").arg(content_.number).arg(about));
   update();
 }
 
@@ -173,7 +187,7 @@ void LabCard::paintEvent(QPaintEvent*) {
   const double line = font_measurer(theme_->scale()).height(Face::Dense);
   paint_text(painter, *theme_, {Face::DenseStrong, Color::Accent},
              QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
-             QString::number(content_.number));
+             QString::number(place_on_shelf(content_)));
   paint_text(painter, *theme_, {Face::Dense, Color::Text},
              QRectF(left, top, available_width, height()), Qt::TextWordWrap, content_.name);
   paint_parts(painter,

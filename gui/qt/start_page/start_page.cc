@@ -190,7 +190,8 @@ void StartPage::invite(const Bookmarks& record) {
     if (at == labs.end()) at = labs.begin();
   }
   goal_ = {.lab = at->path, .part = part};
-  invitations_[0]->set_text(phrase("Continue: lab %1, part %2").arg(at->number).arg(part + 1));
+  invitations_[0]->set_text(
+      phrase("Continue: %1, part %2").arg(at->name, QString::number(part + 1)));
   invitations_[0]->setToolTip(at->name);
 }
 

@@ -275,7 +275,8 @@ TEST_F(SavedPreferences, LabProgressIsSavedEvenIfTheWindowIsNotClosedCleanly) {
     ASSERT_TRUE(session_.lab_player().continue_lab());
   }
   first.reset();
-  EXPECT_EQ(start()->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
+  EXPECT_EQ(start()->start().invitations()[0]->text(),
+            u"Continue: Crashes and partitions, part 2"_s);
 }
 
 TEST_F(SavedPreferences, ThemeTextSizeAndLabProgressSurviveARestart) {
@@ -291,7 +292,8 @@ TEST_F(SavedPreferences, ThemeTextSizeAndLabProgressSurviveARestart) {
   const auto second = start();
   EXPECT_EQ(second->theme().mode(), Theme::Mode::Dark);
   EXPECT_EQ(second->theme().scale(), 130);
-  EXPECT_EQ(second->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
+  EXPECT_EQ(second->start().invitations()[0]->text(),
+            u"Continue: Crashes and partitions, part 2"_s);
   apply_theme(Theme());
 }
 

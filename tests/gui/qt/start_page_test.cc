@@ -84,7 +84,7 @@ TEST(StartPage, OneClickShowsEveryLabInTeachingOrderWithItsPrerequisites) {
     EXPECT_EQ(cards[i]->content().number, labs[i].number);
     EXPECT_FALSE(cards[i]->visibleRegion().isEmpty()) << labs[i].name;
   }
-  EXPECT_TRUE(cards[1]->toolTip().endsWith(u"Take first: lab 1"_s));
+  EXPECT_TRUE(cards[1]->toolTip().endsWith(u"Take first: Writes and watches"_s));
   EXPECT_EQ(testing::find_text_problems(*driver.window().start().widget()), QStringList());
   driver.press(Qt::Key_Escape);
   EXPECT_TRUE(driver.window().start().figure().isVisible());
@@ -164,7 +164,7 @@ TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
   StartPage& page = driver.window().start();
   EXPECT_TRUE(page.invitations()[0]->text().startsWith(u"Start the first lab"_s));
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
-  EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 1, part 3"_s);
+  EXPECT_EQ(page.invitations()[0]->text(), u"Continue: Writes and watches, part 3"_s);
   driver.press(Qt::Key_Return);
   EXPECT_EQ(driver.window().view(), WindowView::Overview);
   EXPECT_EQ(driver.session().lab().title, u"01-first-watch"_s);
@@ -177,7 +177,7 @@ TEST(StartPage, TheContinueButtonOffersTheNextLabAfterAFinishedOne) {
   const std::size_t parts = shelf_labs()[0].parts;
   page.show_record(
       {.lab = shelf_labs()[0].folder, .done = {{shelf_labs()[0].folder, parts}}, .files = {}});
-  EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 2, part 1"_s);
+  EXPECT_EQ(page.invitations()[0]->text(), u"Continue: Crashes and partitions, part 1"_s);
 }
 
 TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {

@@ -62,6 +62,24 @@ TEST(LabParts, AnsweringAfterSteppingBackKeepsTheCursorAndEarnsFullPoints) {
   EXPECT_EQ(part.points, part.max_points);
 }
 
+TEST(LabParts, AnOpenGoalSaysWhyAndLeadsBackToTheStepThatEarnsItsPoints) {
+  HeadlessController on;
+  go_to_question(on, "4", 0);
+  go_to_task(on);
+  EXPECT_THAT(on.console, ::testing::Not(::testing::HasSubstr("quietly")));
+  on.type("drop n1->n3 MsgApp");
+  on.run_deferred();
+  EXPECT_THAT(on.lab().task->closing, ::testing::HasSubstr("on its way"));
+  on.type("continue within 10s");
+  on.run_deferred();
+  EXPECT_THAT(on.lab().task->closing, ::testing::HasSubstr("held at step"));
+  ASSERT_TRUE(on.lab_player().return_to_done());
+  on.run_deferred();
+  EXPECT_EQ(on.lab().task->state, TaskState::State::Done);
+  EXPECT_EQ(on.lab_player().grade_lab().value().parts[0].points, 2U);
+  EXPECT_THAT(on.lab_player().parts_worth_retrying(), ::testing::ElementsAre(1, 2));
+}
+
 TEST(LabSecrets, TheCommitIndexIsHiddenOnlyUntilItsQuestionIsAnswered) {
   HeadlessController on;
   go_to_question(on, "5", 0);

@@ -1,0 +1,79 @@
+#include "course/open_goal.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "script/console/syntax/parser.h"
+#include "script/language/expression/evaluate.h"
+
+namespace orrery::course {
+
+namespace {
+
+// The front ends ask after every command, so the search must not delay the next one.
+constexpr std::size_t kMaxStepsBack = 20'000;
+constexpr std::size_t kMaxCallbacksAhead = 400;  // one for every 16 steps
+
+bool meets_all(const script::Interpreter& run, const std::vector<TaskCondition>& conditions) {
+  return std::ranges::all_of(conditions, [&](const TaskCondition& one) {
+    return script::holds(one.expression, run.terms(one.expression)).value_or(false);
+  });
+}
+
+std::size_t step_run_past(script::Interpreter run, std::size_t task_start,
+                          const std::vector<TaskCondition>& conditions) {
+  const sim::Timeline& timeline = run.timeline();
+  const auto& commands = timeline.branches()[timeline.branch()].commands;
+  std::size_t from =
+      std::max(task_start, timeline.position() - std::min(timeline.position(), kMaxStepsBack));
+  if (!commands.empty()) from = std::max(from, commands.back().at);
+  const std::size_t step = last_step_meeting(run, from, conditions);
+  // A world alone does not know which invariants have been violated, so the run has the last word.
+  return step != 0 && run.go_to(step) && meets_all(run, conditions) ? step : 0;
+}
+
+bool is_met_by_waiting(script::Interpreter run, const std::vector<TaskCondition>& conditions) {
+  std::vector<std::string> goals;
+  goals.reserve(conditions.size());
+  for (const TaskCondition& one : conditions)
+    goals.push_back(text("({})", script::to_text(one.expression)));
+  std::size_t callbacks = 0;
+  run.set_look_up(
+      [](void* count) { return ++*static_cast<std::size_t*>(count) <= kMaxCallbacksAhead; },
+      &callbacks);
+  run.breakpoint_set() = {};
+  const auto wait =
+      script::parse_command_text("", text("until {} within 10s", joined(goals, " and ")));
+  if (wait) run.execute(*wait);
+  return meets_all(run, conditions);
+}
+
+}  // namespace
+
+std::size_t last_step_meeting(script::Interpreter& run, std::size_t from,
+                              const std::vector<TaskCondition>& conditions) {
+  std::size_t out = 0;
+  sim::World world = run.world_at(from);
+  const auto holds = [&](const TaskCondition& one) {
+    return script::holds(one.expression, script::WorldTerms(world)).value_or(false);
+  };
+  for (std::size_t at = from;; ++at) {
+    if (std::ranges::all_of(conditions, holds)) out = at;
+    if (at == run.timeline().position()) return out;
+    if (!world.perform(run.timeline().action_before(at + 1))) return out;
+  }
+}
+
+OpenGoal examine_open_goal(LabProgress& course) {
+  const script::Interpreter& run = course.session().interpreter();
+  const std::size_t task_start = course.setup().position();
+  if (!run.timeline().at_tip() || run.timeline().position() <= task_start) return {};
+  // A copy of the run shares its external nodes, which looking ahead would advance.
+  if (!run.world().config().program.empty()) return {};
+  const std::vector<TaskCondition> conditions = course.conditions();
+  if (meets_all(run, conditions)) return {};
+  const std::size_t held_at = step_run_past(run, task_start, conditions);
+  return {.held_at = held_at, .is_pending = held_at == 0 && is_met_by_waiting(run, conditions)};
+}
+
+}  // namespace orrery::course

@@ -222,7 +222,7 @@ void Guide::refresh() {
 
 void Guide::show_lab(const OpenLab& lab) {
   const QString name = lab.number == 0 ? lab.title : q(position_in_track(lab));
-  const QString place = phrase(" \u00b7 Part %1 of %2").arg(lab.part() + 1).arg(lab.parts.size());
+  const QString place = phrase(" \u00b7 Part %1").arg(lab.part() + 1);
   place_->setText(lab.parts.size() < 2 ? name : name + place);
   parts_->refresh();
   parts_->setVisible(lab.parts.size() > 1);

@@ -33,8 +33,8 @@ script::SourceLine with_argument(script::SourceLine line, const std::string& arg
 }
 
 std::string on_one_line(std::string_view lines) {
-  const auto words = split_fields(lines);
-  return joined({words.begin(), words.end()}, " ");
+  const auto fields = split_fields(lines);
+  return joined({fields.begin(), fields.end()}, " ");
 }
 
 // Everything that a reader can read in the picture, a line for each label and tooltip.
@@ -225,16 +225,16 @@ Result<void> Figure::perform_all(const std::vector<FigureLine>& lines, const Arg
 Result<void> Figure::perform(const FigureLine& line, std::size_t side) {
   using enum FigureLine::Kind;
   FigureRun& target = state_.runs[side];
-  const std::string_view words = trimmed(line.source.text);
+  const std::string_view argument = trimmed(line.source.text);
   if (line.kind == Choose) return choose(line.source, side);
   if (line.kind == Shows) return require_shown(line.source, side);
   if (line.kind == Prints) {
-    if (on_one_line(target.printed()).find(words) != std::string::npos) return {};
+    if (on_one_line(target.printed()).find(argument) != std::string::npos) return {};
     return not_found_in(line.source, "what the block printed", target.printed());
   }
   if (line.kind != View) return target.execute(line.source);
   for (std::size_t pane = 0; pane < pane_count(); ++pane) {
-    if (side_of(pane) == side) scene::apply_view_action(state_.views[pane], words);
+    if (side_of(pane) == side) scene::apply_view_action(state_.views[pane], argument);
   }
   return {};
 }

@@ -57,16 +57,16 @@ std::string view_names() {
 }
 
 Result<FigureView> parse_view(const SourceLine& rest) {
-  const auto words = split_fields(rest.text);
-  if (words.empty() || scene::find_picture_row(words[0]) == nullptr) {
+  const auto fields = split_fields(rest.text);
+  if (fields.empty() || scene::find_picture_row(fields[0]) == nullptr) {
     return malformed(rest, text("expected the name of a view: {}", view_names()));
   }
-  FigureView view{.name = std::string(words[0])};
-  if (words.size() == 1) return view;
-  if (words[1].starts_with('n')) {
-    view.member = whole_number<std::uint32_t>(words[1].substr(1)).value_or(0);
+  FigureView view{.name = std::string(fields[0])};
+  if (fields.size() == 1) return view;
+  if (fields[1].starts_with('n')) {
+    view.member = whole_number<std::uint32_t>(fields[1].substr(1)).value_or(0);
   }
-  if (view.member == 0 || words.size() > 2) {
+  if (view.member == 0 || fields.size() > 2) {
     return malformed(rest, "expected only a member, such as n1, after the view's name");
   }
   return view;

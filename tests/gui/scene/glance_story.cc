@@ -81,7 +81,7 @@ void collect_landmark(const narration::Landmark& mark, std::map<std::string, Sta
   constexpr std::array<std::string_view, 7> kEnds{"crash-loses", "crash-keeps-log", "crashes",
                                                   "panics",      "removed",         "gets-disk",
                                                   "cannot-start"};
-  constexpr std::array<std::string_view, 4> kBegins{"starts-again", "starts-as",
+  constexpr std::array<std::string_view, 5> kBegins{"starts-again", "starts-forced", "starts-as",
                                                     "starts-with-defects", "joins"};
   const auto is_one_of = [&](const auto& kinds) {
     return std::ranges::find(kinds, mark.kind) != kinds.end();

@@ -151,6 +151,11 @@ bool starts_as(const StepScene& s, SentenceValues& v) {
   return true;
 }
 
+bool forces_new_cluster(const StepScene& s, SentenceValues& /*v*/) {
+  const auto* restart = s.act<sim::Restart>();
+  return restart != nullptr && restart->force_new_cluster;
+}
+
 bool starts_with_known_bugs(const StepScene& s, SentenceValues& /*v*/) {
   const auto* restart = s.act<sim::Restart>();
   return restart != nullptr && restart->bugs && !restart->bugs->empty();
@@ -226,6 +231,10 @@ constexpr auto kActRows = std::to_array<SentenceTemplate>({
      "The crash was injected. A write that was not fsynced may survive completely, partly or not "
      "at all.",
      "", "{n} crashes"},
+    {"starts-forced", kMark, kNeutral, forces_new_cluster,
+     "{n} restarts with --force-new-cluster, to remove all other members.",
+     "The member was restarted with the flag that recovers a cluster without a quorum.", "",
+     "{n} restarts"},
     {"starts-with-defects", kMark, kNeutral, starts_with_known_bugs,
      "{n} restarts with a historical etcd bug enabled.",
      "The member was restarted with a bug switch, which reproduces a known etcd bug.", "",

@@ -167,12 +167,12 @@ inline constexpr std::array kAtRest{
               "On each member, the member list and the Raft configuration have the same voters and "
               "learners.",
               "etcd server/etcdserver/api/membership/cluster.go",
-              "labs/museum/B26-learner-again.crank"},
+              "labs/museum/B26-learner-again.crank", "Member list matches Raft"},
     Invariant{"ForcedClusterIsAlone",
               "A member started with --force-new-cluster is the cluster's only member until "
               "another is added.",
               "etcd server/storage/util.go (CreateConfigChangeEnts)",
-              "labs/museum/B37-learner-left-behind.crank"},
+              "labs/museum/B37-learner-left-behind.crank", "A forced cluster has one member"},
 };
 
 inline constexpr std::string_view kEtcdWatch = "etcd tests/robustness/validate/watch.go";
@@ -182,12 +182,13 @@ inline constexpr std::array kWatches{
     Invariant{
         "WatchOrdered",
         "Events are delivered in revision order, and within a revision in the transaction's order.",
-        kEtcdWatch, kWatchTest},
-    Invariant{"WatchUnique", "A watch never delivers an event twice.", kEtcdWatch, kWatchTest},
+        kEtcdWatch, kWatchTest, "Events arrive in order"},
+    Invariant{"WatchUnique", "A watch never delivers an event twice.", kEtcdWatch, kWatchTest,
+              "No event arrives twice"},
     Invariant{"WatchAtomic", "All events of one revision are delivered in one response.",
-              kEtcdWatch, kWatchTest},
+              kEtcdWatch, kWatchTest, "A revision arrives whole"},
     Invariant{"WatchReliable", "A watch skips no event between two events that it delivers.",
-              kEtcdWatch, kWatchTest},
+              kEtcdWatch, kWatchTest, "A watch skips no event"},
     Invariant{"WatchResumable",
               "A watch that starts at an uncompacted revision receives every event from that "
               "revision on. Compaction must keep those events.",
@@ -195,21 +196,21 @@ inline constexpr std::array kWatches{
     Invariant{
         "WatchBookmarkable",
         "A progress notification for a revision arrives after all events up to that revision.",
-        kEtcdWatch, kWatchTest},
+        kEtcdWatch, kWatchTest, "Progress follows its events"},
     Invariant{"WatchFilter",
               "A watch delivers only events that match its key range, start revision and filters.",
-              kEtcdWatch, kWatchTest},
+              kEtcdWatch, kWatchTest, "Events match their watch"},
     Invariant{"WatchPrevKv",
               "When prev_kv is requested, each event carries the correct previous value, unless "
               "that value is compacted.",
-              kEtcdWatch, kWatchTest},
+              kEtcdWatch, kWatchTest, "Previous values are right"},
     Invariant{"WatchTrue",
               "Every delivered event matches a real change, including its value and version.",
-              kEtcdWatch, kWatchTest},
+              kEtcdWatch, kWatchTest, "Events match real changes"},
     Invariant{
         "WatchFramed",
         "A watch's first response confirms its creation, and no response follows its cancellation.",
-        "etcd server/etcdserver/api/v3rpc/watch.go", kWatchTest},
+        "etcd server/etcdserver/api/v3rpc/watch.go", kWatchTest, "No event outside its watch"},
     Invariant{"WatchComplete",
               "Once the cluster is idle, every watch has delivered all its events. Only Orrery's "
               "tests check this.",
@@ -225,7 +226,8 @@ inline constexpr std::array kServices{
     Invariant{"LeaseEnds",
               "An unrenewed lease eventually expires. If its remaining TTL was checkpointed, a new "
               "leader does not restore the full TTL.",
-              "etcd server/lease/lessor.go (Lessor)", "labs/museum/B20-leases-for-ever.crank"},
+              "etcd server/lease/lessor.go (Lessor)", "labs/museum/B20-leases-for-ever.crank",
+              "Unrenewed leases expire"},
     Invariant{"AuthRevEq",
               "Members that have applied the same entries have the same auth revision.",
               "etcd issue #11651", "labs/museum/A2-three-years.crank", "Equal auth revision"},
@@ -239,7 +241,8 @@ inline constexpr std::array kServices{
               "etcd server/auth/store.go (isOpPermitted)",
               "core/script/rule_catalog/counterexamples/auth_revision_check.crank"},
     Invariant{"AlarmIsTrue", "No CORRUPT alarm is raised while all members have the same data.",
-              "etcd issue #15919", "labs/museum/B27-false-alarm.crank"},
+              "etcd issue #15919", "labs/museum/B27-false-alarm.crank",
+              "No false corruption alarm"},
     Invariant{"OneHolder",
               "If several clients believe they hold the same lock, at most one of their lock keys "
               "still exists.",

@@ -191,11 +191,11 @@ std::string invariants_of(const script::Report& report, const Violations& all) {
   return out + "</ul>\n";
 }
 
-// Why? about the first violation; empty if there is none.
+// Why? about the run's violation; empty if there is none.
 std::string why_section(const sim::Timeline& timeline) {
-  auto question = explain::ask_why(timeline, {.kind = explain::WhyTopic::Kind::Violation});
-  if (!question) return {};
-  const explain::WhyAnswer answer = explain::answer_why(timeline, *std::move(question));
+  const auto explained = explain::explain_run(timeline);
+  if (!explained) return {};
+  const explain::WhyAnswer& answer = *explained;
   std::string out = text("<h2>{}</h2>\n<p>{}</p>\n<ol>\n", html_text(answer.question.text),
                          html_text(answer.sentence));
   for (const explain::WhyLink& link : answer.links) {

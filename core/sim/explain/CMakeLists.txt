@@ -2,7 +2,7 @@ orrery_library(explain
   SOURCES
     answer_chain.cc answer_format.cc ask_why.cc changed_replay.cc checked_world.cc client_difference.cc
     counterfactual.cc flaw_search.cc intervention.cc recovery.cc replay_source.cc state_difference.cc step_link.cc
-    trials.cc trigger_search.cc why_job.cc
+    state_names.cc trials.cc trigger_search.cc visible_effect.cc why_job.cc
   USES base proto mvcc compat server client sim invariants narration trace question)
 # It instantiates a template for every type of a member's state, so an edit elsewhere should not compile it again.
 set_source_files_properties(state_difference.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -16,7 +16,6 @@ namespace {
 // Which links stay when there are too many, in increasing order.
 enum class LinkWeight : std::uint8_t {
   Background,
-  Restart,
   Setup,
   Mechanics,
   OfCrashed,
@@ -59,6 +58,20 @@ WhatIfOffer offer_of(const Intervention& one) {
   return {.step = one.step(), .question = one.question, .command = text("without {}", one.step())};
 }
 
+// Like faults are told apart by their steps.
+std::vector<WhatIfOffer> offers_of(const std::vector<TestedTrigger>& triggers) {
+  std::vector<WhatIfOffer> out;
+  for (const TestedTrigger& one : triggers) {
+    WhatIfOffer& offer = out.emplace_back(offer_of(one.what));
+    const auto is_alike = [&](const TestedTrigger& other) {
+      return other.what.question == one.what.question;
+    };
+    if (std::ranges::count_if(triggers, is_alike) > 1)
+      offer.question.insert(offer.question.size() - 1, text(" at step {}", offer.step));
+  }
+  return out;
+}
+
 bool has_client_noticed(const CauseFindings& findings) {
   return findings.harm && findings.harm->client != 0;
 }
@@ -78,10 +91,14 @@ class ChainBuilder {
     findings_.violations.empty() ? add(untested_.links.back(), LinkWeight::Essential)
                                  : add_ending();
     add_triggers();
+    if (findings_.effect && links_.size() < kMaxLinks - 1)
+      add(*findings_.effect, LinkWeight::Violation);
     add_commands();
     add_untested_links();
-    add_restarts();
-    return trimmed();
+    if (is_own_raft()) add_restarts();
+    std::vector<WhyLink> out = trimmed();
+    mention_restarts(out);
+    return out;
   }
 
  private:
@@ -121,7 +138,7 @@ class ChainBuilder {
     std::string noticed_later;
     for (const FoundViolation& one : findings_.violations) {
       if (has_client_noticed(findings_) && is_complete && one.step > harm_step) {
-        noticed_later += text(" This violates {}.", invariant_text(one.what.invariant));
+        noticed_later += text(" This violates {}.", invariant_text_and_name(one.what.invariant));
       } else {
         const bool is_last = &one == &findings_.violations.back();
         add(violation_link(timeline_, one),
@@ -183,14 +200,14 @@ class ChainBuilder {
     for (const TestedTrigger& one : all.subspan(shared)) add(link_of(one, role), weight);
   }
 
-  std::size_t room_left() const { return kMaxLinks - std::min(kMaxLinks - 1, links_.size()); }
+  std::size_t free_links() const { return kMaxLinks - std::min(kMaxLinks - 1, links_.size()); }
 
   void add_triggers() {
     // A tested command should keep one link.
-    const std::size_t spared = findings_.commands.triggers.empty() || room_left() == 1 ? 0 : 1;
+    const std::size_t spared = findings_.commands.triggers.empty() || free_links() == 1 ? 0 : 1;
     // In a student's Raft, the steps of its own handlers take the place of the faulty line, and need the room.
-    const std::size_t most = is_own_raft() ? kMaxTriggerLinks / 2 : kMaxTriggerLinks;
-    add_tested(findings_.faults.triggers, std::min(most, room_left() - spared), LinkRole::Trigger,
+    const std::size_t limit = is_own_raft() ? kMaxTriggerLinks / 2 : kMaxTriggerLinks;
+    add_tested(findings_.faults.triggers, std::min(limit, free_links() - spared), LinkRole::Trigger,
                LinkWeight::Essential);
   }
 
@@ -201,7 +218,22 @@ class ChainBuilder {
       add(link_of(all.back(), LinkRole::Trigger), LinkWeight::Essential);
       all = all.first(all.size() - 1);
     }
-    add_tested(all, std::min(kMaxSetupLinks, room_left()), LinkRole::Setup, LinkWeight::Setup);
+    add_setup(all);
+  }
+
+  // A chain starts with what prepared the faulty line, even if it has no room for the commands that follow that line.
+  void add_setup(std::span<const TestedTrigger> all) {
+    const auto earlier = static_cast<std::size_t>(std::ranges::count_if(
+        all, [&](const TestedTrigger& one) { return one.what.step() < faulty_step(); }));
+    if (free_links() > 1 || earlier == 0 || earlier == all.size()) {
+      return add_tested(all, std::min(kMaxSetupLinks, free_links()), LinkRole::Setup,
+                        LinkWeight::Setup);
+    }
+    std::vector<Intervention> later;
+    for (const TestedTrigger& one : all.subspan(earlier)) later.push_back(one.what);
+    WhyLink link = merged_link(all.first(earlier), LinkRole::Setup);
+    link.sentence += text(" Needed later: {}.", listed(later));
+    add(std::move(link), LinkWeight::Setup);
   }
 
   bool was_tested(std::size_t step) const {
@@ -213,36 +245,56 @@ class ChainBuilder {
            std::ranges::any_of(findings_.faults.non_causes, has_it);
   }
 
+  // Routine replication says nothing about a bug outside Raft.
+  bool is_useful_background(const WhyLink& link) const {
+    const bool is_past_harm = has_client_noticed(findings_) && link.step > findings_.harm_step;
+    const bool is_routine = link.panel == "raft-logs" && findings_.faulty->link.panel != link.panel;
+    return !findings_.effect && link.step >= faulty_step() && !is_past_harm && !is_routine;
+  }
+
   void add_untested_links() {
     // For a violation with a faulty line, they only lead to the step at which it was noticed.
     const bool is_background = findings_.faulty && !findings_.violations.empty();
     for (const WhyLink& one : std::span(untested_.links).first(untested_.links.size() - 1)) {
       const bool is_rule = one.role == LinkRole::Rule && one.step != faulty_step();
       if (was_tested(one.step) || (has_link_at(one.step) && !is_rule)) continue;
-      const bool is_past_harm = has_client_noticed(findings_) && one.step > findings_.harm_step;
-      if (is_background && (one.step < faulty_step() || is_past_harm)) continue;
+      if (is_background && !is_useful_background(one)) continue;
       const LinkWeight weight =
           is_of_crashed_member(one) ? LinkWeight::OfCrashed : LinkWeight::Mechanics;
       add(one, is_background ? LinkWeight::Background : weight);
     }
   }
 
-  // A crash does its damage through what the member finds when it starts again.
-  void add_restarts() {
+  // A crash does its damage through what the member finds when it starts again. Returns the step of that restart, if
+  // this step is a crash and the restart comes before the violation.
+  std::optional<std::size_t> restart_after(std::size_t step) const {
     const std::size_t end = findings_.violations.empty() ? 0 : findings_.violations.back().step;
+    const sim::Action action = timeline_.action_before(step);
+    for (const auto* crash = get_if<sim::Crash>(&action); crash != nullptr && step <= end; ++step) {
+      const sim::Action later = timeline_.action_before(step);
+      const auto* restart = get_if<sim::Restart>(&later);
+      if (restart != nullptr && restart->member == crash->member) return step;
+    }
+    return std::nullopt;
+  }
+
+  // A student's own code runs in a restart, so that gets a link.
+  void add_restarts() {
     for (const TestedTrigger& trigger : findings_.faults.triggers) {
-      const sim::Action action = timeline_.action_before(trigger.what.steps.back());
-      const auto* crash = get_if<sim::Crash>(&action);
-      for (std::size_t step = trigger.what.steps.back(); crash != nullptr && step <= end; ++step) {
-        const sim::Action later = timeline_.action_before(step);
-        const auto* restart = get_if<sim::Restart>(&later);
-        if (restart == nullptr || restart->member != crash->member) continue;
-        if (!has_link_at(step)) {
-          add(link_of_step(timeline_, step, LinkRole::Spread),
-              is_own_raft() ? LinkWeight::OfCrashed : LinkWeight::Restart);
-        }
-        break;
-      }
+      const auto step = restart_after(trigger.what.step());
+      if (step && !has_link_at(*step))
+        add(link_of_step(timeline_, *step, LinkRole::Spread), LinkWeight::OfCrashed);
+    }
+  }
+
+  // Any other restart is part of its crash's link.
+  void mention_restarts(std::vector<WhyLink>& links) const {
+    for (WhyLink& link : links) {
+      const auto step = link.role == LinkRole::Trigger && link.step != 0 ? restart_after(link.step)
+                                                                         : std::nullopt;
+      if (!step || std::ranges::count(links, *step, &WhyLink::step) > 0) continue;
+      link.sentence +=
+          text(" At step {}, {}", *step, link_of_step(timeline_, *step, LinkRole::Spread).sentence);
     }
   }
 
@@ -352,14 +404,14 @@ std::string violation_question(const Violation& what) {
 WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation) {
   const Violation& what = violation.what;
   const bool is_panic = what.invariant == kPanicInvariant;
-  WhyLink out{
-      .role = is_panic ? LinkRole::Harm : LinkRole::Violation,
-      .step = violation.step,
-      .sentence = as_sentence(
-          is_panic ? "A member panics. " + what.sentence
-                   : text("{} is violated: {}", invariant_text(what.invariant), what.sentence)),
-      .label = is_panic ? "panic" : narration::cut(what.invariant),
-      .panel = timeline.config().program.empty() ? panel_for(what.invariant) : ""};
+  WhyLink out{.role = is_panic ? LinkRole::Harm : LinkRole::Violation,
+              .step = violation.step,
+              .sentence = as_sentence(
+                  is_panic ? std::string(what.sentence).insert(what.sentence.find(':'), " panics")
+                           : text("{} is violated: {}", invariant_text_and_name(what.invariant),
+                                  what.sentence)),
+              .label = is_panic ? "panic" : "violation",
+              .panel = timeline.config().program.empty() ? panel_for(what.invariant) : ""};
   for (const std::string_view word : split_fields(what.sentence, " ,.:'")) {
     const auto no =
         word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
@@ -413,9 +465,7 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
   }
   answer.links = ChainBuilder(timeline, answer, findings).build();
   add_causes(answer, findings);
-  answer.what_if.clear();
-  for (const TestedTrigger& one : findings.faults.triggers)
-    answer.what_if.push_back(offer_of(one.what));
+  answer.what_if = offers_of(findings.faults.triggers);
   if (findings.faulty) {
     (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
     answer.first_difference = findings.faulty->difference;

@@ -19,6 +19,7 @@ struct CauseFindings {
   std::vector<FoundViolation> violations = {};
   std::optional<FoundViolation> first_violation = {};  // if it came before the damage
   std::vector<FoundViolation> other_violations = {};   // later ones that the fix does not prevent
+  std::optional<WhyLink> effect = {};  // where the damage first shows in what its member does
   std::optional<ClientDifference> harm = {};
   std::size_t harm_step = 0;
   TriggerFindings faults = {};

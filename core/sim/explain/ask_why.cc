@@ -1,6 +1,7 @@
 // Decides whether a topic is a violation or a panic, which this library asks about itself.
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "base/invariant_catalog.h"
@@ -114,6 +115,32 @@ Result<WhyQuestion> ask_why(const sim::Timeline& timeline, const WhyTopic& topic
   auto first = ask_about_violation(timeline, std::string(kPanicInvariant));
   const std::vector<WhyLink>& links = question->found.links;
   return first && !links.empty() && first->position == links.back().step ? first : question;
+}
+
+WhyQuestion ask_about_known_violation(const sim::Timeline& timeline, std::size_t step,
+                                      const Violation& what) {
+  return question_of(timeline, {.step = step, .what = what});
+}
+
+Result<WhyAnswer> explain_run(const sim::Timeline& timeline, const WhyOptions& options,
+                              const ProgressCallback& progress_callback) {
+  const auto question = ask_why(timeline, {.kind = WhyTopic::Kind::Violation});
+  if (!question) return fail(question.error());
+  WhyAnswer first = answer_why(timeline, *question, options, progress_callback);
+  std::vector<Flaw> others = flaws_of(timeline);
+  std::erase_if(others, [&](Flaw flaw) { return flaw.name() == first.bug; });
+  if (first.bug.empty() || others.empty()) return first;
+  const ViolationsSoFar all = violations_until(timeline, branch_length(timeline), true);
+  for (const FoundViolation& one : all.first_of_each | std::views::drop(1) | std::views::reverse) {
+    if (std::ranges::count(others, one.what.invariant, &Flaw::invariant) == 0) continue;
+    WhyAnswer later = answer_why(timeline, question_of(timeline, one), options, progress_callback);
+    if (later.bug.empty() || later.bug == first.bug) continue;
+    later.notes.push_back(text("Another bug violates {} at step {}; `why {}` explains that.",
+                               invariant_text(question->topic.name), question->position,
+                               question->position));
+    return later;
+  }
+  return first;
 }
 
 }  // namespace orrery::explain

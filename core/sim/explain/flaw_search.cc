@@ -1,7 +1,6 @@
 #include "sim/explain/flaw_search.h"
 
 #include <algorithm>
-#include <array>
 #include <ranges>
 #include <set>
 #include <utility>
@@ -10,6 +9,7 @@
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
 #include "sim/explain/state_difference.h"
+#include "sim/explain/state_names.h"
 #include "sim/explain/step_link.h"
 #include "sim/invariants/run_invariants.h"
 
@@ -41,40 +41,6 @@ sim::World with_fixes(sim::World world, const std::vector<Flaw>& flaws) {
   return world;
 }
 
-struct StateName {
-  std::string_view path;  // its beginning
-  std::string_view words;
-};
-
-constexpr auto kStateNames = std::to_array<StateName>({
-    {"store.index.keys[", "key index entry for "},
-    {"store.current_revision", "revision"},
-    {"consistent_in_tx", "saved consistent index"},
-    {"consistent_on_disk", "consistent index on disk"},
-    {"consistent_term", "consistent term"},
-    {"consistent", "consistent index"},
-    {"watches.watchers[", "watcher "},
-    {"lessor.leases[", "lease "},
-    {"membership.members[", "record of member "},
-    {"auth.cache[", "permission cache for "},
-    {"raft.state.role.progress.items[", "progress for member "},
-    {"raft.state.", "Raft "},
-});
-
-// "key index entry for k1". A part without a common name keeps its path.
-std::string state_name(std::string_view path) {
-  const auto known = std::ranges::find_if(
-      kStateNames, [&](const StateName& one) { return path.starts_with(one.path); });
-  if (known == kStateNames.end()) return std::string(path);
-  const std::string_view rest = path.substr(known->path.size());
-  const std::size_t field = rest.rfind("].");
-  if (!known->path.ends_with('[')) return text("{}{}", known->words, rest);
-  if (field == std::string_view::npos)
-    return text("{}{}", known->words, rest.substr(0, rest.size() - 1));
-  return text("{} of its {}{}", rest.substr(field + 2), known->words,
-              rest.substr(0, rest.find(']')));
-}
-
 // Both worlds get the fix, one before the step and one after it, so that the switch itself is no difference.
 std::optional<StateDifference> difference_made(const sim::World& before, const sim::Action& action,
                                                const std::vector<Flaw>& flaws) {
@@ -85,10 +51,8 @@ std::optional<StateDifference> difference_made(const sim::World& before, const s
   auto found = find_state_difference(here, fixed.value_or(fixed_before));
   if (!found) return std::nullopt;
   found->panel = panel_for(found->path);
-  const std::string owner = found->member == 0 ? "The network" : text("n{}", found->member);
   found->sentence =
-      text("{}'s {} is {}; with the fix it is {}{}.", owner, state_name(found->path), found->here,
-           found->with_fix, fixed ? "" : ", because this step cannot run yet");
+      difference_clause(*found) + (fixed ? "." : ", because this step cannot run yet.");
   return found;
 }
 
@@ -160,11 +124,12 @@ std::optional<RunChange> find_helpful_fix(Trials& trials, const ReplaySource& so
   for (const auto& [flaw, steps] : source.executions()) {
     if (steps.front() <= question.position) flaws.push_back(flaw);
   }
+  // If one bug only prepares the ground for another, either fix helps, and the later bug does the damage.
+  std::ranges::stable_sort(flaws, std::ranges::greater(),
+                           [&](Flaw flaw) { return source.executions().at(flaw).front(); });
   // A release has many bugs, and fixing an unrelated one could prevent the outcome by shifting the timing.
-  std::ranges::stable_partition(flaws, [&](Flaw flaw) {
-    return question.topic.name == (flaw.is_rule ? server::row_of(flaw.rule()).invariant
-                                                : server::row_of(flaw.bug()).invariant);
-  });
+  std::ranges::stable_partition(flaws,
+                                [&](Flaw flaw) { return question.topic.name == flaw.invariant(); });
   const auto fix_for = [&](const std::vector<Flaw>& some) {
     return RunChange{.fixed = some,
                      .fixed_from = executions_until(source, some, question.position).front()};

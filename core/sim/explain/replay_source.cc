@@ -45,6 +45,10 @@ std::string_view Flaw::name() const {
   return is_rule ? server::row_of(rule()).name : server::to_text(bug());
 }
 
+std::string_view Flaw::invariant() const {
+  return is_rule ? server::row_of(rule()).invariant : server::row_of(bug()).invariant;
+}
+
 std::vector<Flaw> flaws_of(const sim::Timeline& timeline) {
   std::set<Flaw> out;
   const auto add_bugs = [&](const server::BugSet& bugs) {

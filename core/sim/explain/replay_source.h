@@ -24,6 +24,8 @@ struct Flaw {
   switches::Bug bug() const { return static_cast<switches::Bug>(number); }
   SafetyRule rule() const { return static_cast<SafetyRule>(number); }
   std::string_view name() const;
+  // The invariant that it is known to violate; may be empty.
+  std::string_view invariant() const;
 
   friend auto operator<=>(const Flaw&, const Flaw&) = default;
 };

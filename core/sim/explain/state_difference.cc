@@ -189,13 +189,13 @@ std::vector<StatePart> parts_at(const StateRoot& root, const StatePath& path) {
 }
 
 // A replicated state says more than the bookkeeping that follows from it.
-constexpr auto kMostTelling = std::to_array<std::string_view>(
+constexpr auto kPreferredParts = std::to_array<std::string_view>(
     {".status", ".store", ".lessor", ".auth", ".membership", ".consistent", ".consistent_in_tx",
      ".watches", ".raft", ".current_revision", ".term", ".vote", ".role", ".log", ".committed"});
 
 std::size_t rank_of(const StatePart& part) {
-  return static_cast<std::size_t>(std::ranges::find(kMostTelling, part.name) -
-                                  kMostTelling.begin());
+  return static_cast<std::size_t>(std::ranges::find(kPreferredParts, part.name) -
+                                  kPreferredParts.begin());
 }
 
 constexpr std::size_t kAbsent = SIZE_MAX;

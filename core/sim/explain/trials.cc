@@ -28,7 +28,7 @@ Trial::Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
              sim::ExternalNodeInterface programs)
     : replay_(source, std::move(change), goal.question.position, programs),
       goal_(std::move(goal)),
-      asked_at_(source.timing(goal_.question.position).time) {}
+      question_time_(source.timing(goal_.question.position).time) {}
 
 std::optional<OutcomeCheck> Trial::advance() {
   const bool is_violation = goal_.question.outcome.kind == WhyOutcome::Kind::Violation;
@@ -55,7 +55,7 @@ OutcomeCheck Trial::no_violation() const {
 }
 
 std::optional<OutcomeCheck> Trial::look_for_step_violation() {
-  if (replay_.run_on(asked_at_ + kViolationGrace.value())) return std::nullopt;
+  if (replay_.run_on(question_time_ + kViolationGrace.value())) return std::nullopt;
   return no_violation();
 }
 
@@ -68,7 +68,7 @@ std::optional<OutcomeCheck> Trial::look_for_state_violation() {
                                                                       : no_violation();
   }
   const std::int64_t wait = kTimeToSettle.value() * (is_repaired_ ? 3 : 1);
-  if (replay_.run_on(asked_at_ + wait)) return std::nullopt;
+  if (replay_.run_on(question_time_ + wait)) return std::nullopt;
   if (std::exchange(is_repaired_, true)) return unknown_outcome();
   for (const sim::Action& repair : all_repairs(replay_.world())) replay_.perform(repair);
   return std::nullopt;
@@ -94,7 +94,7 @@ std::optional<OutcomeCheck> Trial::look_for_outcome() {
   if (steps_after_ % kStepsBetweenChecks == kStepsBetweenChecks - 1) {
     if (OutcomeCheck check = check_now(); is_different(check)) return check;
   }
-  if (replay_.run_on(asked_at_ + std::max(goal_.question.grace, kLeastGrace).value())) {
+  if (replay_.run_on(question_time_ + std::max(goal_.question.grace, kLeastGrace).value())) {
     return std::nullopt;
   }
   return check_now();

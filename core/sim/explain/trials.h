@@ -39,7 +39,7 @@ class Trial {
 
   ChangedReplay replay_;
   TrialGoal goal_;
-  Nanos asked_at_;
+  Nanos question_time_;
   std::size_t steps_after_ = 0;  // since the end of the recording
   bool is_repaired_ = false;
 };

@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "base/text.h"
 #include "sim/explain/answer_chain.h"
 #include "sim/explain/counterfactual_of_replay.h"
+#include "sim/explain/step_link.h"
+#include "sim/explain/visible_effect.h"
 #include "sim/invariants/quiescence_check.h"
 
 namespace orrery::explain {
@@ -79,6 +82,7 @@ struct WhyJob::Work {
   void follow_spread(const RunChange& helpful);
   void find_line(const RunChange& helpful);
   void move_first_violation(const FaultyExecution& faulty);
+  void find_effect();
   void test_faults();
   void test_commands();
   void enter(JobStage next);
@@ -236,6 +240,31 @@ void WhyJob::Work::find_line(const RunChange& helpful) {
   if (fixed->has_failed()) return;
   with_fix =
       counterfactual_of_fix(latest, *fixed, findings.harm ? findings.harm->there : check.clause);
+  if (is_violation) find_effect();
+}
+
+void WhyJob::Work::find_effect() {
+  const WhyLink& faulty = findings.faulty->link;
+  // A step can both reject an entry and violate the invariant. A panic needs no second link.
+  const FoundViolation& last = findings.violations.back();
+  const std::size_t end = last.what.invariant == kPanicInvariant ? last.step : last.step + 1;
+  findings.effect = first_visible_effect(timeline, faulty, *with_fix, end);
+  if (!findings.effect && end > last.step && !last.is_of_state && last.step > faulty.step)
+    findings.effect = rejection_at(timeline, last.step);
+  if (!findings.effect) return;
+  // A violation on the way has no link of its own, but often gives the reason.
+  for (const FoundViolation& one : std::views::reverse(source->at_end().found())) {
+    const auto is_it = [&](const FoundViolation& other) {
+      return other.what.invariant == one.what.invariant;
+    };
+    if (one.step <= faulty.step || one.step >= findings.effect->step) continue;
+    if (std::ranges::any_of(findings.violations, is_it) ||
+        std::ranges::any_of(findings.other_violations, is_it))
+      continue;
+    findings.effect->sentence +=
+        text(" Before that, at step {}: {}", one.step, as_sentence(one.what.sentence));
+    return;
+  }
 }
 
 // The violation that was asked about may come from an earlier, harmless execution, or from another member's. The chain

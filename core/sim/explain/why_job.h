@@ -12,6 +12,7 @@
 
 #include "base/progress_callback.h"
 #include "base/result.h"
+#include "base/violation.h"
 #include "sim/explain/answer.h"
 #include "sim/external_node_interface.h"
 #include "sim/question/question.h"
@@ -22,6 +23,11 @@ namespace orrery::explain {
 // The question about the topic as of the cursor. A step that violates an invariant or panics a member becomes a
 // question about that. A Violation is looked for on the whole branch. Errors: NotFound, if the run has no such thing.
 Result<WhyQuestion> ask_why(const sim::Timeline& timeline, const WhyTopic& topic);
+
+// The same about a violation that the caller has already found, which saves checking the whole run again.
+// requires: it is the first violation of its invariant on this branch
+WhyQuestion ask_about_known_violation(const sim::Timeline& timeline, std::size_t step,
+                                      const Violation& what);
 
 struct WhyOptions {
   // Runs a student's own Raft in the replays. Without it, the causes in such a run are not tested.
@@ -55,5 +61,10 @@ class WhyJob {
 WhyAnswer answer_why(const sim::Timeline& timeline, WhyQuestion question,
                      const WhyOptions& options = {},
                      const ProgressCallback& progress_callback = {});
+
+// The answer that a bug's page or a shared run opens with. It is about the first violation, unless a later one comes
+// from another bug: an old release has many, and the first to show is often harmless. Errors: NotFound.
+Result<WhyAnswer> explain_run(const sim::Timeline& timeline, const WhyOptions& options = {},
+                              const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::explain

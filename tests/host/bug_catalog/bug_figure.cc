@@ -93,11 +93,15 @@ Result<std::string> bug_figure(const CatalogEntry& entry) {
   if (!player) return fail(player.error());
   if (const auto played = player->to_end(); !played) return fail(played.error());
   const sim::Timeline& run = player->session().interpreter().timeline();
-  const auto question = explain::ask_why(run, {.kind = explain::WhyTopic::Kind::Violation});
-  if (!question) return figure_of_twins(entry);
-  const explain::WhyAnswer answer = explain::answer_why(run, *question);
-  if (!answer.with_fix || answer.links.empty()) return figure_of_twins(entry);
-  return figure_of_answer(entry, answer, run);
+  const auto answer = explain::explain_run(run);
+  if (!answer || !answer->with_fix || answer->links.empty()) return figure_of_twins(entry);
+  // One report can take two switches, either of which is its faulty line.
+  const auto bugs = server::bug_table();
+  if (std::ranges::find(bugs, answer->bug, &server::BugRow::name)->issue != entry.row->issue) {
+    return fail(Errc::InvalidState,
+                text("the page of {} would explain {}", entry.row->name, answer->bug));
+  }
+  return figure_of_answer(entry, *answer, run);
 }
 
 }  // namespace orrery::bug_catalog

@@ -3,6 +3,7 @@
 
 #include "base/strings/split.h"
 #include "sim/explain/intervention.h"
+#include "sim/explain/state_names.h"
 #include "tests/sim/explain/explained_run.h"
 
 namespace orrery::explain::testing {
@@ -66,7 +67,7 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
 
   SCOPED_TRACE(to_text(answer));
   const WhyLink trigger = links_of(answer, LinkRole::Trigger).at(0);
-  EXPECT_EQ(trigger.test, "Without the crash of n1, WatchResumable is not violated.");
+  EXPECT_EQ(trigger.test, "Without the crash of n1, \"A watch misses nothing\" is not violated.");
   const WhyLink faulty = links_of(answer, LinkRole::FaultyLine).at(0);
   EXPECT_EQ(faulty.file, "core/cluster/mvcc/store_restore.cc");
   EXPECT_EQ(faulty.values, "key = k1, revision = 7, tombstone = true");
@@ -103,6 +104,46 @@ TEST(AuthRevision, TheChainGoesPastTheFirstViolationToTheRestartAndTheClient) {
   EXPECT_EQ(answer.links.front().role, LinkRole::Setup);
   EXPECT_EQ(answer.links.back().role, LinkRole::Harm);
   EXPECT_NE(answer.links.back().about.client, 0U);
+}
+
+TEST(AuthRevision, TheChainHasTheRestartAndThePutThatOnlyOneMemberRejects) {
+  const WhyAnswer answer = ExplainedRun::of_museum("A2-three-years").why("violation");
+
+  SCOPED_TRACE(to_text(answer));
+  EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).sentence, HasSubstr("n3 restarts"));
+  const WhyLink effect = links_of(answer, LinkRole::Spread).at(0);
+  EXPECT_THAT(effect.sentence, AllOf(StartsWith("n3 fails to apply"), HasSubstr("auth revision")));
+  EXPECT_TRUE(effect.is_tested());
+}
+
+TEST(ZombieMembers, TheChainNamesTheForcedRestartAndTheUpgrade) {
+  const WhyAnswer answer = ExplainedRun::of_museum("B36-zombie-members").why("violation");
+
+  EXPECT_THAT(to_text(answer), AllOf(HasSubstr("--force-new-cluster"), HasSubstr("as etcd 3.6")));
+  EXPECT_NE(answer.what_if.at(0).question, answer.what_if.at(1).question);
+}
+
+TEST(TwoBugs, ARunOpensWithTheOneThatDoesTheHarmAndMentionsTheOther) {
+  const ExplainedRun run = ExplainedRun::of_museum("B2-revision-falls");
+
+  const WhyAnswer answer = explain_run(run.timeline()).value();
+
+  EXPECT_EQ(run.why("violation").bug, "compact_drops_tombstone_at_rev");
+  EXPECT_EQ(answer.bug, "restore_ignores_scheduled_compact");
+  EXPECT_THAT(answer.notes.back(), StartsWith("Another bug violates"));
+}
+
+TEST(StateNames, AFieldWithoutACommonNameIsGivenByItsComponent) {
+  const auto clause = [](const char* path) {
+    StateDifference difference;
+    difference.member = 2, difference.path = path, difference.here = "1", difference.with_fix = "3";
+    return difference_clause(difference);
+  };
+
+  EXPECT_EQ(clause("auth.cache[a*]"), "n2's permission cache for a* is 1; with the fix it is 3");
+  EXPECT_THAT(clause("auth.cache[a].readable[0]"),
+              StartsWith("In n2's users and roles, `auth.cache[a].readable[0]`"));
+  EXPECT_THAT(clause("consistent_soon"), StartsWith("In n2's state, `consistent_soon` is 1"));
 }
 
 }  // namespace

@@ -84,7 +84,7 @@ TEST(WhyJobs, TheAnswerDoesNotDependOnTheSlicesAndIsUntestedUntilTheEnd) {
   const ExplainedRun run = ExplainedRun::of_museum("A1-lost-delete");
   WhyJob job(run.timeline(), run.question("violation"));
   const WhyAnswer first = job.answer();
-  EXPECT_THAT(first.sentence, StartsWith("WatchResumable is violated"));
+  EXPECT_THAT(first.sentence, HasSubstr("(WatchResumable) is violated"));
   EXPECT_TRUE(std::ranges::none_of(first.links, &WhyLink::is_tested));
 
   for (unsigned percent = 0; !job.is_done(); job.advance(7)) {

@@ -1,0 +1,14 @@
+// Says in plain words which part of a member's state differs from the run with the fix.
+#pragma once
+
+#include <string>
+
+#include "sim/explain/answer.h"
+
+namespace orrery::explain {
+
+// "n1's key index entry for k1 is missing; with the fix it is {7 deleted}". A field that has no common name is given
+// by its component, with its path beside it.
+std::string difference_clause(const StateDifference& difference);
+
+}  // namespace orrery::explain

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/strings/split.h"
 #include "base/text.h"
+#include "course/file_session.h"
 
 namespace orrery::course {
 
@@ -11,6 +13,8 @@ namespace {
 
 // Converts a choice number from an old starter package, such as "2", to the words that records store.
 std::string choice_text(const SeenQuestion& question, const std::string& answer) {
+  // A question with a marked choice was shown in the same order in the package as in the lab.
+  if (question.ask.conditions.empty()) return answer;
   const std::size_t choice = script::choice_of(question.ask, answer);
   const bool is_number = answer.find(')') == std::string::npos;
   if (!is_number || choice == 0 || choice > question.as_written.size()) return answer;
@@ -87,14 +91,31 @@ Prediction prediction_of(const SeenQuestion& question, const std::string* answer
   return out;
 }
 
+// A variant's script has the marked choices shuffled, so only the lab's own file says which is which.
+std::vector<std::string> unshuffled_choices(const script::Command& command,
+                                            const Variation& variation) {
+  const auto& shuffled = get<script::Ask>(command.body);
+  if (variation == Variation() || !shuffled.conditions.empty()) return shuffled.choices;
+  const auto original = script_in(command.place.file);
+  if (!original) return shuffled.choices;
+  const Variation renaming{.seed = 0, .replacements = variation.replacements};
+  for (const script::Command* one : commands_of(*original)) {
+    const auto* ask = get_if<script::Ask>(&one->body);
+    if (ask == nullptr || one->place.line != command.place.line) continue;
+    std::vector<std::string> out = ask->choices;
+    for (std::string& choice : out) choice = std::string(trimmed(varied(choice, renaming)));
+    return out;
+  }
+  return shuffled.choices;
+}
+
 }  // namespace
 
-SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& body,
-                           script::Interpreter& run) {
+SeenQuestion seen_question(const script::Ask& ask, const script::Command& command,
+                           const Variation& variation, script::Interpreter& run) {
   SeenQuestion out{.ask = ask, .as_written = {}};
-  const auto* written = get_if<script::Ask>(&body);
-  if (written == nullptr) return out;
-  for (const std::string& choice : written->choices) {
+  if (!holds_alternative<script::Ask>(command.body)) return out;
+  for (const std::string& choice : unshuffled_choices(command, variation)) {
     out.as_written.push_back(fill_in_values(run, choice).value_or(choice));
   }
   return out;

@@ -11,21 +11,22 @@
 #include "course/lab_record.h"
 #include "course/scoring/point_deduction.h"
 #include "course/scoring/prediction.h"
+#include "course/student_variant.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/command.h"
 
 namespace orrery::course {
 
-// A question as it was shown, with its choices in script order. Starter packages used that order up to the first
-// record format, whose answers are numbers.
+// A question as it was shown, with its choices in the order of the lab's own script, which is the same for every
+// student. Starter packages used that order up to the first record format, whose answers are numbers.
 struct SeenQuestion {
   script::Ask ask;
   std::vector<std::string> as_written;
 };
 
-// `body` is the command as written, before values from the world were filled in.
-SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& body,
-                           script::Interpreter& run);
+// `command` is from the script of this variant, before values from the world were filled in.
+SeenQuestion seen_question(const script::Ask& ask, const script::Command& command,
+                           const Variation& variation, script::Interpreter& run);
 
 struct QuestionGrade {
   std::size_t points = 0;

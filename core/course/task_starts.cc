@@ -11,7 +11,7 @@ Result<TaskStart> TaskStarts::of(std::size_t part, const Observer& observer) {
   const auto begun = start.course.begin(part, [&](const LabScene& scene) {
     script::Interpreter& run = start.course.session().interpreter();
     if (const auto* ask = get_if<script::Ask>(&scene.outcome.demand))
-      start.questions.push_back(seen_question(*ask, scene.command.body, run));
+      start.questions.push_back(seen_question(*ask, scene.command, lab_.variation(), run));
     if (observer) observer(scene, run);
   });
   if (!begun) return fail(begun.error());

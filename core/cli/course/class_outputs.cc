@@ -1,12 +1,17 @@
 #include "cli/course/class_outputs.h"
 
 #include <algorithm>
+#include <memory>
 
 #include "base/text.h"
 #include "cli/print.h"
 #include "course/gradebook/gradebook.h"
 #include "course/gradebook/test_reports.h"
 #include "platform/files.h"
+#include "platform/sandbox/child_process.h"
+#include "platform/sandbox/interpreter_shims.h"
+#include "platform/system_calls.h"
+#include "platform/user_directories.h"
 
 namespace orrery::cli {
 
@@ -21,6 +26,37 @@ std::string caveats_of(const std::string& file, const course::Gradebook& book) {
   if (file.empty()) return {};
   return listed_under("Not in " + file, book.left_out) +
          listed_under("Check before importing " + file, book.warnings);
+}
+
+bool is_classroom_folder(const std::string& folder) {
+  return platform::file_exists(folder + "/class.json") &&
+         (platform::folder_exists(folder + "/seats") ||
+          platform::file_exists(folder + "/class.lock"));
+}
+
+// The server's own code selects each student's work, so that the grades equal those on the teacher's page.
+Result<course::Download> classroom_download(const std::string& folder,
+                                            const std::vector<course::Lab>& labs,
+                                            const course::ExpectedWork& expected) {
+  const auto submissions = std::make_shared<platform::TempDirectory>();
+  const std::string chosen = platform::variable("ORRERY_PYTHON");
+  std::vector<std::string> command{chosen.empty() ? platform::in_path("python3") : chosen, "-B",
+                                   platform::share_folder() + "/gui/classroom/export_work.py",
+                                   folder, submissions->folder()};
+  if (command.front().empty()) {
+    return fail(
+        Errc::NotFound,
+        folder + ": reading a classroom's folder needs Python; install the package python3");
+  }
+  command.reserve(command.size() + labs.size());
+  for (const course::Lab& lab : labs) command.push_back(lab.name);
+  auto exporter = platform::Child::start(command, [] { return true; });
+  if (!exporter) return fail(exporter.error());
+  if (exporter->wait() != 0)
+    return fail(Errc::Io, folder + ": cannot read this classroom's folder");
+  auto download = course::read_download(submissions->folder(), expected);
+  if (download) download->scratch.emplace_back(submissions);
+  return download;
 }
 
 }  // namespace
@@ -40,8 +76,11 @@ Result<void> write_requested(const course::NamedFiles& files) {
 }
 
 Result<course::Download> class_download(const GradeOptions& options,
+                                        const std::vector<course::Lab>& labs,
                                         const course::ExpectedWork& expected) {
-  auto download = course::read_download(options.folder, expected);
+  auto download = is_classroom_folder(options.folder)
+                      ? classroom_download(options.folder, labs, expected)
+                      : course::read_download(options.folder, expected);
   if (!download) return download;
   if (!download->encoding.empty()) {
     err(

@@ -15,6 +15,7 @@ namespace orrery::cli {
 
 // Reads what --class names. Errors: it does not exist, or holds no submission.
 Result<course::Download> class_download(const GradeOptions& options,
+                                        const std::vector<course::Lab>& labs,
                                         const course::ExpectedWork& expected);
 std::vector<course::Owner> owners_of(const std::vector<course::StudentSubmission>& students);
 std::vector<course::SimilarSubmissions> similar_work(const course::Lab& lab,

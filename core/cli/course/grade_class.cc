@@ -94,7 +94,7 @@ std::string report_of(const course::CohortRow& row) {
 }  // namespace
 
 int grade_class(const GradeOptions& options, const course::Lab& lab) {
-  const auto download = class_download(options, expected_work(lab));
+  const auto download = class_download(options, {lab}, expected_work(lab));
   if (!download) return stopped(download.error());
   const auto course = course::LabProgress::open(options.what);
   if (!course) return stopped(course.error());

@@ -136,7 +136,7 @@ Result<std::vector<course::Lab>> labs_named_by(std::string_view what) {
 
 int grade_course(const GradeOptions& options, const std::vector<course::Lab>& labs) {
   if (const auto usable = check_course_options(options); !usable) return stopped(usable.error());
-  const auto download = class_download(options, work_of_any_lab());
+  const auto download = class_download(options, labs, work_of_any_lab());
   if (!download) return stopped(download.error());
   CourseGrader grader(options, *download);
   for (const course::Lab& lab : labs) {

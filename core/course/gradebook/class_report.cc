@@ -86,15 +86,23 @@ struct PolledQuestion {
   std::size_t right = 0;
   WordingTally incorrect_answers = {};
 
+  // Choices correspond by their position. A typed value stays as it is.
+  const std::string& in_common_wording(const Prediction& one, const std::string& answer) const {
+    const auto choice =
+        static_cast<std::size_t>(std::ranges::find(one.choices, answer) - one.choices.begin());
+    return choice < wording->choices.size() ? wording->choices[choice] : answer;
+  }
+
   void add(const Prediction& one) {
     ++answered;
     right += one.is_right ? 1U : 0U;
     if (one.is_right) return;
-    const auto choice =
-        static_cast<std::size_t>(std::ranges::find(one.choices, one.answer) - one.choices.begin());
-    const std::string& answer_text =
-        choice < wording->choices.size() ? wording->choices[choice] : one.answer;
-    incorrect_answers.add(answer_text, answer_text);
+    std::string mistake = in_common_wording(one, one.answer);
+    // What is wrong in this student's variant may be the right answer that the table shows.
+    const std::string& expected = in_common_wording(one, one.right);
+    if (expected != wording->right)
+      mistake += text(" (in a variant whose answer is: {})", expected);
+    incorrect_answers.add(mistake, mistake);
   }
 };
 

@@ -140,6 +140,14 @@ std::string marked(const CohortRow& row, const std::set<std::string>& shared) {
   return out;
 }
 
+// Without this, a teacher would take the lack of a finding for an all-clear.
+std::string code_check_caveat(const std::vector<CohortRow>& rows) {
+  const auto has_code = [](const CohortRow& row) { return !row.code.empty(); };
+  if (std::ranges::count_if(rows, has_code) < 2) return {};
+  return "The copy check finds exact copies of code only, so one renamed variable escapes it. To "
+         "find edited copies, use JPlag (https://github.com/jplag/JPlag).\n";
+}
+
 }  // namespace
 
 std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
@@ -165,10 +173,11 @@ std::string describe_similarities(const std::vector<SimilarSubmissions>& groups,
                                   const std::vector<CohortRow>& rows) {
   std::string out;
   for (const SimilarSubmissions& group : groups) out += sentence_of(group, rows) + "\n";
-  return out.empty()
-             ? ""
-             : "\nSubmissions that are more similar than expected by chance, for your review:\n" +
-                   out;
+  if (!out.empty()) {
+    out.insert(0,
+               "\nSubmissions that are more similar than expected by chance, for your review:\n");
+  }
+  return out + code_check_caveat(rows);
 }
 
 std::string html_of(const std::vector<SimilarSubmissions>& groups,
@@ -187,11 +196,14 @@ std::string html_of(const std::vector<SimilarSubmissions>& groups,
     }
     out += text("<table><tr>{}</tr><tr>{}</tr></table>\n", names, typed);
   }
-  return out.empty() ? ""
-                     : "<h2>More similar than expected by chance</h2>\n"
-                       "<p>Highlighted lines appear in few other submissions. This is not proof of "
-                       "copying: ask the students.</p>\n" +
-                           out;
+  if (!out.empty()) {
+    out.insert(0,
+               "<h2>More similar than expected by chance</h2>\n"
+               "<p>Highlighted lines appear in few other submissions. This is not proof of "
+               "copying: ask the students.</p>\n");
+  }
+  const std::string caveat = code_check_caveat(rows);
+  return caveat.empty() ? out : text("{}<p>{}</p>\n", out, caveat);
 }
 
 }  // namespace orrery::course

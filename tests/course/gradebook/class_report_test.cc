@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "course/gradebook/plagiarism.h"
+
 namespace orrery::course {
 namespace {
 
@@ -47,6 +49,30 @@ TEST(ClassReport, FirstPredictionsAreTalliedByChoiceAcrossVariants) {
 
   EXPECT_NE(report.find("Who wins &lt;now&gt;?"), std::string::npos) << report;
   EXPECT_NE(report.find("1 of 3</td><td><b>2</b>: n1 wins<br></td>"), std::string::npos) << report;
+}
+
+TEST(ClassReport, AnAnswerThatIsRightInAnotherVariantSaysWhatWasExpected) {
+  const auto answered = [](const std::string& right) {
+    return row_with_part({.predictions = {{.question = "How many?",
+                                           .choices = {},
+                                           .right = right,
+                                           .answer = "4",
+                                           .is_right = right == "4"}}});
+  };
+
+  const std::string report = class_report({answered("4"), answered("5")});
+
+  EXPECT_NE(report.find("<b>1</b>: 4 (in a variant whose answer is: 5)"), std::string::npos)
+      << report;
+}
+
+TEST(ClassReport, TheCopyCheckStatesItsLimitEvenIfItFindsNothing) {
+  const std::vector<CohortRow> rows{{.name = "anna", .code = "1"}, {.name = "ben", .code = "2"}};
+  const auto groups = alike_in(rows, "");
+
+  EXPECT_NE(describe_similarities(groups, rows).find("exact copies"), std::string::npos);
+  EXPECT_NE(html_of(groups, rows).find("JPlag"), std::string::npos);
+  EXPECT_EQ(describe_similarities(groups, {{.name = "anna"}, {.name = "ben"}}), "");
 }
 
 }  // namespace

@@ -1,0 +1,79 @@
+"""Turns a classroom's folder into one submission folder per student, for `orrery grade --class`.
+
+usage: export_work.py CLASS_FOLDER OUTPUT_FOLDER LAB...
+
+The work is selected as for Results on the teacher's page. The class's folder is only read, so its server may be running.
+"""
+
+from __future__ import annotations
+
+import shutil
+import sys
+import tempfile
+from pathlib import Path
+
+from bounded_json import parse_json
+from checks import function_of, written_in
+from kept import RECORD
+from notebook import Notebook
+from results import Work, named_by_title
+from roster import Student, student_in
+
+
+def read_roster(file: Path) -> list[Student]:
+    try:
+        roster = parse_json(file.read_text("utf-8-sig"))
+        return [student_in(one) for one in roster["students"]]
+    except (ValueError, KeyError, TypeError) as error:
+        sys.exit(f"{file}: this is not a valid class roster ({error})")
+
+
+def special_files(folder: str, names: list[str]) -> list[str]:
+    """A desktop's home may hold sockets, and links to files that are not the student's."""
+    paths = [Path(folder, name) for name in names]
+    return [
+        one.name
+        for one in paths
+        if one.is_symlink() or not (one.is_file() or one.is_dir())
+    ]
+
+
+def settled_copy(home: Path, scratch: Path) -> Path:
+    """Copies a student's folder, and merges the latest updates into the copy's record."""
+    copy = scratch / home.name
+    if home.is_dir():
+        shutil.copytree(home, copy, ignore=special_files)
+        Notebook(copy).settle()
+    return copy
+
+
+def write_submission(work: Work, labs: list[str], folder: Path) -> None:
+    folder.mkdir()
+    (folder / RECORD.name).write_bytes(work.record)
+    # The Raft labs share one program, so that of the last lab is taken.
+    files = {written_in(lab): code for lab in labs if (code := work.code(lab))}
+    for name, source in files.items():
+        if source.is_dir():
+            shutil.copytree(source, folder / name)
+        else:
+            shutil.copy(source, folder / name)
+
+
+def export_work(folder: Path, output: Path, labs: list[str]) -> None:
+    students = read_roster(folder / "class.json")
+    functions = {lab: name for lab in labs if (name := function_of(lab))}
+    with tempfile.TemporaryDirectory(prefix="orrery-class-") as scratch:
+        works = []
+        for one in students:
+            home = settled_copy(folder / "seats" / f"{one.seat:02}", Path(scratch))
+            works.append(Work(one, home, True, functions))
+        present = [one for one in works if one.is_begun or one.student.name]
+        for name, work in named_by_title(present).items():
+            write_submission(work, labs, output / name)
+
+
+if __name__ == "__main__":
+    try:
+        export_work(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3:])
+    except OSError as failure:
+        sys.exit(str(failure))

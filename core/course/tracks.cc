@@ -58,6 +58,7 @@ constexpr std::array kCourse{
     CourseRow{"watch", 11, "agent", {9}},
     CourseRow{"leases-and-transactions", 15, "transactions", {13}},
     CourseRow{"leases-and-transactions", 14, "leases", {2, 15}},
+    CourseRow{"leases-and-transactions", 33, "stale-cache", {11, 15}},
     CourseRow{"auth", 30, "auth", {2}},
     CourseRow{"operations", 16, "membership", {3}},
     CourseRow{"operations", 31, "backup", {4, 13}},

@@ -66,7 +66,7 @@ TEST_P(LabText, NoChoiceRefersToAnotherChoice) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 33), testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 34), testing::PrintToStringParamName());
 
 TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {
   EXPECT_EQ(review_in("# Lab\n\n## Key terms\n\n- **WAL**: the write-ahead\n  log.\n- b\n\n## "

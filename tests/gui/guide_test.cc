@@ -455,7 +455,7 @@ TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Labs, EveryLab, ::testing::Range(1, 33));
+INSTANTIATE_TEST_SUITE_P(Labs, EveryLab, ::testing::Range(1, 34));
 
 // -- the first ten minutes
 

@@ -19,7 +19,7 @@ orrery_library(console
     commands/lasting_faults.cc bit_flip_targets.cc commands/request_tracing.cc show/show_trace.cc
     debugger/program_log.cc debugger/program_source.cc show/program_tracer.cc show/show_program.cc
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
-    commands/why.cc
+    commands/why.cc commands/reconcile.cc
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
   USES base auth mvcc watch datadir external_node sim invariants narration trace why explain language etcdctl client rule_catalog plain_code)
 

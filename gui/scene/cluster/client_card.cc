@@ -104,7 +104,14 @@ void add_call(const client::Call& call, bool alone, ClientCard& out) {
   out.lines.push_back(std::move(result));
 }
 
-// The state of a lock or election, or the last output of any other program.
+// Null unless the program is a running informer that has its first list.
+const client::ListWatch* informer_cache(const client::Program& program) {
+  const auto* work = get_if<client::ListWatch>(&program.work);
+  const bool is_informer = work != nullptr && work->kind == client::ListWatch::Kind::Informer;
+  return is_informer && !program.over && work->revision > 0 ? work : nullptr;
+}
+
+// The state of a lock, an election or a cache, or the last output of any other program.
 CardLine work_of(const client::Program& program) {
   const Icon icon = program.over ? Icon::Check : Icon::Clock;
   if (const auto* hold = get_if<client::LockHold>(&program.work);
@@ -115,6 +122,10 @@ CardLine work_of(const client::Program& program) {
                     : has_it       ? Icon::Check
                                    : icon,
             .text = does + (program.paused ? ", but is paused" : "")};
+  }
+  if (const client::ListWatch* cache = informer_cache(program)) {
+    return {.icon = program.paused ? Icon::Pause : Icon::Eye,
+            .text = text("cache at revision {}", cache->revision)};
   }
   for (std::size_t i = program.lines.size(); i > 0; --i) {
     if (!program.lines[i - 1].text.empty()) {
@@ -261,7 +272,12 @@ ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
   const client::Call* call = last_call(client);
   // Next to a call, only an active watch is shown.
   if (call != nullptr && watch != nullptr && has_ended(*watch)) watch = nullptr;
-  if (call != nullptr) add_call(*call, watch == nullptr, out);
+  // A controller's writes must not hide how old its cache is.
+  const auto* program = client.programs().last();
+  const bool has_cache = program != nullptr && informer_cache(program->second) != nullptr;
+  if (call != nullptr) add_call(*call, watch == nullptr && !has_cache, out);
+  if (call != nullptr && watch == nullptr && has_cache)
+    out.lines.push_back(work_of(program->second));
   if (watch != nullptr) add_watch(world, no, *watch, out);
   if (out.lines.empty()) add_program(client, out);
   if (out.lines.empty()) add_poll(client, out);

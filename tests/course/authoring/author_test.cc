@@ -65,14 +65,14 @@ TEST_F(Author, ANewLabPassesTheLabCheck) {
 TEST_F(Author, ANewLabNeedsAnUnusedValidNameAndGetsTheNextNumber) {
   EXPECT_FALSE(make_lab("first-try"));
   EXPECT_FALSE(make_lab("Mine!"));
-  EXPECT_EQ(*make_lab("second"), "labs/34-second");
+  EXPECT_EQ(*make_lab("second"), "labs/35-second");
 }
 
 TEST_F(Author, ACustomLabDoesNotHideTheBuiltInLabs) {
-  EXPECT_EQ(all_labs().size(), 33U);
-  EXPECT_EQ(find_lab("33")->name, "first-try");
+  EXPECT_EQ(all_labs().size(), 34U);
+  EXPECT_EQ(find_lab("34")->name, "first-try");
   // Release 0.1 numbered own labs from 1.
-  fs::rename("labs/33-first-try", "labs/01-first-try");
+  fs::rename("labs/34-first-try", "labs/01-first-try");
   EXPECT_EQ(find_lab("1")->name, "first-watch");
   EXPECT_EQ(find_lab("first-try")->folder, "labs/01-first-try");
 }

@@ -18,6 +18,7 @@ std::span<const CommandRow> source_commands();
 std::span<const CommandRow> watch_commands();
 std::span<const CommandRow> service_commands();
 std::span<const CommandRow> program_commands();
+std::span<const CommandRow> reconcile_commands();
 std::span<const CommandRow> stepping_commands();
 std::span<const CommandRow> message_commands();
 std::span<const CommandRow> fault_commands();

@@ -15,7 +15,7 @@ std::vector<CommandRow> all_commands() {
     }
   };
   add(Group::Client, {key_commands(), compaction_commands(), watch_commands(), service_commands(),
-                      program_commands(), workload_commands()});
+                      program_commands(), reconcile_commands(), workload_commands()});
   add(Group::Stepping, {stepping_commands()});
   add(Group::Fault,
       {message_commands(), fault_commands(), lasting_fault_commands(), moment_commands()});

@@ -1,4 +1,4 @@
-orrery_test(course SOURCES authoring/author_test.cc course_test.cc ../host/anonymize/anonymize_test.cc every_feature_test.cc ../host/importer/importer_test.cc grade_test.cc lab_test.cc
+orrery_test(course SOURCES authoring/author_test.cc authoring/starter_test.cc course_test.cc ../host/anonymize/anonymize_test.cc every_feature_test.cc ../host/importer/importer_test.cc grade_test.cc lab_test.cc
   gradebook/gradebook_test.cc scoring_test.cc questions_test.cc record_test.cc revealed_test.cc session_test.cc shared_page_test.cc sweep_test.cc
   ../analysis/robustness/report_test.cc lab_text_test.cc missing_rule_test.cc tracks_test.cc gradebook/class_report_test.cc
   lab_goals_test.cc old_records_test.cc teaching_test.cc raft_grader/traffic_budget_test.cc trials_test.cc goal_text_test.cc
@@ -26,6 +26,7 @@ if(ORRERY_PYTHON3)
   lab_program_test(lab_programs_not_yet not_yet.py 22)
   lab_program_test(lab_starter_points starter_points.py 21)
   lab_program_test(lab_independent_program independent.py "forward beat=15")
+  lab_program_test(teaching_examples teaching_examples.py Quick)
   # The same for more labs, languages and programs.
   lab_program_test(lab_hand_outs hand_outs.py)
   lab_program_test(lab_ladder_sweep ladder.py key 23-vote 23-saved)
@@ -33,7 +34,8 @@ if(ORRERY_PYTHON3)
   lab_program_test(lab_programs_not_yet_sweep not_yet.py 25)
   lab_program_test(lab_starter_points_sweep starter_points.py)
   lab_program_test(lab_independent_programs_sweep independent.py)
-  set_tests_properties(lab_hand_outs lab_ladder_sweep lab_idle_programs_sweep lab_programs_not_yet_sweep
+  lab_program_test(teaching_examples_sweep teaching_examples.py Slow)
+  set_tests_properties(teaching_examples_sweep lab_hand_outs lab_ladder_sweep lab_idle_programs_sweep lab_programs_not_yet_sweep
     lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep)
   set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
   set_tests_properties(lab_agent_mended lab_agent_with_a_gap PROPERTIES TIMEOUT 200)

@@ -5,6 +5,7 @@
 
 #include "base/digest.h"
 #include "base/seeded_random.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "course/lab_editions.h"
 #include "course/lab_progress.h"
@@ -26,13 +27,12 @@ std::string_view verb_of(std::string_view line) {
 
 using Commands = std::vector<const script::Command*>;
 
-// Does a `reveal` follow before the student's turn?
-bool is_shown(const Commands& commands, std::size_t at, std::size_t turn) {
-  for (++at; at < turn; ++at) {
-    if (holds_alternative<script::Ask>(commands[at]->body)) return false;
-    if (script::arguments_of(commands[at]->body, "reveal") != nullptr) return true;
-  }
-  return false;
+// A lab's third hint lists the commands of its solution.
+constexpr std::size_t kHintsWithoutSolution = 2;
+
+// An assertion often states what a question asks for. One that lets time pass is part of the setup.
+bool is_pure_assertion(std::string_view line) {
+  return verb_of(line) == "expect" && line.find("expect eventually ") == std::string_view::npos;
 }
 
 // Shuffles the choices per student, so that copying a choice's number does not help.
@@ -44,20 +44,37 @@ void shuffle_for(const std::string& student, script::Ask& ask) {
   }
 }
 
-std::string question_in(script::Ask ask, bool is_shown, const std::string& student) {
+std::string question_in(script::Ask ask, const std::string& student) {
   ask.explanation.clear();
-  if (!is_shown && ask.query.empty()) {
-    ask.right = 0;
-    ask.conditions.clear();
-    if (!student.empty()) shuffle_for(student, ask);
-  }
+  ask.right = 0;
+  ask.conditions.clear();
+  // The question still asks for a value, but `reveal` finds none in an empty list.
+  if (!ask.query.empty()) ask.query = script::parse_filling("[]").value().expression;
+  if (!student.empty()) shuffle_for(student, ask);
   return script::to_text(script::CommandBody(ask)) + "\n\n";
 }
 
-Result<std::string> part_of(const Part& part, const Commands& commands,
-                            const std::string& student) {
+// The count of `some` depends on its line number, which differs in the student's copy. The copy gets the original's
+// count, or else the student would answer questions about another cluster than the grader's.
+Result<std::string> with_fixed_count(const LabProgress& course, const Commands& commands,
+                                     std::size_t at) {
+  std::string line = script::to_text(commands[at]->body);
+  const std::size_t number = line.find_first_of("0123456789");
+  if (verb_of(line) != "some" || number == std::string::npos) return line;
+  auto play = ScriptPlayer::open(course.file(), course.variation());
+  const auto played = play ? play->skip_to(at) : fail(play.error());
+  if (!played) return fail(played.error());
+  const std::size_t verb = line.find("some");
+  const std::uint64_t count =
+      script::random_repeat_count(play->session().interpreter().world(), commands[at]->place.line,
+                                  leading_number(line.substr(number)));
+  return line.replace(verb, line.find(' ', number) - verb, text("repeat {}", count));
+}
+
+Result<std::string> part_of(const LabProgress& course, const Part& part, const Commands& commands) {
   std::string out;
   bool has_world = false;
+  std::size_t hints = 0;
   for (std::size_t at = part.first; at < part.turn; ++at) {
     const script::CommandBody& body = commands[at]->body;
     const std::string line = script::to_text(body);
@@ -70,9 +87,11 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
           "copy of a lab, each part must start its own cluster, because "
           "continuing with the previous cluster would reveal an earlier solution");
     }
+    if (is_pure_assertion(line) || (verb == "hint" && ++hints > kHintsWithoutSolution)) continue;
     const auto* ask = get_if<script::Ask>(&body);
-    out += ask == nullptr ? line + "\n"
-                          : question_in(*ask, is_shown(commands, at, part.turn), student);
+    auto copied = with_fixed_count(course, commands, at);
+    if (!copied) return copied;
+    out += ask == nullptr ? *copied + "\n" : question_in(*ask, course.worlds());
   }
   for (std::size_t at = part.turn; at < part.end; ++at) {
     const script::Arguments* goal = script::arguments_of(commands[at]->body, "goal");
@@ -90,7 +109,7 @@ Result<std::string> script_for(const LabProgress& course, const script::Script& 
   const Commands commands = commands_of(script);
   std::string out = mark + edition_line(course.edition());
   for (std::size_t i = 0; i < course.parts().size(); ++i) {
-    const auto part = part_of(course.parts()[i], commands, course.worlds());
+    const auto part = part_of(course, course.parts()[i], commands);
     if (!part) return part;
     out += text("{}{}", i == 0 ? "" : text("\n# Part {}\n", i + 1), *part);
   }

@@ -1,8 +1,8 @@
 // Builds the package that a student receives for a lab: its text, scenarios and tasks, without any answers.
 //
-// The script is cut after each task, which removes the reference solution. Explanations of answers, the `key` folder
-// and the answers folded into the text are removed too. A question that the simulation answers before the task is
-// kept. The others keep only their choices, and are graded against the teacher's copy.
+// The script is cut after each task, which removes the reference solution. The third hint, the setup's assertions, the
+// `key` folder and the answers folded into the text are removed too. A question keeps only its text and its choices,
+// and is graded against the teacher's copy.
 //   requires: each part starts its own world. Otherwise its setup would reveal the previous part's solution.
 #pragma once
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/seeded_random.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 
@@ -29,6 +30,11 @@ Result<Arguments> LabTask::as_begun(const Arguments& arguments) const {
     one.expression = std::move(*begun);
   }
   return Arguments(arguments.place(), std::move(captures), arguments.block());
+}
+
+std::uint64_t random_repeat_count(const sim::World& world, std::uint32_t line,
+                                  std::uint64_t maximum) {
+  return 1 + below(draw(world.config().seed, Purpose::TestData, line, 0), maximum);
 }
 
 }  // namespace orrery::script

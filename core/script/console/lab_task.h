@@ -30,4 +30,8 @@ class LabTask {
   std::string description_;
 };
 
+// How often `some MAXIMUM ...` repeats its command if it is on this line of a script.
+std::uint64_t random_repeat_count(const sim::World& world, std::uint32_t line,
+                                  std::uint64_t maximum);
+
 }  // namespace orrery::script

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 
-#include "base/seeded_random.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -270,10 +269,8 @@ Result<void> check_focus(const Arguments& arguments) {
 }
 
 Result<void> some(Interpreter& on, const Arguments& arguments) {
-  const std::uint64_t max_repeats = arguments.count("N", 1);
-  const std::uint64_t random =
-      draw(on.world().config().seed, Purpose::TestData, arguments.place().line, 0);
-  return on.repeat(1 + below(random, max_repeats), *arguments.find("TEXT"));
+  return on.repeat(random_repeat_count(on.world(), arguments.place().line, arguments.count("N", 1)),
+                   *arguments.find("TEXT"));
 }
 
 template <Guidance kRequest>

@@ -121,6 +121,7 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
   network_.cut(action.from, action.to);
   // The network of the 6.5840 labs keeps nothing for a disconnected member.
   if (external_node::is_go_raft(config_.program) && action.from.kind == action.to.kind) {
+    fail_calls_on(action.from, action.to);
     network_.clear(action.from, action.to);
   }
   return {};

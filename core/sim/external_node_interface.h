@@ -23,13 +23,15 @@ struct ExternalNodeInterface {
 
   // Sends the member's answered events from index `from` on to a second copy of the program, with tracing on, and
   // returns its replies; fewer if it ends. With `from` 0 that copy starts afresh, and otherwise it continues from the
-  // last call.
+  // last call. If there are no such events, it starts nothing and only takes note of what the programs have read.
   using Trace = Result<std::vector<std::string>> (*)(void* whose, const World& world,
                                                      std::uint32_t member, std::size_t from);
   Trace trace = nullptr;  // null if programs cannot be traced
   // Ends all processes, so that the next request starts the program as its files are then. May be null.
   void (*restart)(void* whose) = nullptr;
 
+  // Restarts in order to repeat a run. A variable or file that the run has read, and that is now gone, keeps its value.
+  void restart_for(const World& recorded) const;
   // requires: an event waits there
   Result<Reply> ask(const World& world, std::uint32_t member) const;
   // Obtains the replies to all pending events.

@@ -25,6 +25,12 @@ Result<Reply> ExternalNodeInterface::ask(const World& world, std::uint32_t membe
                                       member, world.config().program));
 }
 
+void ExternalNodeInterface::restart_for(const World& recorded) const {
+  if (restart != nullptr) restart(whose);
+  if (trace != nullptr)
+    (void)trace(whose, recorded, 1, recorded.member(1).program()->answers.size());
+}
+
 Result<void> ExternalNodeInterface::settle(World& world) const {
   while (const std::uint32_t no = world.awaited_program()) {
     const auto reply = ask(world, no);

@@ -75,7 +75,7 @@ void World::transmit(Effects& effects, const Packet& packet) {
     if (between_members && !is_letter && member(packet.from.no).up()) {
       server::peer_unreachable(effects, edit_member(packet.from.no), packet);
     }
-    return;
+    return fail_call(packet, true);
   }
   if (leaves) {
     elsewhere_.outgoing.push_back(packet);
@@ -103,7 +103,7 @@ void World::put_on_link(const Effects& effects, const Packet& packet) {
   const std::uint64_t random = effects.draw(Purpose::Fault, ends, link->draws++);
   if (below(random, 100) < link->quality.loss) {
     effects.note("the link loses that message");
-    return;
+    return fail_call(packet, false);
   }
   if (below(combine(random, 1), 100) >= link->quality.reorder) return send(packet, due);
   if (external_node::is_go_raft(config_.program)) {
@@ -172,6 +172,7 @@ void World::track_peer_streams(std::uint32_t dying) {
 void World::break_connections(Effects& effects, std::uint32_t no) {
   const Address dead = server::member_address(no);
   track_peer_streams(no);
+  fail_calls_to(no);
   for (std::uint32_t other = 1; other <= member_count(); ++other) {
     const Address peer = server::member_address(other);
     // External nodes exchange datagrams without connections, so a message may still arrive after a restart.

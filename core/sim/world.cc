@@ -219,6 +219,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
       member_effects.send(
           {id.to, id.from, server::Channel::Calls, server::ConnectionReset{.refused = true}});
     }
+    fail_call(packet, true);
     flush(member_effects);
     return {};
   }
@@ -244,7 +245,7 @@ Result<void> World::act(ActionContext& effects, const Drop& action) {
   }
   const ChannelId channel{action.message.from, action.message.to, action.message.channel};
   unschedule_head(channel);
-  network_.take(action.message);
+  fail_call(network_.take(action.message), false);
   schedule_head(channel);
   return {};
 }

@@ -234,6 +234,10 @@ class World {
   // Puts the packet in flight, unless a degraded link loses it.
   void put_on_link(const server::Effects& effects, const server::Packet& packet);
   Nanos latency(const server::Effects& effects, const server::Packet& packet) const;
+  // These fail a Go Raft's calls: that of a lost packet, those on a link, and those that a member was handling.
+  void fail_call(const server::Packet& lost, bool is_unreachable);
+  void fail_calls_on(const server::Address& from, const server::Address& to);
+  void fail_calls_to(std::uint32_t dead);
   void panicked(std::uint32_t no, const std::string& text);
   void break_connections(server::Effects& effects, std::uint32_t no);
   const EventQueueKey* first_row() const;

@@ -13,9 +13,14 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 LAB = Path(__file__).resolve().parents[2] / "core/host/go_raft/testdata/lab"
 SKIPPED = 77
+
+
+def saved_run(report: str) -> str:
+    return shlex.split(report.split("orrery-gui ")[1].splitlines()[0])[0]
 
 
 class GoRaftCommand(unittest.TestCase):
@@ -46,14 +51,42 @@ class GoRaftCommand(unittest.TestCase):
         self.assertIn("Election Safety is violated", report)
         self.assertLessEqual(len(re.findall(r"(?m)^    \w", report)), 25)
         self.assertEqual(sorted(self.lab.rglob("*")), files)
-        run = shlex.split(report.split("orrery-gui ")[1].splitlines()[0])[0]
+        run = saved_run(report)
         self.assertIn("exactly the recorded replies", self.orrery(1, "rerun", run))
         self.source.write_text(self.correct)
         self.assertIn("no longer fails", self.orrery(0, "rerun", run))
 
     def test_an_unfinished_raft_passes_only_its_own_part(self) -> None:
-        self.assertIn("go test -race", self.fuzz(0, "3A", 6))
+        report = self.fuzz(0, "3A", 6)
+        self.assertIn("go test -race", report)
+        self.assertIn("Not tested: snapshots (3D), because of --part", report)
         self.assertIn("does not acknowledge a write", self.fuzz(1, "3B", 1))
+
+    def test_a_failure_replays_without_what_it_read_and_holds_no_secret(self) -> None:
+        self.plant("go rf.ticker()", "configure()")
+        self.source.with_name("configure.go").write_text("""package raft
+            import "os"
+            func configure() {
+                println(os.Getenv("API_TOKEN"))
+                os.ReadFile("absent.txt")
+                if text, _ := os.ReadFile("login.txt"); len(text) > 0 && os.Getenv("LOGIN") != "" { panic("both") }
+            }""")
+        self.source.with_name("login.txt").write_text("hunter2 in a file")
+        with mock.patch.dict(os.environ, LOGIN="hunter2", API_TOKEN="hunter2"):
+            report = self.fuzz(1, "3A", 1)
+        self.assertIn("Your Raft read $LOGIN, ./login.txt.", report)
+        self.assertRegex(report, r"could not read \$API_TOKEN .*absent.txt \(missing\)")
+        self.assertNotIn("hunter2", report + Path(saved_run(report)).read_text())
+        self.source.with_name("login.txt").unlink()
+        self.assertIn("panic: both", self.orrery(1, "rerun", saved_run(report)))
+
+    def test_a_warning_has_a_run_that_shows_whether_it_is_fixed(self) -> None:
+        self.plant("return rf.term, rf.isLeader", "return map[bool]int{true: rf.term}[rf.isLeader], rf.isLeader")
+        report = self.fuzz(0, "3A", 3)
+        self.assertRegex(report, "Warning.*the term never falls")
+        self.assertIn("the term decreased", self.orrery(1, "rerun", saved_run(report)))
+        self.source.write_text(self.correct)
+        self.assertIn("no longer", self.orrery(0, "rerun", saved_run(report)))
 
     def test_a_compile_error_names_its_line(self) -> None:
         self.plant("go rf.ticker()", "go rf.tocker()")

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "analysis/fuzz/go_raft_tally.h"
 #include "analysis/fuzz/scenario.h"
 #include "analysis/fuzz/swarm_features.h"
 #include "base/progress_callback.h"
@@ -35,7 +36,8 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
 struct SeedResult {
   std::uint64_t steps = 0;  // of all scenarios, including the steps that looked ahead
   std::optional<FuzzFind> find = {};
-  std::optional<Violation> warning = {};  // the first about a Go Raft's guessed state
+  bool has_warning = false;  // about a Go Raft's guessed state
+  GoRaftTally go_raft = {};
 };
 
 // Plays scenarios until one violates an invariant, the budget is spent or the caller cancels. Errors: as config_of().

@@ -142,7 +142,8 @@ void CheckedRun::check_behavior(Violations reported) {
 
 void CheckedRun::look_for_warning(const invariants::PreviousState& before) {
   for (Violation& one : invariants::reported_state_violations(guessed_state_, before, world_)) {
-    if (!warning_ && invariants::is_guessed(one, world_)) {
+    if (!warning_ && invariants::deserves_warning(one, world_)) {
+      if (invariants_.alone == kOnlyWarnings) found_ = one;
       warning_ = GuessedViolation{std::move(one), world_.steps()};
     }
   }

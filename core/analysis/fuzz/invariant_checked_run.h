@@ -49,6 +49,8 @@ struct InvariantFilter {
 };
 // The invariant name that a violation of a user-defined condition reports.
 inline constexpr const char* kOwnInvariant = "always";
+// As InvariantFilter::alone, it makes a Go Raft's first warning the find, so that it can be shrunk and saved.
+inline constexpr const char* kOnlyWarnings = "warnings";
 
 // A violation that rests on a Go Raft's guessed state, and so is only a warning.
 struct GuessedViolation {

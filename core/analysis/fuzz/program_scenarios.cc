@@ -37,9 +37,8 @@ SeedResult search_program(const FuzzOptions& options, const sim::WorldConfig& co
   const auto go_raft = external_node::go_raft_of(config.program);
   const ProgramPace pace =
       go_raft ? pace_of(*go_raft) : ProgramScenario(options, config, {}, player).measure();
-  std::optional<FuzzFind> find;
-  std::optional<Violation> warning;
-  for (std::uint64_t attempt = 0; !find && (attempt == 0 || player.work() < options.budget);
+  SeedResult out;
+  for (std::uint64_t attempt = 0; !out.find && (attempt == 0 || player.work() < options.budget);
        ++attempt) {
     if (!progress_callback.lasts(player.work(), options.budget)) break;
     const std::uint64_t move = config.seed + 3 * attempt;
@@ -50,11 +49,13 @@ SeedResult search_program(const FuzzOptions& options, const sim::WorldConfig& co
       own.members = 5;
     }
     ProgramScenario scenario(options, own, pace, player);
-    find = scenario.generate(move);
-    if (!warning && scenario.first_warning()) warning = scenario.first_warning()->what;
+    out.find = scenario.generate(move);
+    if (scenario.checked_run().first_warning()) out.has_warning = true;
+    if (go_raft) out.go_raft.add(scenario.checked_run().world());
     ++player.work();  // a program that does nothing must use up the budget too
   }
-  return {.steps = player.work(), .find = std::move(find), .warning = std::move(warning)};
+  out.steps = player.work();
+  return out;
 }
 
 ProgramScenario::ProgramScenario(const FuzzOptions& options, const sim::WorldConfig& config,

@@ -39,7 +39,7 @@ class ProgramScenario {
   std::optional<FuzzFind> generate(std::uint64_t move);
 
   static bool needs_five_members(std::uint64_t move);
-  const std::optional<GuessedViolation>& first_warning() const { return run_.first_warning(); }
+  const CheckedRun& checked_run() const { return run_; }
 
  private:
   using MemberList = std::vector<std::uint32_t>;

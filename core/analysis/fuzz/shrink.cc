@@ -11,6 +11,7 @@
 #include "analysis/fuzz/scenario_player.h"
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::fuzz {
 namespace {
@@ -133,6 +134,8 @@ class Shrinker {
   bool accepts(Replay& replayed, std::size_t same) {
     const CheckedRun& run = replayed.checkpoints.back();
     if (!run.found() || run.found()->invariant != best_.violation.invariant) return false;
+    if (invariants::failure_kind(*run.found()) != invariants::failure_kind(best_.violation))
+      return false;
     const std::uint64_t cost = reading_cost(replayed.scenario);
     if (cost >= cost_) return false;
     cost_ = cost;
@@ -167,6 +170,10 @@ class Shrinker {
   // only while the script is too long to read. Requests keep their flags, without which they would share a client.
   void shrink_for_programs() {
     constexpr std::size_t kReadableLines = 20;
+    if (external_node::is_go_raft(best_.scenario.config.program)) {
+      wait_instead_of_last_lines();
+      remove_restarts();
+    }
     for (std::uint64_t before = 0; before != cost_ && goes_on();) {
       before = cost_;
       remove_lines(RemovalGroups::Disjoint);
@@ -178,6 +185,43 @@ class Shrinker {
       ScenarioLine fewer = lines()[at];
       fewer.times /= 2;
       if (fewer.times == 0 || !tries_instead(at, 1, {fewer})) ++at;
+    }
+  }
+
+  // A deadlock is reported seconds after it began. The lines in between only let that time pass, yet none can be
+  // removed alone. The wait that replaces them also has time to spare for later removals.
+  void wait_instead_of_last_lines() {
+    const std::string kind = invariants::failure_kind(best_.violation);
+    if (kind != "deadlock" && kind != "endless loop") return;
+    // The bridge reports a cycle of locks after one second, and any other wait after eight.
+    for (const Nanos limit : {seconds(2), seconds(10)}) {
+      const ScenarioLine wait{.wait = {WaitKind::Time}, .limit = limit};
+      const std::size_t before = lines().size();
+      for (std::size_t low = 0, high = before; low < high;) {
+        const std::size_t kept = (low + high) / 2;
+        if (tries_instead(kept, lines().size() - kept, {wait})) {
+          high = kept;
+        } else {
+          low = kept + 1;
+        }
+      }
+      if (lines().size() < before) return;
+    }
+  }
+
+  // Each start of a Go Raft draws new timeouts and pauses, so a failure can depend on restarts that have nothing to do
+  // with its cause. Another seed may bring the same luck without them.
+  void remove_restarts() {
+    constexpr std::uint64_t kSeeds = 8;
+    constexpr std::size_t kFewLines = 6;
+    ScenarioLines candidate = lines();
+    const std::size_t removed = std::erase_if(candidate, [](const ScenarioLine& line) {
+      return line.command.starts_with("crash ") || line.command.starts_with("restart ");
+    });
+    sim::WorldConfig config = best_.scenario.config;
+    for (std::uint64_t i = 0; i < kSeeds && removed > kFewLines && player_.work() < budget_ / 3;
+         ++i, ++config.seed) {
+      if (tries(config, candidate, 0)) return;
     }
   }
 

@@ -97,7 +97,7 @@ class Fuzz {
     const std::uint64_t workers = std::min<std::uint64_t>(
         command_.workers.value_or(std::min(platform::usable_cores(), kMaxWorkers)), seeds_.size());
     workers <= 1 ? alone() : with_workers(workers);
-    if (!first_find_) return;
+    if (!first_find_) return warn();
     if (shows_) err("\r");
     // A find is saved and shrunk even if Ctrl+C ended the seeds before it.
     const platform::Interrupt next_interrupt;
@@ -230,7 +230,8 @@ class Fuzz {
     tally_.was_idle = tally_.was_idle || report.tally.was_idle;
     tally_.had_watch = tally_.had_watch || report.tally.had_watch;
     check(add_coverage(coverage_, outcome.coverage), "every seed counts the same conditions");
-    if (!report.seconds) warn(report.warning);
+    go_raft_.add(report.go_raft);
+    if (report.has_warning && !report.seconds && !warned_seed_) warned_seed_ = seed;
     if (report.seconds) times_.push_back(*report.seconds);
     if (report.seconds && !command_.all) {
       first_find_ = {seed, report};
@@ -240,8 +241,14 @@ class Fuzz {
   }
 
   // Further warnings mostly repeat the first.
-  void warn(const std::string& warning) {
-    if (!warning.empty() && !std::exchange(has_warned_, true)) err((shows_ ? "\r" : "") + warning);
+  void warn() {
+    if (!warned_seed_ || !error_.empty()) return;
+    const auto warning = save_warning(command_, *warned_seed_);
+    if (warning) {
+      err(*warning);
+    } else {
+      error_ = warning.error().detail;
+    }
   }
 
   void print(const SeedReport& report) {
@@ -287,7 +294,7 @@ class Fuzz {
               done_, times_.size(), steps_, seconds, json_string(std::string(release())),
               json_string(world_of(command_)), json_string(command_.seeds),
               json_string(command_.shard.empty() ? "1/1" : command_.shard),
-              gaps_json() + coverage_member(coverage_)) +
+              gaps_json() + go_raft_json(command_, go_raft_) + coverage_member(coverage_)) +
           "\n");
       return;
     }
@@ -299,9 +306,9 @@ class Fuzz {
       line += text("; time to find a violation: median {:.2f} s, 90th percentile {:.2f} s",
                    at_share(times_, 0.5), at_share(times_, 0.9));
     }
-    out(line + "\n");
+    out(line + "\n" + go_raft_reads(go_raft_));
     if (!command_.go_raft.empty() && times_.empty() && done_ > 0) {
-      out(go_raft_passed(command_, seeds_[done_ - 1]));
+      out(go_raft_passed(command_, go_raft_, seeds_[done_ - 1]));
     }
   }
 
@@ -315,7 +322,8 @@ class Fuzz {
   std::uint64_t steps_ = 0;
   std::vector<double> times_;  // to each violation. units: seconds
   std::string error_;
-  bool has_warned_ = false;
+  std::optional<std::uint64_t> warned_seed_;
+  fuzz::GoRaftTally go_raft_;
   CoverageReport coverage_;
   fuzz::InvariantTally tally_;
   std::map<std::size_t, Batch> batches_;  // not yet reported, by the place of their first seed

@@ -202,7 +202,8 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
     return out;
   }
   out.steps = result->steps;
-  if (result->warning) out.warning = guessed_state_warning(text("seed {}", seed), *result->warning);
+  out.has_warning = result->has_warning;
+  out.go_raft = result->go_raft;
   if (!result->find) return out;
   const fuzz::FuzzFind& find = *result->find;
   out.seconds = std::chrono::duration<double>(Clock::now() - began).count();
@@ -218,11 +219,29 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
   return out;
 }
 
+Result<std::string> save_warning(const FuzzCommand& command, std::uint64_t seed) {
+  fuzz::FuzzOptions options = command.options;
+  options.invariants.alone = fuzz::kOnlyWarnings;
+  const auto result = fuzz::search_seed(options, seed);
+  if (!result) return fail(result.error());
+  if (!result->find) return std::string();
+  Shortening shortening;
+  const fuzz::FuzzFind shorter =
+      fuzz::shrink(*result->find, shrink_budget(command), shortening.progress_callback());
+  return keep_run(command, shorter, seed, "-warning.orrery").map([&](const std::string& file) {
+    return go_raft_warned(shorter, seed, file);
+  });
+}
+
 std::string to_bytes(const SeedReport& report) {
   Json out{{"steps", report.steps},
            {"words", report.text},
            {"trouble", report.error},
-           {"warning", report.warning}};
+           {"warning", report.has_warning}};
+  out["applied"] = report.go_raft.has_applied;
+  out["restarted"] = report.go_raft.has_restarted;
+  out["snapshot"] = report.go_raft.has_snapshot;
+  out["reads"] = report.go_raft.reads;
   out["evaluated"] = report.tally.evaluated_own;
   out["ignored"] = report.tally.ignored;
   out["idle"] = report.tally.was_idle;
@@ -238,7 +257,11 @@ std::optional<SeedReport> report_from(std::string_view bytes) {
                  .seconds = {},
                  .text = read.value("words", ""),
                  .error = read.value("trouble", ""),
-                 .warning = read.value("warning", "")};
+                 .has_warning = read.value("warning", false)};
+  out.go_raft = {.has_applied = read.value("applied", false),
+                 .has_restarted = read.value("restarted", false),
+                 .has_snapshot = read.value("snapshot", false),
+                 .reads = read.value("reads", external_node::ExternalReads())};
   out.tally = {.evaluated_own = read.value("evaluated", std::set<std::size_t>()),
                .ignored = read.value("ignored", std::set<std::string>()),
                .was_idle = read.value("idle", false),

@@ -16,8 +16,9 @@ struct SeedReport {
   std::optional<double> seconds;  // time until a violation; none = no violation
   std::string text;               // the report for stdout, in the requested format
   std::string error;              // what could not be done, such as saving the run
-  std::string warning = {};       // a line about a Go Raft's guessed state
+  bool has_warning = false;       // about a Go Raft's guessed state
   fuzz::InvariantTally tally = {};
+  fuzz::GoRaftTally go_raft = {};
 };
 
 // Progress callback.
@@ -26,6 +27,9 @@ using SeedProgress = void (*)(void* whose, std::uint64_t steps);
 // requires: the command's options are valid
 SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed,
                      SeedProgress progress = nullptr, void* whose = nullptr);
+
+// Runs a seed with a warning again, then shrinks and saves that run. Returns the warning and the command that opens it.
+Result<std::string> save_warning(const FuzzCommand& command, std::uint64_t seed);
 
 // Serializes a report, to pass it between processes.
 std::string to_bytes(const SeedReport& report);

@@ -17,8 +17,12 @@ Result<void> build_go_raft(const FuzzCommand& command);
 // `file` is the saved run of the shrunk find.
 std::string go_raft_failed(const FuzzCommand& command, const fuzz::FuzzFind& find,
                            std::uint64_t seed, const std::string& file);
-std::string go_raft_passed(const FuzzCommand& command, std::uint64_t last_seed);
-// `when` is a seed or a step.
-std::string guessed_state_warning(const std::string& when, const Violation& violation);
+std::string go_raft_warned(const fuzz::FuzzFind& find, std::uint64_t seed, const std::string& file);
+std::string go_raft_passed(const FuzzCommand& command, const fuzz::GoRaftTally& tally,
+                           std::uint64_t last_seed);
+// Names the variables and files that the Raft read, and those that it could not.
+std::string go_raft_reads(const fuzz::GoRaftTally& tally);
+// Returns more members for the JSON summary, each after a comma; none without --go-raft.
+std::string go_raft_json(const FuzzCommand& command, const fuzz::GoRaftTally& tally);
 
 }  // namespace orrery::cli

@@ -165,6 +165,15 @@ type ClientEnd struct{ name string }
 type Network struct{ ends []*ClientEnd }
 func (n *Network) MakeEnd() *ClientEnd { return &ClientEnd{name: "end"} }`,
 	}, ""},
+	"2026 with its annotator, and an embedded file": {map[string]string{
+		"go.mod": "module 6.5840\ngo 1.22\n",
+		"raft1/raft.go": strings.ReplaceAll(stubWith(`"6.5840/labrpc"; "6.5840/tester1"; _ "embed"`, "",
+			`tester.PostAnnotatorInfoInterval(tester.GetAnnotatorTimestamp(), "a", "b"); tester.AnnotateInfo("c", "d")
+			rf.persister.Save(three, nil)`), "*Persister", "*tester.Persister") + "//go:embed data/*\nvar three []byte\n",
+		"raft1/data/three":      "abc",
+		"tester1/annotator.go":  "package tester\nfunc Annotate() {}\nfunc GetAnnotatorTimestamp() int64 { return rpcc() }",
+		"tester1/annotation.go": "package tester\nfunc AnnotateInfo(_, _ string) { porcupine() }",
+	}, "info: a b\ninfo: c d\n"},
 	"a logger that only builds without the tag appengine": {loggerLab("appengine", "wasip1"), ""},
 	"a logger that only builds with it":                   {loggerLab("appengine", "linux"), ""},
 	"2023 with a changed persister, a leftover method, options for Make and another module": {map[string]string{

@@ -45,7 +45,13 @@ func TestABusyWaitOrALockHeldDuringCallsIsNoFailure(t *testing.T) {
 	for _, habit := range []string{"busy-wait", "slow-call"} {
 		m.reset(nil)
 		m.put(habit)
-		if m.runUntil(15_000, func() bool { return m.log.Len() > 0 }); m.failure() != "" || m.log.String() != "done\n" {
+		for range 2 {
+			m.runUntil(7000, func() bool { return m.log.Len() > 0 })
+			for _, request := range m.sent("Heartbeat") {
+				m.fail(request)
+			}
+		}
+		if m.failure() != "" || m.log.String() != "done\n" {
 			t.Errorf("%s printed %q and failed with %q", habit, &m.log, m.failure())
 		}
 	}
@@ -85,7 +91,7 @@ func TestARestartWithAChangedSnapshotFails(t *testing.T) {
 func TestACallOfAMissingMethodNamesIt(t *testing.T) {
 	m := newMember(t)
 	m.reset(nil)
-	m.receive(object{"type": "heartbeat", "call": "x", "until": 100})
+	m.receive(object{"type": "heartbeat", "call": "x", "rpc": "request"})
 	if !strings.Contains(m.failure(), "*raft.Raft has no exported method heartbeat(args, *reply)") {
 		t.Error(m.failure())
 	}

@@ -15,7 +15,8 @@ import (
 var guest embed.FS
 
 const usage = `usage: go-raft build DIR CACHE            compiles the Raft in DIR, and prints where the program is
-       go-raft run PROGRAM [NAME=VALUE...]  runs it as a member, on Orrery's node protocol`
+       go-raft run PROGRAM [NAME=VALUE...]  runs it as a member, on Orrery's node protocol
+       go-raft keep READ [NAME=VALUE...]    keeps a private copy of a variable or file that it has read`
 
 func main() {
 	var err error
@@ -29,6 +30,11 @@ func main() {
 		var settings host.Settings
 		if settings, err = host.ParseSettings(args[2:]); err == nil {
 			err = host.Run(args[1], settings, host.StandardStreams())
+		}
+	case len(args) >= 2 && args[0] == "keep":
+		var settings host.Settings
+		if settings, err = host.ParseSettings(args[2:]); err == nil {
+			err = settings.Source.Keep(args[1])
 		}
 	default:
 		fmt.Fprintln(os.Stderr, usage)

@@ -143,6 +143,10 @@ func (m *member) put(key string) { m.tell(object{"on": "ask", "id": "c1.1", "op"
 
 func (m *member) receive(body object) { m.tell(object{"on": "message", "sender": "n2", "body": body}) }
 
+func (m *member) fail(request object) {
+	m.tell(object{"on": "timer", "name": fmt.Sprintf("%s to n2 fails (call %s)", request["type"], request["call"])})
+}
+
 // all returns the effects of a kind.
 func (m *member) all(kind string) (found []object) {
 	for _, effect := range m.effects {

@@ -3,10 +3,13 @@ package main
 import (
 	"fmt"
 	"go/build"
+	"os"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
+
+	"orrery/goraft/reads"
 )
 
 func TestAVoteMakesALeaderAndARestartKeepsOnlyWhatWasSaved(t *testing.T) {
@@ -18,15 +21,27 @@ func TestAVoteMakesALeaderAndARestartKeepsOnlyWhatWasSaved(t *testing.T) {
 	expectJSON(t, m.latest("show", "role"), `"leader"`)
 	m.start(object{"seed": 2})
 	expectJSON(t, []any{m.latest("show", "role"), m.latest("show", "term")}, `["follower",1]`)
-	m.receive(object{"type": "RequestVote", "call": "x", "until": m.now + 100, "Term": 1, "From": 1})
+	m.receive(object{"type": "RequestVote", "call": "x", "rpc": "request", "Term": 1, "From": 1})
 	expectJSON(t, m.sent("RequestVoteReply")[0]["Granted"], "false")
 }
 
-func TestALateDuplicateOrForeignMessageIsIgnored(t *testing.T) {
+func TestACallFailsOnlyWhenOrrerySaysSo(t *testing.T) {
 	m := newMember(t)
 	m.reset(nil)
+	m.put("slow-call")
+	m.run(9000)
+	expectJSON(t, len(m.sent("Heartbeat")), "1")
+	for range 2 {
+		m.fail(m.sent("Heartbeat")[0])
+		expectJSON(t, []any{len(m.sent("Heartbeat")), m.failure()}, `[2,""]`)
+	}
+}
+
+func TestInAnOldRunALateDuplicateOrForeignMessageIsIgnored(t *testing.T) {
+	m := newMember(t)
+	m.reset(object{"legacy": true})
 	earlier := m.awaitRequest("RequestVote")
-	m.reset(object{"seed": 2})
+	m.reset(object{"seed": 2, "legacy": true})
 	request := m.awaitRequest("RequestVote")
 	if m.grant(earlier); m.latest("show", "role") == "leader" {
 		t.Error("a reply to an earlier life was delivered")
@@ -35,7 +50,7 @@ func TestALateDuplicateOrForeignMessageIsIgnored(t *testing.T) {
 		m.receive(object{"type": "Heartbeat", "call": fmt.Sprint(until), "until": until, "Term": 0})
 	}
 	expectJSON(t, len(m.sent("HeartbeatReply")), "1")
-	m.reset(object{"seed": 2, "trace": true})
+	m.reset(object{"seed": 2, "trace": true, "legacy": true})
 	m.run(request["until"].(float64))
 	if m.grant(request); strings.Contains(fmt.Sprint(m.latest("trace", "state", "votes")), "1:true") {
 		t.Error("a reply was delivered after its call had failed")
@@ -101,7 +116,7 @@ func TestARunDependsOnItsSeedAndNotOnTracing(t *testing.T) {
 func TestAPauseIsAStepWithASentenceAndALine(t *testing.T) {
 	m := newMember(t, "pauses=1000", "longest-pause=1")
 	m.reset(nil)
-	m.receive(object{"type": "RequestVote", "call": "x", "until": 100, "Term": 1, "From": 1})
+	m.receive(object{"type": "RequestVote", "call": "x", "rpc": "request", "Term": 1, "From": 1})
 	expectJSON(t, m.all("note"),
 		`[{"at":"@RequestVote","note":"RequestVote pauses for 1 ms before it locks rf.mu","now":0}]`)
 	expectJSON(t, []any{m.timers, m.sent("RequestVoteReply")}, `[{"pause":1},null]`)
@@ -115,7 +130,7 @@ func TestOtherWorkDoesNotMoveAFunctionsPauses(t *testing.T) {
 	pauses := func(requests int) (notes []string) {
 		m.reset(nil)
 		for i := range requests {
-			m.receive(object{"type": "Heartbeat", "call": fmt.Sprint(i), "until": 100})
+			m.receive(object{"type": "Heartbeat", "call": fmt.Sprint(i), "rpc": "request"})
 		}
 		m.run(2000)
 		for _, effect := range m.all("note") {
@@ -147,7 +162,7 @@ func TestATraceHasTheStructTheLinesAndTheGoroutines(t *testing.T) {
 	if votes != "map[0:true]" && slices.Contains(build.Default.ReleaseTags, "go1.24") {
 		t.Error(votes)
 	}
-	m.receive(object{"type": "RequestVote", "call": "x", "until": m.now + 100, "Term": 7, "From": 1})
+	m.receive(object{"type": "RequestVote", "call": "x", "rpc": "request", "Term": 7, "From": 1})
 	if lines := fmt.Sprint(m.latest("trace", "lines")); !strings.Contains(lines, withLines("@RequestVote")[8:]) {
 		t.Error(lines)
 	}
@@ -166,4 +181,39 @@ func TestTheLogIsPlacedAfterASnapshotThatIsNotAppliedYet(t *testing.T) {
 	shown := func(name string) any { return m.latest("show", name) }
 	expectJSON(t, []any{shown("first"), shown("snapshot_term"), shown("from"), shown("log"), shown("commit")},
 		`[2,4,2,[[5,"b"]],1]`)
+}
+
+func TestALockThatGuardsNoRaftStateDoesNotHideTheLog(t *testing.T) {
+	m := newMember(t)
+	m.reset(nil)
+	m.put("own-lock")
+	expectJSON(t, []any{m.latest("show", "log"), m.latest("show", "log_is_known")}, `[[[1,"a"]],true]`)
+	m.put("compact")
+	expectJSON(t, m.latest("show", "log_is_known"), "false")
+}
+
+func TestFilesAndVariablesAreReadAndReplayed(t *testing.T) {
+	source := reads.Source{Package: writeLab(t, map[string]string{"conf/tick": "100"}), Copies: t.TempDir()}
+	source.Root = source.Package
+	m := newMember(t, "package="+source.Package, "root="+source.Root, "copies="+source.Copies)
+	expect := func(fields object, expected string) {
+		t.Helper()
+		m.reset(fields)
+		if m.put("read"); m.log.String() != expected+"\n" {
+			t.Errorf("expected %q, got %q", expected, &m.log)
+		}
+	}
+	t.Setenv("VERBOSE", "1")
+	expect(object{"legacy": true}, `"" "" []`)
+	expect(nil, `"1" "100" [conf/tick]`)
+	records := m.latest("show", "external_reads").(object)
+	for name := range records {
+		source.Keep(name)
+	}
+	os.Unsetenv("VERBOSE")
+	os.WriteFile(source.Package+"/conf/tick", []byte("50"), 0o644)
+	expect(object{"fallback_reads": records}, `"1" "50" [conf/tick]`)
+	os.RemoveAll(source.Package)
+	expect(object{"recorded_reads": records}, `"1" "100" [conf/tick]`)
+	expect(nil, `"" "" []`)
 }

@@ -1,4 +1,4 @@
 orrery_library(node_runner
   SOURCES
-    go_bridge/go_raft_build.cc node_process_pool.cc
+    go_bridge/go_raft_build.cc node_process_pool.cc recorded_reads.cc
   USES base server external_node sim platform)

@@ -9,6 +9,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "host/node_runner/go_bridge/go_raft_build.h"
+#include "host/node_runner/recorded_reads.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/interpreter_shims.h"
 #include "server/external_node_state.h"
@@ -71,15 +72,6 @@ std::vector<std::string> with_tracer(std::vector<std::string> argv) {
   return argv;
 }
 
-std::string event_lines(const sim::World& world, std::uint32_t member, std::size_t from,
-                        std::size_t end, bool is_traced = false) {
-  std::string lines;
-  for (std::size_t i = from; i < end; ++i) {
-    lines += sim::wire_event(world, member, i, is_traced) + "\n";
-  }
-  return lines;
-}
-
 }  // namespace
 
 std::vector<std::string> split_command(const std::string& program) {
@@ -130,11 +122,14 @@ struct NodeProcessPool::Players {
   Result<void> begin(Player& player, const std::string& program);
   Result<std::vector<std::string>> command_of(const std::string& program);
   Result<Coprocess> start(std::vector<std::string> argv, const Coprocess::Limits& limits);
+  std::string event_lines(const sim::World& world, std::uint32_t member, std::size_t from,
+                          std::size_t end, bool is_traced = false) const;
 
   std::map<std::uint32_t, Player> all;
   std::map<std::uint32_t, Traced> traced;
   std::map<std::string, std::string> found_behind;        // shims
   std::map<std::string, std::vector<std::string>> built;  // the commands of Go Rafts
+  RecordedReads reads;
 };
 
 NodeProcessPool::NodeProcessPool() : players_(std::make_shared<Players>()) {}
@@ -171,6 +166,18 @@ Result<std::vector<std::string>> NodeProcessPool::Players::command_of(const std:
   return command;
 }
 
+std::string NodeProcessPool::Players::event_lines(const sim::World& world, std::uint32_t member,
+                                                  std::size_t from, std::size_t end,
+                                                  bool is_traced) const {
+  std::string lines;
+  for (std::size_t i = from; i < end; ++i) {
+    lines += sim::wire_event(world, member, i, is_traced);
+    if (i == 0) lines.insert(lines.size() - 1, reads.start_fields(world, member));
+    lines += '\n';
+  }
+  return lines;
+}
+
 Result<Coprocess> NodeProcessPool::Players::start(std::vector<std::string> argv,
                                                   const Coprocess::Limits& limits) {
   if (argv.empty()) {
@@ -189,6 +196,10 @@ Result<std::vector<std::string>> NodeProcessPool::Players::trace(const sim::Worl
                                                                  std::size_t from) {
   constexpr Coprocess::Limits kTraceLimits{.cpu_ms = 10'000, .line = std::uint64_t{16} << 20U};
   const ProgramState& state = *world.member(member).program();
+  if (from == state.answers.size()) {
+    reads.adopt(world);
+    return std::vector<std::string>();
+  }
   Traced& copy = traced[member];
   if (from == 0 || !copy.process || copy.count != from ||
       copy.last_event != state.events[from - 1]) {
@@ -272,6 +283,8 @@ Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std
     return reply;
   }
   reply.said = one_line(answers.lines.back());
+  if (const auto go = built.find(player.program); go != built.end())
+    keep_go_raft_reads(go->second, reply.said);
   player.knows = combine(seed, server::chained(state.so_far, state.next_event(), reply.said));
   return reply;
 }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "raft/invariants/raft_invariants.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/external_node/go_raft_reports.h"
 #include "sim/invariants/member_names.h"
 #include "sim/invariants/reported_state_checks.h"
 #include "sim/invariants/world_checks.h"
@@ -118,6 +119,21 @@ Violations reported_state_violations(raft::ClusterRecord& record, const Previous
 bool is_guessed(const Violation& violation, const sim::World& world) {
   return external_node::is_go_raft(world.config().program) &&
          violation.invariant != "Election Safety";
+}
+
+bool are_logs_known(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    if (member.up() && !external_node::is_log_known(*member.program())) return false;
+  }
+  return true;
+}
+
+bool deserves_warning(const Violation& violation, const sim::World& world) {
+  const std::string& name = violation.invariant;
+  // The displayed applied index follows the commit index. The real one is checked on applyCh.
+  if (!is_guessed(violation, world) || name == "the applied index never falls") return false;
+  return name == "the term never falls" || name == "one vote in a term" || are_logs_known(world);
 }
 
 // Checks the reported state and behavior of external programs, which have no etcd store.

@@ -16,5 +16,9 @@ Violations reported_state_violations(raft::ClusterRecord& record, const Previous
 
 // Whether such a violation in this world rests on guessed state. The term and leadership come from GetState().
 bool is_guessed(const Violation& violation, const sim::World& world);
+// Whether the guess is sure enough to warn of the violation. Otherwise the user is not shown it.
+bool deserves_warning(const Violation& violation, const sim::World& world);
+// Whether the logs of all of a Go Raft's running members are known for sure.
+bool are_logs_known(const sim::World& world);
 
 }  // namespace orrery::invariants

@@ -94,3 +94,6 @@ orrery::Result<std::vector<std::string>> orrery::node_runner::build_go_raft(
     const external_node::GoRaft& /*raft*/) {
   return fail(Errc::Unsupported, "the web app cannot build Go; use --go-raft with Orrery on Linux");
 }
+
+void orrery::node_runner::keep_go_raft_reads(const std::vector<std::string>& /*command*/,
+                                             const std::string& /*reply*/) {}

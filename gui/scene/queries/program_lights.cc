@@ -8,6 +8,7 @@
 #include "sim/external_node/go_raft.h"
 #include "sim/invariants/member_names.h"
 #include "sim/invariants/program_diagnostics.h"
+#include "sim/invariants/reported_state_checks.h"
 
 namespace orrery::scene {
 
@@ -20,7 +21,10 @@ void adapt_to_program(std::vector<CheckStatus>& lights, const sim::World& world)
     } else if (external_node::is_go_raft(world.config().program) &&
                status.name != unlit("Election Safety").name) {
       status.state = CheckStatus::State::Unknown;
-      status.sentence = "warning, from fields whose meaning Orrery guessed: " + status.sentence;
+      status.sentence =
+          invariants::are_logs_known(world)
+              ? "warning, from fields whose meaning Orrery guessed: " + status.sentence
+              : "Orrery cannot read your logs reliably at this step";
     }
   }
 }

@@ -26,6 +26,7 @@ import (
 type Result struct {
 	Program string `json:"program"` // the folder to pass to the host
 	Package string `json:"package"` // the student's Raft package
+	Root    string `json:"root"`    // the folder whose files it may read
 	Cached  bool   `json:"cached"`
 }
 
@@ -47,7 +48,10 @@ func Build(dir, cache string, guest fs.FS) (Result, error) {
 		return Result{}, err
 	}
 	manifest, _ := json.Marshal(w.manifest)
-	result := Result{Program: filepath.Join(cache, w.hash(manifest)), Package: l.raft}
+	result := Result{Program: filepath.Join(cache, w.hash(manifest)), Package: l.raft, Root: l.root}
+	if l.goMod == "" && filepath.Base(l.root) != "src" { // The parent of a lone package may be any folder.
+		result.Root = l.raft
+	}
 	if result.Cached = isBuilt(result.Program); result.Cached {
 		return result, nil
 	}

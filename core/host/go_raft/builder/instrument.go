@@ -39,15 +39,25 @@ func instrument(s *source, manifest *program.Manifest, simPath string) {
 			s.insert(function.Body.Lbrace+1, fmt.Sprintf("defer %s.EndSave(%[1]s.BeginSave());", simName))
 		}
 	}
-	saltSeeds(s)
+	wrapArgument(s, "math/rand", "Seed", "Salted")
+	wrapArgument(s, "os", "Getenv", "Variable")
+	wrapArgument(s, "os", "LookupEnv", "Variable")
+	wrapArgument(s, "os", "ExpandEnv", "Variables")
+	wrapArgument(s, "syscall", "Getenv", "Variable")
 	s.edits = append(s.edits, edit{len(s.text), len(s.text), "\nvar _ = " + simName + ".At\n"})
 }
 
-func saltSeeds(s *source) {
+// wrapArgument passes the argument of each call of a library function through a function of package sim.
+func wrapArgument(s *source, pkg, function, wrapper string) {
+	at := slices.IndexFunc(s.tree.Imports, func(spec *ast.ImportSpec) bool { return importPath(spec) == pkg })
+	if at < 0 {
+		return
+	}
+	callee := importName(s.tree.Imports[at]) + "." + function
 	ast.Inspect(s.tree, func(node ast.Node) bool {
 		call, ok := node.(*ast.CallExpr)
-		if ok && len(call.Args) == 1 && s.textOf(call.Fun) == "rand.Seed" && s.imports("math/rand") {
-			s.insert(call.Args[0].Pos(), simName+".Salted(")
+		if ok && len(call.Args) == 1 && s.textOf(call.Fun) == callee {
+			s.insert(call.Args[0].Pos(), simName+"."+wrapper+"(")
 			s.insert(call.Args[0].End(), ")")
 		}
 		return true

@@ -54,6 +54,7 @@ func newWorkspace(l layout, guest fs.FS) (*workspace, error) {
 	w := &workspace{layout: l, guest: guest, files: map[string][]byte{}, origins: map[string]string{},
 		added: map[string]bool{}, testerUses: map[string]bool{}, replaced: map[string]*replacedPackage{}}
 	w.manifest.Sites = []program.Site{{}}
+	w.manifest.ImportPath = path.Join(w.module, w.inModule(w.raft))
 	l.describeTester(&w.manifest)
 	if err := w.addGuest(); err != nil {
 		return nil, err
@@ -153,7 +154,10 @@ func (w *workspace) addTester() error {
 	if err != nil {
 		return err
 	}
-	sources = slices.DeleteFunc(sources, func(s *source) bool { return isTest(s.path) || s.declares("Annotate") })
+	sources = slices.DeleteFunc(sources, func(s *source) bool {
+		// Since 2026, the annotations are in two files.
+		return isTest(s.path) || s.declares("Annotate") || s.declares("AnnotateInfo")
+	})
 	sources = append(sources, w.fallback("annotations.go", folder, "tester"))
 	if !slices.ContainsFunc(sources, func(s *source) bool { return s.declares("Persister") }) {
 		sources = append(sources, w.fallback("persister.go", folder, "tester"))
@@ -181,6 +185,8 @@ func (w *workspace) addToReplaced(name string) error {
 	return w.addSources(sources)
 }
 
+var preVote = regexp.MustCompile(`(?i)pre[-_ ]?(vote|candidate|elect)`)
+
 func (w *workspace) addSources(sources []*source) error {
 	for _, s := range sources {
 		name := path.Join(w.inModule(filepath.Dir(s.path)), filepath.Base(s.path))
@@ -202,6 +208,8 @@ func (w *workspace) addSources(sources []*source) error {
 		if !slices.Contains(w.manifest.Packages, s.tree.Name.Name) {
 			w.manifest.Packages = append(w.manifest.Packages, s.tree.Name.Name)
 		}
+		w.manifest.HasPreVote = w.manifest.HasPreVote || preVote.Match(s.text)
+		w.addEmbedded(s, path.Dir(name))
 		instrument(s, &w.manifest, w.guestPath("sim"))
 		for _, spec := range s.tree.Imports {
 			if err := w.redirect(s, spec); err != nil {
@@ -255,7 +263,7 @@ func (w *workspace) redirect(s *source, spec *ast.ImportSpec) error {
 }
 
 func (w *workspace) addMain() {
-	raft, persister := path.Join(w.module, w.inModule(w.raft)), path.Join(w.module, testerFolder)
+	raft, persister := w.manifest.ImportPath, path.Join(w.module, testerFolder)
 	if w.hasOwnPersister {
 		persister = raft
 	}

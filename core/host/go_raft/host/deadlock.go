@@ -44,6 +44,9 @@ func (l *life) locked(g *goroutine, lock uint32) {
 	if g.lock != 0 {
 		l.blocked, g.lock = slices.DeleteFunc(l.blocked, func(other *goroutine) bool { return other == g }), 0
 	}
+	if g == l.observer && !slices.Contains(l.stateLocks, lock) {
+		l.stateLocks = append(l.stateLocks, lock)
+	}
 	l.holds = append(l.holds, hold{lock, g, g.location, l.now})
 }
 

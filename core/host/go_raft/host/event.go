@@ -2,6 +2,7 @@ package host
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"strconv"
 
@@ -14,16 +15,21 @@ type event struct {
 	now int64
 	err error
 
-	me, members     int // start
-	seed            uint64
-	trace           bool
-	state, snapshot []byte
+	me, members        int // start
+	seed               uint64
+	trace              bool
+	state, snapshot    []byte
+	isLegacy           bool
+	recorded, fallback map[string]string
+
+	name string // timer
 
 	sender       int // message
 	body         []byte
 	fields       []byte // the values in the body that the Raft has sent
 	method, call string
-	until        int64
+	isRequest    bool
+	until        int64  // see legacy.go
 	value        []byte // of a message that is not a struct
 
 	ask operation
@@ -68,6 +74,14 @@ func (e *event) readField(s *wire.Scanner) {
 		e.seed = uint64(s.Int())
 	case "trace":
 		e.trace = string(s.Skip()) == "true"
+	case "legacy":
+		e.isLegacy = string(s.Skip()) == "true"
+	case "recorded_reads":
+		json.Unmarshal(s.Skip(), &e.recorded)
+	case "fallback_reads":
+		json.Unmarshal(s.Skip(), &e.fallback)
+	case "name":
+		e.name = string(s.Text())
 	case "disk":
 		e.readDisk(s)
 	case "sender":
@@ -120,7 +134,9 @@ func (e *event) readBody(s *wire.Scanner) {
 		case "call":
 			e.call = string(s.Text())
 		case "until":
-			e.until = s.Int()
+			e.until, e.isRequest = s.Int(), true
+		case "rpc":
+			e.isRequest = string(s.Text()) == "request"
 		case "value":
 			e.value = s.Skip()
 			e.fields = append(e.fields, e.value...)

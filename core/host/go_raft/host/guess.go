@@ -13,21 +13,25 @@ import (
 )
 
 // view is what the show effect reports. The term and leadership come from GetState. The rest is guessed from RPCs and
-// from the names and shapes in the student's struct, serves only the pictures, and never reaches the guest.
+// from the names and shapes in the student's struct, serves pictures and warnings, and never reaches the guest.
 type view struct {
 	term         int
 	isLeader     bool
 	isStale      bool // GetState has returned since the last report
 	leader, vote fact
 
-	shown       summary
-	searched    bool
-	log, commit []int // paths of fields
-	baseTerm    []int // the same for the term of the snapshot's last entry
-	entry       entryFields
-	first       int // the first index of shownLog
-	shownLog    []entry
-	currentLog  []entry // reused between steps
+	shown               summary
+	searched            bool
+	stateLocks          []uint32 // those that GetState takes
+	isLogKnown          bool     // as last reported
+	logName, commitName string
+	votedFor            []int
+	log, commit         []int // paths of fields
+	baseTerm            []int // the same for the term of the snapshot's last entry
+	entry               entryFields
+	first               int // the first index of shownLog
+	shownLog            []entry
+	currentLog          []entry // reused between steps
 }
 
 type summary struct {
@@ -76,17 +80,68 @@ func isVote(method string) bool {
 }
 
 func (l *life) guessFromCall(method string, args []byte) {
+	// A goroutine of an old election may send the current term, in which the member has not voted for itself.
+	if vote := l.follow(l.votedFor); vote.isValid() && int(vote.integer()) != l.me && !l.isLegacy {
+		return
+	}
 	if isVote(method) && termIn(args) > l.vote.term {
 		l.vote = fact{termIn(args), l.me}
 	}
 }
 
 func (l *life) guessFromReply(r request, reply []byte) {
-	if isVote(r.method) && r.term >= l.vote.term && bytes.Contains(reply, []byte(":true")) {
+	if isVote(r.method) && r.term >= l.vote.term && l.isGranted(reply) {
 		l.vote = fact{r.term, r.sender}
 	} else if !strings.Contains(r.method, "Vote") && r.term >= l.leader.term && r.sender != l.me {
 		l.leader = fact{r.term, r.sender}
 	}
+}
+
+func (l *life) isGranted(reply []byte) bool {
+	yes, no := bytes.Count(reply, []byte(":true")), bytes.Count(reply, []byte(":false"))
+	if l.isLegacy {
+		return yes > 0
+	} else if granted := fieldIn(reply, "Grant"); granted != nil {
+		return string(granted) == "true"
+	}
+	return yes > 0 && no == 0 && !refusal.Match(reply)
+}
+
+var refusal = regexp.MustCompile(`Reject|Refuse|Den[yi]`)
+
+func (l *life) guessedVote() string {
+	switch {
+	case l.isLegacy:
+	case l.manifest.HasPreVote:
+		return "null"
+	case l.vote.term > l.term && l.term == l.shown.term && l.shown.vote != "": // GetState lags behind the RPCs.
+		return l.shown.vote
+	}
+	return l.vote.in(l.term)
+}
+
+var (
+	usualLogName    = regexp.MustCompile(`^(raft)?_?(logs?|(log)?_?entr(y|ys|ies))$`)
+	usualCommitName = regexp.MustCompile(`^(last)?_?commit(t?ed)?_?(index|idx)?$`)
+)
+
+// showCertainty tells Orrery whether the reported log and commit index are sure enough for a warning. After a snapshot
+// they are not, because Rafts differ in how they number what is left.
+func (l *life) showCertainty(isCurrent bool, commit int) {
+	isKnown := isCurrent && l.first == 1 && !l.isOpen("Snapshot") && len(l.shownLog) >= max(len(l.known), commit) &&
+		usualLogName.MatchString(l.logName) && usualCommitName.MatchString(l.commitName)
+	if isKnown != l.isLogKnown && !l.isLegacy {
+		l.isLogKnown = isKnown
+		l.emit(`{"show":{"log_is_known":`, strconv.FormatBool(isKnown), `}}`)
+	}
+}
+
+// mayBeUpdating reports whether the log may be half updated, or ahead of the snapshot. A goroutine that waits with
+// a lock of its own, as a replicator for one peer does, is not updating it.
+func (l *life) mayBeUpdating() bool {
+	return slices.ContainsFunc(l.holds, func(h hold) bool {
+		return l.isLegacy || slices.Contains(l.stateLocks, h.lock) || h.holder.resume != 0 || h.holder.lock != 0
+	})
 }
 
 func (l *life) show() {
@@ -102,12 +157,14 @@ func (l *life) show() {
 	}
 	guesses := ""
 	if l.settings.Guess {
-		if now.vote = l.vote.in(l.term); l.showLog() {
+		isCurrent := l.showLog()
+		if now.vote = l.guessedVote(); isCurrent {
 			now.commit = len(l.known)
 			if commit := l.follow(l.commit); commit.isValid() {
 				now.commit = max(int(commit.integer()), 0)
 			}
 		}
+		l.showCertainty(isCurrent, now.commit)
 	}
 	if now == l.shown {
 		return
@@ -151,12 +208,14 @@ func (l *life) search(t *goType, path []int) {
 		name, here := strings.ToLower(f.name), append(slices.Clone(path), i)
 		if base := f.base(); base.kind == reflect.Slice && l.log == nil {
 			if l.entry = entryFieldsOf(base.elem.base()); l.entry.term >= 0 && l.entry.command >= 0 {
-				l.log = here
+				l.log, l.logName = here, name
 			}
 		} else if f.isInteger() && (l.commit == nil && strings.Contains(name, "commit") || name == "commitindex") {
-			l.commit = here
+			l.commit, l.commitName = here, name
 		} else if f.isInteger() && l.baseTerm == nil && baseTermName.MatchString(strings.ToLower(t.name)+name) {
 			l.baseTerm = here
+		} else if f.isInteger() && l.votedFor == nil && (name == "votedfor" || name == "votefor") {
+			l.votedFor = here
 		}
 	}
 	for i, f := range t.fields {
@@ -225,8 +284,7 @@ func (l *life) showLog() bool {
 	}
 	slice := l.follow(l.log)
 	first := 1 + len(l.compacted)
-	// While a lock is held, the log may be half updated, or ahead of the saved snapshot.
-	if !slice.isValid() || first < l.first || len(l.holds) > 0 {
+	if !slice.isValid() || first < l.first || l.mayBeUpdating() {
 		return false
 	}
 	log, termBefore := l.readLog(slice, first)

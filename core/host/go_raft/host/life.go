@@ -7,6 +7,7 @@ import (
 	"github.com/tetratelabs/wazero/sys"
 
 	"orrery/goraft/guest/wire"
+	"orrery/goraft/reads"
 )
 
 const (
@@ -25,6 +26,8 @@ type life struct {
 	shared      *wire.Shared // nil until the guest says hello
 	raft        value        // what Make returned
 	failed      bool
+	isLegacy    bool // see legacy.go
+	files       map[uint32]*openFile
 
 	now   int64 // Orrery's time
 	clock int64 // the guest's, which lags while it catches up with folded timers
@@ -45,6 +48,7 @@ type life struct {
 	service
 	scheduler
 	view
+	readValues
 	tracer *tracer // nil unless the debugger asked
 }
 
@@ -61,6 +65,8 @@ func newLife(p *process) *life {
 	// Students seed math/rand from time.Now, and would otherwise get the same timeouts on every member.
 	l.skew = int64(l.dice.below("skew", int(millisecond)))
 	l.timer.due = never
+	l.isLegacy, l.files = start.isLegacy, map[uint32]*openFile{}
+	l.readValues = readValues{values: map[string]reads.Value{}, recorded: start.recorded, fallback: start.fallback}
 	l.network = newNetwork(start.seed)
 	l.returned = map[int]int64{}
 	l.scheduler = l.newScheduler()
@@ -126,14 +132,21 @@ func (l *life) idle(deadline int64) {
 }
 
 func (l *life) handleEvent() {
-	if !l.raft.isValid() { // The course's network does not know a server until Make has returned.
+	if l.isLegacy && !l.raft.isValid() {
 		return
 	}
 	switch l.event.on {
 	case "message":
 		l.receive(&l.event)
+	case "timer":
+		if at := l.findCall(l.event.failedCall()); at >= 0 {
+			l.finish(at, wire.Timeout, nil)
+			l.unchecked = true
+		}
 	case "ask":
-		l.ask(l.event.ask)
+		if l.raft.isValid() {
+			l.ask(l.event.ask)
+		}
 	}
 }
 
@@ -146,7 +159,7 @@ func (l *life) endStep(deadline int64) {
 		panic(sys.NewExitError(discarded))
 	}
 	l.now, l.pending, l.spawns = max(l.now, l.event.now), true, 0
-	if l.event.on == "timer" {
+	if l.event.on == "timer" && l.event.failedCall() == "" {
 		// A script can fire a timer early.
 		if l.timer.due != never {
 			l.now = max(l.now, l.timer.due)
@@ -163,6 +176,7 @@ func (l *life) emit(parts ...string) {
 }
 
 func (l *life) reply() {
+	l.showReads()
 	if l.tracer != nil {
 		l.emitTrace()
 	}
@@ -197,6 +211,9 @@ func (l *life) request(stack []uint64) int {
 		}
 		l.checkRestart()
 		l.end("Make", 0)
+		l.inputs, l.early = append(l.inputs, l.early...), nil
+	case wire.Variable:
+		return l.variable(x, y)
 	case wire.Call:
 		return l.call(g, a, string(x), y)
 	case wire.Reply:

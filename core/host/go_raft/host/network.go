@@ -10,11 +10,13 @@ import (
 	"orrery/goraft/guest/wire"
 )
 
-// network turns the course's blocking calls into pairs of messages.
+// network turns the course's blocking calls into pairs of messages. As in the course, a call has no timeout: it fails
+// only if a message is lost, and then Orrery fires a timer (core/sim/external_node/lost_calls.h).
 type network struct {
 	prefix   string // of call IDs, so that a reply to an earlier life matches no call
 	numbered int
-	calls    []openCall       // in the order of their expiry
+	calls    []openCall       // ordered by until
+	early    []input          // requests that wait until Make has returned
 	requests map[int]request  // whose handlers are running
 	seen     map[string]bool  // The course's network makes no duplicates, but a script can.
 	latest   map[route][]byte // the fields of the last message
@@ -31,7 +33,7 @@ const (
 
 type openCall struct {
 	number int
-	until  int64
+	until  int64 // never, except in legacy.go
 	caller *goroutine
 }
 
@@ -56,19 +58,12 @@ func (l *life) noteMessage(on route, fields []byte) {
 	}
 }
 
-// timeout draws how long a call waits for its reply. In the course, a lost message fails a call either soon or after
-// seconds, and a reply can take 2.2 s. Only a call that outlasts an election timeout can bring a stale vote.
-func (l *life) timeout(peer int, method string) int64 {
-	r := l.dice.roll(topicOf(method).and(-1 - peer))
-	if r.below(4) == 0 {
-		return int64(100 + r.below(100))
-	}
-	return int64(2300 + r.below(700))
-}
-
 func (l *life) call(g *goroutine, peer int, method string, args []byte) int {
 	l.numbered++
-	call := openCall{l.numbered, l.now + l.timeout(peer, method), g}
+	call := openCall{l.numbered, never, g}
+	if l.isLegacy {
+		call.until = l.now + l.legacyTimeout(peer, method)
+	}
 	at, _ := slices.BinarySearchFunc(l.calls, call.until, func(c openCall, until int64) int {
 		return int(c.until - until)
 	})
@@ -90,7 +85,12 @@ func (l *life) call(g *goroutine, peer int, method string, args []byte) int {
 func (l *life) send(to int, kind, call string, until int64, fields []byte) {
 	out := wire.AppendString(append(l.effects, `{"send":{"type":`...), kind)
 	out = wire.AppendString(append(out, `,"call":`...), call)
-	if until != 0 {
+	switch {
+	case until == never:
+		out = append(out, `,"rpc":"request"`...)
+	case !l.isLegacy:
+		out = append(out, `,"rpc":"reply"`...)
+	case until != 0:
 		out = strconv.AppendInt(append(out, `,"until":`...), until, 10)
 	}
 	if fields[0] != '{' {
@@ -102,26 +102,40 @@ func (l *life) send(to int, kind, call string, until int64, fields []byte) {
 	l.emit(`},"to":"`, memberName(to), `"}`)
 }
 
+// failedCall returns the ID in a timer's name such as "AppendEntries to n2 fails (call ID)", or "".
+func (e *event) failedCall() string {
+	_, id, _ := strings.Cut(e.name, " fails (call ")
+	return strings.TrimSuffix(id, ")")
+}
+
+// findCall returns the position of an open call, or -1.
+func (l *life) findCall(id string) int {
+	digits, isOurs := strings.CutPrefix(id, l.prefix)
+	number, _ := strconv.Atoi(digits)
+	return slices.IndexFunc(l.calls, func(c openCall) bool { return isOurs && c.number == number })
+}
+
 func (l *life) receive(message *event) {
-	if message.until == 0 {
-		digits, isOurs := strings.CutPrefix(message.call, l.prefix)
-		number, _ := strconv.Atoi(digits)
-		if at := slices.IndexFunc(l.calls, func(c openCall) bool { return c.number == number }); isOurs && at >= 0 {
+	if !message.isRequest {
+		if at := l.findCall(message.call); at >= 0 {
 			l.noteMessage(route{message.sender, receivedReply}, message.fields)
 			l.returned[message.sender] = l.now
 			l.finish(at, wire.Response, message.body)
 		}
 		return
 	}
-	// In the course, a handler never starts after its call has returned.
 	id := strconv.Itoa(message.sender) + message.call
-	if message.until <= l.now || l.seen[id] {
+	if l.isLegacy && message.until <= l.now || l.seen[id] {
 		return
 	}
 	l.seen[id] = true
 	l.numbered++
 	l.requests[l.numbered] = request{message.sender, message.method, message.call, termIn(message.body)}
-	l.give(wire.Request, l.numbered, []byte(message.method), message.body)
+	if l.raft.isValid() {
+		l.give(wire.Request, l.numbered, []byte(message.method), message.body)
+	} else {
+		l.early = append(l.early, input{wire.Request, l.numbered, [2][]byte{[]byte(message.method), message.body}})
+	}
 	l.noteMessage(route{message.sender, receivedRequest}, message.fields)
 }
 
@@ -137,20 +151,4 @@ func (l *life) finish(at int, kind wire.InputKind, reply []byte) {
 	l.calls[at].caller.calling = ""
 	l.give(kind, l.calls[at].number, reply, nil)
 	l.calls = slices.Delete(l.calls, at, at+1)
-}
-
-func (l *life) nextExpiry() int64 {
-	if len(l.calls) == 0 {
-		return never
-	}
-	return l.calls[0].until
-}
-
-func (l *life) expireCalls() bool {
-	expires := l.nextExpiry() <= l.now
-	for l.nextExpiry() <= l.now {
-		l.finish(0, wire.Timeout, nil)
-		l.unchecked = true
-	}
-	return expires
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"orrery/goraft/reads"
 )
 
 // Settings are the arguments of the run command.
@@ -16,8 +18,8 @@ type Settings struct {
 	LongestPause  int // in milliseconds
 	SnapshotEvery int // in entries; 0 for never
 
-	Argv0       string
-	Environment []string
+	Argv0  string
+	Source reads.Source
 }
 
 func ParseSettings(words []string) (Settings, error) {
@@ -49,11 +51,15 @@ func ParseSettings(words []string) (Settings, error) {
 			s.SnapshotEvery = number(0, 1_000_000)
 		case "argv0":
 			s.Argv0 = value
-		case "env":
-			s.Environment = append(s.Environment, value)
+		case "package":
+			s.Source.Package = value
+		case "root":
+			s.Source.Root = value
+		case "copies":
+			s.Source.Copies = value
 		default:
 			err = fmt.Errorf("%s: unknown setting; expected part, guess, pauses, longest-pause, snapshot-every, "+
-				"argv0 or env", word)
+				"argv0, package, root or copies", word)
 		}
 		if err != nil {
 			return s, err

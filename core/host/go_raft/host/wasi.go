@@ -4,21 +4,11 @@ import (
 	"encoding/binary"
 
 	"github.com/tetratelabs/wazero/sys"
-
-	"orrery/goraft/guest/wire"
 )
 
-// This file implements the WASI calls that Go's runtime needs. There are no real files: whatever a logger opens for
-// writing leads to the server log.
+// This file implements the WASI calls that Go's runtime needs. Those on files are in files.go.
 
 const (
-	errBadFile  = 8
-	errNoEntry  = 44
-	errNotThere = 52
-
-	rootFolder = wire.InputFile + 1
-	logFile    = wire.InputFile + 2
-
 	wallEpoch  = int64(1_700_000_000e9)
 	mostOutput = 64 << 10 // in one step
 )
@@ -81,7 +71,7 @@ func (l *life) poll(stack []uint64) int {
 	return 0
 }
 
-// vector returns the buffer of a write. Go always passes one.
+// vector returns the buffer of a read or write. Go always passes one.
 func (l *life) vector(stack []uint64) []byte {
 	return l.memory.bytes(l.memory.word(uint32(stack[1])), l.memory.word(uint32(stack[1])+4))
 }
@@ -109,9 +99,9 @@ func (l *life) rareSystemCall(name string, stack []uint64) int {
 	case "args_get":
 		l.putStrings(stack, []string{l.settings.Argv0})
 	case "environ_sizes_get":
-		l.putSizes(stack, l.settings.Environment)
+		l.putSizes(stack, l.environment())
 	case "environ_get":
-		l.putStrings(stack, l.settings.Environment)
+		l.putStrings(stack, l.environment())
 	case "proc_exit":
 		panic(sys.NewExitError(uint32(stack[0])))
 	case "sched_yield":
@@ -121,39 +111,12 @@ func (l *life) rareSystemCall(name string, stack []uint64) int {
 	return 0
 }
 
-func (l *life) fileSystemCall(name string, stack []uint64) int {
-	switch file := uint32(stack[0]); name {
-	case "fd_fdstat_get":
-		status := l.memory.bytes(uint32(stack[1]), 24)
-		if clear(status); file == wire.InputFile {
-			status[2] = 4 // non-blocking, so that Go polls it
-		}
-	case "fd_prestat_get":
-		if file == wire.InputFile {
-			littleEndian.PutUint64(l.memory.bytes(uint32(stack[1]), 8), 1) // not a folder
-		} else if file == rootFolder {
-			littleEndian.PutUint64(l.memory.bytes(uint32(stack[1]), 8), 1<<32) // a folder whose name has one byte
-		} else {
-			return errBadFile
-		}
-	case "fd_prestat_dir_name":
-		copy(l.memory.bytes(uint32(stack[1]), 1), "/")
-	case "path_open":
-		const writeRight = 1 << 6
-		if stack[5]&writeRight == 0 {
-			return errNoEntry
-		}
-		l.memory.put32(stack[8], logFile)
-	case "fd_read":
-		l.memory.put32(stack[3], 0)
-	case "path_filestat_get":
-		return errNoEntry
-	case "fd_close", "fd_sync", "fd_seek", "fd_fdstat_set_flags", "fd_filestat_get", "fd_filestat_set_size",
-		"path_create_directory", "path_unlink_file", "path_remove_directory":
-	default:
-		return errNotThere
+// environment sets the working directory, as `go test` does. The guest asks for other variables one by one.
+func (l *life) environment() []string {
+	if l.isLegacy {
+		return nil
 	}
-	return 0
+	return []string{"PWD=" + l.settings.Source.Package}
 }
 
 func (l *life) putSizes(stack []uint64, texts []string) {

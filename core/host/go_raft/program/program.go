@@ -17,9 +17,13 @@ const (
 )
 
 type Manifest struct {
-	Files    []File
-	Sites    []Site   // Site 0 stands for code that is not the student's.
-	Packages []string // the names of the student's packages
+	Files      []File
+	Sites      []Site   // Site 0 stands for code that is not the student's.
+	Packages   []string // the names of the student's packages
+	ImportPath string   // of the Raft package
+
+	// HasPreVote is set if the code mentions PreVote, whose RPCs can look exactly like those of a vote.
+	HasPreVote bool
 
 	// IgnoresOldApplies is set for the tester of 2021, which skips an entry that it has already applied.
 	IgnoresOldApplies bool

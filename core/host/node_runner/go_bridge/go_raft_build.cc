@@ -16,6 +16,7 @@
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
+#include "sim/external_node/go_raft_reports.h"
 
 namespace orrery::node_runner {
 namespace {
@@ -91,6 +92,11 @@ Result<std::string> built_bridge(const std::string& cache, const std::string& sc
   return bridge;
 }
 
+std::string read_copies_folder() {
+  const std::string home = platform::data_home();
+  return (home.empty() ? platform::cache_home() : home) + "/orrery/go-raft-reads";
+}
+
 }  // namespace
 
 Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft) {
@@ -111,14 +117,36 @@ Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft
   const std::string folder = std::filesystem::absolute(raft.folder, ignored);
   const auto built = run_go_tool({*bridge, "build", folder, cache}, scratch.folder());
   if (!built) return fail(built.error());
-  const std::string program = json_string_field(parse_json(built->out), "program");
+  const Json result = parse_json(built->out);
+  const std::string program = json_string_field(result, "program");
   if (built->status != 0 || program.empty()) {
     return fail(Errc::InvalidArgument,
                 built->err.empty()
                     ? text("{} failed without a message; delete it and try again", *bridge)
                     : built->err);
   }
-  return std::vector<std::string>{*bridge, "run", program, "part=" + to_text(raft.part)};
+  return std::vector<std::string>{*bridge,
+                                  "run",
+                                  program,
+                                  "part=" + to_text(raft.part),
+                                  "package=" + json_string_field(result, "package"),
+                                  "root=" + json_string_field(result, "root"),
+                                  "copies=" + read_copies_folder()};
+}
+
+void keep_go_raft_reads(const std::vector<std::string>& command, const std::string& reply) {
+  constexpr std::string_view kCopy = "copy ";
+  for (const auto& [name, record] : external_node::external_reads_in(reply)) {
+    if (!record.starts_with(kCopy) ||
+        platform::file_exists(text("{}/{}", read_copies_folder(), record.substr(kCopy.size())))) {
+      continue;
+    }
+    std::vector<std::string> keep = command;
+    keep[1] = "keep";
+    keep[2] = name;
+    const platform::TempDirectory scratch(platform::folder_of(command.front()));
+    if (!scratch.folder().empty()) (void)run_go_tool(keep, scratch.folder());
+  }
 }
 
 }  // namespace orrery::node_runner

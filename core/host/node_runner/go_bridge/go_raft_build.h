@@ -14,4 +14,8 @@ namespace orrery::node_runner {
 // Errors: Go is not installed; the folder has no Raft package, or it does not compile.
 Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft);
 
+// Keeps a private copy of each variable and file that a reply of this command reports as read, for later replays.
+// If that fails, a replay reads the original.
+void keep_go_raft_reads(const std::vector<std::string>& command, const std::string& reply);
+
 }  // namespace orrery::node_runner

@@ -17,6 +17,7 @@
 #include "sim/external_node/go_raft.h"
 #include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/program_diagnostics.h"
+#include "sim/invariants/reported_state_checks.h"
 
 namespace orrery::script {
 
@@ -52,6 +53,21 @@ std::optional<Finding> recorded_stall(const sim::Timeline& timeline) {
 std::optional<Finding> first_failure_on(const sim::Timeline& timeline) {
   const auto violation = first_violation_on(timeline);
   return violation ? violation : recorded_stall(timeline);
+}
+
+std::optional<Finding> first_warning_on(const sim::Timeline& timeline) {
+  if (!external_node::is_go_raft(timeline.config().program)) return std::nullopt;
+  sim::World world(timeline.config());
+  raft::ClusterRecord record;
+  for (std::size_t step = 1; step <= steps_on_branch(timeline); ++step) {
+    const sim::Action action = timeline.action_before(step);
+    const invariants::PreviousState before(world, action);
+    if (!world.perform(action)) break;
+    for (const Violation& one : invariants::reported_state_violations(record, before, world)) {
+      if (invariants::deserves_warning(one, world)) return Finding{.position = step, .what = one};
+    }
+  }
+  return std::nullopt;
 }
 
 bool is_stall(const std::optional<Finding>& finding) {
@@ -195,9 +211,11 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
   EditedReplay replay;
   replay.old_branch = recorded.branches()[recorded.branch()].name;
   replay.old_violation = first_failure_on(recorded);
+  const bool has_failed = replay.old_violation.has_value();
+  if (!has_failed) replay.old_violation = first_warning_on(recorded);
 
   const sim::ExternalNodeInterface& programs = on.programs();
-  if (programs.restart != nullptr) programs.restart(programs.whose);
+  programs.restart_for(recorded.world());
   const auto fork = first_changed_reply(recorded, programs);
   if (!fork) return fail(fork.error());
   if (!*fork) {
@@ -214,6 +232,8 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
           .and_then([&] { return follow_recording(recorded, edited, programs, replay); });
   if (!followed) return fail(followed.error());
   replay.new_violation = first_failure_on(edited);
+  if (!has_failed && replay.old_violation && !replay.new_violation)
+    replay.new_violation = first_warning_on(edited);
   find_difference(recorded, edited, replay);
   const std::size_t shown = replay.new_violation ? replay.new_violation->position
                                                  : std::max(replay.differing_step, **fork + 1);

@@ -74,7 +74,8 @@ void read_trace_effect(const Json& trace, EventTrace& out) {
 }
 
 void read_recorded_effect(const Json& effect, EventTrace& out) {
-  constexpr std::array<std::string_view, 4> kOfLog{"log", "from", "first", "snapshot_term"};
+  constexpr std::array<std::string_view, 5> kOfLog{"log_is_known", "log", "from", "first",
+                                                   "snapshot_term"};
   constexpr std::array<std::string_view, 5> kOfRaft{"role", "term", "vote", "leader", "commit"};
   for (const auto& [name, value] : structure_in(effect, "show").items()) {
     // The program's own variables already say what the standard fields do.

@@ -7,6 +7,7 @@
 package sim
 
 import (
+	"os"
 	"reflect"
 	"runtime"
 	"sync"
@@ -86,6 +87,27 @@ func Go() { Tell(wire.Spawn, runtime.NumGoroutine(), 0) }
 // Salted wraps the argument of rand.Seed. In the course all servers share one generator, so they draw different
 // timeouts even if each seeds it with the same number, such as time.Now().Unix().
 func Salted(seed int64) int64 { return seed + int64(Shared.Salt) }
+
+// Variable wraps the argument of os.Getenv, and fetches that variable. The guest starts without the user's environment,
+// so that the host learns which variables matter, and the others cannot reach a saved run.
+func Variable(name string) string {
+	if _, isSet := os.LookupEnv(name); isSet {
+		return name
+	}
+	key := unsafe.Slice(unsafe.StringData(name), len(name))
+	if size := Send(wire.Variable, 0, 0, key, nil); size >= 0 {
+		value := make([]byte, size)
+		Send(wire.Variable, 0, 0, key, value)
+		os.Setenv(name, string(value))
+	}
+	return name
+}
+
+// Variables wraps the argument of os.ExpandEnv.
+func Variables(text string) string {
+	os.Expand(text, Variable)
+	return text
+}
 
 var (
 	saver     unsafe.Pointer // the goroutine that is in a method of the persister

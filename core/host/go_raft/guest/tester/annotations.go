@@ -30,3 +30,9 @@ func AnnotateCheckerBegin(details string)                     { Annotate("check"
 func AnnotateCheckerSuccess(summary, details string)          { Annotate("check", summary, details) }
 func AnnotateCheckerFailure(summary, details string)          { Annotate("check", summary, details) }
 func AnnotateCheckerNeutral(summary, details string)          { Annotate("check", summary, details) }
+
+// These are new in 2026.
+
+func GetAnnotatorTimestamp() int64                               { return GetAnnotateTimestamp() }
+func AnnotatePoint(tag, summary, details string)                 { Annotate(tag, summary, details) }
+func PostAnnotatorInfoInterval(_ int64, summary, details string) { Annotate("info", summary, details) }

@@ -29,6 +29,7 @@ const (
 	Unlocked           // (address of a lock)
 	Spawn              // (number of goroutines)
 	Turns              // (site, iterations without blocking) returns a sleep in milliseconds, or 0
+	Variable           // (name, buffer) fills the buffer, and returns the size of the value or -1
 )
 
 // Yield is the result of Point that lets the other runnable goroutines go first.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"log"
 	"math/rand"
+	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -39,7 +41,7 @@ var faultNamed = map[string]func(*Raft){
 	"leak": leak, "respawn": respawn, "rpc-flood": rpcFlood, "recurse": recurse, "hoard": hoard,
 	"out-of-range": outOfRange, "fatal": fatal, "unlock-twice": unlockTwice,
 	"skip": skip, "repeat": repeat, "change": change, "wrong-snapshot": wrongSnapshot, "compact": compact,
-	"retry": retry, "draw": func(*Raft) { fmt.Println(rand.Int()) },
+	"retry": retry, "read": read, "own-lock": ownLock, "draw": func(*Raft) { fmt.Println(rand.Int()) },
 }
 
 func relock(rf *Raft) {
@@ -110,6 +112,18 @@ func slowCall(rf *Raft) {
 func retry(rf *Raft) {
 	for rf.peers[1].Call("Raft.Ping", &Args{}, &Reply{}) {
 	}
+}
+
+func read(*Raft) {
+	text, _ := os.ReadFile("conf/tick")
+	names, _ := filepath.Glob("conf/*")
+	fmt.Printf("%q %q %v\n", os.Getenv("VERBOSE"), text, names)
+}
+
+func ownLock(rf *Raft) {
+	rf.other.Lock()
+	rf.entries = []entry{{1, "a"}}
+	select {}
 }
 
 func leak(*Raft) {

@@ -8,6 +8,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/runs/run_file.h"
+#include "sim/invariants/run_invariants.h"
 
 namespace orrery::gui {
 namespace {
@@ -52,6 +53,29 @@ std::optional<std::size_t> Explainer::violation_step() const {
   return out;
 }
 
+// ask_why() would check every step of the run again. These two use what the banner has found.
+Result<explain::WhyQuestion> Explainer::question_about_first_violation() const {
+  const auto found = host_.session().interpreter().report(false).steps;
+  if (found.empty()) return explain::ask_why(host_.timeline(), {.kind = WhyTopic::Kind::Violation});
+  return explain::ask_about_known_violation(host_.timeline(), found[0].position, found[0].what);
+}
+
+Result<explain::WhyQuestion> Explainer::question_about_step(std::size_t step) const {
+  const auto found = host_.session().interpreter().report(false).steps;
+  const auto here = std::ranges::find(found, step, &script::Finding::position);
+  if (here != found.end()) {
+    const auto first = std::ranges::find_if(found, [&](const script::Finding& one) {
+      return one.what.invariant == here->what.invariant;
+    });
+    return explain::ask_about_known_violation(host_.timeline(), first->position, first->what);
+  }
+  // Panics and the violations of an idle cluster are not among the steps' findings.
+  const bool needs_checks =
+      step == host_.branch().length() || !invariants::panic_violations(host_.world()).empty();
+  return needs_checks ? explain::ask_why(host_.timeline(), {.step = step})
+                      : explain::question_about(host_.timeline(), {.step = step});
+}
+
 Result<explain::WhyQuestion> Explainer::choose_question() const {
   if (host_.lab_player().hidden_faults().until != 0) {
     return fail(Errc::InvalidState,
@@ -69,14 +93,12 @@ Result<explain::WhyQuestion> Explainer::choose_question() const {
   // A banner that the last command raised is bigger news than the headline above it.
   const std::size_t since = violation_step().value_or(0);
   if (since > host_.base().steps() && since < host_.position()) {
-    if (auto question = explain::ask_why(timeline, {.kind = WhyTopic::Kind::Violation}))
-      return question;
+    if (auto question = question_about_first_violation()) return question;
   }
   const std::size_t narrated =
       since == host_.position() ? since : host_.cursor_narration().position;
   const WhyTopic step{.step = narrated == 0 ? host_.position() : narrated};
-  // ask_why() would check the invariants of the whole run again, which the banner has done.
-  return since == 0 ? explain::question_about(timeline, step) : explain::ask_why(timeline, step);
+  return since == 0 ? explain::question_about(timeline, step) : question_about_step(step.step);
 }
 
 // A lab that asks the student to find a bug or a missing rule must not have Why? point at the line.
@@ -189,13 +211,13 @@ void Explainer::reset() {
 
 // The harm is what differs from the run with the fix, so finding it takes the whole answer.
 std::optional<std::size_t> Explainer::find_harm() {
-  auto question = explain::ask_why(host_.timeline(), {.kind = WhyTopic::Kind::Violation});
-  if (!question) return std::nullopt;
-  explain::WhyAnswer answer;
+  Result<explain::WhyAnswer> explained;
   host_.work("Looking for the harm.", [&](const ProgressCallback& progress_callback) {
-    answer = explain::answer_why(host_.timeline(), *question, options(), progress_callback);
+    explained = explain::explain_run(host_.timeline(), options(), progress_callback);
   });
-  if (!answer.is_complete || answer.links.empty()) return question->position;
+  if (!explained) return std::nullopt;
+  explain::WhyAnswer& answer = *explained;
+  if (!answer.is_complete || answer.links.empty()) return answer.question.position;
   const std::size_t step = answer.links.back().step;
   harm_ = {{host_.branch().name, step}, host_.branch().length(), std::move(answer)};
   host_.cursor_narration_.reset();

@@ -89,6 +89,8 @@ class Explainer {
   // -- explainer.cc
   Result<explain::WhyQuestion> choose_question() const;
   std::optional<std::size_t> violation_step() const;
+  Result<explain::WhyQuestion> question_about_first_violation() const;
+  Result<explain::WhyQuestion> question_about_step(std::size_t step) const;
   explain::WhyOptions options() const;
   void ask(Result<explain::WhyQuestion> question);
   void take_answer();

@@ -72,8 +72,7 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "without") return what_if(leading_number<std::size_t>(argument));
   if (verb == "ask") open();
-  if (verb == "violation" && is_open_)
-    ask(explain::ask_why(host_.timeline(), {.kind = explain::WhyTopic::Kind::Violation}));
+  if (verb == "violation" && is_open_) ask(question_about_first_violation());
   if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "base/assert.h"
-#include "sim/explain/replay_source.h"
 #include "sim/explain/step_link.h"
 
 namespace orrery::explain {
@@ -58,7 +57,7 @@ std::optional<WhyLink> first_visible_effect(sim::Timeline& timeline, const WhyLi
 std::optional<WhyLink> rejection_at(sim::Timeline& timeline, std::size_t step) {
   const sim::Action action = timeline.action_before(step);
   const auto* lane = get_if<sim::RunLane>(&action);
-  for (int runs = 0; lane != nullptr && runs < 2 && step <= branch_length(timeline); ++step) {
+  for (int runs = 0; lane != nullptr && runs < 2 && step > 0; --step) {
     if (!(timeline.action_before(step) == action)) continue;
     ++runs;
     sim::World world = timeline.world_at(step - 1);

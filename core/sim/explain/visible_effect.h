@@ -15,8 +15,8 @@ namespace orrery::explain {
 std::optional<WhyLink> first_visible_effect(sim::Timeline& timeline, const WhyLink& faulty,
                                             const Counterfactual& with_fix, std::size_t end);
 
-// Members diverge as soon as one of them skips an entry, a moment before its lane reports the error. This is the next
-// step of the lane that ran at `step`, or that step itself, if it rejects something. The link is not tested.
+// An invariant compares members only once they have finished an entry. This is `step` or the previous step of its
+// lane, if that rejects something. The link is not tested.
 std::optional<WhyLink> rejection_at(sim::Timeline& timeline, std::size_t step);
 
 }  // namespace orrery::explain

@@ -249,7 +249,7 @@ void WhyJob::Work::find_effect() {
   const FoundViolation& last = findings.violations.back();
   const std::size_t end = last.what.invariant == kPanicInvariant ? last.step : last.step + 1;
   findings.effect = first_visible_effect(timeline, faulty, *with_fix, end);
-  if (!findings.effect && end > last.step && !last.is_of_state && last.step > faulty.step)
+  if (!findings.effect && end > last.step && !last.is_of_state && last.step > faulty.step + 1)
     findings.effect = rejection_at(timeline, last.step);
   if (!findings.effect) return;
   // A violation on the way has no link of its own, but often gives the reason.

@@ -123,6 +123,14 @@ TEST(ZombieMembers, TheChainNamesTheForcedRestartAndTheUpgrade) {
   EXPECT_NE(answer.what_if.at(0).question, answer.what_if.at(1).question);
 }
 
+TEST(TwoOutcomes, TheChainHasTheRejectionByTheCorrectMember) {
+  const WhyAnswer answer = ExplainedRun::of_museum("B8-two-outcomes").why("violation");
+
+  const WhyLink effect = links_of(answer, LinkRole::Spread).at(0);
+  EXPECT_THAT(effect.sentence, StartsWith("n2 fails to apply entry 7"));
+  EXPECT_FALSE(effect.is_tested());
+}
+
 TEST(TwoBugs, ARunOpensWithTheOneThatDoesTheHarmAndMentionsTheOther) {
   const ExplainedRun run = ExplainedRun::of_museum("B2-revision-falls");
 

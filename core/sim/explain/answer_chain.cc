@@ -319,6 +319,16 @@ class ChainBuilder {
   std::vector<WeightedLink> links_;
 };
 
+// A folded link shows only its beginning, so the finding comes before a long label.
+std::string violation_sentence(const Violation& what) {
+  if (what.invariant == kPanicInvariant)
+    return as_sentence(std::string(what.sentence).insert(what.sentence.find(':'), " panics"));
+  const std::string invariant = invariant_text_and_name(what.invariant);
+  if (invariant == invariant_text(what.invariant))
+    return as_sentence(text("{} is violated: {}", invariant, what.sentence));
+  return text("{} This violates {}.", as_sentence(what.sentence), invariant);
+}
+
 std::string faulty_line_name(const FaultyExecution& faulty) {
   const std::string place = place_text(faulty.link);
   if (faulty.flaw.is_rule) return text("the missing rule {} ({})", faulty.flaw.name(), place);
@@ -406,10 +416,7 @@ WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation)
   const bool is_panic = what.invariant == kPanicInvariant;
   WhyLink out{.role = is_panic ? LinkRole::Harm : LinkRole::Violation,
               .step = violation.step,
-              .sentence = as_sentence(
-                  is_panic ? std::string(what.sentence).insert(what.sentence.find(':'), " panics")
-                           : text("{} is violated: {}", invariant_text_and_name(what.invariant),
-                                  what.sentence)),
+              .sentence = violation_sentence(what),
               .label = is_panic ? "panic" : "violation",
               .panel = timeline.config().program.empty() ? panel_for(what.invariant) : ""};
   for (const std::string_view word : split_fields(what.sentence, " ,.:'")) {

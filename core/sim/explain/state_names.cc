@@ -91,15 +91,20 @@ std::optional<std::string> name_if_matched(const StateName& field, std::string_v
 
 }  // namespace
 
+std::optional<std::string> state_name(std::string_view path) {
+  for (const StateName& field : kFieldNames) {
+    if (auto name = name_if_matched(field, path)) return name;
+  }
+  return std::nullopt;
+}
+
 std::string difference_clause(const StateDifference& difference) {
   const std::string& path = difference.path;
   const std::string values =
       text("is {}; with the fix it is {}", difference.here, difference.with_fix);
   if (difference.member == 0) return text("The network's {} {}", path, values);
-  for (const StateName& field : kFieldNames) {
-    if (const auto name = name_if_matched(field, path))
-      return text("n{}'s {} {}", difference.member, *name, values);
-  }
+  if (const auto name = state_name(path))
+    return text("n{}'s {} {}", difference.member, *name, values);
   const StateName& component = *std::ranges::find_if(
       kComponentNames, [&](const StateName& one) { return path.starts_with(one.path); });
   return text("In n{}'s {}, `{}` {}", difference.member, component.name, path, values);

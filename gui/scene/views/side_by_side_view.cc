@@ -8,6 +8,7 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/view_registry.h"
+#include "sim/explain/state_names.h"
 
 namespace orrery::scene {
 namespace {
@@ -220,7 +221,8 @@ class SideBySidePainter {
                        Color color) {
     const Rect row(side.left() + px(4), side.bottom() - px(kDifferenceRow), side.width() - px(8),
                    px(kDifferenceRow - 2));
-    const std::string& path = other_.difference->path;
+    const std::string path =
+        explain::state_name(other_.difference->path).value_or(other_.difference->path);
     canvas_.outline(row, color == Color::Bad ? Color::RemovedTint : Color::AddedTint, color, 1.5,
                     false);
     const Rect line = row.adjusted(px(8), 0, -px(8), 0);

@@ -127,7 +127,7 @@ TEST_F(WhyInTheWindow, AViolationBetweenTwoMembersShowsTheDamagedOne) {
   open_bug("11651");
   ask();
 
-  click("why", "(StateEq) is violated: n1 and n3");
+  click("why", "n1 and n3 have applied the same entries");
 
   EXPECT_EQ(on_.member_for(scene::MemberTopic::Store), 3U);
   EXPECT_EQ(scene::divergence_of(on_.world(), 1), "");
@@ -138,7 +138,7 @@ TEST_F(WhyInTheWindow, TheChosenLinkIsWrittenOutInASmallPanel) {
   open_bug("11651");
   ask();
 
-  click("why", "(StateEq) is violated: n1 and n3");
+  click("why", "n1 and n3 have applied the same entries");
 
   // A text that is wider than its rectangle is painted with an ellipsis.
   const std::string sentence = why().model().chosen_link()->sentence;

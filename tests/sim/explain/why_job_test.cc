@@ -84,7 +84,8 @@ TEST(WhyJobs, TheAnswerDoesNotDependOnTheSlicesAndIsUntestedUntilTheEnd) {
   const ExplainedRun run = ExplainedRun::of_museum("A1-lost-delete");
   WhyJob job(run.timeline(), run.question("violation"));
   const WhyAnswer first = job.answer();
-  EXPECT_THAT(first.sentence, HasSubstr("(WatchResumable) is violated"));
+  EXPECT_THAT(first.sentence,
+              HasSubstr("This violates \"A watch misses nothing\" (WatchResumable)"));
   EXPECT_TRUE(std::ranges::none_of(first.links, &WhyLink::is_tested));
 
   for (unsigned percent = 0; !job.is_done(); job.advance(7)) {

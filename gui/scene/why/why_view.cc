@@ -27,7 +27,8 @@ std::string tested_text(std::string test) {
 }
 
 // How much of a link that is neither a trigger nor the faulty line is written out. Its item always has all of it.
-enum class LinkDetail : std::uint8_t { All, WithoutTest, OneLine };
+// Outline is OneLine, and those two also fold their tests unless they are chosen.
+enum class LinkDetail : std::uint8_t { All, WithoutTest, OneLine, Outline };
 
 // Lays the answer out from top to bottom, at any length. draw_why() shows a window into it.
 class AnswerColumn {
@@ -130,6 +131,13 @@ class AnswerColumn {
                             .radius = px(6)});
   }
 
+  LinkDetail detail_of(const explain::WhyLink& link, bool is_chosen) const {
+    const bool is_cause =
+        link.role == explain::LinkRole::Trigger || link.role == explain::LinkRole::FaultyLine;
+    if (!is_cause) return std::min(detail_, LinkDetail::OneLine);
+    return detail_ == LinkDetail::Outline && !is_chosen ? LinkDetail::WithoutTest : LinkDetail::All;
+  }
+
   // Returns all that it wrote as one text.
   std::string write_link(const explain::WhyLink& link, bool is_chosen) {
     const std::string role(explain::to_text(link.role));
@@ -140,9 +148,7 @@ class AnswerColumn {
                   Color::Text, Face::LabelStrong);
     picture_.text(Rect(right_ - step_width, y_, step_width, px(kWhyLine)), step, Color::Muted,
                   Face::Dense, Align::Right);
-    const bool is_cause =
-        link.role == explain::LinkRole::Trigger || link.role == explain::LinkRole::FaultyLine;
-    const LinkDetail detail = is_cause ? LinkDetail::All : detail_;
+    const LinkDetail detail = detail_of(link, is_chosen);
     if (link.is_tested() && detail != LinkDetail::All)
       mark_tested(left + canvas_.text_width(role, Face::LabelStrong) + px(10), right_ - step_width);
     y_ += px(kWhyLine + 1);
@@ -182,10 +188,10 @@ class AnswerColumn {
 // The most detail with which the last link is still in sight.
 LinkDetail fitting_detail(const WhyModel& model, const Scene& scene, const Canvas& canvas,
                           double height) {
-  for (const LinkDetail detail : {LinkDetail::All, LinkDetail::WithoutTest}) {
+  for (const LinkDetail detail : {LinkDetail::All, LinkDetail::WithoutTest, LinkDetail::OneLine}) {
     if (AnswerColumn(model, scene, canvas, detail).links_bottom() <= height) return detail;
   }
-  return LinkDetail::OneLine;
+  return LinkDetail::Outline;
 }
 
 // Shows the part of the column that the user has scrolled to, or else the part with the chosen link. Painters do not

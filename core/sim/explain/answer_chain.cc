@@ -158,6 +158,15 @@ class ChainBuilder {
     add(std::move(link), LinkWeight::Essential);
   }
 
+  bool interrupts_compaction(std::size_t step) const {
+    const sim::Action action = timeline_.action_before(step);
+    const auto* crash = get_if<sim::Crash>(&action);
+    if (crash == nullptr || is_own_raft()) return false;
+    const sim::World before = timeline_.world_at(step - 1);
+    const server::Member& member = before.member(crash->member);
+    return member.up() && !member.running().compact.jobs.empty();
+  }
+
   // The mechanics may already have a sentence for it, which says what it did to the topic.
   WhyLink link_of(const TestedTrigger& trigger, LinkRole role) const {
     const Intervention& what = trigger.what;
@@ -172,6 +181,7 @@ class ChainBuilder {
     }
     if (!what.is_fault && what.steps.size() == 1)
       link.label = narration::cut(what.name.substr(1, what.name.size() - 2));
+    if (interrupts_compaction(link.step)) link.sentence += " Its compaction is unfinished.";
     link.role = role;
     link.test = trigger.test;
     return link;
@@ -212,11 +222,15 @@ class ChainBuilder {
   }
 
   void add_commands() {
-    std::span<const TestedTrigger> all = findings_.commands.triggers;
+    std::vector<TestedTrigger> all = findings_.commands.triggers;
     if (all.empty()) return;
     if (findings_.faults.triggers.empty()) {
-      add(link_of(all.back(), LinkRole::Trigger), LinkWeight::Essential);
-      all = all.first(all.size() - 1);
+      // The commands after the faulty line only reveal its damage.
+      const auto later = std::ranges::find_if(
+          all, [&](const TestedTrigger& one) { return one.what.step() > faulty_step(); });
+      const auto trigger = (later == all.begin() ? all.end() : later) - 1;
+      add(link_of(*trigger, LinkRole::Trigger), LinkWeight::Essential);
+      all.erase(trigger);
     }
     add_setup(all);
   }
@@ -427,6 +441,8 @@ WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation)
     }
   }
   complete_link(timeline, out);
+  // A compaction can break a promise to watchers while there is none to show.
+  if (out.panel == "watchers" && panel_for(out.file) == "revisions") out.panel = "revisions";
   // The last step of an idle cluster has nothing to do with it.
   if (violation.is_of_state) out.file.clear(), out.line = 0;
   return out;

@@ -41,9 +41,9 @@ EventKind kind_of_step(const sim::World& before, const sim::Action& action,
   if (holds_alternative<sim::ClientTimeout>(action) || holds_alternative<sim::ClientWake>(action)) {
     return EventKind::Timer;
   }
-  const bool is_injected = narration::is_act_of_people(action) &&
-                           !holds_alternative<sim::Submit>(action) &&
-                           !holds_alternative<sim::Wait>(action);
+  const bool is_injected =
+      narration::is_act_of_people(action) && !holds_alternative<sim::Submit>(action) &&
+      !holds_alternative<sim::Wait>(action) && !holds_alternative<sim::FixBug>(action);
   return is_injected ? EventKind::Fault : EventKind::Step;
 }
 

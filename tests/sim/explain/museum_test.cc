@@ -68,6 +68,8 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
   SCOPED_TRACE(to_text(answer));
   const WhyLink trigger = links_of(answer, LinkRole::Trigger).at(0);
   EXPECT_EQ(trigger.test, "Without the crash of n1, \"A watch misses nothing\" is not violated.");
+  EXPECT_THAT(trigger.sentence, HasSubstr("Its compaction is unfinished."));
+  EXPECT_EQ(links_of(answer, LinkRole::Violation).at(0).panel, "revisions");
   const WhyLink faulty = links_of(answer, LinkRole::FaultyLine).at(0);
   EXPECT_EQ(faulty.file, "core/cluster/mvcc/store_restore.cc");
   EXPECT_EQ(faulty.values, "key = k1, revision = 7, tombstone = true");
@@ -129,6 +131,12 @@ TEST(TwoOutcomes, TheChainHasTheRejectionByTheCorrectMember) {
   const WhyLink effect = links_of(answer, LinkRole::Spread).at(0);
   EXPECT_THAT(effect.sentence, StartsWith("n2 fails to apply entry 7"));
   EXPECT_FALSE(effect.is_tested());
+}
+
+TEST(LiveValueCompacted, TheTriggerIsTheCompactionAndNotTheReadThatRevealsIt) {
+  const WhyAnswer answer = ExplainedRun::of_museum("B3-live-value-compacted").why("violation");
+
+  EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).test, StartsWith("Without `compaction 4`"));
 }
 
 TEST(TwoBugs, ARunOpensWithTheOneThatDoesTheHarmAndMentionsTheOther) {

@@ -72,6 +72,12 @@ std::vector<std::string> with_tracer(std::vector<std::string> argv) {
   return argv;
 }
 
+// The members of a Go Raft draw their common snapshot interval from it.
+std::string cluster_seed_field(const sim::World& world) {
+  if (!external_node::is_go_raft(world.config().program)) return {};
+  return text(R"(, "cluster_seed": {})", static_cast<std::uint32_t>(world.config().seed));
+}
+
 }  // namespace
 
 std::vector<std::string> split_command(const std::string& program) {
@@ -172,7 +178,8 @@ std::string NodeProcessPool::Players::event_lines(const sim::World& world, std::
   std::string lines;
   for (std::size_t i = from; i < end; ++i) {
     lines += sim::wire_event(world, member, i, is_traced);
-    if (i == 0) lines.insert(lines.size() - 1, reads.start_fields(world, member));
+    if (i == 0)
+      lines.insert(lines.size() - 1, cluster_seed_field(world) + reads.start_fields(world, member));
     lines += '\n';
   }
   return lines;

@@ -42,6 +42,14 @@ func (d dice) below(name string, bound int) int {
 	return r.below(bound)
 }
 
+// drawn returns a setting, or one of the choices if the user has not set it.
+func (d dice) drawn(name string, setting int, choices ...int) int {
+	if setting < 0 {
+		return choices[d.below(name, len(choices))]
+	}
+	return setting
+}
+
 // mix is the output function of SplitMix64.
 func mix(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15

@@ -17,6 +17,7 @@ type event struct {
 
 	me, members        int // start
 	seed               uint64
+	clusterSeed        uint64 // the same for all members and restarts
 	trace              bool
 	state, snapshot    []byte
 	isLegacy           bool
@@ -74,6 +75,8 @@ func (e *event) readField(s *wire.Scanner) {
 		e.seed = uint64(s.Int())
 	case "trace":
 		e.trace = string(s.Skip()) == "true"
+	case "cluster_seed":
+		e.clusterSeed = uint64(s.Int())
 	case "legacy":
 		e.isLegacy = string(s.Skip()) == "true"
 	case "recorded_reads":

@@ -3,7 +3,8 @@ package host
 import "orrery/goraft/guest/wire"
 
 // Runs that Orrery 0.3 saved must give the same replies when they are traced or continued. In them, the Raft sees no
-// files or variables, fewer guesses are checked, and each call has a timeout, which its request carries as "until".
+// files or variables, fewer guesses are checked, each start draws its own snapshot interval,
+// and each call has a timeout, which its request carries as "until".
 
 func (l *life) legacyTimeout(peer int, method string) int64 {
 	r := l.dice.roll(topicOf(method).and(-1 - peer))

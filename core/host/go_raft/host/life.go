@@ -80,14 +80,6 @@ func newLife(p *process) *life {
 	return l
 }
 
-// drawn returns a setting, or one of the choices if the user has not set it.
-func (l *life) drawn(name string, setting int, choices ...int) int {
-	if setting < 0 {
-		return choices[l.dice.below(name, len(choices))]
-	}
-	return setting
-}
-
 func (l *life) give(kind wire.InputKind, number int, x, y []byte) {
 	l.inputs = append(l.inputs, input{kind, number, [2][]byte{x, y}})
 }

@@ -108,8 +108,8 @@ const (
 
 func (l *life) newScheduler() scheduler {
 	return scheduler{
-		pauses:       l.drawn("pauses", l.settings.Pauses, 0, 30, 100, 300),
-		longestPause: l.drawn("longest pause", l.settings.LongestPause, 5, 30, 150),
+		pauses:       l.dice.drawn("pauses", l.settings.Pauses, 0, 30, 100, 300),
+		longestPause: l.dice.drawn("longest pause", l.settings.LongestPause, 5, 30, 150),
 		visits:       make([]int32, len(l.manifest.Sites)*int(wire.Places)),
 		spins:        make([]bool, len(l.manifest.Sites)),
 		goroutines:   map[uint32]*goroutine{},

@@ -82,7 +82,12 @@ func (l *life) startService(state, snapshot []byte) {
 	l.service = service{state: state, snapshot: snapshot, store: map[string]optional{}, results: map[string]string{},
 		waiting: map[string]bool{}, starting: map[int]string{}}
 	// Frequent snapshots make InstallSnapshot likely, and rare ones leave logs long enough to diverge.
-	l.snapshotEvery = l.drawn("snapshots", l.settings.SnapshotEvery, 0, 2, 3, 5, 10, 10)
+	// As in the course, all members take them at the same indexes. Many Rafts rely on that to catch up a follower.
+	shared := newDice(l.event.clusterSeed, 0)
+	if l.isLegacy {
+		shared = l.dice
+	}
+	l.snapshotEvery = shared.drawn("snapshots", l.settings.SnapshotEvery, 0, 2, 3, 5, 10, 10)
 	if l.takesSnapshots = true; l.settings.Part < 'D' {
 		l.withoutSnapshots()
 	}

@@ -26,6 +26,22 @@ std::string_view without_announcement(std::string_view text) {
   return end == std::string_view::npos ? "" : text.substr(0, end + 1);
 }
 
+// Whether an `always` invariant fails on the current branch, between this position and the cursor.
+bool violates_always_since(script::Interpreter& run, std::size_t from) {
+  const std::size_t end = run.timeline().position();
+  std::size_t at = std::min(from, end);
+  sim::World world = run.world_at(at);
+  const auto fails = [&](const script::WatchedInvariant& one) {
+    return at >= one.added_at.value_or(0) &&
+           !script::holds(one.invariant, script::WorldTerms(world, {}, &run.tracer()))
+                .value_or(true);
+  };
+  while (std::ranges::none_of(run.invariants(), fails)) {
+    if (at == end || !world.perform(run.timeline().action_before(++at))) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 std::string TaskCondition::goal_text() const {
@@ -265,7 +281,16 @@ bool LabProgress::has_hints() const {
 }
 
 bool LabProgress::holds(const script::Expression& condition) {
-  return script::holds(condition, student_.interpreter().terms(condition)).value_or(false);
+  script::Interpreter& run = student_.interpreter();
+  std::vector<std::string> violated = run.monitor().violated(run.timeline(), condition);
+  // The interpreter counts a violated `always` for good, but a try that the student took back must not block the goal.
+  const bool is_students = stage_.session().interpreter().monitor().user_violations() == 0;
+  if (is_students && std::ranges::count(violated, "always") > 0 &&
+      !violates_always_since(run, setup().position()))
+    std::erase(violated, "always");
+  return script::holds(condition,
+                       script::WorldTerms(run.world(), std::move(violated), &run.tracer()))
+      .value_or(false);
 }
 
 std::string LabProgress::left_undone() {

@@ -30,10 +30,13 @@ std::string unexpected_outcome(LabProgress course, const TestAttempt& attempt) {
   using enum TestAttempt::Kind;
   const bool is_solution = attempt.kind == Hint || attempt.kind == Alternative;
   if (!is_solution && std::ranges::none_of(attempt.lines, is_expect_line)) return {};
-  for (const std::string& line : attempt.lines) {
+  for (auto at = attempt.lines.begin(); at != attempt.lines.end(); ++at) {
+    const std::string& line = *at;
     if (line.starts_with("answer ")) continue;
     const auto played = play_as_student(course, line);
-    if (!played && (is_solution || is_expect_line(line)))
+    // A solution may begin with a failed try, which `again` takes back.
+    const bool is_taken_back = std::find(at, attempt.lines.end(), "again") != attempt.lines.end();
+    if (!played && ((is_solution && !is_taken_back) || is_expect_line(line)))
       return text("`{}` fails: {}", line, played.error().detail);
   }
   if (!is_solution) return {};

@@ -5,6 +5,7 @@
 // student-copy.json was made in another student's copy of the labs, which orders the choices differently.
 //
 // Commit 7076e10b did the same for records/first-edition, in the variants of three students.
+// Commit 412f3ac8 did so for records/second-edition, from the last hints and the `wrong` lines, with random answers.
 #include <regex>
 #include <string>
 
@@ -79,6 +80,17 @@ TEST_P(FirstEditionRecords, KeepTheirPoints) {
   }
 }
 
+class SecondEditionRecords : public OldRecords {};
+
+TEST_P(SecondEditionRecords, KeepTheirPoints) {
+  for (const std::string name : {"right", "wrong"}) {
+    EXPECT_EQ(points_today(lab_, name, old_file(name + ".json", "second-edition")),
+              points_then(lab_, name, "second-edition"));
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, SecondEditionRecords, testing::Range(1, 33),
+                         testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Labs, FirstEditionRecords, testing::Range(1, 30),
                          testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Labs, OldRecords, testing::Range(1, 29),

@@ -122,7 +122,7 @@ std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint3
   const backend::Rows& batch =
       memory.backend.batch()[static_cast<std::size_t>(backend::Bucket::Key)];
   const Key key{.member = member,
-                .records = mix(digest_of(memory.backend.committed())) + digest_of(batch),
+                .records = orrery::mix(digest_of(memory.backend.committed())) + digest_of(batch),
                 .revision = memory.store.current_revision(),
                 .compacted = memory.store.compact_revision(),
                 .index = digest_of(memory.store.index())};

@@ -15,11 +15,11 @@ build_packages=(
 core_packages=(g++ cmake ninja-build python3 libfmt-dev libexpected-dev nlohmann-json3-dev libgtest-dev libgmock-dev)
 gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter)
 # For `orrery classroom` alone, and for windows in it.
-class_packages=(python3-aiohttp libjs-codemirror)
+class_packages=(python3-aiohttp)
 window_packages=(tigervnc-standalone-server novnc)
 # For `labs/page`: the core in a browser.
 page_packages=(
-  cmake ninja-build ccache python3 python3-pip libfmt-dev libexpected-dev nlohmann-json3-dev
+  cmake ninja-build ccache python3 python3-pip libfmt-dev libexpected-dev nlohmann-json3-dev libjs-codemirror libdeflate-tools
   binaryen clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32
 )
 test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)
@@ -252,5 +252,5 @@ build_page() {
   fi
   python3 "$root/gui/browser/make_site.py" "${python[@]}" "$module" "$root/build/site" \
     "$root/build/llvm/libcxxabi/LICENSE.TXT" \
-    /usr/share/doc/{libfmt-dev,libexpected-dev,nlohmann-json3-dev,wasi-libc}/copyright
+    /usr/share/doc/{libfmt-dev,libexpected-dev,nlohmann-json3-dev,wasi-libc,libjs-codemirror}/copyright
 }

@@ -63,7 +63,6 @@ set(depends
   # The class server, and the labs in Python.
   python3 python3-aiohttp)
 set(recommends
-  libjs-codemirror
   # A class links a student's function into the web app, to replay a lost point in the browser.
   clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32)
 if(ORRERY_GUI)

@@ -6,9 +6,9 @@ used by: labs/page    from: gui/browser/page, gui/browser/site (texts with live 
 
 import argparse
 import base64
-import gzip
 import json
 import re
+import subprocess
 import sys
 from pathlib import Path
 
@@ -23,6 +23,7 @@ ROOT = HERE.parents[1]
 MODULE, WORKER, TEXTS = "core-code", "core-worker", "core-texts"
 # What a text page needs of the app's scripts to show figures.
 FIGURE_SCRIPTS = ("client", "painter", "dom", "kept", "board", "view_controls", "address", "figure_parts", "figure")
+CODEMIRROR = Path("/usr/share/javascript/codemirror")
 # Stands before all that is large, and looks for what stands behind it.
 WHOLE = """<script>
 addEventListener('load', () => {
@@ -38,6 +39,7 @@ def texts() -> dict[str, str]:
     kinds = ["labs/*/*.crank", "labs/museum/reports/*.crank", "labs/*/*.md", "labs/*/hand-out/*.*"]
     kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
     kinds += ["labs/*/hand-out/python/*", "labs/*/hand-out/javascript/*"]
+    kinds += ["docs/own-raft.md"]  # shown beside the editor
     found = sorted(path for kind in kinds for path in ROOT.glob(kind) if path.is_file())
     found = [path for path in found if not (path.parent.name == "museum" and path.stem.endswith("-fixed"))]
     return {str(path.relative_to(ROOT)): path.read_text("utf-8") for path in found}
@@ -50,8 +52,18 @@ def python_files(pyodide: Path) -> dict[str, bytes]:
     return {f"pyodide/{path.name.replace('.mjs', '.js')}": path.read_bytes() for path in found}
 
 
+def editor_library(*modes: str) -> bytes:
+    names = ["lib/codemirror", "addon/mode/simple", *(f"mode/{mode}/{mode}" for mode in modes)]
+    return b"\n".join((CODEMIRROR / f"{name}.js").read_bytes() for name in names)
+
+
 def packed(data: bytes) -> bytes:
-    return gzip.compress(data, 9, mtime=0)
+    """libdeflate writes gzip that is 4 % smaller than zlib's."""
+    return subprocess.run(["libdeflate-gzip", "-12", "-c"], input=data, capture_output=True, check=True).stdout
+
+
+def packed_texts(more: dict[str, str]) -> bytes:
+    return packed(json.dumps(texts() | more, ensure_ascii=False).encode())
 
 
 def in_letters(data: bytes) -> str:
@@ -110,8 +122,11 @@ def main() -> None:
     files["orrery.wasm.gz"] = packed(options.module.read_bytes())
     licences = "\n\n".join(path.read_text("utf-8") for path in [ROOT / "LICENSE", *options.licences])
     files["licences.txt"] = licences.encode()
-    files["texts.json.gz"] = packed(json.dumps(texts() | {"licences.txt": licences}, ensure_ascii=False).encode())
-    files["orrery.html"] = one_file(files).encode()
+    files["texts.json.gz"] = packed_texts({"licences.txt": licences})
+    files["codemirror.css"] = (CODEMIRROR / "lib/codemirror.css").read_bytes()
+    files["codemirror.js"] = editor_library("python", "javascript", "clike", "go", "rust")
+    embedded = {"licences.txt": licences, "codemirror.js": editor_library("python", "javascript").decode()}
+    files["orrery.html"] = one_file(files | {"texts.json.gz": packed_texts(embedded)}).encode()
     files["index.html"] = with_ways(files["index.html"])
     files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js", "search.js", "slides.css", "slides.js")}
     files["figures.js"] = b"".join(files[f"{name}.js"] for name in FIGURE_SCRIPTS)

@@ -36,13 +36,9 @@ SAFE = (
 )
 
 
-# What a class adds to the page. Debian's package of the editor may be missing: then there is a plain one.
-EDITOR = [
-    Path("/usr/share/javascript/codemirror") / name
-    for name in ("lib/codemirror.js", "lib/codemirror.css", "mode/clike/clike.js")
-]
-STYLES = ("codemirror.css", "class.css")
-SCRIPTS = ("codemirror.js", "clike.js", "class.js", "code_saver.js", "function.js", "member.js")
+# What a class adds to the page.
+STYLES = ("class.css",)
+SCRIPTS = ("class.js", "code_saver.js", "function.js", "member.js")
 
 
 class Living(Classroom):
@@ -59,7 +55,7 @@ class Living(Classroom):
         self.site = site
         self.checks = checks
         self._replaced = replaced or {}
-        self._files = {one.name: one for one in EDITOR if one.is_file()}
+        self._files: dict[str, Path] = {}
         for one in site.rglob("*"):
             if one.is_file():
                 self._files[str(one.relative_to(site))] = one

@@ -50,8 +50,7 @@ async function writeFunction(page, code) {
   await page.click('.links button', 'text');
   await page.click('#sheet button', 'Write the function here');
   await page.until('Boolean(document.querySelector("#sheet .editor"))');
-  await page.ask(`(() => { const rich = document.querySelector('.CodeMirror')?.CodeMirror; const words = ${JSON.stringify(code)};
-    if (rich) rich.setValue(words); else document.querySelector('.editor textarea').value = words; })()`);
+  await page.ask(`document.querySelector('.CodeMirror').CodeMirror.setValue(${JSON.stringify(code)})`);
   await page.click('#sheet button', 'Check it');
   await page.until('/points|pre/.test(document.querySelector("#sheet [role=status]").innerHTML)');
   return page.text('#sheet [role=status]');

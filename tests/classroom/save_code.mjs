@@ -12,10 +12,10 @@ import { come, end, startClass } from './class_server.mjs';
 const [chromium, orrery, pictures] = process.argv.slice(2);
 const kPort = 18861;
 const kFunction = { lab: 'voting', title: 'Leader election', button: 'Write the function here' };
-const kProgram = { lab: 'it-answers', title: '21', button: 'Write the program here' };
+const kProgram = { lab: 'it-answers', title: 'The node protocol', button: 'Write the program here' };
 const kMayLeave = 'dispatchEvent(new Event("beforeunload", { cancelable: true }))';
 const kRich = 'document.querySelector(".CodeMirror")?.CodeMirror';
-const kCode = `(${kRich}?.getValue() ?? document.querySelector(".editor textarea").value)`;
+const kCode = `${kRich}.getValue()`;
 const kWarning = 'document.querySelector("#sheet [role=alert]").textContent';
 
 class Student {
@@ -55,7 +55,7 @@ class Student {
   }
 
   async type(text) {
-    await this.page.ask(`(${kRich} ?? document.querySelector(".editor textarea")).focus()`);
+    await this.page.ask(`${kRich}.focus()`);
     await this.page.driver.insert(text);
     await this.page.until(`${kCode}.includes(${JSON.stringify(text)})`);
   }

@@ -14,6 +14,7 @@ import { serve } from './server.mjs';
 const [chromium, site, orrery, screenshots] = process.argv.slice(2);
 const ownRaft = process.env.ORRERY_OWN_RAFT ?? '../shared/own-raft/node.py';
 const starter = (/** @type {string} */ path) => readFileSync(`labs/21-it-answers/hand-out/${path}`, 'utf8');
+const kEditor = 'document.querySelector(".CodeMirror").CodeMirror';
 const server = await serve(site, '/course/');
 const page = await Browser.open(chromium, `${server.address}index.html#lab=a-leader`);
 
@@ -32,7 +33,7 @@ async function select(label, value) {
 async function write(files) {
   for (const [name, text] of Object.entries(files)) {
     await select('File', name);
-    await page.ask(`Object.assign(document.querySelector('#sheet textarea'), { value: ${JSON.stringify(text)} }).dispatchEvent(new Event('input'))`);
+    await page.ask(`${kEditor}.setValue(${JSON.stringify(text)})`);
   }
 }
 
@@ -97,12 +98,26 @@ const checks = {
     assert.doesNotMatch(await page.text('#said'), /not deterministic|exited/);
   },
 
+  async showsTheTaskBesideColoredCode() {
+    await select('Lab', 22);
+    await page.until('document.getElementById("task-text").textContent.includes("No term has two leaders")');
+    assert.match(await page.text('#sheet [aria-label=Lab] :checked'), /leader election/i);
+    assert(await page.ask(`at('task-text').getBoundingClientRect().right <= document.querySelector('.editor').getBoundingClientRect().left`));
+    assert(await page.ask(`${kEditor}.getScrollInfo().width <= ${kEditor}.getScrollInfo().clientWidth`), 'no line is cut off');
+    const colors = await page.ask('[".editor", ".cm-keyword", ".cm-string"].map((one) => getComputedStyle(document.querySelector(one)).color)');
+    assert.equal(new Set(colors).size, 3);
+    await page.click('#sheet button', 'Node protocol');
+    assert.match(await page.text('#task-text'), /^Events[^]*Effects[^]*Requirements[^]*Errors/);
+    assert.doesNotMatch(await page.text('#task-text'), /[`*]/);
+    await screenshot('program-protocol');
+  },
+
   async keepsAndDownloadsTheWork() {
     const text = `${starter('python/node.py')}# naïve\n`;
     await write(python(text));
     await page.reload();
     await openSheet();
-    assert.equal(await page.ask('document.querySelector("#sheet textarea").value'), text);
+    assert.equal(await page.ask(`${kEditor}.getValue()`), text);
     await select('Lab', 21);
     await page.click('#sheet button', 'Download submission');
     const zip = join(page.folder, 'it-answers.zip');
@@ -166,9 +181,9 @@ library.serve(handle)
 
   async indentsAsTheStudentTypes() {
     await write(python(''));
-    await page.click('#sheet textarea');
+    await page.click('#sheet .editor');
     for (const key of [...'if x:', 'Enter', 'y', 'Enter', 'Shift+Tab', 'z', 'Escape', 'Tab']) await page.driver.key(key);
-    assert.equal(await page.ask('document.querySelector("#sheet textarea").value'), 'if x:\n    y\nz');
+    assert.equal(await page.ask(`${kEditor}.getValue()`), 'if x:\n    y\nz');
     assert.equal(await page.ask('document.activeElement.id'), 'program-result');
   },
 

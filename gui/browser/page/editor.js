@@ -1,75 +1,61 @@
-// A code editor: CodeMirror where a class's server provides it, and otherwise a text area with line numbers and indentation.
+// The code editor, which is CodeMirror. The library is loaded when the first editor opens.
 /// <reference path="./globals.d.ts" />
-/* global make */
+/* global at, make */
 /* exported Editor */
 'use strict';
 
+/** @type {Record<string, string>} CodeMirror's names of languages, by file extension. */
+const kEditorModes = { py: 'python', js: 'javascript', cjs: 'javascript', go: 'go', rs: 'rust', java: 'text/x-java', cc: 'text/x-c++src',
+  cpp: 'text/x-c++src', h: 'text/x-c++src' };
+
 class Editor {
+  /** @param {CoreApi} core The single-file page has the library among its compressed texts. */
+  static async load(core) {
+    if ('CodeMirror' in window) return;
+    const path = 'codemirror.js';
+    const src = at('core-code') ? URL.createObjectURL(new Blob([(await core.ask('file', { path })).text], { type: 'text/javascript' })) : path;
+    await new Promise((onload, reject) => {
+      const onerror = () => reject(new Error(`The editor (${path}) could not be loaded. Check your connection and try again.`));
+      document.head.append(make('script', { src, onload, onerror }));
+    });
+  }
+
   /**
+   * @param {string} file Its extension selects the syntax colors.
    * @param {string} text
    * @param {() => void} onChange
-   * @param {string} mode The language, as CodeMirror names it.
    */
-  constructor(text, onChange, mode = 'text/x-c++src') {
+  constructor(file, text, onChange) {
+    const mode = kEditorModes[file.split('.').at(-1) ?? ''] ?? 'null';
     this.place = make('div', { className: 'editor' });
-    this.indent = mode.endsWith('python') ? '    ' : '  ';
-    this.plain = make('textarea', { value: text, spellcheck: false, wrap: 'off', autocapitalize: 'off', 'aria-label': 'Your code' });
-    this.rich = Reflect.get(window, 'CodeMirror')?.(this.place, { value: text, mode, lineNumbers: true, inputStyle: 'contenteditable',
-      extraKeys: { Tab: false, 'Shift-Tab': false }, screenReaderLabel: 'Your code' });
-    if (this.rich) this.rich.on('change', onChange);
-    else this.showPlain(onChange);
+    const indent = () => this.view.execCommand(this.view.somethingSelected() ? 'indentMore' : 'insertSoftTab');
+    const width = ['javascript', 'text/x-c++src'].includes(mode) ? 2 : 4;
+    /** @type {any} */
+    this.view = Reflect.get(window, 'CodeMirror')(this.place, { value: text, mode, theme: 'orrery', lineNumbers: true, lineWrapping: true,
+      indentUnit: width, tabSize: width, screenReaderLabel: 'Your code', extraKeys: { Tab: indent, 'Shift-Tab': 'indentLess' } });
+    this.view.on('change', onChange);
+    this.letTabLeaveAfterEscape();
   }
 
-  /** @param {() => void} onChange */
-  showPlain(onChange) {
-    const { plain } = this;
-    const numbers = make('pre', { 'aria-hidden': 'true' });
-    const count = () => { numbers.textContent = `${plain.value.split('\n').map((_, i) => i + 1).join('\n')}\n\n`; };
-    plain.oninput = () => { count(); onChange(); };
-    plain.onscroll = () => { numbers.scrollTop = plain.scrollTop; };
-    let tabLeaves = false; // after Escape, so that the keyboard is not trapped
-    plain.onkeydown = (event) => {
-      if (event.key === 'Shift' || event.ctrlKey || event.metaKey || event.isComposing) return;
-      const wasLeaving = tabLeaves;
-      tabLeaves = event.key === 'Escape';
-      if (event.key === 'Enter') this.breakLine();
-      else if (event.key === 'Tab' && !wasLeaving) this.shiftLines(event.shiftKey);
-      else if (!tabLeaves || wasLeaving) return;
-      event.preventDefault();
-    };
-    this.place.append(numbers, plain);
-    count();
-  }
-
-  get lineStart() {
-    return this.plain.value.slice(0, this.plain.selectionStart).lastIndexOf('\n') + 1;
-  }
-
-  breakLine() {
-    const line = this.plain.value.slice(this.lineStart, this.plain.selectionStart);
-    // Unlike an assignment to `value`, this keeps the undo history.
-    document.execCommand('insertText', false, `\n${line.match(/^[ \t]*/)?.[0]}${/[:{[(]\s*$/.test(line) ? this.indent : ''}`);
-  }
-
-  /** @param {boolean} isLeft */
-  shiftLines(isLeft) {
-    const { plain, lineStart, plain: { selectionStart, selectionEnd } } = this;
-    if (!isLeft && selectionStart === selectionEnd) return void document.execCommand('insertText', false, this.indent);
-    const lines = plain.value.slice(lineStart, selectionEnd);
-    const shifted = isLeft ? lines.replace(new RegExp(`^ {1,${this.indent.length}}`, 'gm'), '') : lines.replace(/^(?=.)/gm, this.indent);
-    if (shifted === lines) return undefined;
-    plain.setSelectionRange(lineStart, selectionEnd);
-    document.execCommand(shifted ? 'insertText' : 'delete', false, shifted);
-    return selectionStart === selectionEnd ? undefined : plain.setSelectionRange(lineStart, lineStart + shifted.length);
+  /** Tab indents, which would trap the keyboard. A second Escape closes the dialog. */
+  letTabLeaveAfterEscape() {
+    let isAfterEscape = false;
+    this.place.addEventListener('keydown', (event) => {
+      if (event.key === 'Shift') return;
+      if (isAfterEscape && ['Tab', 'Escape'].includes(event.key)) event.stopPropagation();
+      else if (event.key === 'Escape') event.preventDefault();
+      isAfterEscape = event.key === 'Escape';
+    }, true);
   }
 
   /** @returns {string} */
   get text() {
-    return this.rich ? this.rich.getValue() : this.plain.value;
+    return this.view.getValue();
   }
 
   /** Call this once the editor is visible, because CodeMirror measures its lines. */
   begin() {
-    this.rich?.refresh();
+    this.view.refresh();
+    new ResizeObserver(() => this.place.offsetParent && this.view.refresh()).observe(this.place);
   }
 }

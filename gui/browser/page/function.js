@@ -1,10 +1,10 @@
 // A lab's function, written in the page, compiled and tried by the class's server; and a lost point as a run in which it works.
-//   used by: class.js, member.js    from: gui/classroom/checks.py (what is asked there), CodeMirror where the class has it
+//   used by: class.js, member.js    from: gui/classroom/checks.py (what is asked there)
 'use strict';
 
 class FunctionDesk {
   constructor(seat) {
-    Object.assign(this, { seat, page: seat.page, answer: null });
+    Object.assign(this, { seat, page: seat.page, answer: null, task: new TaskText(seat.page.run.core) });
     this.saver = new CodeSaver((code) => Class.ask('function', { ...code, only_keep: true }));
     const { guide } = this.page;
     const { handOut, codePoints } = guide;
@@ -36,13 +36,20 @@ class FunctionDesk {
     return { ...await Class.ask(`function?lab=${lab}`), ...unsaved };
   }
 
+  // Resolves to null if the editor cannot be loaded.
+  prepare(hasProtocol) {
+    const { guide, run } = this.page;
+    return run.wait(Promise.all([Editor.load(run.core), this.task.load(guide.folder, hasProtocol)]));
+  }
+
   async open() {
     const { guide, run } = this.page;
     const lab = guide.name;
+    if (!await this.prepare(false)) return;
     const kept = await this.latest(lab);
     const given = kept.code ? null : await run.core.ask('file', { path: `${guide.folder}/hand-out/${kept.file}` });
     const written = () => ({ code: editor.text });
-    const editor = new Editor(kept.code || given.text, () => this.keepSoon(lab, written));
+    const editor = new Editor(kept.file, kept.code || given.text, () => this.keepSoon(lab, written));
     this.openDesk(`Lab ${guide.number}: ${kept.file}`, lab, written, editor.place);
     editor.begin();
   }
@@ -51,9 +58,7 @@ class FunctionDesk {
   openDesk(title, lab, written, ...inner) {
     const said = make('div', { role: 'status' });
     const check = make('button', { type: 'button', className: 'first', onclick: () => this.check(lab, written, said, check) }, 'Check it');
-    openSheet(title, ...inner, this.saver.warning, make('p', {}, check), said);
-    at('sheet').classList.add('with-editor');
-    at('sheet').addEventListener('close', () => at('sheet').classList.remove('with-editor'), { once: true });
+    this.task.openBeside(title, ...inner, this.saver.warning, make('p', {}, check), said);
     if (this.answer?.lab === lab) this.show(this.answer, said);
   }
 

@@ -3,7 +3,6 @@
 //   ideas:   what a program has said stands in its runs, so the page plays them with the core that it has.
 'use strict';
 
-const kModes = { cpp: 'text/x-c++src', java: 'text/x-java' };
 const kNames = { cpp: 'C++', go: 'Go', java: 'Java', javascript: 'JavaScript', python: 'Python', rust: 'Rust' };
 
 class MemberDesk extends FunctionDesk {
@@ -18,6 +17,7 @@ class MemberDesk extends FunctionDesk {
 
   async open() {
     const { guide } = this.page;
+    if (!await this.prepare(true)) return;
     const kept = await this.latest(guide.name);
     const first = kept.languages.python ? 'python' : Object.keys(kept.languages)[0];
     this.languages = kept.languages;
@@ -35,7 +35,7 @@ class MemberDesk extends FunctionDesk {
       this.files[name] = editor.text;
       return { language: this.language, files: this.files };
     };
-    const editor = new Editor(this.files[name], () => this.keepSoon(lab, written), kModes[this.language] ?? 'text/plain');
+    const editor = new Editor(name, this.files[name], () => this.keepSoon(lab, written));
     const change = (what) => () => {
       written();
       what();

@@ -1,6 +1,6 @@
 // The sheet in which a student writes a Raft program, grades it, opens its failures in the debugger and downloads it.
 /// <reference path="./globals.d.ts" />
-/* global at, Editor, Files, Guide, Kept, kLanguages, kRaftLabs, make, openSheet, ProgramStore, zipOf */
+/* global at, Editor, Files, Guide, Kept, kLanguages, kRaftLabs, make, ProgramStore, TaskText, zipOf */
 /* exported ProgramSheet */
 'use strict';
 
@@ -20,8 +20,9 @@ class ProgramSheet {
     this.page = page;
     this.store = new ProgramStore(page.run.core);
     this.lab = Kept.get('program-lab', kRaftLabs.first);
-    /** @type {{number: number, name: string}[]} */
+    /** @type {{number: number, name: string, title: string}[]} */
     this.labs = [];
+    this.task = new TaskText(page.run.core);
     this.file = '';
     this.scroll = 0;
     this.offered = '';
@@ -31,10 +32,7 @@ class ProgramSheet {
     this.warning = make('p', { className: 'bad', role: 'alert' });
     this.gradeButton = sheetButton('Grade', () => (this.isGrading ? this.store.stop() : this.grade()), 'first');
     at('to-program').onclick = () => this.open();
-    at('sheet').addEventListener('close', () => {
-      at('sheet').classList.remove('program');
-      this.installKept();
-    });
+    at('sheet').addEventListener('close', () => this.installKept());
     addEventListener('beforeunload', (event) => {
       if (Object.keys(this.store.unsaved).length) event.preventDefault();
     });
@@ -95,9 +93,11 @@ class ProgramSheet {
 
   /** @param {string} [language] */
   async open(language) {
-    if (this.isInRaftLab && !language) this.chooseLab(this.page.guide.number);
-    const { labs } = await this.page.run.core.ask('labs');
+    const { guide, run } = this.page;
+    if (await run.wait(Editor.load(run.core)) === null) return;
+    const { labs } = await run.core.ask('labs');
     this.labs = labs.filter((/** @type {{number: number}} */ { number }) => number >= kRaftLabs.first && number <= kRaftLabs.last);
+    await this.chooseLab(this.isInRaftLab && !language ? guide.number : this.lab);
     await this.store.load(language);
     this.warning.textContent = this.store.language === 'python' ? await this.store.whyNoPython() : '';
     at('to-program').hidden = false;
@@ -110,6 +110,11 @@ class ProgramSheet {
     if (lab !== this.lab) this.showHelp();
     this.lab = lab;
     Kept.set('program-lab', lab);
+    return this.task.load(`labs/${lab}-${this.labName}`, true);
+  }
+
+  get labName() {
+    return this.labs.find(({ number }) => number === this.lab)?.name ?? '';
   }
 
   showHelp() {
@@ -123,10 +128,10 @@ class ProgramSheet {
     const { store } = this;
     if (file !== this.file) this.scroll = 0;
     const name = this.file = Object.hasOwn(store.files, file) ? file : store.mainFile;
-    const editor = new Editor(store.files[name], () => this.write(name, editor.text), `text/x-${store.language}`);
+    const editor = new Editor(name, store.files[name], () => this.write(name, editor.text));
     const upload = make('input', { type: 'file', multiple: true, hidden: true, onchange: () => this.upload([...upload.files ?? []]) });
     const tools = make('div', { className: 'tools' }, this.gradeButton,
-      sheetChoice('Lab', this.labs.map((one) => [String(one.number), `${one.number} ${one.name}`]), String(this.lab), (lab) => this.chooseLab(Number(lab))),
+      sheetChoice('Lab', this.labs.map((one) => [String(one.number), `${one.number}. ${one.title}`]), String(this.lab), (lab) => this.chooseLab(Number(lab))),
       sheetChoice('Language', Object.entries(kLanguages), store.language, (language) => this.open(language)),
       sheetChoice('File', Object.keys(store.files).map((one) => [one]), name, (other) => this.show(other)),
       sheetButton('Run a cluster', () => this.runCluster()), sheetButton('Upload files', () => upload.click()), upload,
@@ -137,11 +142,10 @@ class ProgramSheet {
       event.preventDefault();
       if (event.key === 'Enter' && !this.isGrading) this.grade();
     };
-    openSheet('Your Raft program', make('div', { onkeydown }, tools, make('div', { className: 'work' }, editor.place, this.result)));
-    at('sheet').classList.add('program');
-    editor.plain.setSelectionRange(0, 0);
-    editor.plain.scrollTop = this.scroll;
-    editor.plain.addEventListener('scroll', () => { this.scroll = editor.plain.scrollTop; });
+    this.task.openBeside('Your Raft program', tools, editor.place, this.result).onkeydown = onkeydown;
+    editor.begin();
+    editor.view.scrollTo(0, this.scroll);
+    editor.view.on('scroll', () => { this.scroll = editor.view.getScrollInfo().top; });
   }
 
   /**
@@ -178,7 +182,7 @@ class ProgramSheet {
   }
 
   download() {
-    const name = this.labs.find(({ number }) => number === this.lab)?.name ?? '';
+    const name = this.labName;
     const record = Guide.kept(name);
     Files.save(`${name}.zip`, zipOf({ ...this.store.files, ...record ? { [`${name}.json`]: record } : {} }));
   }
@@ -221,7 +225,7 @@ class ProgramSheet {
    * @param {object | Promise<object>} program
    * @param {() => Promise<boolean>} begin
    */
-  async debug(program, begin) {
+  async debug(program, begin, layout = 'debugger') {
     const { page } = this;
     this.isInstalled = true;
     try {
@@ -230,7 +234,7 @@ class ProgramSheet {
       return this.fail(error);
     }
     /** @type {HTMLDialogElement} */ (at('sheet')).close();
-    return page.enter(begin, 'debugger');
+    return page.enter(begin, layout);
   }
 
   /**
@@ -239,7 +243,10 @@ class ProgramSheet {
    * @param {object} program
    */
   async openFailure(lab, { name, run, why }, program) {
-    if (await this.debug(program, () => this.page.loadText(`lab-${lab}-${name}.orrery`, run))) this.page.run.complain(why);
+    const { page } = this;
+    if (!await this.debug(program, () => page.loadText(`lab-${lab}-${name}.orrery`, run), 'source')) return;
+    await page.why.apply('why failure');
+    page.run.complain(why);
   }
 
   runCluster() {

@@ -5,6 +5,7 @@
 function openSheet(title, ...inner) {
   const close = make('button', { type: 'button', 'aria-label': 'Close', onclick: () => at('sheet').close() }, Icons.make('cross'));
   at('sheet').replaceChildren(make('header', {}, make('h2', { id: 'sheet-title' }, title), close), make('div', { className: 'text' }, ...inner));
+  at('sheet').className = '';
   if (!at('sheet').open) at('sheet').showModal();
   at('sheet').scrollTop = 0;
 }

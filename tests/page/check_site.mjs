@@ -7,6 +7,7 @@ import { dirname, join, normalize } from 'node:path';
 import { startCore } from './core.mjs';
 
 const kMostBytesBeforeCore = 300_000;
+const kMaxSingleFileBytes = 4_500_000;
 const [site] = process.argv.slice(2);
 const pages = readdirSync(site, { recursive: true }).filter((one) => one.endsWith('.html') && one !== 'orrery.html');
 const wrong = [];
@@ -43,8 +44,10 @@ for (const page of pages) {
   // A figure's page shows something before the core has loaded.
   const first = [...text.matchAll(/(?:href|src)="([^"#]+\.(?:css|js|svg))"/g)].map(([, path]) => join(dirname(page), path));
   const bytes = [page, ...first].reduce((sum, file) => sum + (statSync(join(site, file), { throwIfNoEntry: false })?.size ?? 0), 0);
-  if (page.startsWith('tour/') && bytes > kMostBytesBeforeCore) wrong.push(`${page} needs ${bytes} bytes before the core`);
+  if ((page.startsWith('tour/') || page === 'index.html') && bytes > kMostBytesBeforeCore) wrong.push(`${page} needs ${bytes} bytes before the core`);
 }
+const { size } = statSync(join(site, 'orrery.html'));
+if (size > kMaxSingleFileBytes) wrong.push(`orrery.html has ${size} bytes`);
 console.log(`The site has ${pages.length} pages with ${links} links; ${runs} figures and examples open`);
 for (const one of wrong) console.log(one);
 process.exit(wrong.length === 0 && runs > 0 ? 0 : 1);

@@ -28,9 +28,9 @@ export class Chromium {
     return browser;
   }
 
-  send(method, params = {}) {
+  send(method, params = {}, toBrowser = false) {
     const id = ++this.count;
-    this.process.stdio[3].write(`${JSON.stringify({ id, method, params, sessionId: this.session })}\0`);
+    this.process.stdio[3].write(`${JSON.stringify({ id, method, params, sessionId: toBrowser ? undefined : this.session })}\0`);
     return new Promise((resolve, reject) => { this.waiting.set(id, { resolve, reject }); });
   }
 

@@ -8,16 +8,15 @@ import { Browser } from './browser.mjs';
 import { serve } from './server.mjs';
 
 const [program, site, axe, ...named] = process.argv.slice(2);
+const kBugs = ['19179-lost-delete', '11651-three-years', '20418-old-proof', '14370-write-taken-back', '17529-slow-watcher'];
 const kScreens = [[1440, 900, 'light'], [390, 844, 'dark'], [1440, 900, 'dark'], [390, 844, 'light']];
 
-// A long list takes the screens in turn, one wide and one narrow for each page.
-const screensFor = (path) => (paths.length <= 3 ? kScreens : kScreens.slice(paths.indexOf(path) % 2 * 2).slice(0, 2));
-
 function pagesToOpen() {
-  if (named.length === 0) return ['tour/19-interval-tree.html', 'tour/03-election.html', 'slides.html#leader-election'];
+  if (named.length === 0) return ['tour/19-interval-tree.html', 'tour/03-election.html', 'slides.html#leader-election', 'index.html'];
   if (named[0] !== '--full') return named;
   const slides = [...readFileSync(join(site, 'slides.html'), 'utf8').matchAll(/<h2 id="([^"]+)"/g)].map(([, id]) => `slides.html#${id}`);
-  return [...readdirSync(join(site, 'tour')).map((name) => `tour/${name}`), ...slides, 'questions.html'];
+  return [...readdirSync(join(site, 'tour')).map((name) => `tour/${name}`), ...slides, 'questions.html', 'index.html', 'index.html#bugs',
+    ...kBugs.map((name) => `bugs/${name}.html`)];
 }
 
 // Runs in the page.
@@ -31,8 +30,8 @@ async function findProblems() {
     const right = Math.max(...[...figure.querySelectorAll('canvas')].map((one) => one.getBoundingClientRect().right));
     const error = figure.querySelector('.refused')?.textContent;
     if (!figure.matches('.is-live') || error) problems.push(`${path} is not live: ${error}`);
-    else if (Math.abs(frame.right - right) > 3) problems.push(`${path} ends ${frame.right - right} px from its frame`);
-    const footer = document.querySelector('footer')?.getBoundingClientRect();
+    else if (Math.abs(figure.querySelector('.panes').getBoundingClientRect().right - right) > 3) problems.push(`${path} ends ${frame.right - right} px from its frame`);
+    const footer = document.querySelector('body > footer')?.getBoundingClientRect();
     if (footer && clientWidth > 1000 && frame.bottom > footer.top) problems.push(`${path} is ${frame.bottom - footer.top} px too high for its slide`);
   }
   const { violations } = await globalThis.axe.run();
@@ -45,12 +44,12 @@ async function saveScreenshot(page, name) {
 }
 
 const { address, close } = await serve(site);
-const page = await Browser.open(program, 'about:blank', 'mouse', { isReady: false });
+const page = await Browser.open(program, 'about:blank', 'touch', { isReady: false });
 
 // Turning to another slide keeps the core.
 async function open(path) {
   const [file, slide] = path.split('#');
-  if (slide && await page.ask('location.pathname') === `/${file}`) return page.ask(`showNamed('#${slide}')`);
+  if (file === 'slides.html' && slide && await page.ask('location.pathname') === `/${file}`) return page.ask(`showNamed('#${slide}')`);
   await page.driver.go('about:blank');
   await page.until('location.href === "about:blank"');
   await page.go(address + path);
@@ -63,18 +62,41 @@ function report(problem) {
   console.log(problem);
 }
 
+// Uses the first figure's first control, which must change its caption or its picture.
+async function tryControl(path, hand) {
+  const figure = '[...document.querySelectorAll("figure.live")].find((one) => one.offsetParent)';
+  const state = `${figure}.innerText + ${figure}.querySelector('canvas').toDataURL()`;
+  if (!await page.ask(`Boolean(${figure})`)) return;
+  await page.driver.send('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-reduced-motion', value: 'reduce' }] });
+  await page.ask(`${figure}.querySelector('.reset').click()`);
+  await page.settle();
+  const before = await page.ask(state);
+  const { key, ...point } = await page.ask(`(() => {
+    const one = ${figure}.querySelector('.controls [aria-disabled=false], .acts') ?? ${figure}.querySelector('[type=range]');
+    one.scrollIntoView({ block: 'center' });
+    one.focus();
+    const { x, y, width, height } = one.getBoundingClientRect();
+    const [key, share] = one.type !== 'range' ? ['Enter', 0.5] : one.value === '0' ? ['ArrowRight', 0.98] : ['Home', 0.02];
+    return { key, x: x + width * share, y: y + height / 2 }; })()`);
+  await (hand === 'keys' ? page.driver.key(key) : page.driver.point(point, hand));
+  await page.settle();
+  if (await page.ask(state) === before) report(`${path}: its figure does not answer ${hand}`);
+}
+
 const paths = pagesToOpen();
 try {
   for (const path of paths) {
+    page.last.refresh();
     await open(path);
-    await page.ask('Promise.all([...document.querySelectorAll("figure.live")].filter((one) => one.offsetParent).map(liveFigure)).then(() => 0)');
-    for (const [width, height, mode] of screensFor(path)) {
+    if (!path.startsWith('index.html')) await page.ask('Promise.all([...document.querySelectorAll("figure.live")].filter((one) => one.offsetParent).map(liveFigure)).then(() => 0)');
+    for (const [width, height, mode] of kScreens) {
       await page.driver.resize(width, height, mode);
       await page.ask('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
       await page.settle();
       for (const problem of await page.ask(`(${findProblems})()`)) report(`${path} at ${width} px, ${mode}: ${problem}`);
       if (process.env.ORRERY_PICTURES) await saveScreenshot(page, `${path}-${width}-${mode}`);
     }
+    for (const hand of ['keys', 'touch']) await tryControl(path, hand);
   }
   page.faults.forEach(report);
 } finally {

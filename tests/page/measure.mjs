@@ -1,8 +1,10 @@
 #!/usr/bin/env node
-// How fast the page is in Chromium: to its first picture, from a press of Step to its picture, and in steps a second. On a machine
-// that has nothing else to do; it takes half a minute there.
+// How fast the page is in Chromium: to its first picture, from a press of Step to its picture, in steps a second, in Why? and in a
+// figure's drag. Elapsed times need a machine that has nothing else to do. CPU times are read from Linux's /proc;
+// ORRERY_ONLY=cpu measures only those.
 //   use: measure.mjs CHROMIUM SITE [MEGABITS]        SITE: a folder, or an address that a server has
 //   MEGABITS: the folder comes from a server, over a line that carries so many a second
+import { readFileSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Browser } from './browser.mjs';
@@ -12,12 +14,78 @@ const [program, site, megabits] = process.argv.slice(2);
 const server = megabits && await serve(site, '/', Number(megabits));
 const address = server ? `${server.address}index.html` : site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
 const kPresses = 300;
+const kDragged = ['tour/19-interval-tree.html', 'tour/01-world.html', 'tour/17-compaction.html'];
 const kSteps = 200_000;
 
 const share = (all, part) => Math.round(all.toSorted((a, b) => a - b)[Math.floor(all.length * part)]);
 
 const page = await Browser.open(program, address);
-try {
+
+// The CPU time of the pages' main threads and workers, in milliseconds.
+async function cpuMillis() {
+  const { processInfo } = await page.driver.send('SystemInfo.getProcessInfo', {}, true);
+  const ofThread = (pid, thread) => {
+    const read = (name) => readFileSync(`/proc/${pid}/task/${thread}/${name}`, 'utf8');
+    return Number(thread) === pid || read('comm').startsWith('DedicatedWorker') ? parseInt(read('schedstat'), 10) / 1e6 : 0;
+  };
+  return processInfo.filter(({ type }) => type === 'renderer').flatMap(({ id }) => readdirSync(`/proc/${id}/task`).map((thread) => ofThread(id, thread)))
+    .reduce((sum, one) => sum + one, 0);
+}
+
+async function timed(expression) {
+  const before = await cpuMillis();
+  const elapsed = await page.ask(`(async () => { const began = performance.now(); await (${expression}); return performance.now() - began; })()`);
+  return { elapsed, cpu: await cpuMillis() - before };
+}
+
+// The long run of BM_WhyTestedCauses.
+function longScript() {
+  const rounds = Array.from({ length: 9 }, (_, round) => `repeat 40 put k${round}-% v --endpoints=n1\n`)
+    .map((puts) => `crash n2\n${puts}restart n2\nrun 1s\ncut n1->n2\nrun 300ms\nheal\n${puts}run 1s\n`);
+  return `cluster 3 --bug ci_hook_uses_applying_entry --seed 2\nuntil leader != none within 5s\n${rounds.join('')}` +
+    'settle\nhold n3 commit\nput a 1\nsettle\nhold n3 apply\nput b 1\nrun 5ms\nperform run n3 apply\nrepeat 5 fire n3 commit\ncrash n3\n' +
+    'release\nrestart n3\nsettle\nput c 1\nsettle\n';
+}
+
+async function measureWhy(name, path, files = {}) {
+  const { steps } = await page.ask(`(async () => {
+    window.whyCore ??= Core.ofPage();
+    await whyCore.ask('keep', { files: ${JSON.stringify(files)} });
+    const { runs } = await whyCore.ask('runs', { do: 'bug', path: '${path}' });
+    // Opening a bug at its harm has computed the answer already, but a saved copy has none.
+    await whyCore.ask('keep', { files: { 'copy.orrery': (await whyCore.ask('draft', runs.find((one) => one.current))).text } });
+    let state = await whyCore.ask('runs', { do: 'open', path: 'copy.orrery' });
+    await whyCore.ask('claims');
+    while (state.checking) state = await whyCore.ask('check');
+    return whyCore.ask('stand');
+  })()`);
+  const first = await timed('whyCore.ask("why_action", { action: "open" }).then(() => whyCore.ask("why_action", { action: "why violation" }))' +
+    '.then(() => whyCore.ask("picture", { view: "why", width: 420, height: 640 }))');
+  const tests = await timed('(async () => { while ((await whyCore.ask("why_action", { action: "advance" })).working); })()');
+  const { items } = await page.ask('whyCore.ask("picture", { view: "why", width: 420, height: 2000 })');
+  if (!items.some((one) => one.name.includes('Faulty line'))) throw new Error(`${name}: the faulty line was not found`);
+  await page.ask('whyCore.ask("why_action", { action: "close" })');
+  const format = ({ cpu, elapsed }) => `${Math.round(cpu)} ms CPU (${Math.round(elapsed)} ms elapsed)`;
+  console.log(`Why? for ${name}, ${steps} steps: first sentence ${format(first)}, tested causes ${format(tests)}`);
+}
+
+// From each move of a figure's sliders to its painted picture.
+async function measureDrag(path) {
+  await page.ask('delete document.body.dataset.ready');
+  await page.go(new URL(path, address).href);
+  const sliders = await page.ask(`liveFigure(document.querySelector('.live')).then((figure) => {
+    figure.element.scrollIntoView();
+    window.sliders = [...figure.element.querySelectorAll('[type=range]:enabled')].filter((one) => one.offsetParent);
+    return sliders.map((one) => Number(one.max)); })`);
+  for (const [index, max] of sliders.entries()) {
+    const moves = [];
+    for (let i = 0; i < 40; ++i) moves.push(await timed(`Object.assign(sliders[${index}], { value: ${Math.abs(max - i % (2 * max))} }).oninput()`));
+    const format = (kind) => `${share(moves.map((one) => one[kind]), 0.5)} ms ${kind} (95th percentile: ${share(moves.map((one) => one[kind]), 0.95)})`;
+    console.log(`Drag in ${path}: ${format('cpu')}, ${format('elapsed')}`);
+  }
+}
+
+async function measureSteps() {
   const first = [];
   for (let i = 0; i < 5; ++i) {
     await page.go(address);
@@ -62,6 +130,14 @@ try {
     return ${kSteps} / (performance.now() - began) * 1000;
   })()`);
   console.log(`${Math.round(steps)} steps a second`);
+}
+
+try {
+  if (process.env.ORRERY_ONLY !== 'cpu') await measureSteps();
+  await measureWhy('#19179', 'labs/museum/A1-lost-delete.crank');
+  await measureWhy('#11651', 'labs/museum/A2-three-years.crank');
+  await measureWhy('the long run', 'long.crank', { 'long.crank': longScript() });
+  for (const path of kDragged) await measureDrag(path);
 } finally {
   await page.close();
   server?.close();

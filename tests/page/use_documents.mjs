@@ -151,12 +151,12 @@ async function shrinkViolation() {
 
 async function checkUncheckedInvariants() {
   await choose('#file-menu', 'Empty cluster');
+  await page.ask(`window.summaries = []; new MutationObserver(() => summaries.push(at('invariants').textContent)).observe(at('invariants'), { childList: true })`);
   await page.type('quietly repeat 500 put k %');
   await page.click('#invariants');
-  assert.match(await page.text('#panel-checks'), /not checked for the last \d+ steps; click/);
+  await page.until('!/not checked/.test(at("invariants").textContent + at("panel-checks").textContent)');
+  assert.match((await page.ask('summaries')).join(), /not checked yet.*hold$/);
   await screenshot('invariants');
-  await page.click('#panel-checks button', 'not checked for the last');
-  assert.doesNotMatch(await page.text('#panel-checks'), /not checked for the last/);
 }
 
 async function readHelp() {

@@ -8,6 +8,7 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/session/panel_menu.h"
 #include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
 #include "script/language/text/duration.h"
@@ -155,7 +156,30 @@ Json source_link(PageSession& session, const Json& /*question*/) {
   return {{"text", link.text}, {"tooltip", link.tooltip}, {"step", session.headline_source_step()}};
 }
 
-constexpr std::array kDebuggerFacts{FactRow{"source_action", source_action},
+// Checks one slice of the steps whose invariants are not checked yet.
+Json check_slice(PageSession& session, const Json& /*question*/) {
+  session.advance_checks();
+  return {{"checking", session.has_pending_checks()}, {"progress", session.pending_checks_text()}};
+}
+
+// Whether the last move of the cursor has outdated the selection "ref".
+Json outdated_selection(PageSession& session, const Json& question) {
+  return {{"outdated", session.is_outdated(ref_of(question.at("ref")))}};
+}
+
+Json panel_menu(PageSession& session, const Json& question) {
+  const auto names = question.at("panels").get<std::vector<std::string>>();
+  const auto has_panel = [&](std::string_view one) { return std::ranges::count(names, one) > 0; };
+  Json groups = Json::array();
+  for (const gui::PanelGroup& one : gui::panel_groups(session.world(), has_panel))
+    groups.push_back({{"title", one.title}, {"panels", one.panels}});
+  return {{"groups", std::move(groups)}};
+}
+
+constexpr std::array kDebuggerFacts{FactRow{"check", check_slice},
+                                    FactRow{"outdated", outdated_selection},
+                                    FactRow{"panel_menu", panel_menu},
+                                    FactRow{"source_action", source_action},
                                     FactRow{"source_link", source_link},
                                     FactRow{"panels", panels},
                                     FactRow{"server_log", server_log},

@@ -103,6 +103,7 @@ std::string json_of(const scene::Picture& picture, bool moves) {
   for (const scene::Item& one : picture.items) out += json_of_item(one) + ",";
   close_list(out);
   out += panel_members(picture);
+  if (picture.is_empty()) out += ",\"empty\":true";
   return out + (moves ? ",\"moves\":true}" : "}");
 }
 

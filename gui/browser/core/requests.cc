@@ -42,21 +42,30 @@ Json narration_json(PageSession& session) {
   Json out = sentence_json(cursor_narration.telling.sentence);
   out["more"] = std::move(more);
   out["step"] = cursor_narration.position;
+  out["moment"] = session.headline_moment();
   out["smaller"] = cursor_narration.smaller;
   return out;
 }
 
-// Each member's role and term, for the teacher's overview of a class.
+// The members that `from` cannot send to.
+Json cut_links_json(const sim::World& world, std::uint32_t from) {
+  Json out = Json::array();
+  for (std::uint32_t to = 1; to <= world.member_count(); ++to) {
+    if (world.network().is_cut(server::member_address(from), server::member_address(to)))
+      out.push_back(to);
+  }
+  return out;
+}
+
+// Each member's role, term and cut links, for the teacher's overview of a class.
 Json roles_json(const sim::World& world) {
   Json out = Json::array();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) {
-      out.push_back({{"is", "down"}, {"term", 0}});
-      continue;
-    }
+    out.push_back({{"is", "down"}, {"term", 0}, {"cut", cut_links_json(world, no)}});
+    if (!world.member(no).up()) continue;
     const auto& raft = world.member(no).running().raft;
-    out.push_back(
-        {{"is", raft.is_leader() ? "leader" : "follower"}, {"term", raft.term().value()}});
+    out.back()["is"] = raft.is_leader() ? "leader" : "follower";
+    out.back()["term"] = raft.term().value();
   }
   return out;
 }
@@ -79,6 +88,8 @@ Json stand_json(PageSession& session) {
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
           {"members", roles_json(timeline.world())},
           {"runs", open_runs_json(session)},
+          {"checking", session.has_pending_checks()},
+          {"generation", session.runs()},
           {"saved", session.take_saved_files()},
           {"lines", std::move(lines)},
           {"refused", session.error_message()}};

@@ -10,10 +10,10 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/panel_help.h"
-#include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
+#include "gui/session/timeline_strip.h"
 
 namespace orrery::browser {
 namespace {
@@ -29,10 +29,7 @@ constexpr std::string_view kChooseBranch = "only branch ";
 
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
   if (name == gui::kWhyPanel) return scene::draw_why(scene);
-  if (name == "timeline") {
-    return scene::draw_landmarks(session.timeline(), session.branch_summary(), session.steps(),
-                                 scene);
-  }
+  if (name == "timeline") return gui::draw_timeline(session, scene);
   if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {
     return session.source().draw(name, session.interpreter(), session.runs(), scene);
   }

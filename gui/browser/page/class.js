@@ -29,7 +29,7 @@ class Deeds {
     const { send, replace } = core;
     core.send = (message, isDeed = false) => {
       const answer = send.call(core, message, isDeed);
-      if (isDeed && !this.isQuiet) this.note(JSON.parse(message.question), answer);
+      if (isDeed && !this.isQuiet) this.note(JSON.parse(message.question), answer, message.label);
       return answer;
     };
     // An act that is stopped has never been; the others are done again.
@@ -47,11 +47,12 @@ class Deeds {
     return out;
   }
 
-  note(question, answer) {
+  note(question, answer, label) {
     const deed = { question, isOpen: true };
     const end = () => { deed.isOpen = false; };
     this.all.push(deed);
-    answer.then(end, end);
+    // Canceled input never ran.
+    answer.then((result) => (result === null && label ? this.all = this.all.filter((one) => one !== deed) : end()), end);
   }
 
   // Those that are over. They are forgotten here.
@@ -96,7 +97,7 @@ const Class = {
     run.beginAnew();
     Object.assign(core, { deeds: [], ready: core.start() });
     page.deeds.all = [];
-    Object.assign(guide, { lab: null, guess: '', expected: null }, lab ? { name, number: lab.number } : {});
+    Object.assign(guide, { lab: null }, lab ? { name, number: lab.number } : {});
     await run.wait(Class.add(page, lines));
     await Class.show(page, Boolean(lab));
   },

@@ -14,14 +14,30 @@ class Core {
 
   // `worker`: where core.js is; `begin`: what it starts with. `onProgress(share)`: 0 to 1, or null while nobody knows.
   constructor(worker, begin, onProgress = () => {}) {
-    Object.assign(this, { address: worker, begin, onProgress, deeds: [], goesBack: false, count: 0, waiting: new Map(), isThere: false });
+    Object.assign(this, { address: worker, begin, onProgress, deeds: [], goesBack: false, count: 0, waiting: new Map(), unposted: [], isThere: false });
     this.ready = this.start();
   }
 
-  // ask('execute', {line: 'put hello world'})
-  ask(name, more = {}) {
+  // ask('execute', {line: 'put hello world'}). A request with a `label` is the user's input, which can be canceled until it starts.
+  ask(name, more = {}, label = '') {
     const question = JSON.stringify({ ask: name, ...more });
-    return this.send({ question }, Core.acts.has(name));
+    return this.send({ question, label }, Core.acts.has(name));
+  }
+
+  // The input that has no answer yet, in order.
+  get inputs() {
+    return [...this.waiting].filter(([, { message }]) => message.label).map(([id, { message, isPosted }]) => ({ id, label: message.label, isRunning: isPosted }));
+  }
+
+  // Withdraws input that has not started. Its promise resolves to null.
+  cancel(id) {
+    const request = this.waiting.get(id);
+    if (!request || request.isPosted) return false;
+    this.waiting.delete(id);
+    this.deeds = this.deeds.filter((one) => one !== request.message);
+    request.resolve(null);
+    this.post();
+    return true;
   }
 
   // The student's program, which `cluster --program` and the grader start: {files, python, interpreters}.
@@ -66,7 +82,7 @@ class Core {
     const done = this.deeds.filter((one) => !left.has(one));
     this.deeds = [];
     this.ready = this.start();
-    for (const one of done) this.send(one, true).catch(() => {});
+    for (const one of done) this.send({ ...one, label: '' }, true).catch(() => {});
     this.ask('stand').then((stand) => running.resolve({ ...stand, lines: [], refused }), running.reject);
     for (const { message, isDeed, resolve, reject } of queued) this.send(message, isDeed).then(resolve, reject);
   }
@@ -85,9 +101,23 @@ class Core {
     if (isDeed) this.deeds.push(message);
     const id = ++this.count;
     return new Promise((resolve, reject) => {
-      this.waiting.set(id, { resolve, reject, message, isDeed });
-      this.worker.postMessage({ id, ...message });
+      this.waiting.set(id, { resolve, reject, message, isDeed, isPosted: false });
+      this.unposted.push(id);
+      this.post();
     });
+  }
+
+  // A posted message cannot be taken back, so input stays here until the worker is idle. Later requests stay behind it.
+  post() {
+    for (; this.unposted.length; this.unposted.shift()) {
+      const [id] = this.unposted;
+      const request = this.waiting.get(id);
+      if (!request) continue;
+      if (request.message.label && this.waiting.keys().next().value !== id) break;
+      request.isPosted = true;
+      this.worker.postMessage({ id, ...request.message });
+    }
+    this.onQueue?.();
   }
 
   hear({ id, answer, broken, done, all, events, silence }) {
@@ -100,6 +130,7 @@ class Core {
     if (broken && this.isThere) return this.replace(`${broken} The run is back where it was before the command.`);
     const { resolve, reject, message } = this.waiting.get(id);
     this.waiting.delete(id);
+    this.post();
     if (broken) return reject(new Error(broken));
     if (message.begin) this.isThere = true;
     const told = JSON.parse(answer);

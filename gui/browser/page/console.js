@@ -5,8 +5,21 @@
 const kMostLines = 2000;
 
 class Console {
+  static get isTyping() {
+    return document.activeElement === at('line') && at('line').value !== '';
+  }
+
+  // For an answer that arrives after long work: the rest of a half-typed command must not go to another control.
+  static offerFocus(element) {
+    if (!Console.isTyping) element?.focus({ preventScroll: true });
+  }
+
+  static async typingEnded() {
+    while (Console.isTyping) await new Promise((resolve) => { setTimeout(resolve, 100); });
+  }
+
   constructor(run) {
-    Object.assign(this, { run, typed: [], back: 0 });
+    Object.assign(this, { run, typed: [], back: 0, completion: null });
     run.addEventListener('stand', () => this.print(run.stand.lines));
     run.addEventListener('output', () => this.showSaid(true));
     at('command').onsubmit = (event) => {
@@ -42,6 +55,7 @@ class Console {
     this.back = 0;
     at('line').value = '';
     at('offers').hidden = true;
+    this.completion = null;
     await this.run.execute(line);
     this.revealOutput();
   }
@@ -49,9 +63,11 @@ class Console {
   revealOutput() {
     // What happened is told by the headline.
     const { lines } = this.run.stand;
-    const isOutput = ({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$)/.test(text);
+    const isOutput = ({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$|(Role|User|Permission) .*(created|updated|deleted|granted to|revoked from))/.test(text);
     // The headline has one line for an error. etcd's errors are never in it.
-    const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || at('refused').scrollWidth > at('refused').clientWidth);
+    // The next command that waits would replace it at once.
+    const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || this.run.core.inputs.length > 0 ||
+      at('refused').scrollWidth > at('refused').clientWidth);
     if (lines.some((one) => isOutput(one) || isError(one))) this.showSaid(true);
   }
 
@@ -66,7 +82,10 @@ class Console {
   async offer() {
     const { value, selectionStart } = at('line');
     const before = value.slice(0, selectionStart);
+    const completion = this.completion = { isWanted: false };
     const found = before ? await this.run.core.ask('complete', { line: before }) : { words: [] };
+    if (this.completion !== completion) return;
+    this.completion = null;
     if (at('line').value !== value) return;
     // The core counts bytes.
     const kept = new TextDecoder().decode(new TextEncoder().encode(before).slice(0, found.begin));
@@ -77,6 +96,7 @@ class Console {
       { type: 'button', tabIndex: -1, onclick: () => this.take(`${kept}${word} `, rest) }, word)));
     at('offers').hidden = words.length === 0;
     at('hint').textContent = words.length ? `Tab completes: ${words.slice(0, 4).join(', ')}` : found.hint ?? '';
+    if (completion.isWanted) at('offers').firstChild?.click();
   }
 
   take(line, rest) {
@@ -88,7 +108,9 @@ class Console {
 
   hearKey(event) {
     const isOffered = !at('offers').hidden;
-    if (event.key === 'Tab' && !event.shiftKey && isOffered) at('offers').firstChild.click();
+    // The offers on screen are for an older text, and taking one would drop the keys typed since.
+    if (event.key === 'Tab' && !event.shiftKey && this.completion) this.completion.isWanted = true;
+    else if (event.key === 'Tab' && !event.shiftKey && isOffered) at('offers').firstChild.click();
     else if (event.key === 'Escape' && isOffered) at('offers').hidden = true;
     else if (event.key === 'Escape' && at('busy').hidden) at('step').focus();
     else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);

@@ -1,7 +1,7 @@
 // Renders the debugger's forms (Put, Watch, Compact, ...) from the core's descriptions in gui/scene/actions/forms.h.
 // The core also turns the values into commands, which the form shows before it runs them.
 /// <reference path="./globals.d.ts" />
-/* global at, make */
+/* global at, Console, make */
 /* exported FormDialog */
 'use strict';
 
@@ -43,6 +43,7 @@ class FormDialog {
     this.values = {};
     const form = await this.ask();
     if (!form) return;
+    await Console.typingEnded();
     this.rows = new Map(form.fields.map((field) => [field.name, this.row(field)]));
     this.button.textContent = form.submit;
     const cancel = make('button', { type: 'button', onclick: () => this.dialog.close() }, 'Cancel');

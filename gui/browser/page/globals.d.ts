@@ -11,6 +11,7 @@
 /// <reference path="./program_sheet.js" />
 /// <reference path="./program_store.js" />
 /// <reference path="./router.js" />
+/// <reference path="./task_text.js" />
 /// <reference path="./toolbar.js" />
 /// <reference path="./view_controls.js" />
 /// <reference path="./why.js" />
@@ -33,6 +34,7 @@ interface Picture {
   items: Item[];
   subtitle: string;
   moves?: boolean;
+  empty?: boolean;
   fields: { at: Area; verb: string; text: string; placeholder: string }[];
   gestures: Record<string, string>;
 }
@@ -66,7 +68,13 @@ interface PanelsAnswer {
   has_program: boolean;
 }
 
+interface QueuedInput { id: number; label: string; isRunning: boolean }
+
 interface CoreApi {
+  inputs: QueuedInput[];
+  onQueue?: () => void;
+  cancel(id: number): boolean;
+  stop(): Promise<void>;
   onEvents?: (events: number) => void;
   onHang?: (why: string) => void;
   ask(request: string, more?: object): Promise<any>;
@@ -76,14 +84,16 @@ interface CoreApi {
 
 interface RunApi extends EventTarget {
   core: CoreApi;
-  stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number }; why: WhyState; runs: OpenRun[]; saved?: string[] };
+  stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number; step: number; moment: string };
+    checking: boolean; why: WhyState; runs: OpenRun[]; saved?: string[] };
   chosen: Ref | null;
   member: number;
   pinned: number;
   pending: number;
+  stopped: Promise<null>;
   act(request: string, more?: object): Promise<boolean>;
   execute(line: string): Promise<boolean>;
-  choose(ref: Ref | null): void;
+  choose(ref: Ref | null, pins?: boolean): void;
   pin(member: number): void;
   goToViolation(step: number): Promise<void>;
   tell(event: string): void;
@@ -113,11 +123,12 @@ interface PageApi {
   toolbar: Toolbar;
   itemMenu: ItemMenu;
   why: Why;
+  timeline: { draw(): Promise<void> };
   router?: Router;
   program?: ProgramSheet;
   painter: PainterApi;
   menu: { open(title: string, rows: MenuRow[], anchor: HTMLElement): void };
-  console: { draft(line: string): void; revealOutput(): void };
+  console: { draft(line: string): void; revealOutput(): void; print(lines: { kind: string; text: string }[]): void };
   crank: { pause(): void; changePace(by: number): void; followLayout(): Promise<boolean> };
   look: { mode: string; turn(): void; resize(by: number): void };
   guide: { lab: { part: number; task: string; question: object | null } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
@@ -137,6 +148,8 @@ declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTML
 declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
 declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
   savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
+declare const Console: { offerFocus(element: HTMLElement): void; typingEnded(): Promise<void> };
+declare const Words: { page(markdown: string): HTMLElement[] };
 declare const Core: { ofPage(): CoreApi };
 declare const Guide: { kept(lab: string): string };
 declare const Icons: { make(name: string): SVGElement | null };

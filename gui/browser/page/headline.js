@@ -16,7 +16,11 @@ class Headline {
     this.since = 0;
     /** The step that the source link belongs to, which may lie before the cursor. */
     this.sourceStep = 0;
-    run.addEventListener('stand', () => this.show());
+    this.isChecking = false;
+    run.addEventListener('stand', () => {
+      this.complain(run.stand.refused);
+      this.show();
+    });
     run.addEventListener('trouble', (event) => this.complain(/** @type {CustomEvent} */ (event).detail));
     at('smaller').onclick = () => this.showMinorSteps();
     at('source-link').onclick = () => this.showSource();
@@ -33,23 +37,39 @@ class Headline {
   }
 
   async show() {
-    const { run, run: { stand: { told, refused } } } = this.page;
+    const { run, run: { stand: { told } } } = this.page;
+    const request = ++this.requests;
+    const answers = await run.wait(Promise.all([run.core.ask('source_link'), run.core.ask('claims')]));
+    if (request !== this.requests || !answers?.[1].claims) return;
+    // The sentence waits for its link and the banner, so that they never describe different steps.
+    const [link, { claims, summary, violated }] = answers;
     at('headline').className = kTones[told.tone];
     // A screen reader repeats the sentence whenever it is set.
     if (at('told').textContent !== told.text) at('told').textContent = told.text;
     at('matters').textContent = [told.why, ...told.more.map((one) => one.text)].filter(Boolean).join(' ');
     at('told').title = at('matters').title = `${told.text} ${at('matters').textContent}`;
-    this.complain(refused);
     at('smaller').hidden = !told.smaller;
     at('smaller').textContent = told.smaller === 1 ? 'after 1 minor step' : `after ${told.smaller} minor steps`;
-    const request = ++this.requests;
-    const answers = await run.wait(Promise.all([run.core.ask('source_link'), run.core.ask('claims')]));
-    if (request !== this.requests || !answers?.[1].claims) return;
-    const [link, { claims, summary, violated }] = answers;
     Object.assign(at('source-link'), { textContent: link.text, title: link.tooltip, hidden: !link.text });
+    Object.assign(at('moment'), { textContent: told.moment, hidden: !told.moment, onclick: () => run.execute(`jump ${told.step}`) });
     this.sourceStep = link.step;
     this.showInvariants(summary, violated);
     this.showViolation(this.page.guide.keepsSecret || run.stand.why.of_violation ? [] : claims);
+    if (run.stand.checking && !this.isChecking) this.catchUp();
+  }
+
+  /** Each slice is a request of its own, so that the user's requests are answered in between. */
+  async catchUp() {
+    const { run, host, timeline } = this.page;
+    const slice = () => Promise.race([run.core.ask('check'), run.stopped]).catch(() => null);
+    this.isChecking = true;
+    let state = await slice();
+    for (; state?.checking; state = await slice()) at('invariants').title = state.progress;
+    this.isChecking = false;
+    at('invariants').title = '';
+    if (!state) return;
+    run.stand.checking = false;
+    await Promise.all([this.show(), host.refresh(), timeline.draw()]);
   }
 
   async showSource() {
@@ -71,7 +91,7 @@ class Headline {
    * @param {boolean} violated
    */
   showInvariants(words, violated) {
-    at('invariants').replaceChildren(Icons.make(violated ? 'warn' : 'check') ?? '', make('span', {}, words));
+    at('invariants').replaceChildren(Icons.make(violated ? 'warn' : this.page.run.stand.checking ? 'clock' : 'check') ?? '', make('span', {}, words));
     at('invariants').setAttribute('aria-label', words);
     at('invariants').classList.toggle('violated', violated);
   }

@@ -7,6 +7,7 @@ const kSizes = [80, 100, 125, 150, 175, 200];
 const kRoomy = 80;
 const kWide = 56;
 const kNarrow = 44;
+const kTall = 48;
 
 class Look {
   constructor(onChange, onFit) {
@@ -26,7 +27,9 @@ class Look {
     // The start page's scroll bar is not part of clientWidth, and it disappears without a resize event.
     classList.toggle('roomy', width >= kWide && innerWidth / letter >= kRoomy);
     classList.toggle('wide', width >= kWide);
+    classList.toggle('tall', innerHeight / letter >= kTall);
     classList.toggle('narrow', width < kNarrow);
+    at('find').placeholder = width < kNarrow ? 'Search' : 'Search keys, messages, steps';
     this.onFit();
   }
 

@@ -20,7 +20,7 @@ class Menu {
     this.place.replaceChildren(head, ...rows.map((row) => this.button(row)));
     this.place.hidden = false;
     this.put(this.anchor.getBoundingClientRect(), !this.anchor.closest('.things'));
-    this.place.querySelector('button')?.focus({ preventScroll: true });
+    Console.offerFocus(this.place.querySelector('button'));
   }
 
   button(row) {

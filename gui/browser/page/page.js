@@ -10,6 +10,7 @@ class Page {
     this.run = run;
     this.menu = new Menu(at('menu'));
     this.console = new Console(run);
+    this.queue = new InputQueue(this);
     this.host = new PanelHost(run);
     this.itemMenu = new ItemMenu(this);
     for (const view of look.views) this.host.add(new (view.of_source ? SourcePanel : PicturePanel)(view, this));
@@ -40,18 +41,7 @@ class Page {
   }
 
   listen() {
-    let slow = 0;
-    this.run.addEventListener('busy', ({ detail: isBusy }) => {
-      clearTimeout(slow);
-      at('run').setAttribute('aria-busy', isBusy);
-      if (isBusy) slow = setTimeout(() => { at('busy').hidden = false; }, 300);
-      else at('busy').hidden = true;
-    });
     this.run.addEventListener('trouble', ({ detail }) => { at('trouble').textContent = at('run').hidden ? detail : ''; });
-    at('stop').onclick = () => {
-      this.crank.pause();
-      this.run.core.stop();
-    };
     document.addEventListener('dragover', (event) => event.preventDefault());
     document.addEventListener('drop', (event) => {
       event.preventDefault();
@@ -104,7 +94,9 @@ class Page {
     this.showRun(true);
     const went = await begin();
     // Beside a text the focus stays with what was pressed there.
-    if (!Shared.isThere() && !Beside.isThere()) at(this.guide.isOpen && at('guide').offsetParent ? 'continue' : 'step').focus({ preventScroll: true });
+    if (!Shared.isThere() && !Beside.isThere()) {
+      Console.offerFocus(at(this.guide.isOpen ? 'continue' : 'step'));
+    }
     return went;
   }
 

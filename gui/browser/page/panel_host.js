@@ -25,6 +25,8 @@ class Panel {
     this.body = make('div', { className: 'body', id: `panel-${name}`, tabIndex: content ? -1 : 0, role: 'group', 'aria-label': title }, content ?? '');
     /** @type {(() => unknown) | null} Replaces what the Close button does. */
     this.onClose = null;
+    /** The run has nothing for this panel to show. */
+    this.isEmpty = false;
   }
 
   get isVisible() {
@@ -185,6 +187,10 @@ class PanelHost {
     /** @type {(node: LayoutNode) => LayoutNode} */
     const folded = (node) => stack(PanelHost.namesIn(node), node.share);
     const { classList } = document.documentElement;
+    // A lab's text talks about the picture, so a tall phone shows both.
+    if (!this.isMaximized && !classList.contains('wide') && classList.contains('tall') && side.panels.includes('lab')) {
+      return { ...root, kind: 'column', parts: [stack(PanelHost.namesIn(main), 2), stack(side.panels, 3)] };
+    }
     if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side] });
     const fits = classList.contains('roomy') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
     const shown = fits ? main : folded(main);
@@ -261,5 +267,23 @@ class PanelHost {
     // An external program has other panels than etcd.
     if (this.layout && this.layout.has_program !== answer.has_program) await this.showLayout(this.layout.name);
     await Promise.all([...this.panels.values()].filter((panel) => panel.isVisible).map((panel) => panel.refresh(answer)));
+    this.shrinkEmpty(at('panels'));
+  }
+
+  /**
+   * An empty part gives its space to its neighbors, unless they are empty too.
+   * @param {Element} area
+   * @returns {boolean} Whether the whole area is empty.
+   */
+  shrinkEmpty(area) {
+    if (area.matches('.stack')) {
+      // Choosing a tab must not move the layout.
+      const panels = [...this.panels.values()].filter(({ body }) => body.parentElement === area);
+      return panels.length === 1 && panels[0].isEmpty;
+    }
+    const parts = [...area.children];
+    const empty = parts.filter((part) => this.shrinkEmpty(part));
+    for (const part of parts) part.classList.toggle('shrunk', empty.includes(part) && empty.length < parts.length);
+    return empty.length === parts.length;
   }
 }

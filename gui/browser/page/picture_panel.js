@@ -20,7 +20,7 @@ class PicturePanel extends Panel {
     this.drawnStand = this.run.stand;
     this.body.classList.add('board');
     this.board = new Board(this.body, (item, button, event) => this.press(item, button, event.detail > 1));
-    this.board.onMenu = (item, button) => this.showMenu(item, button);
+    this.board.onMenu = (item, button) => this.showMenu(item, button, false);
     this.controls = new ViewControls(this.board, (action) => this.draw(action));
     this.board.canvas.onclick = () => this.run.choose(null);
     if (view.of_one) this.addMemberPicker(this.run);
@@ -42,7 +42,7 @@ class PicturePanel extends Panel {
       member: this.member, chosen: run.chosen, view_action: viewAction, moves: this.name === 'cluster' }));
     if (request !== this.requests || !picture?.shapes) return;
     const isMoving = this.drawnStand !== run.stand && Boolean(picture.moves) && !document.hidden;
-    Object.assign(this, { picture, drawnStand: run.stand });
+    Object.assign(this, { picture, drawnStand: run.stand, isEmpty: Boolean(picture.empty) });
     this.board.show(painter, picture, width, run.chosen, !isMoving);
     this.controls.show(picture);
     this.setSubtitle(picture.subtitle);
@@ -88,8 +88,8 @@ class PicturePanel extends Panel {
    * @param {Item} item
    * @param {HTMLElement} button
    */
-  showMenu({ ref, command }, button) {
-    return ref && this.page.itemMenu.open(ref, button, command);
+  showMenu({ ref, command }, button, pins = true) {
+    return ref && this.page.itemMenu.open(ref, button, command, pins);
   }
 }
 
@@ -104,10 +104,11 @@ class ItemMenu {
    * @param {Ref} ref
    * @param {HTMLElement} anchor
    * @param {string} [command]
+   * @param {boolean} [pins] Whether selecting a member makes all panels show it.
    */
-  async open(ref, anchor, command) {
+  async open(ref, anchor, command, pins = true) {
     const { run, menu, host } = this.page;
-    run.choose(ref);
+    run.choose(ref, pins);
     /** @type {{title: string, rows: Choice[]} | null} */
     const choices = await run.wait(run.core.ask('choices', { ref, values: true }));
     if (choices?.rows.length) return menu.open(choices.title, choices.rows.map((row) => this.row(row, ref)), anchor);

@@ -16,8 +16,13 @@ class Run extends EventTarget {
 
   // One of the core's acts. Resolves when the answer is there; false = it was refused.
   async act(name, more = {}) {
-    const stand = await this.wait(this.core.ask(name, more));
-    return stand ? this.hear(stand) : false;
+    const { core, chosen } = this;
+    const answers = await this.wait(Promise.all([core.ask(name, more, InputQueue.label(name, more)),
+      chosen && core.ask('outdated', { ref: chosen })]));
+    const [stand, selection] = answers ?? [];
+    if (!stand) return false;
+    if (selection?.outdated && chosen === this.chosen && (stand.step !== this.stand.step || stand.branch !== this.stand.branch)) this.chosen = null;
+    return this.hear(stand);
   }
 
   execute(line) {
@@ -26,7 +31,7 @@ class Run extends EventTarget {
 
   // What the lab says to it; null = it can't.
   async lab(more) {
-    const answer = await this.wait(this.core.ask('lab', more));
+    const answer = await this.wait(this.core.ask('lab', more, InputQueue.label('lab', more)));
     if (!answer) return null;
     // Who stops a lab's act gets how the run stands.
     this.hear(answer.stand ?? answer);
@@ -36,15 +41,17 @@ class Run extends EventTarget {
   }
 
   hear(stand) {
+    // A selection belongs to one cluster.
+    if (stand.generation !== this.stand?.generation) Object.assign(this, { chosen: null, pinned: 0, member: 1 });
     this.stand = stand;
     this.tell('stand');
     return !stand.refused;
   }
 
-  choose(ref) {
+  choose(ref, pins = true) {
     this.chosen = ref;
     if (ref?.[1] > 0) this.member = ref[1];
-    if (ref?.[0] === 1) this.pinned = ref[1];
+    if (pins && ref?.[0] === 1) this.pinned = ref[1];
     this.tell('chosen');
   }
 

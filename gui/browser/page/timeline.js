@@ -26,12 +26,13 @@ class Timeline {
     const painter = this.page.usualPainter;
     const width = this.place.clientWidth;
     if (!width || !this.run.stand) return;
+    const { percent } = painter;
+    const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.64 * percent, percent }));
+    if (!picture?.shapes) return;
     const { step, steps, clock, branch } = this.run.stand;
     at('branches').lastChild.textContent = branch;
     at('where').replaceChildren(make('span', {}, `${step} of ${steps}`), make('small', { 'data-clock': `t = ${clock}` }));
-    const { percent } = painter;
-    const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.64 * percent, percent }));
-    if (picture?.shapes) this.board.show(painter, picture, width);
+    this.board.show(painter, picture, width);
   }
 
   async showBranches() {
@@ -87,6 +88,6 @@ class Timeline {
     const isOn = this.turned > 0;
     this.turned = 0;
     const { step, steps } = this.run.stand;
-    if (!this.run.pending && (isOn ? step < steps : step > 0)) this.run.act(isOn ? 'step' : 'back');
+    if (!this.run.core.inputs.length && (isOn ? step < steps : step > 0)) this.run.act(isOn ? 'step' : 'back');
   }
 }

@@ -18,10 +18,10 @@ class Toolbar {
     this.forms = new FormDialog(page.run, () => page.console.revealOutput());
     for (const button of at('actions').querySelectorAll('button')) button.onclick = () => this.openForm(button.dataset.form ?? '');
     at('request').onclick = () => page.menu.open('Request', [...requests.map(({ form, label }) => menuRow('', label, () => this.openForm(form))),
-      menuRow('store', 'Sample workload…', () => this.openForm('workload')), menuRow('restart', 'Restart a member…', () => this.openForm('restart')),
+      menuRow('restart', 'Restart a member…', () => this.openForm('restart')),
       menuRow('hand', 'Heal all partitions', () => page.run.execute('heal'))], at('request'));
     at('file-menu').onclick = () => page.menu.open('File', this.fileRows(), at('file-menu'));
-    at('view-menu').onclick = () => page.menu.open('View', this.viewRows(), at('view-menu'));
+    at('view-menu').onclick = async () => page.menu.open('View', await this.viewRows(), at('view-menu'));
     at('help').onclick = () => showHelp(page);
     at('layouts').append(...layouts.map(({ name, title, in_switcher: isListed }) => make('button',
       { type: 'button', id: `to-${name}`, className: isListed ? '' : 'unlisted', onclick: () => this.press(name) }, title)));
@@ -73,10 +73,17 @@ class Toolbar {
     return this.layouts.map(({ name, title }) => menuRow(name === this.page.host.layout?.name ? 'check' : '', title, () => this.switchTo(name)));
   }
 
-  viewRows() {
-    const { host, look, crank } = this.page;
-    const panels = host.optional.sort((a, b) => a.title.localeCompare(b.title))
-      .map(({ name, title, isVisible }) => menuRow(isVisible ? 'check' : '', title, () => host.reveal(name)));
+  async panelRows() {
+    const { host, run } = this.page;
+    /** @type {{groups: {title: string, panels: string[]}[]} | null} */
+    const menu = await run.wait(run.core.ask('panel_menu', { panels: host.optional.map(({ name }) => name) }));
+    return (menu?.groups ?? []).map((group) => ({ words: group.title, more: group.panels.flatMap((name) => host.panels.get(name) ?? [])
+      .map(({ name, title, isVisible }) => menuRow(isVisible ? 'check' : '', title, () => host.reveal(name))) }));
+  }
+
+  async viewRows() {
+    const { look, crank } = this.page;
+    const panels = await this.panelRows();
     const inRun = [{ icon: 'window', words: 'Layout', more: this.layoutRows() }, { icon: 'panels', words: 'Show a panel', more: panels },
       menuRow('forward', 'Play faster', () => crank.changePace(1)), menuRow('back', 'Play slower', () => crank.changePace(-1))];
     return [...at('run').hidden ? [] : inRun, menuRow('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()),

@@ -1,7 +1,7 @@
 // Why?, What if? and side by side. The core keeps their state and draws them (gui/session/explainer.h). This class passes
 // actions on, runs the tests of causes between repaints, and shows the panels that the core asks for.
 /// <reference path="./globals.d.ts" />
-/* global at, make, openSheet, PicturePanel */
+/* global at, Console, make, openSheet, PicturePanel */
 /* exported Why */
 'use strict';
 
@@ -32,14 +32,14 @@ class Why {
   async open() {
     await this.apply('open');
     await this.page.host.reveal('why');
-    this.panel.body.focus({ preventScroll: true });
+    Console.offerFocus(this.panel.body);
   }
 
   async close() {
     const { why } = this.page.run.stand ?? {};
     if (!why?.open && !why?.featured.length) return;
     await this.apply('close');
-    at('why').focus();
+    Console.offerFocus(at('why'));
   }
 
   /** @param {string} action A view action that starts with "why", or open, close or select. */

@@ -14,7 +14,7 @@ from typing import Any
 
 from aiohttp import web
 from answers import PAGES, careful, page
-from results import BACK, Results
+from results import BACK, Results, lab_titles
 from roster import Roster, Student, is_same
 from tiles import in_order
 
@@ -98,6 +98,7 @@ class Classroom:
             "students": tiles,
             "door": self.roster.door,
             "seats": self.roster.seats,
+            "titles": lab_titles(),
         }
 
     async def class_news(self, request: web.Request) -> web.StreamResponse:

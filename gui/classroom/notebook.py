@@ -226,11 +226,17 @@ def shown_in(said: Any) -> dict[str, Any]:
             out[name] = value[:300] if isinstance(value, str) else value
     out["done"] = [bool(one) for one in out.get("done", [])[:20]]
     out["members"] = [
-        {"is": str(one.get("is"))[:10], "term": one.get("term")}
+        {"is": str(one.get("is"))[:10], "term": one.get("term"), **cut_links(one)}
         for one in out.get("members", [])[:9]
         if isinstance(one, dict) and isinstance(one.get("term"), int)
     ]
     return out
+
+
+def cut_links(member: dict[str, Any]) -> dict[str, list[int]]:
+    """The members that this one cannot send to."""
+    cut = member.get("cut")
+    return {"cut": [no for no in range(1, 10) if no in cut]} if isinstance(cut, list) else {}
 
 
 def as_lines(all_: list[Any]) -> str:

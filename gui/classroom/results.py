@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import asyncio
 import csv
+import functools
 import hashlib
 import io
 import json
@@ -46,6 +47,15 @@ def as_text(cell: str) -> str:
 def all_labs() -> list[str]:
     folders = sorted(one.name for one in LABS.glob("[0-9]*-*") if one.is_dir())
     return [one.partition("-")[2] for one in folders]
+
+
+@functools.cache
+def lab_titles() -> dict[str, str]:
+    """Each lab's heading, such as "Lab 2: Crashes and partitions", by its name."""
+    return {
+        page.parent.name.partition("-")[2]: page.read_text("utf-8").partition("\n")[0].removeprefix("# ")
+        for page in LABS.glob("[0-9]*-*/lab.md")
+    }
 
 
 class Work:

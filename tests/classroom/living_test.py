@@ -226,6 +226,14 @@ class Guards(Case):
 
 
 class Teaching(Case):
+    async def test_the_teacher_sees_cut_links_and_the_titles_of_labs(self):
+        anna = await self.come("Anna")
+        members = [{"is": "leader", "term": 2, "cut": [2, "x", 99]}]
+        await self.say(anna, 0, ["partition n1"], shown={"members": members})
+        news = await (await self.web.get(f"{self.teacher}/news")).json()
+        self.assertEqual(news["students"][0]["members"][0]["cut"], [2])
+        self.assertIn("Crashes and partitions", news["titles"]["crash-and-cut"])
+
     async def test_everyone_who_is_here_gets_the_teachers_lines(self):
         anna = await self.come("Anna")
         await self.come("Ben")

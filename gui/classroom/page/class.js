@@ -2,7 +2,8 @@
 import { made, tile } from "./tile.js";
 
 const byId = (id) => document.getElementById(id);
-let news = { students: [], door: "", own: "" };
+let news = { students: [], door: "", own: "", titles: {} };
+const titleOf = (lab) => news.titles[lab] ?? lab;
 
 function countWords(students) {
   const help = students.filter((one) => one.help).length;
@@ -192,7 +193,7 @@ async function showResults(lab) {
   for (const head of lab ? [] : table.rows[0].cells) {
     const name = head.textContent.match(/^(.*) \(of \d+\)$/)?.[1];
     if (!name) continue;
-    const more = made("button", "link", head.textContent);
+    const more = made("button", "link", titleOf(name) + head.textContent.slice(name.length));
     more.addEventListener("click", () => doing(() => showResults(name)));
     head.replaceChildren(more);
   }
@@ -202,7 +203,7 @@ async function showResults(lab) {
   back.addEventListener("click", () => doing(() => showResults("")));
   const platforms = [["html", "Report, with similar records"], ["moodle", "For Moodle"], ["canvas", "For Canvas"], ["feedback", "A page for each student"]];
   const ofLab = lab ? [...platforms.map(([way, words]) => forPlatform(way, words, lab)), back] : [];
-  const parts = [made("h2", "", lab ? `Results of ${lab}` : "Results of all labs"), file, ...ofLab, table];
+  const parts = [made("h2", "", lab ? `Results of ${titleOf(lab)}` : "Results of all labs"), file, ...ofLab, table];
   place.replaceChildren(...parts);
   place.scrollIntoView();
   return "";

@@ -24,8 +24,10 @@ function stage(members) {
     const turn = (2 * Math.PI * i) / members.length - Math.PI / 2;
     return [70 + 38 * Math.cos(turn), 33 + 20 * Math.sin(turn)];
   });
-  at.forEach(([x, y], i) => at.slice(i + 1).forEach(([a, b]) => {
-    out.append(drawn("line", { class: "wire", x1: x, y1: y, x2: a, y2: b }));
+  at.forEach(([x, y], i) => at.slice(i + 1).forEach(([a, b], later) => {
+    const j = i + 1 + later;
+    const isCut = members[i].cut?.includes(j + 1) || members[j].cut?.includes(i + 1);
+    out.append(drawn("line", { class: isCut ? "wire cut" : "wire", x1: x, y1: y, x2: a, y2: b }));
   }));
   members.forEach((member, i) => {
     const [cx, cy] = at[i];

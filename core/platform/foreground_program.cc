@@ -15,7 +15,8 @@ extern char** environ;  // NOLINT(readability-redundant-declaration): macOS decl
 
 namespace orrery::platform {
 
-Result<int> run_in_foreground(const std::vector<std::string>& argv, ProgramStreams streams) {
+Result<int> run_in_foreground(const std::vector<std::string>& argv,
+                              const std::string& output_file) {
   std::vector<std::string> copies = argv;
   std::vector<char*> arguments;
   arguments.reserve(copies.size() + 1);
@@ -24,10 +25,11 @@ Result<int> run_in_foreground(const std::vector<std::string>& argv, ProgramStrea
 
   posix_spawn_file_actions_t files;
   ::posix_spawn_file_actions_init(&files);
-  if (streams == ProgramStreams::Silenced) {
-    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
-      ::posix_spawn_file_actions_addopen(&files, stream, "/dev/null", O_RDWR, 0);
-    }
+  if (!output_file.empty()) {
+    ::posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+    ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, output_file.c_str(),
+                                       O_WRONLY | O_CREAT | O_TRUNC, 0600);
+    ::posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
   }
   (void)std::fflush(nullptr);
   pid_t process = 0;
@@ -39,7 +41,7 @@ Result<int> run_in_foreground(const std::vector<std::string>& argv, ProgramStrea
                 text("{} could not be started: {}", argv[0], std::strerror(failed)));
   }
 
-  const bool leaves_interrupts = streams == ProgramStreams::Inherited;
+  const bool leaves_interrupts = output_file.empty();
   const auto before = leaves_interrupts ? std::signal(SIGINT, SIG_IGN) : nullptr;
   int status = 0;
   while (::waitpid(process, &status, 0) < 0 && errno == EINTR) {

@@ -1,6 +1,7 @@
 // Implements `orrery debug`.
 #include <algorithm>
 #include <iterator>
+#include <span>
 
 #include "base/json_string.h"
 #include "base/strings/split.h"
@@ -53,6 +54,17 @@ Result<ProbedLine> line_named(const std::string& place) {
   return named;
 }
 
+// An error comes last. The result continues a sentence.
+std::string debugger_output_text(std::string_view printed) {
+  constexpr std::size_t kMaxLines = 8;
+  if (trimmed(printed).empty()) return {};
+  const std::vector<std::string_view> lines = lines_in(trimmed(printed));
+  std::string out = ".\nThe debugger printed:";
+  for (const std::string_view line : std::span(lines).last(std::min(lines.size(), kMaxLines)))
+    out += text("\n  {}", valid_utf8(line));
+  return out;
+}
+
 // The probe sends `start` twice, so that the code before the first read is not taken for a handler.
 Result<ProbedLine> find_handler(RealDebugger debugger, const std::vector<std::string>& command,
                                 const RecordedEvents& events) {
@@ -64,19 +76,19 @@ Result<ProbedLine> find_handler(RealDebugger debugger, const std::vector<std::st
   }
   const std::size_t target = probe.events.size() + events.target;
   std::ranges::copy(events.lines, std::back_inserter(probe.events));
-  const auto rows = probe_under(debugger, probe);
-  if (!rows) return fail(rows.error());
+  const auto output = probe_under(debugger, probe);
+  if (!output) return fail(output.error());
   std::vector<std::string> kinds(probe.events.size());
   std::ranges::transform(probe.events, kinds.begin(), kind_of_event);
-  const auto handler = handler_line(parse_probed_lines(*rows), kinds, target);
+  const auto handler = handler_line(parse_probed_lines(output->rows), kinds, target);
   if (handler) return *handler;
   const std::string_view advice = compile_advice(debugger);
   return fail(
       Errc::NotFound,
       text("the debugger saw no line of the program run in step {}. {}{}Run this command in "
            "the program's folder, and check that the program gets that far: --events FILE "
-           "writes its input",
-           events.step, advice, advice.empty() ? "" : " "));
+           "writes its input{}",
+           events.step, advice, advice.empty() ? "" : " ", debugger_output_text(output->printed)));
 }
 
 // A debugger runs the program outside the sandbox, so a question at the terminal is not enough.

@@ -39,7 +39,9 @@ DebuggerCall delve_call(const DebuggerPlan& plan, const std::string& folder) {
   const CommandArguments how =
       is_source ? CommandArguments{"dlv", "debug", command[2], "--output", folder + "program"}
                 : CommandArguments{"dlv", "exec", command[0]};
+  // Delve refuses programs from all but the latest Go releases, unless it is told not to check.
   const CommandArguments options{"--allow-non-terminal-interactive",
+                                 "--check-go-version=false",
                                  "--init",
                                  folder + "init",
                                  "-r",
@@ -53,13 +55,33 @@ DebuggerCall delve_call(const DebuggerPlan& plan, const std::string& folder) {
           .to_install = "go install github.com/go-delve/delve/cmd/dlv@latest"};
 }
 
+// The index of the first argument that is not an option of Python itself: the script, -m or -c.
+std::size_t python_program_index(const CommandArguments& command) {
+  std::size_t at = 1;
+  for (; at < command.size() && command[at].starts_with('-'); ++at) {
+    const std::string& option = command[at];
+    if (option.starts_with("-m") || option.starts_with("-c")) break;
+    const bool has_value =
+        option.find_first_of("XW") == option.size() - 1 || option == "--check-hash-based-pycs";
+    if (has_value) ++at;
+  }
+  return std::min(at, command.size());
+}
+
+// Python gets its own options, and the driver gets the script and its arguments.
+DebuggerCall pdb_call(const CommandArguments& command, const std::string& folder) {
+  CommandArguments argv = command;
+  argv.insert(argv.begin() + static_cast<std::ptrdiff_t>(python_program_index(command)),
+              {"-B", folder + "driver.py"});
+  return {std::move(argv), "driver.py", kPdbScript, "Python 3"};
+}
+
 DebuggerCall debugger_call(RealDebugger debugger, const DebuggerPlan& plan,
                            const std::string& folder) {
   const std::string& program = plan.command.front();
   const bool is_probe = plan.file.empty();
   switch (debugger) {
-    case RealDebugger::Pdb:
-      return {{program, "-B", folder + "driver.py"}, "driver.py", kPdbScript, "Python 3"};
+    case RealDebugger::Pdb: return pdb_call(plan.command, folder);
     case RealDebugger::Gdb:
       return {{"gdb", "-q", "-x", folder + "driver.py", program},
               "driver.py",
@@ -100,9 +122,8 @@ Result<void> run_debugger(RealDebugger debugger, const DebuggerPlan& plan,
     if (auto done = platform::write_file(folder + name, bytes, {.is_synced = false}); !done)
       return done;
   }
-  const auto streams =
-      plan.file.empty() ? platform::ProgramStreams::Silenced : platform::ProgramStreams::Inherited;
-  const auto ended = platform::run_in_foreground(call.argv, streams);
+  const auto ended =
+      platform::run_in_foreground(call.argv, plan.file.empty() ? folder + "printed" : "");
   if (ended) return {};
   return fail(Errc::NotFound,
               text("{}; install it ({}), or write the events to a file with --events FILE",
@@ -141,13 +162,14 @@ std::string_view compile_advice(RealDebugger debugger) {
   return "";
 }
 
-Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan) {
+Result<ProbeOutput> probe_under(RealDebugger debugger, const DebuggerPlan& plan) {
   const platform::TempDirectory temporary;
   if (temporary.folder().empty())
     return fail(Errc::InvalidState, "no temporary folder could be made");
   const std::string folder = temporary.folder() + "/";
-  return run_debugger(debugger, plan, folder).and_then([&] {
-    return platform::read_file(folder + "lines");
+  return run_debugger(debugger, plan, folder).map([&] {
+    return ProbeOutput{platform::read_file(folder + "lines").value_or(""),
+                       platform::read_file(folder + "printed").value_or("")};
   });
 }
 

@@ -32,8 +32,13 @@ struct DebuggerPlan {
   std::size_t line = 0;
 };
 
-// Returns the rows that parse_probed_lines() reads. Errors: the debugger is not installed.
-Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan);
+struct ProbeOutput {
+  std::string rows;     // for parse_probed_lines()
+  std::string printed;  // by the debugger and the program
+};
+
+// Errors: the debugger is not installed.
+Result<ProbeOutput> probe_under(RealDebugger debugger, const DebuggerPlan& plan);
 // Hands the terminal to the debugger until the user quits it.
 Result<void> stop_under(RealDebugger debugger, const DebuggerPlan& plan);
 

@@ -1,5 +1,6 @@
 """Runs inside gdb: starts the program on recorded events, and probes its lines or stops it (debuggers.h)."""
 
+import contextlib
 import json
 import re
 import shlex
@@ -22,6 +23,12 @@ def current_event() -> int:
 
 def quietly(command: str) -> str:
     return str(gdb.execute(command, to_string=True))
+
+
+def suppress_notifications(state: str) -> None:
+    """GDB before 12 lacks this setting, and then prints each stop on the way."""
+    with contextlib.suppress(gdb.error):
+        quietly(f"set suppress-cli-notifications {state}")
 
 
 def is_running() -> bool:
@@ -75,8 +82,9 @@ def probe() -> None:
 
 
 def main() -> None:
-    for setting in ("pagination off", "confirm off", "suppress-cli-notifications on", "print inferior-events off"):
+    for setting in ("pagination off", "confirm off", "print inferior-events off"):
         quietly("set " + setting)
+    suppress_notifications("on")
     files = [shlex.quote(str(FOLDER / name)) for name in ("events", "replies")]
     quietly(f"starti {shlex.join(PLAN['command'][1:])} < {files[0]} > {files[1]}")
     if not PLAN["file"]:
@@ -86,7 +94,7 @@ def main() -> None:
             (FOLDER / "lines").write_text("".join(ROWS))
             gdb.execute("quit")
     run_until(PLAN["event"])
-    quietly("set suppress-cli-notifications off")
+    suppress_notifications("off")
     gdb.Breakpoint(source=PLAN["file"], line=PLAN["line"], temporary=True)
     gdb.execute("continue")
 

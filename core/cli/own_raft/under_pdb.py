@@ -49,15 +49,15 @@ class Driver:
 
 
 def main() -> None:
-    words = PLAN["command"][1:]
-    while words and words[0].startswith("-"):
-        del words[0]
-    script = Path(words[0]).resolve()
+    arguments = sys.argv[1:]
+    if not arguments or arguments[0].startswith("-"):
+        sys.exit("Orrery can debug a script, but not -m or -c. Name its file, as in: -- python3 node.py")
+    script = Path(arguments[0]).resolve()
     driver = Driver(script.parent)
     os.dup2(os.open(FOLDER / "events", os.O_RDONLY), 0)
     os.dup2(os.open(FOLDER / "replies", os.O_WRONLY), 1)
     sys.stdin = os.fdopen(0, encoding="utf-8", closefd=False)
-    sys.argv, sys.path[0], sys.breakpointhook = words, str(script.parent), driver.on_breakpoint
+    sys.argv, sys.path[0], sys.breakpointhook = arguments, str(script.parent), driver.on_breakpoint
     sys.settrace(driver.on_call)
     try:
         with contextlib.suppress(bdb.BdbQuit):

@@ -18,7 +18,7 @@ orrery_library(cli_confirm SOURCES confirm/confirm.cc USES base platform net_cli
 
 orrery_library(cli_own_raft
   SOURCES own_raft/debug.cc own_raft/debuggers.cc own_raft/handler_line.cc own_raft/recorded_events.cc own_raft/rerun.cc
-  USES base sim console platform node_runner course cli)
+  USES base sim console platform node_runner course raft_grader cli)
 foreach(script under_pdb.py under_gdb.py under_delve.star under_node.cjs)
   string(REGEX REPLACE "under_([a-z]+).*" "\\1_script" variable ${script})
   file(READ own_raft/${script} ${variable})

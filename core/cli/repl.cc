@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/print.h"
 #include "cli/trust.h"
+#include "course/raft_grader/grade.h"
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
@@ -369,7 +370,8 @@ void Repl::print_executed(const script::Command& command) {
 
 // Retries across a leader election, as a user would, and hides the premature response.
 script::Outcome Repl::execute(const script::Command& command) {
-  script::Outcome outcome = session_.execute(command, script::to_text(command.body));
+  script::Outcome outcome = session_.execute(command, script::to_text(command.body),
+                                             course::raft_grader::check_requirement);
   for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
     const auto again = script::once_more(session_.interpreter(), command.body);
     if (!again) break;

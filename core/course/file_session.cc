@@ -174,6 +174,31 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
   return outcome;
 }
 
+script::Outcome FileSession::execute(const script::Command& command, std::string line,
+                                     script::RequirementCheck check) {
+  const std::string program = interpreter_.world().config().program;
+  if (program.empty() || !is_command(command.body, {"rerun"}))
+    return execute(command, std::move(line));
+  script::Outcome outcome;
+  if (const auto replay = replay_edited(check)) {
+    outcome.add(script::Piece::Kind::Output, script::report_of(*replay, program),
+                script::Piece::Wording::Free);
+  } else {
+    outcome.error = replay.error();
+  }
+  return outcome;
+}
+
+Result<script::EditedReplay> FileSession::replay_edited(script::RequirementCheck check) {
+  const std::string program = interpreter_.world().config().program;
+  program_gate_->begin_command(capabilities_, program);
+  auto replay = program_gate_->build(program, progress_callback_).and_then([&] {
+    return script::replay_edited(interpreter_, progress_callback_, check);
+  });
+  program_gate_->end_command();
+  return replay;
+}
+
 Result<void> FileSession::compare(std::string_view file, const script::ScriptBlock& block,
                                   const script::Outcome& printed) {
   auto exact = script::compare_output(file, block, script::output_of(printed));

@@ -16,6 +16,7 @@
 #include "course/script_files.h"
 #include "course/student_variant.h"
 #include "script/console/interpreter.h"
+#include "script/console/runs/edited_replay.h"
 #include "script/console/syntax/script.h"
 
 namespace orrery::robustness {
@@ -38,6 +39,11 @@ class FileSession {
 
   // Any remaining demand, such as a question or quitting, is left to the caller.
   script::Outcome execute(const script::Command& command, std::string line);
+  // The same for a front end that has the labs' grader, which `rerun` needs for the grader's runs.
+  script::Outcome execute(const script::Command& command, std::string line,
+                          script::RequirementCheck check);
+  // Builds the program if Orrery does that, and then replays the run against it.
+  Result<script::EditedReplay> replay_edited(script::RequirementCheck check);
 
   // Saves the whole run, or its current branch as a script. `is_private` makes the file readable only by its owner,
   // which is always done if a data directory was opened.

@@ -5,6 +5,7 @@
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "host/node_runner/go_bridge/go_raft_build.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
@@ -82,6 +83,15 @@ sim::ExternalNodeInterface ProgramGate::programs() {
     if (pool.restart != nullptr) pool.restart(pool.whose);
   };
   return {.answer = answer, .whose = this, .trace = trace, .restart = restart};
+}
+
+Result<void> ProgramGate::build(const std::string& program,
+                                const ProgressCallback& progress_callback) {
+  const auto raft = external_node::go_raft_of(program);
+  if (!raft) return {};
+  if (auto admitted = admit(program); !admitted) return admitted;
+  const auto built = node_runner::build_go_raft(*raft, progress_callback);
+  return built ? Result<void>() : fail(built.error());
 }
 
 void ProgramGate::begin_command(const Capabilities& capabilities, std::string program) {

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "base/progress_callback.h"
 #include "course/capabilities.h"
 #include "host/node_runner/node_process_pool.h"
 
@@ -17,6 +18,8 @@ class ProgramGate {
   sim::ExternalNodeInterface programs();
 
   void approve(const std::string& program) { admitted_.insert(program); }
+  // Builds a Go Raft into the cache. The running build stays in use, so the debugger survives a compiler error.
+  Result<void> build(const std::string& program, const ProgressCallback& progress_callback);
 
   // Brackets one command. `program` is the one that the run has before it, and is empty if the command replaces the
   // run.

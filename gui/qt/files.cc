@@ -28,6 +28,7 @@
 #include "gui/qt/start_page/opening_replay.h"
 #include "gui/qt/start_page/start_figure.h"
 #include "gui/scene/timeline/imported_members.h"
+#include "gui/session/explainer.h"
 #include "host/importer/run_to_script.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
@@ -180,8 +181,12 @@ bool MainWindow::open(const QStringList& paths) {
 
 void MainWindow::report_findings() {
   if (session_->findings().isEmpty()) return;
-  // The banner names a program's failure, and its author wants to see the code.
-  if (!session_->world().config().program.empty()) return show_view(WindowView::Source);
+  // A program's author wants to see the code that went wrong, unless they saved the run at another step.
+  if (!session_->world().config().program.empty()) {
+    show_view(WindowView::Source);
+    if (session_->timeline().at_tip()) session_->execute(q(session_->explainer().open_failure()));
+    return;
+  }
   if (session_->opened_report()) {
     report().show_report(session_->opened_report(), course::holds_disks(session_->timeline()));
     show_view(WindowView::Report);

@@ -46,8 +46,10 @@ void MainWindow::follow_console() {
   notices_->dismiss(Notice::Topic::Error);
   notices_->dismiss(Notice::Topic::Hint);
   if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
-  // In the shell, the console shows the error.
-  if (!session_->error_message().isEmpty() && !shows_shell()) {
+  // In the shell, the console shows the error, but only one line of it. A compiler's has several.
+  const bool is_long =
+      session_->error_message().contains(u'\n') && !session_->world().config().program.empty();
+  if (!session_->error_message().isEmpty() && (is_long || !shows_shell())) {
     notices_->show_notice({.topic = Notice::Topic::Error, .message = session_->error_message()});
   } else if (session_->has_just_branched()) {
     notices_->show_notice({.topic = Notice::Topic::Hint,

@@ -9,4 +9,4 @@ orrery_unity(orrery_session)
 orrery_precompiled(orrery_session)
 target_link_libraries(orrery_session
   PUBLIC orrery_scene $<IF:$<BOOL:${ORRERY_PAGE}>,orrery_page_lab,orrery_course>
-  PRIVATE orrery_fuzz orrery_warnings)
+  PRIVATE $<IF:$<BOOL:${ORRERY_PAGE}>,orrery_page_grader,orrery_raft_grader> orrery_fuzz orrery_warnings)

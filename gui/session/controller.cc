@@ -5,6 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/raft_grader/grade.h"
 #include "gui/scene/queries/creating_step.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/session/explainer.h"
@@ -82,11 +83,13 @@ bool Controller::perform(const std::string& line) {
   if (script::arguments_of(command->body, "without") != nullptr) branched_ = false;
   // `rerun` has just described its own branch, and the notice must show its verdict.
   if (branched_ && script::arguments_of(command->body, "rerun") == nullptr) announce_branch();
+  if (branched_ && course::is_command(command->body, {"rerun"})) explainer_->follow_edit();
   return !outcome.error.has_value();
 }
 
 script::Outcome Controller::run(const script::Command& command, const std::string& line) {
-  become_busy();
+  become_busy(course::is_command(command.body, {"rerun"}) ? "Building and replaying your program."
+                                                          : "");
   session().interpreter().set_look_up(&LongWork::keeps_going, &work_);
   session().set_progress_callback(progress_callback());
   session().grant(capabilities());
@@ -96,7 +99,8 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
                           (script::arguments_of(command.body, "why") != nullptr ||
                            script::arguments_of(command.body, "without") != nullptr);
   if (may_reveal) session().interpreter().leave_lab();
-  script::Outcome outcome = session().execute(command, line);
+  script::Outcome outcome =
+      session().execute(command, line, course::raft_grader::check_requirement);
   if (may_reveal) session().interpreter().enter_lab();
   session().interpreter().set_before_adopt(nullptr, nullptr);
   if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);

@@ -158,6 +158,9 @@ bool Controller::jump(std::size_t position) {
 }
 
 bool Controller::go_to_violation(std::size_t position) {
+  // In a student's Raft, the step that violates an invariant usually runs correct code.
+  if (const std::string command = explainer_->open_failure(position); !command.empty())
+    return execute(command);
   if (!jump(position)) return false;
   // The violating step is often a minor one, and the last narrated step may belong to a healthy member.
   narrates_exact_step_ = true;

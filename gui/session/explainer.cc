@@ -7,6 +7,7 @@
 #include "gui/scene/why/why_topic.h"
 #include "gui/session/controller.h"
 #include "gui/session/side_by_side.h"
+#include "script/console/debugger/program_links.h"
 #include "script/console/runs/run_file.h"
 #include "sim/invariants/run_invariants.h"
 
@@ -18,6 +19,7 @@ using Tests = scene::WhyModel::Tests;
 
 // About 10 ms, so that the window keeps up with the mouse.
 constexpr std::size_t kStepsTestedAtOnce = 1'500;
+constexpr std::size_t kProgramStepsTestedAtOnce = 100;
 
 }  // namespace
 
@@ -131,6 +133,7 @@ void Explainer::ask(Result<explain::WhyQuestion> question) {
 void Explainer::take_answer() {
   const std::size_t step = link_ ? model_.answer.links[*link_].step : 0;
   model_.answer = job_->answer();
+  script::add_program_lines(host_.interpreter(), model_.answer);
   model_.tests = job_->is_done() ? Tests::Done : Tests::Running;
   if (job_->is_done()) job_.reset();
   const auto& links = model_.answer.links;
@@ -146,7 +149,8 @@ bool Explainer::has_work() const {
 void Explainer::advance() {
   if (!has_work() || host_.is_busy()) return;
   if (is_stale_) return ask(choose_question());
-  job_->advance(kStepsTestedAtOnce);
+  job_->advance(host_.world().config().program.empty() ? kStepsTestedAtOnce
+                                                       : kProgramStepsTestedAtOnce);
   model_.percent_done = job_->percent_done();
   if (!job_->is_done()) return;
   take_answer();

@@ -9,6 +9,7 @@
 //   why tick         the next link, while playing    why view NAME      the view on both sides
 //   why cancel, test stop or resume the tests        why uncompare      close side by side
 //   why ask          ask about the cursor again      why violation      ask about the first violation
+//   why failure      open_failure()
 // The front end handles `why copy` itself, with report().
 //   also in: explainer_actions.cc
 #pragma once
@@ -45,6 +46,9 @@ class Explainer {
   void close();
   // Returns a console command to run, or nothing. Unknown actions change nothing.
   std::string apply(std::string_view action);
+  // Asks about the failure of a student's Raft at this step, or its first. Returns the jump to the first mistake,
+  // or nothing if the run has no such failure.
+  std::string open_failure(std::size_t step = 0);
   // Does one slice of work: asks again if the question is stale, or else tests causes.
   void advance();
   // Returns false if there is no such branch other than the current one.
@@ -76,6 +80,8 @@ class Explainer {
   void follow_cursor();
   // The web app keeps its own selection, and passes it in too.
   void follow_selection(const scene::Ref& item);
+  // `rerun` has added a branch. An open answer turns to its failure, or closes if it has none.
+  void follow_edit();
   // Another timeline has replaced the one that was explained.
   void reset();
 

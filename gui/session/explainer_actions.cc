@@ -7,6 +7,8 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/side_by_side.h"
+#include "script/console/show/program_tracer.h"
+#include "sim/explain/program_failure.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
@@ -71,6 +73,7 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "play") return show_link(0);
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "without") return what_if(leading_number<std::size_t>(argument));
+  if (verb == "failure") return open_failure();
   if (verb == "ask") open();
   if (verb == "violation" && is_open_) ask(question_about_first_violation());
   if (job_) model_.tests = tests_after(verb, model_.tests);
@@ -91,6 +94,33 @@ void Explainer::stop_featuring() {
 
 // -- links
 
+std::string Explainer::open_failure(std::size_t step) {
+  using Kind = explain::WhyTopic::Kind;
+  if (host_.world().config().program.empty() || host_.is_busy()) return {};
+  auto question = explain::ask_why(
+      host_.timeline(), {.kind = step == 0 ? Kind::Violation : Kind::Step, .step = step});
+  if (!question || question->topic.kind != Kind::Violation) return {};
+  is_open_ = true;
+  ask(std::move(question));
+  // The tests would start a program that the user has not approved, or one that was edited since the run.
+  for (std::uint32_t no = 1; job_ && no <= host_.world().member_count(); ++no) {
+    if (!host_.interpreter().tracer().last_event(host_.world(), no).error.empty())
+      model_.tests = scene::WhyModel::Tests::Canceled;
+  }
+  const std::vector<explain::WhyLink>& links = model_.answer.links;
+  const explain::WhyLink* mistake = explain::first_mistake(links);
+  const std::size_t index = mistake != nullptr ? static_cast<std::size_t>(mistake - links.data())
+                                               : std::max<std::size_t>(links.size(), 2) - 2;
+  show_link(index);
+  return text("jump {}", links[index].step);
+}
+
+void Explainer::follow_edit() {
+  if (!explains_violation()) return;
+  if (open_failure().empty() || !link_) return close();
+  host_.scrub(model_.answer.links[*link_].step);
+}
+
 std::string Explainer::show_link(std::size_t index) {
   if (index >= model_.answer.links.size() || is_stale_) return {};
   const explain::WhyLink& link = model_.answer.links[index];
@@ -105,6 +135,8 @@ std::string Explainer::show_link(std::size_t index) {
 
 // From the faulty line on, the link's view is shown beside the same run with the fix.
 void Explainer::feature_link(const explain::WhyLink& link) {
+  // A program's author needs its variables and event beside the code, which the Source layout has.
+  if (!host_.world().config().program.empty() && explains_violation()) return featured_.clear();
   const explain::WhyAnswer& answer = model_.answer;
   const auto& difference = answer.first_difference;
   const bool shows_difference = difference && link.role == explain::LinkRole::FaultyLine;

@@ -143,8 +143,23 @@ TEST_F(OwnRaftRun, AnAddedPrintGivesABranchWithTheNewOutput) {
   edit("    role = \"leader\"",
        "    print('I lead', file=sys.stderr, flush=True)\n    role = \"leader\"");
   EXPECT_THAT(orrery("rerun run.orrery --save both.orrery").printed,
-              HasSubstr("Only the program's output differs"));
+              HasSubstr("Only the program's output or line numbers differ"));
   EXPECT_THAT(read("both.orrery"), HasSubstr("I lead"));
+}
+
+TEST_F(OwnRaftRun, LinesThatOnlyMovedAreNoDifference) {
+  edit("    role = \"leader\"\n    return []",
+       "    place = f'node.py:{sys._getframe().f_lineno}'\n"
+       "    return [{'fail': f'deadlock: waits at {place} for 8 s', 'at': place}]");
+  orrery("play vote.crank --save run.orrery");
+  edit("import json", "# A comment.\nimport json");
+
+  const std::string report = orrery("rerun run.orrery").printed;
+
+  EXPECT_THAT(report, testing::ContainsRegex("still fails.*waits at node.py:20"));
+  EXPECT_THAT(report, Not(HasSubstr("First difference")));
+  edit("for 8 s", "for 9 s");
+  EXPECT_THAT(orrery("rerun run.orrery").printed, HasSubstr("First difference"));
 }
 
 TEST_F(OwnRaftRun, AnEditThatCrashesIsNotCalledAFix) {
@@ -238,6 +253,18 @@ TEST_F(OwnRaftRun, PdbStopsInTheStepsHandlerWithTheStateOfThatMoment) {
       orrery("debug run.orrery --step " + second_vote_step(), "p vote, event['sender']\nq\n");
   EXPECT_THAT(ended.printed, HasSubstr("node.py(15)on_ask()"));
   EXPECT_THAT(ended.printed, HasSubstr("('n2', 'n1')"));
+}
+
+TEST_F(OwnRaftRun, PythonGetsItsOwnOptions) {
+  const Ended ended = orrery("debug run.orrery -- python3 -X dev -uW ignore -Xutf8 node.py one",
+                             "p sys.flags.dev_mode, sys.argv\nq\n");
+  EXPECT_THAT(ended.printed, HasSubstr("(True, ['node.py', 'one'])"));
+}
+
+TEST_F(OwnRaftRun, DebugShowsWhyTheDebuggerFailed) {
+  EXPECT_THAT(orrery("debug run.orrery -- python3 -m node").printed, HasSubstr("not -m or -c"));
+  edit("import json", "import jsno");
+  EXPECT_THAT(orrery("debug run.orrery").printed, HasSubstr("No module named 'jsno'"));
 }
 
 TEST_F(OwnRaftRun, GdbStopsInTheStepsHandler) {

@@ -4,8 +4,10 @@
 #include "cli/print.h"
 #include "cli/trust.h"
 #include "course/file_session.h"
+#include "course/raft_grader/grade.h"
 #include "script/console/runs/edited_replay.h"
 #include "script/console/syntax/parser.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::cli {
 
@@ -17,14 +19,16 @@ int rerun(const RerunOptions& options) {
   if (!load) return stopped(load.error());
   if (const auto failed = session.execute(*load, line).error) return stopped(*failed);
 
-  const auto replay = script::replay_edited(session.interpreter());
+  if (external_node::is_go_raft(session.interpreter().timeline().config().program))
+    err("Building your Raft and replaying the run...\n");
+  const auto replay = session.replay_edited(course::raft_grader::check_requirement);
   if (!replay) return stopped(replay.error());
   out(script::report_of(*replay, session.interpreter().timeline().config().program));
   if (!options.save.empty()) {
     if (const auto saved = session.save(options.save); !saved) return stopped(saved.error());
     out(text("To see both runs: orrery-gui {}\n", script::word_text(options.save)));
   }
-  if (replay->new_violation) return kDoesNotHold;
+  if (replay->fails()) return kDoesNotHold;
   return replay->is_fixed() ? kHolds : kInconclusive;
 }
 

@@ -3,5 +3,5 @@ orrery_library(raft_grader
     crash_sweeps.cc delayed_messages.cc election_scenarios.cc recovery_scenarios.cc replication_scenarios.cc
     scenario_steps.cc snapshot_scenarios.cc store_scenarios.cc timing.cc determinism_check.cc fuzz_runs.cc grade.cc
     first_fault.cc grade_processes.cc scoresheet.cc safety_monitor.cc scenario.cc shrink.cc stages.cc test_cluster.cc
-    traffic_budget.cc
-  USES base external_node sim invariants narration console fuzz node_runner course function_grader)
+    traffic_budget.cc check_reference.cc
+  USES base external_node sim invariants narration explain console fuzz node_runner course function_grader)

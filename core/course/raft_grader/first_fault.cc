@@ -1,9 +1,7 @@
 #include "course/raft_grader/first_fault.h"
 
 #include <algorithm>
-#include <utility>
-
-#include "base/text.h"
+#include <iterator>
 
 namespace orrery::course::raft_grader {
 
@@ -14,14 +12,8 @@ bool is_saving(const server::ProgramState& program) {
   return std::ranges::any_of(program.waiting, is_save);
 }
 
-std::string FirstRaftFault::description(std::size_t step, const std::string& what) {
-  return text(" The first thing that went wrong: at step {}, {}.", step, what);
-}
-
-void FirstRaftFault::find(std::size_t step, std::string what) {
-  if (step_ != 0) return;
-  step_ = step;
-  what_ = std::move(what);
+void FirstRaftFault::find(std::size_t step) {
+  if (step_ == 0) step_ = step;
 }
 
 bool FirstRaftFault::has_entry(const server::Member& member, Index index) const {
@@ -33,15 +25,8 @@ void FirstRaftFault::note_step(const sim::World& world, std::uint32_t no, std::s
   const server::Member& member = world.member(no);
   if (step_ != 0 || !member.up()) return;
   SavedLog& saved = logs_[no];
-  const bool has_restarted = std::exchange(saved.life, member.restarts()) != member.restarts();
-  if (saved.committed > Index(0) && !has_entry(member, saved.committed)) {
-    const std::uint64_t index = saved.committed.value();
-    return find(step, has_restarted
-                          ? text("n{} restarted without the committed entry {}, which it had "
-                                 "before its crash",
-                                 no, index)
-                          : text("n{} deleted the committed entry {} from its log", no, index));
-  }
+  saved.life = member.restarts();
+  if (saved.committed > Index(0) && !has_entry(member, saved.committed)) return find(step);
   const Index last = member.running().raft.log().last_index();
   saved.last = is_saving(*member.program()) ? std::min(saved.last, last) : last;
   const auto after = committed_.upper_bound(saved.last);
@@ -56,9 +41,7 @@ void FirstRaftFault::note_election(const sim::World& world, std::uint32_t no, st
   const Term term = member.running().raft.term();
   if (committed_.empty() || term <= committed_in_) return;
   const Index index = committed_.rbegin()->first;
-  if (has_entry(member, index)) return;
-  find(step, text("n{} became the leader of term {} without the committed entry {}", no,
-                  term.value(), index.value()));
+  if (!has_entry(member, index)) find(step);
 }
 
 void FirstRaftFault::note_commit(const sim::World& world, std::uint32_t no, std::size_t step,
@@ -79,9 +62,7 @@ void FirstRaftFault::note_commit(const sim::World& world, std::uint32_t no, std:
     ++copies;
     if (is_shown && saved.last >= index) saved.committed = std::max(saved.committed, index);
   }
-  if (copies > world.member_count() / 2) return;
-  find(step, text("n{} applied entry {} of term {}, which only {} of the {} members had stored", no,
-                  index.value(), term.value(), copies, world.member_count()));
+  if (copies <= world.member_count() / 2) find(step);
 }
 
 }  // namespace orrery::course::raft_grader

@@ -1,12 +1,11 @@
-// FirstRaftFault finds the first step at which the members' reported logs break one of Raft's rules. The harm, such as
-// two entries at one index, often shows only several elections later, far from the faulty line. A report can be late or
-// wrong, so a fault only explains a violation that the safety monitor has found, and costs no points by itself.
+// FirstRaftFault finds the first step at which a committed entry is lost or lacks a majority. The safety monitor blames
+// Figure 8 only if that has not happened before, so this decides which rule loses its points and must stay as it is.
+// The explanation that a student reads comes from sim/explain/program_failure.h.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <string>
 
 #include "sim/world.h"
 
@@ -22,9 +21,6 @@ class FirstRaftFault {
 
   // 0 if there was no fault.
   std::size_t step() const { return step_; }
-  // A sentence with a space before it, or nothing.
-  std::string description() const { return step_ == 0 ? "" : description(step_, what_); }
-  static std::string description(std::size_t step, const std::string& what);
 
  private:
   struct SavedLog {
@@ -34,13 +30,12 @@ class FirstRaftFault {
   };
 
   bool has_entry(const server::Member& member, Index index) const;
-  void find(std::size_t step, std::string what);
+  void find(std::size_t step);
 
   std::map<Index, Term> committed_;  // only the entries whose term was reported
   Term committed_in_;                // the term of the member that committed the last of them
   std::map<std::uint32_t, SavedLog> logs_;
   std::size_t step_ = 0;
-  std::string what_;
 };
 
 // Whether a save has not reached the disk yet.

@@ -224,6 +224,10 @@ class Schedule {
 
 }  // namespace
 
+void play_random_schedule(const FuzzPlan& plan, Scenario& run) {
+  Schedule(plan, run, run.world().config().seed).play();
+}
+
 FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
                     sim::ExternalNodeInterface programs, Timing timing) {
   FuzzResult out;
@@ -233,7 +237,7 @@ FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
     // A client whose request was lost must get to send another within the run.
     config.settings.calls.client_timeout = Nanos(2 * timing.election + 4 * timing.heartbeat);
     Scenario run(config, programs, timing);
-    Schedule(plan, run, seed).play();
+    play_random_schedule(plan, run);
     const auto has_installed = [&](Node node) { return run.history(node).snapshots_installed > 0; };
     if (run.is_running() &&
         (plan.quota_bytes == 0 || std::ranges::any_of(run.all(), has_installed))) {

@@ -43,6 +43,9 @@ struct FuzzResult {
   bool is_conclusive = false;
 };
 
+// One of the search's runs, chosen by the seed of the scenario's world.
+void play_random_schedule(const FuzzPlan& plan, Scenario& run);
+
 FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
                     sim::ExternalNodeInterface programs, Timing timing);
 

@@ -8,11 +8,14 @@
 
 #include "base/text.h"
 #include "course/failure_replay.h"
+#include "course/raft_grader/check_reference.h"
 #include "course/raft_grader/determinism_check.h"
 #include "course/raft_grader/scoresheet.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/traffic_budget.h"
 #include "script/console/runs/run_file.h"
+#include "sim/explain/program_failure.h"
+#include "sim/explain/why_job.h"
 #include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::course::raft_grader {
@@ -25,8 +28,26 @@ constexpr int kProtocolLab = 21;
 constexpr int kElectionLab = 22;
 constexpr int kReplicationLab = 24;
 
+// The debugger shows the failure's comment if no invariant explains it.
+void record_verdict(sim::Timeline& run, const CheckReference& check, const std::string& failure) {
+  if (run.position() == 0) return;
+  if (check.stage != nullptr) run.mark_last(to_comment(check));
+  invariants::record_failure(
+      run, {std::string(explain::kLabRequirement), failure.substr(0, failure.find('\n'))});
+}
+
+// The step at which the debugger opens the run, as a sentence with a space before it, or nothing.
+std::string first_mistake_text(const SafetyEvent& found, const sim::Timeline& run) {
+  if (found.what == Failure::Malformed) return {};
+  const auto question = explain::ask_why(run, {.kind = explain::WhyTopic::Kind::Violation});
+  const explain::WhyLink* link = question ? explain::first_mistake(question->found.links) : nullptr;
+  if (link == nullptr || (found.what == Failure::Stopped && link->step == found.step)) return {};
+  return text(" The first mistake is at step {}: {}", link->step, link->sentence);
+}
+
+// Without a check, `rerun` follows the recorded schedule and judges by the invariants.
 Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& run,
-                                 std::size_t begin) {
+                                 std::size_t begin, const CheckReference& check = {}) {
   Counterexample out{.what = found.what, .shown = {.why = found.why}};
   const std::string hint = invariants::misnamed_field_hint(run.world());
   if (!hint.empty()) out.shown.why += " " + hint;
@@ -36,17 +57,21 @@ Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& 
   if (function_grader::presses_of(shown) > function_grader::kMaxPresses)
     shown = function_grader::shown_up_to(run, end);
   out.shown.presses = function_grader::presses_of(shown);
-  // The debugger shows this comment if no invariant explains the failure.
-  if (shown.position() > 0)
-    shown.mark_last("# Lab requirement: " + found.why.substr(0, found.why.find('\n')));
+  record_verdict(shown, check, found.why);
+  out.shown.why += first_mistake_text(found, shown);
   out.shown.run = script::to_text(script::record(shown));
   return out;
 }
 
 // The counterexample starts after the setup, but a safety violation may have its cause anywhere.
-Counterexample counterexample_of(const Scenario& run) {
+Counterexample counterexample_of(const Scenario& run, const CheckReference& check = {}) {
   const bool is_own = run.failure()->what == Failure::Unexpected;
-  return counterexample_of(*run.failure(), run.cluster().timeline(), is_own ? run.test_begin() : 0);
+  return counterexample_of(*run.failure(), run.cluster().timeline(), is_own ? run.test_begin() : 0,
+                           check);
+}
+
+CheckReference reference_to(const Stage& stage, std::string_view rule, const ScenarioCheck& check) {
+  return {&stage, rule, false, static_cast<std::size_t>(&check - stage.scenarios.data())};
 }
 
 // `own` is the rule that the run tests. It keeps a failure that follows the setup and is not already explained.
@@ -118,7 +143,50 @@ class Grader {
     return sheet_.total();
   }
 
+  script::RequirementResult check_again(const CheckReference& check,
+                                        const sim::WorldConfig& config) {
+    using Kind = script::RequirementResult::Kind;
+    const Scenario run = replayed(check, config);
+    script::RequirementResult out{
+        .lab = stage_.lab,
+        .requirement =
+            std::string(std::ranges::find(stage_.rules, check.rule, &StageRule::name)->says),
+        .run = run.cluster().timeline()};
+    if (stage_.lab == kProtocolLab) check_determinism(run);
+    if (run.failure() || sheet_.is_violated(check.rule)) {
+      out.kind = Kind::Fails;
+      out.reason = run.failure() ? run.failure()->why : sheet_.reason_for(check.rule).why;
+      record_verdict(out.run, check, out.reason);
+      if (run.failure()) out.reason += first_mistake_text(*run.failure(), out.run);
+      return out;
+    }
+    // So that the next edit gets a verdict too.
+    if (out.run.position() > 0) out.run.mark_last(to_comment(check));
+    for (const ScenarioCheck& other : stage_.scenarios) {
+      if (other.rule == check.rule && !sheet_.is_lost(check.rule)) play(other);
+    }
+    if (sheet_.is_lost(check.rule)) {
+      out.kind = Kind::FailsInOtherScenario;
+      out.reason = sheet_.reason_for(check.rule).why;
+    } else if (!run.is_running()) {
+      out.kind = Kind::NotReached;
+      out.reason = run.missed();
+    }
+    return out;
+  }
+
  private:
+  Scenario replayed(const CheckReference& check, const sim::WorldConfig& config) {
+    Scenario first(config_for(program_, 5, 1), budget_.programs(), Timing{});
+    timing_ = measure_timing(first);
+    if (stage_.lab == kProtocolLab || is_malformed(first)) host_.restart_programs();
+    const int attempt = check.is_search ? 0 : static_cast<int>((config.seed - 1) % kAttempts);
+    Scenario run(config, budget_.programs(), timing_, attempt);
+    check.is_search ? play_random_schedule(stage_.searches[check.index].plan, run)
+                    : stage_.scenarios[check.index].play(run);
+    return run;
+  }
+
   static bool is_malformed(const Scenario& run) {
     return run.failure() && run.failure()->what == Failure::Malformed;
   }
@@ -162,7 +230,8 @@ class Grader {
     }
     if (is_protocol_error(run, check.rule) || is_from_earlier_lab(run, check.rule)) return;
     const std::string_view broken = rule_failed_by(stage_, sheet_, run, check.rule);
-    if (!sheet_.is_violated(broken)) sheet_.violate(broken, counterexample_of(run));
+    if (!sheet_.is_violated(broken))
+      sheet_.violate(broken, counterexample_of(run, reference_to(stage_, broken, check)));
   }
 
   void search(const Search& search) {
@@ -184,7 +253,9 @@ class Grader {
     const TestCluster& whole = run.cluster();
     const bool is_kept = budget_.stops() > 0 || whole.found()->what == Failure::Silence;
     const TestCluster brief = is_kept ? whole : shrink_run(whole, budget_.programs());
-    sheet_.violate(broken, counterexample_of(*brief.found(), brief.timeline(), 0));
+    const CheckReference check{is_kept ? &stage_ : nullptr, broken, true,
+                               static_cast<std::size_t>(&search - stage_.searches.data())};
+    sheet_.violate(broken, counterexample_of(*brief.found(), brief.timeline(), 0, check));
   }
 
   // A program that stops in the very situation that a rule is about fails that rule. Before that situation, it has only
@@ -226,7 +297,7 @@ class Grader {
       const Scenario run = attempted(stage, check);
       if (!run.failure() || earlier.failures.contains(run.failure()->what)) continue;
       const std::string_view name = rule_failed_by(stage, Scoresheet(stage), run, check.rule);
-      Counterexample example = counterexample_of(run);
+      Counterexample example = counterexample_of(run, reference_to(stage, name, check));
       example.shown.why =
           text("Not checked, because the program fails lab {}'s requirement \"{}\". {}", lab,
                std::ranges::find(stage.rules, name, &StageRule::name)->says, example.shown.why);
@@ -250,7 +321,8 @@ class Grader {
     const SafetyEvent found{.what = Failure::Stopped,
                             .why = is_new ? determinism.in_new_process : determinism.behind_a_start,
                             .step = determinism.step};
-    sheet_.violate(is_new ? "repeats" : "forgets", counterexample_of(found, run, 0));
+    const std::string_view rule = is_new ? "repeats" : "forgets";
+    sheet_.violate(rule, counterexample_of(found, run, 0, {&stage_, rule}));
   }
 
   struct EarlierLab {
@@ -273,6 +345,14 @@ class Grader {
 Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program,
                                                  const ProgramHost& host) {
   return Grader(stage, program, host).grade();
+}
+
+std::optional<script::RequirementResult> check_requirement(
+    const sim::Timeline& recorded, const sim::ExternalNodeInterface& programs) {
+  const auto check = recorded_check(recorded);
+  if (!check) return std::nullopt;
+  return Grader(*check->stage, recorded.config().program, {programs, programs.restart})
+      .check_again(*check, recorded.config());
 }
 
 }  // namespace orrery::course::raft_grader

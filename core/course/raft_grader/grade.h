@@ -3,6 +3,7 @@
 //   in: grade.cc, grade_processes.cc
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -10,6 +11,7 @@
 #include "course/function_grader/submission.h"
 #include "course/raft_grader/program_host.h"
 #include "course/raft_grader/stages.h"
+#include "script/console/runs/edited_replay.h"
 
 namespace orrery::course::raft_grader {
 
@@ -25,5 +27,10 @@ Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::
                                                  const ProgramHost& host);
 // The same, with a process for each member.
 Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program);
+
+// Plays the check behind a saved failure against the program as it is now and, if that passes, the other scenarios of
+// its requirement. This is the script::RequirementCheck of `rerun`.
+std::optional<script::RequirementResult> check_requirement(
+    const sim::Timeline& recorded, const sim::ExternalNodeInterface& programs);
 
 }  // namespace orrery::course::raft_grader

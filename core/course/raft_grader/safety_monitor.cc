@@ -168,13 +168,12 @@ std::optional<SafetyEvent> SafetyMonitor::apply(const sim::World& world, std::ui
     MemberHistory& history = histories_[no];
     if (entry.index > history.last_applied + 1) ++history.snapshots_installed;
     history.last_applied = std::max(history.last_applied, entry.index);
-    const auto [at, is_new] =
-        entries_.try_emplace(entry.index, Entry{.value = entry.value,
-                                                .member = no,
-                                                .step = step_,
-                                                .is_old = counts_old_terms(raft),
-                                                .term = raft.log().term_or_zero(Index(entry.index)),
-                                                .applied_in = raft.term()});
+    const auto [at, is_new] = entries_.try_emplace(
+        entry.index, Entry{.value = entry.value,
+                           .member = no,
+                           .step = step_,
+                           .is_old = counts_old_terms(raft),
+                           .term = raft.log().term_or_zero(Index(entry.index))});
     if (is_new) first_fault_.note_commit(world, no, step_, Index(entry.index));
     if (at->second.value != entry.value) return two_entries(world, no, entry);
   }
@@ -193,13 +192,8 @@ SafetyEvent SafetyMonitor::two_entries(const sim::World& world, std::uint32_t no
   const bool was_sound_before = first_fault_.step() == 0 || first_fault_.step() > first.step;
   if (first.is_old && was_sound_before) {
     out.what = SafetyEventKind::OldTermEntry;
-    out.why += FirstRaftFault::description(
-        first.step, text("n{} committed entry {} from an earlier term as the leader of term {}, "
-                         "before it had committed an entry of its own term",
-                         first.member, entry.index, first.applied_in.value()));
     return out;
   }
-  out.why += first_fault_.description();
   const raft::Raft& raft = world.member(no).running().raft;
   const Term term = raft.log().term_or_zero(Index(entry.index));
   const bool is_outdated =

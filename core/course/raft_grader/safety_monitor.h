@@ -58,7 +58,6 @@ class SafetyMonitor {
   std::uint64_t last_applied() const { return entries_.empty() ? 0 : entries_.rbegin()->first; }
   bool has_applied_different_values() const;
   const MemberHistory& history(std::uint32_t no) const;
-  const FirstRaftFault& first_fault() const { return first_fault_; }
 
  private:
   struct Vote {
@@ -73,7 +72,6 @@ class SafetyMonitor {
     std::size_t step = 0;
     bool is_old = false;  // from an earlier term than its leader's
     Term term;            // as reported in its log; 0 = not reported
-    Term applied_in;      // the member's term at that step
   };
   struct Seen {
     std::uint64_t life = 0;

@@ -186,8 +186,6 @@ void Scenario::run(Duration time) {
 
 // A sentence with a space before it, or nothing.
 std::string Scenario::why_stuck(const Group& group) const {
-  if (cluster_.monitor().first_fault().step() != 0)
-    return cluster_.monitor().first_fault().description();
   const auto is_set = [](const auto& timer) { return timer.second.due.has_value(); };
   for (const Node node : group) {
     if (!is_up(node) || std::ranges::any_of(world().member(node).program()->timers, is_set))

@@ -40,11 +40,12 @@ class Scoresheet {
   const std::map<std::string_view, std::string>& misses() const { return missed_; }
 
   function_grader::CodeGrade total() const;
+  // requires: the rule has not earned its points
+  function_grader::LostRule reason_for(std::string_view rule) const;
 
  private:
   bool is_earned(std::string_view rule) const;
   bool is_due_to_protocol_error(std::string_view rule) const;
-  function_grader::LostRule reason_for(std::string_view rule) const;
 
   // The keys are names in the stage's tables.
   const Stage* stage_;

@@ -68,8 +68,8 @@ bool TestCluster::take(const sim::Action& action) {
   const Violations violations = invariants::order_of_answers(world_);
   if (violations.empty()) return true;
   find({.what = SafetyEventKind::NoOrder,
-        .why = text("Expected a linearizable history, but found a violation on key {}.{}",
-                    violations.front().sentence, monitor_.first_fault().description()),
+        .why = text("Expected a linearizable history, but found a violation on key {}.",
+                    violations.front().sentence),
         .step = actions_.size()});
   return false;
 }

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <span>
+#include <tuple>
 #include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "sim/explain/program_failure.h"
 #include "sim/explain/step_link.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
@@ -88,8 +90,7 @@ class ChainBuilder {
 
   std::vector<WhyLink> build() {
     if (findings_.faulty) add_faulty_line(*findings_.faulty);
-    findings_.violations.empty() ? add(untested_.links.back(), LinkWeight::Essential)
-                                 : add_ending();
+    add_outcome();
     add_triggers();
     if (findings_.effect && links_.size() < kMaxLinks - 1)
       add(*findings_.effect, LinkWeight::Violation);
@@ -127,6 +128,13 @@ class ChainBuilder {
     WhyLink link = faulty.link;
     link.test = text("With the fix from here on, {}.", findings_.with_fix);
     add(std::move(link), LinkWeight::Essential);
+  }
+
+  void add_outcome() {
+    if (findings_.violations.empty()) return add(untested_.links.back(), LinkWeight::Essential);
+    if (!is_own_raft()) return add_ending();
+    // The few handlers of program_failure.h take the place of the faulty line.
+    for (const WhyLink& one : untested_.links) add(one, LinkWeight::Essential);
   }
 
   void add_ending() {
@@ -296,7 +304,8 @@ class ChainBuilder {
   void add_restarts() {
     for (const TestedTrigger& trigger : findings_.faults.triggers) {
       const auto step = restart_after(trigger.what.step());
-      if (step && !has_link_at(*step))
+      // The program handles its start in the next step.
+      if (step && !has_link_at(*step) && !has_link_at(*step + 1))
         add(link_of_step(timeline_, *step, LinkRole::Spread), LinkWeight::OfCrashed);
     }
   }
@@ -319,7 +328,7 @@ class ChainBuilder {
       }));
     }
     std::ranges::stable_sort(links_, {}, [](const WeightedLink& one) {
-      return std::pair(one.link.step, one.link.role);
+      return std::tuple(one.link.step, one.link.role != LinkRole::Mistake, one.link.role);
     });
     std::vector<WhyLink> out;
     out.reserve(links_.size());
@@ -371,7 +380,8 @@ bool is_refuted(const WhyAnswer& untested, const CauseFindings& findings) {
 
 void add_causes(WhyAnswer& answer, const CauseFindings& findings) {
   const std::string causes = causes_sentence(findings);
-  if (causes.empty()) return;
+  // The faults only expose a mistake in a student's Raft, which must survive them.
+  if (causes.empty() || first_mistake(answer.links) != nullptr) return;
   // A violation's own sentence is among the links.
   answer.sentence = findings.violations.empty() ? answer.sentence + " " + causes : causes;
   if (findings.harm && has_client_noticed(findings)) {

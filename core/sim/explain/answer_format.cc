@@ -77,6 +77,7 @@ std::string_view to_text(LinkRole role) {
     case LinkRole::Violation: return "Violation";
     case LinkRole::Harm: return "Harm";
     case LinkRole::Outcome: return "Outcome";
+    case LinkRole::Mistake: return "First mistake";
   }
   return {};
 }

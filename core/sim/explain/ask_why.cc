@@ -8,6 +8,7 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "sim/explain/answer_chain.h"
+#include "sim/explain/program_failure.h"
 #include "sim/explain/why_job.h"
 
 namespace orrery::explain {
@@ -24,6 +25,13 @@ ViolationsSoFar violations_until(const sim::Timeline& timeline, std::size_t end,
   for (std::size_t step = 1; step <= end; ++step) walker.perform(timeline.action_before(step));
   ViolationsSoFar out{.first_of_each = walker.found()};
   for (const Violation& one : walker.latest()) out.at_the_end.push_back(one.invariant);
+  if (!timeline.config().program.empty() && end == branch_length(timeline)) {
+    const auto failure = program_failure_at_end(timeline);
+    if (failure && !walker.has_violated(failure->what.invariant)) {
+      out.at_the_end.push_back(failure->what.invariant);
+      out.first_of_each.push_back(*failure);
+    }
+  }
   for (Violation& one : with_state ? walker.state_violations() : Violations{}) {
     out.at_the_end.push_back(one.invariant);
     if (walker.has_violated(one.invariant)) continue;
@@ -65,10 +73,11 @@ WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation)
                         : text("the invariant {}", invariant_text(name)),
       .position = violation.step};
   std::vector<WhyLink> links;
-  if (!violation.is_of_state) links = links_before(timeline, out);
+  const bool runs_etcd = timeline.config().program.empty();
+  if (runs_etcd && !violation.is_of_state) links = links_before(timeline, out);
   links.push_back(violation_link(timeline, violation));
   out.found = {.sentence = links.back().sentence, .links = std::move(links)};
-  return out;
+  return runs_etcd ? out : with_handlers(timeline, violation, std::move(out));
 }
 
 Result<WhyQuestion> ask_about_violation(const sim::Timeline& timeline, const std::string& name) {

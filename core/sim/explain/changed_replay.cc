@@ -14,6 +14,7 @@ namespace {
 
 // Without some safety rules, members answer each other forever.
 constexpr std::size_t kMaxExtraSteps = 200'000;
+constexpr std::size_t kMaxExtraProgramSteps = 10'000;
 
 // requires: the event queue can hold the action
 sim::Subject subject_of_event(const sim::Action& action) {
@@ -86,7 +87,8 @@ ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::
       state_(source.checkpoint_before(change_.first_step() - 1).second),
       first_changed_(change_.first_step()),
       next_(source.checkpoint_before(first_changed_ - 1).first + 1),
-      steps_left_(4 * end + kMaxExtraSteps) {}
+      steps_left_(4 * end +
+                  (world().config().program.empty() ? kMaxExtraSteps : kMaxExtraProgramSteps)) {}
 
 bool ChangedReplay::has_caught_up() const {
   return next_ > end_ + 1;

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "sim/explain/recovery.h"
+#include "sim/invariants/external_node_invariants.h"
 
 namespace orrery::explain {
 namespace {
@@ -56,6 +57,11 @@ OutcomeCheck Trial::no_violation() const {
 
 std::optional<OutcomeCheck> Trial::look_for_step_violation() {
   if (replay_.run_on(question_time_ + kViolationGrace.value())) return std::nullopt;
+  // No step checks the history of a program's clients.
+  const bool is_about_history =
+      goal_.question.topic.name == "LinearizableReads" && !replay_.world().config().program.empty();
+  if (is_about_history && !invariants::order_of_answers(replay_.world()).empty())
+    return same_outcome();
   return no_violation();
 }
 

@@ -151,7 +151,10 @@ void WhyJob::Work::try_stage() {
 void WhyJob::Work::enter(JobStage next) {
   stage = next;
   steps_in_stage = 0;
-  trials->allow_steps(stage_row(stage).steps);
+  // A step of a student's program is a round trip to another process.
+  constexpr std::size_t kProgramStepCost = 200;
+  trials->allow_steps(stage_row(stage).steps /
+                      (timeline.config().program.empty() ? 1 : kProgramStepCost));
   if (stage == JobStage::Fix && is_about_violation(answer.question)) {
     findings.violations = {violation_in(answer.question)};
   }

@@ -1,7 +1,7 @@
 orrery_library(external_node
   SOURCES
     client_calls.cc crash_cause.cc determinism_check.cc dispatch.cc event_encoding.cc event_summary.cc go_raft.cc
-    go_raft_reports.cc lost_calls.cc node.cc reply_parser.cc reported_state.cc value_text.cc
+    go_raft_reports.cc line_numbers.cc lost_calls.cc node.cc reply_parser.cc reported_state.cc value_text.cc
   USES base proto raft disk server)
 
 file(READ python_tracer.py tracer)

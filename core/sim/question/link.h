@@ -18,6 +18,7 @@ enum class LinkRole : std::uint8_t {
   Violation,   // an invariant fails, before any client notices
   Harm,        // what a client saw
   Outcome,     // the end of a chain that is about no harm
+  Mistake,     // the first handler of a student's Raft that broke a rule
 };
 
 struct WhyLink {
@@ -25,7 +26,8 @@ struct WhyLink {
   std::size_t step = 0;
   std::string sentence = {};
   std::string label = {};  // for the timeline; at most 18 characters
-  std::string file = {};   // from core/ on; empty if the step ran no member's code
+  std::string file =
+      {};  // from core/ on, or a program's own; empty if the step ran no member's code
   unsigned line = 0;
   std::string values = {};  // of that line: "key = k1, revision = 7"
   std::string panel = {};   // a view's name, such as "revisions"

@@ -91,7 +91,7 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
 }  // namespace orrery::platform
 
 orrery::Result<std::vector<std::string>> orrery::node_runner::build_go_raft(
-    const external_node::GoRaft& /*raft*/) {
+    const external_node::GoRaft& /*raft*/, const ProgressCallback& /*progress_callback*/) {
   return fail(Errc::Unsupported, "the web app cannot build Go; use --go-raft with Orrery on Linux");
 }
 

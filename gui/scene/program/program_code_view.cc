@@ -169,6 +169,7 @@ class ProgramCodePainter {
       item.name += "; a click sets a breakpoint";
       item.command = text("break {}:{}", file_, line);
     }
+    if (line == model_.shown.line) item.name += "; highlighted";
     item.is_button = !item.command.empty();
     canvas_.picture().item(std::move(item));
   }
@@ -258,7 +259,8 @@ Picture draw_program_functions(const ProgramCodeModel& model, const Scene& scene
       canvas.picture().round(line.adjusted(-canvas.px(7), 1, canvas.px(3), -1), kTouchedTint);
     }
     const double end = canvas.write(line, name, Color::Text, Face::MonoDense);
-    canvas.write(from_x(line, std::min(line.right(), end + canvas.px(8))), place, Color::Muted,
+    canvas.write(from_x(line, std::min(line.right(), end + canvas.px(8))),
+                 model.sources.size() == 1 ? text("{}", one.place.line) : place, Color::Muted,
                  Face::Small, Align::Right);
     canvas.picture().item(
         {.area = line, .name = text("{} in {}", name, place), .view_action = "open " + place});

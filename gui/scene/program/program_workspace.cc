@@ -1,8 +1,11 @@
 #include "gui/scene/program/program_workspace.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/strings/split.h"
+#include "gui/scene/why/why_model.h"
+#include "script/console/debugger/program_assignments.h"
 
 namespace orrery::scene {
 namespace {
@@ -111,17 +114,45 @@ void ProgramWorkspace::follow(const script::Interpreter& run) {
   views_["event"].row.reset();
   views_["goroutines"].row.reset();
   // Without code of its own, a step leaves the reader where they were.
-  const auto place =
-      script::find_program_place(sources_, script::to_text(step_line(run, step_.trace).place));
-  if (place) {
-    shown_ = *place;
-    views_["source"].row.reset();
-  }
+  show(step_line(run, step_.trace).place);
+  link_ = {};
+  is_assignment_shown_ = step_line(run, step_.trace).is_breakpoint;
   if (!sources_.empty() && !sources_.contains(shown_.file)) shown_ = {sources_.begin()->first, 1};
+}
+
+void ProgramWorkspace::show(const script::ProgramPlace& place) {
+  const auto found = script::find_program_place(sources_, script::to_text(place));
+  if (!found) return;
+  shown_ = *found;
+  views_["source"].row.reset();
+}
+
+void ProgramWorkspace::follow_link(const WhyModel* why) {
+  const explain::WhyLink* link = why == nullptr ? nullptr : why->chosen_link();
+  if (link == nullptr) return;
+  const script::ProgramPlace place{link->file, link->line};
+  if (std::exchange(link_, place) != place) show(place);
+}
+
+// "Go to last change" leads to a step, and this finds the line in it.
+void ProgramWorkspace::show_assignment(const script::Interpreter& run) {
+  if (std::exchange(is_assignment_shown_, true)) return;
+  if (!step_.is_handled || selected_.member != step_.member) return;
+  const sim::World before = sim::Timeline(run.timeline()).world_at(run.timeline().position() - 1);
+  const auto old_value = run.tracer().last_event(before, step_.member).value_at(selected_.path);
+  if (old_value == step_.trace.value_at(selected_.path)) return;
+  // "log.3.Term" changes with `log`, and "state.term" with `term` rather than with any other field of `state`.
+  const std::vector<std::string_view> path = split_fields(selected_.path, ".");
+  for (const std::string_view name : path) {
+    if (whole_number<std::size_t>(name)) break;
+    show(script::assignment_line(step_.trace, {name}));
+  }
 }
 
 Picture ProgramWorkspace::draw(std::string_view panel, const script::Interpreter& run,
                                Scene& scene) {
+  follow_link(scene.why);
+  show_assignment(run);
   scene.view = views_[std::string(panel)];
   if (panel == "variables") return draw_program_variables(run, step_.member, selected_, scene);
   if (panel == "goroutines") return draw_program_goroutines(run, step_.member, scene);
@@ -141,6 +172,7 @@ void ProgramWorkspace::apply(std::string_view panel, std::string_view action) {
   const std::string_view verb = action.substr(0, action.find(' '));
   const std::string_view rest = trimmed(action.substr(verb.size()));
   if (verb == "select") {
+    is_assignment_shown_ = false;
     selected_ = {leading_number<std::uint32_t>(rest), std::string(rest.substr(rest.find(' ') + 1))};
   }
   if (verb == "open" || verb == "lookup") {

@@ -19,6 +19,10 @@ class ProgramWorkspace {
   void apply(std::string_view panel, std::string_view action);
 
  private:
+  void show(const script::ProgramPlace& place);
+  void follow_link(const WhyModel* why);
+  void show_assignment(const script::Interpreter& run);
+
   ProgramStep step_;
   std::optional<MessageOrigin> origin_;  // found when it is first drawn
   script::ProgramSources sources_;
@@ -26,6 +30,8 @@ class ProgramWorkspace {
   std::string trace_error_;
   std::string lookup_error_;
   ValueCell selected_;
+  bool is_assignment_shown_ = false;  // that of `selected_`, if this step has one
+  script::ProgramPlace link_;         // of Why?, once it has been shown
   std::map<std::string, ViewState, std::less<>> views_;
 };
 

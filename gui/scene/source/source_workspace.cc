@@ -394,6 +394,8 @@ SourceLink source_link(const script::Interpreter& run, std::size_t step) {
 }
 
 SourceLink source_link(std::string_view path, unsigned line) {
+  const bool is_of_program = !path.empty() && !path.starts_with("core/");
+  if (is_of_program) return {text("{}:{}", path, line), ""};
   return link_to(place_of_line(path, line));
 }
 

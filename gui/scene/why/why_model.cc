@@ -7,7 +7,7 @@ namespace orrery::scene {
 bool is_alarming(const explain::WhyLink& link) {
   using enum explain::LinkRole;
   return link.role == Trigger || link.role == FaultyLine || link.role == Violation ||
-         link.role == Harm;
+         link.role == Harm || link.role == Mistake;
 }
 
 std::string with_quotes(std::string sentence) {

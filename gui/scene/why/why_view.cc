@@ -132,8 +132,9 @@ class AnswerColumn {
   }
 
   LinkDetail detail_of(const explain::WhyLink& link, bool is_chosen) const {
-    const bool is_cause =
-        link.role == explain::LinkRole::Trigger || link.role == explain::LinkRole::FaultyLine;
+    const bool is_cause = link.role == explain::LinkRole::Trigger ||
+                          link.role == explain::LinkRole::FaultyLine ||
+                          link.role == explain::LinkRole::Mistake;
     if (!is_cause) return std::min(detail_, LinkDetail::OneLine);
     return detail_ == LinkDetail::Outline && !is_chosen ? LinkDetail::WithoutTest : LinkDetail::All;
   }

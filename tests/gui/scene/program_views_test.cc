@@ -134,6 +134,27 @@ TEST_F(TracedProgram, GoesToTheLastChangeOfANestedVariableAndShowsItsMessage) {
   EXPECT_TRUE(names(draw("source"), "self.ticks += 1; ran in this step"));
 }
 
+TEST_F(TracedProgram, TheLastChangeOfAVariableOpensAtItsAssignment) {
+  click("variables", "n1 ticks");
+  click("variables", "Go to last change");
+
+  const Picture source = draw("source");
+  const Item* line = item_named(source, "; highlighted");
+  ASSERT_NE(line, nullptr);
+  EXPECT_NE(line->name.find("self.ticks += 1"), std::string::npos) << line->name;
+}
+
+TEST_F(TracedProgram, ADeadlockLinksToTheStepThatRanItsLine) {
+  edit(R"(assert self.ticks < 6, "too many")",
+       R"(if self.ticks == 4: return [{"fail": "deadlock: it waits", "at": "node.py:8"}])");
+  shown_.run("rerun\nprevious-execution node.py:8");
+
+  const std::string answer = shown_.run("why violation");
+  EXPECT_NE(answer.find(text("First mistake, step {}:", shown_.timeline().position())),
+            std::string::npos)
+      << answer;
+}
+
 TEST_F(TracedProgram, ShowsOnlyItsOwnOutputAndSaves) {
   const std::string log = shown_.run("show server-log");
 

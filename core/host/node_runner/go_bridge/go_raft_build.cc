@@ -28,7 +28,8 @@ struct ToolOutput {
 };
 
 // The Go tools run outside the sandbox, because they download modules. They run none of the student's code.
-Result<ToolOutput> run_go_tool(const std::vector<std::string>& argv, const std::string& scratch) {
+Result<ToolOutput> run_go_tool(const std::vector<std::string>& argv, const std::string& scratch,
+                               const ProgressCallback& progress_callback = {}) {
   const std::string out_file = scratch + "/out";
   const std::string err_file = scratch + "/err";
   constexpr int kFlags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
@@ -39,7 +40,13 @@ Result<ToolOutput> run_go_tool(const std::vector<std::string>& argv, const std::
     return ::dup2(out.number(), STDOUT_FILENO) >= 0 && ::dup2(err.number(), STDERR_FILENO) >= 0;
   });
   if (!child) return fail(child.error());
-  const int status = child->wait();
+  constexpr useconds_t kPollMicros = 10'000;
+  std::optional<int> ended;
+  for (; !ended; ended = child->status()) {
+    if (!progress_callback.lasts(0, 0)) return fail(Errc::Budget, "the build was canceled");
+    ::usleep(kPollMicros);
+  }
+  const int status = *ended;
   if (!WIFEXITED(status)) return fail(Errc::Budget, "the build was interrupted");
   return ToolOutput{.status = WEXITSTATUS(status),
                     .out = platform::read_file(out_file).value_or(""),
@@ -59,7 +66,8 @@ Digest digest_of_tree(const std::string& folder) {
   return out;
 }
 
-Result<std::string> built_bridge(const std::string& cache, const std::string& scratch) {
+Result<std::string> built_bridge(const std::string& cache, const std::string& scratch,
+                                 const ProgressCallback& progress_callback) {
   const std::string sources = platform::share_folder() + "/core/host/go_raft";
   if (!platform::file_exists(sources + "/go.mod")) {
     return fail(Errc::Io,
@@ -73,7 +81,7 @@ Result<std::string> built_bridge(const std::string& cache, const std::string& sc
   const auto built =
       run_go_tool({"env", "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=", "GOOS=", "GOARCH=", go,
                    "build", "-C", sources, "-buildvcs=false", "-trimpath", "-o", fresh, "."},
-                  scratch);
+                  scratch, progress_callback);
   if (!built) return fail(built.error());
   if (built->status == platform::Child::kNoProgram) {
     return fail(Errc::NotFound,
@@ -99,7 +107,8 @@ std::string read_copies_folder() {
 
 }  // namespace
 
-Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft) {
+Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft,
+                                               const ProgressCallback& progress_callback) {
   if (!platform::folder_exists(raft.folder)) {
     return fail(Errc::NotFound,
                 text("--go-raft {}: there is no such folder; expected the folder of "
@@ -112,10 +121,11 @@ Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft
   if (const auto made = platform::make_folder(cache); !made) return fail(made.error());
   const platform::TempDirectory scratch(cache);
   if (scratch.folder().empty()) return platform::failed("write in", cache);
-  const auto bridge = built_bridge(cache, scratch.folder());
+  const auto bridge = built_bridge(cache, scratch.folder(), progress_callback);
   if (!bridge) return fail(bridge.error());
   const std::string folder = std::filesystem::absolute(raft.folder, ignored);
-  const auto built = run_go_tool({*bridge, "build", folder, cache}, scratch.folder());
+  const auto built =
+      run_go_tool({*bridge, "build", folder, cache}, scratch.folder(), progress_callback);
   if (!built) return fail(built.error());
   const Json result = parse_json(built->out);
   const std::string program = json_string_field(result, "program");

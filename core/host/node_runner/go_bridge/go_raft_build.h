@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "base/progress_callback.h"
 #include "base/result.h"
 #include "sim/external_node/go_raft.h"
 
@@ -12,7 +13,8 @@ namespace orrery::node_runner {
 
 // Returns the command that runs one member, with the code as it is now.
 // Errors: Go is not installed; the folder has no Raft package, or it does not compile.
-Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft);
+Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft,
+                                               const ProgressCallback& progress_callback = {});
 
 // Keeps a private copy of each variable and file that a reply of this command reports as read, for later replays.
 // If that fails, a replay reads the original.

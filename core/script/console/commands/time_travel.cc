@@ -77,7 +77,7 @@ Result<void> branches(Interpreter& on, const Arguments& /*none*/) {
 }
 
 Result<void> rerun(Interpreter& on, const Arguments& /*none*/) {
-  const auto replay = replay_edited(on);
+  const auto replay = replay_edited(on, on.progress_callback());
   if (!replay) return fail(replay.error());
   on.say_prose(Piece::Wording::Free, report_of(*replay, on.timeline().config().program));
   return {};

@@ -6,6 +6,7 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
+#include "script/console/debugger/program_links.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/run_file.h"
@@ -73,6 +74,7 @@ Result<explain::WhyAnswer> tested_answer(Interpreter& on, explain::WhyQuestion q
   explain::WhyAnswer answer = explain::answer_why(on.timeline(), std::move(question),
                                                   why_options(on), on.progress_callback());
   if (!answer.is_complete) return on.stopped();
+  add_program_lines(on, answer);
   return answer;
 }
 

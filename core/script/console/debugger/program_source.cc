@@ -88,6 +88,11 @@ Result<SourceSite> find_program_site(const ProgramSources& sources, const Source
 std::vector<ProgramFunction> functions_of(const EventTrace& trace) {
   std::map<std::string_view, std::vector<std::string_view>> names;
   for (const auto& [path, code] : *trace.sources) names[path] = function_by_line(code);
+  // In a member's first event, every line has run for every event so far.
+  const auto is_routine = [&](const ProgramPlace& one) {
+    return trace.routine && trace.routine->contains(one);
+  };
+  const bool is_all_routine = std::ranges::all_of(trace.lines, is_routine);
   std::set<ProgramPlace> seen;
   std::vector<ProgramFunction> out;
   for (const ProgramPlace& one : trace.lines) {
@@ -98,7 +103,7 @@ std::vector<ProgramFunction> functions_of(const EventTrace& trace) {
       return known.name == name && known.place.file == one.file;
     });
     if (function == out.end()) function = out.insert(out.end(), {std::string(name), one});
-    if (trace.routine && trace.routine->contains(one)) continue;
+    if (is_all_routine ? name.empty() : is_routine(one)) continue;
     function->place = one;
     if (seen.insert(one).second) ++function->line_count;
   }

@@ -15,6 +15,7 @@
 #include "sim/external_node/determinism_check.h"
 #include "sim/external_node/event_summary.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/external_node/line_numbers.h"
 #include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/program_diagnostics.h"
 #include "sim/invariants/reported_state_checks.h"
@@ -172,9 +173,14 @@ void find_difference(const sim::Timeline& recorded, sim::Timeline& edited, Edite
     const sim::Action new_action = edited.action_before(step);
     const auto* before = get_if<sim::Reply>(&old_action);
     const auto* now = get_if<sim::Reply>(&new_action);
+    // The grader steers by the program's timeouts, so it may act differently before any reply differs.
+    if ((before == nullptr || now == nullptr) && old_action != new_action && replay.graded) return;
     if (before == nullptr || now == nullptr) continue;
-    const bool is_same = before->trouble.empty() == now->trouble.empty() &&
-                         external_node::difference(before->said, now->said).empty();
+    const bool is_same =
+        before->trouble.empty() == now->trouble.empty() &&
+        external_node::difference(external_node::without_line_numbers(before->said),
+                                  external_node::without_line_numbers(now->said))
+            .empty();
     if (is_same) continue;
     const sim::World world = edited.world_at(step - 1);
     replay.differing_step = step;
@@ -198,9 +204,109 @@ std::string violation_phrase(const Finding& finding) {
               finding.what.sentence);
 }
 
+// Reports progress with each reply of the programs, which is where a replay spends its time.
+struct ReportingPrograms {
+  sim::ExternalNodeInterface programs;
+  ProgressCallback progress_callback;
+  std::uint64_t expected_steps = 0;
+  std::uint64_t steps = 0;
+  std::optional<Error> error = {};  // the grader would take it for the program's failure
+
+  Result<sim::Reply> answer(const sim::World& world, std::uint32_t member) {
+    steps = std::max<std::uint64_t>(steps, world.steps());
+    if (!error && !progress_callback.lasts(std::min(steps, expected_steps), expected_steps + 1))
+      error = Error{Errc::Budget, "the replay was canceled"};
+    if (error) return fail(*error);
+    auto reply = programs.ask(world, member);
+    if (!reply) error = reply.error();
+    return reply;
+  }
+
+  sim::ExternalNodeInterface as_interface() {
+    const auto ask = [](void* self, const sim::World& world, std::uint32_t member) {
+      return static_cast<ReportingPrograms*>(self)->answer(world, member);
+    };
+    const auto restart = [](void* self) {
+      const sim::ExternalNodeInterface& inner = static_cast<ReportingPrograms*>(self)->programs;
+      if (inner.restart != nullptr) inner.restart(inner.whose);
+    };
+    return {.answer = ask, .whose = this, .restart = restart};
+  }
+};
+
+Result<void> start_edit_branch(sim::Timeline& edited, std::size_t fork, EditedReplay& replay) {
+  replay.new_branch = unused_edit_name(edited);
+  return edited.jump(fork).and_then([&] { return edited.start_branch(replay.new_branch); });
+}
+
+// These two add a branch to `edited` unless the new run equals the recorded one.
+Result<void> add_followed_branch(const sim::Timeline& recorded, sim::Timeline& edited,
+                                 const sim::ExternalNodeInterface& programs, EditedReplay& replay) {
+  const auto fork = first_changed_reply(recorded, programs);
+  if (!fork) return fail(fork.error());
+  if (!*fork) return {};
+  return start_edit_branch(edited, **fork, replay).and_then([&] {
+    return follow_recording(recorded, edited, programs, replay);
+  });
+}
+
+Result<void> add_graded_branch(const sim::Timeline& graded, sim::Timeline& edited,
+                               EditedReplay& replay) {
+  const std::size_t length = steps_on_branch(graded);
+  const std::size_t old_length = steps_on_branch(edited);
+  std::size_t fork = 0;
+  while (fork < std::min(length, old_length) &&
+         graded.action_before(fork + 1) == edited.action_before(fork + 1)) {
+    ++fork;
+  }
+  if (length == 0 || (fork == length && fork == old_length)) return {};
+  fork = std::min(fork, length - 1);
+  if (auto done = start_edit_branch(edited, fork, replay); !done) return done;
+  const Sequence<sim::CommandMark>& lines = graded.branches()[graded.branch()].commands;
+  auto line = lines.begin();
+  for (std::size_t at = fork; at < length; ++at) {
+    for (; line != lines.end() && line->at <= at; ++line) {
+      if (line->at == at) edited.begin_command(line->line);
+    }
+    if (auto done = edited.perform(graded.action_before(at + 1)); !done) return done;
+  }
+  return {};
+}
+
+std::string graded_verdict(const RequirementResult& result) {
+  const std::string name = text("lab {}'s requirement \"{}\"", result.lab, result.requirement);
+  switch (result.kind) {
+    case RequirementResult::Kind::Met:
+      return text("With your edit, this run no longer fails {}.", name);
+    case RequirementResult::Kind::Fails:
+      return text("This run still fails {}. {}", name, result.reason);
+    case RequirementResult::Kind::FailsInOtherScenario:
+      return text(
+          "This run passes now, but another scenario still fails {}. {} Grade the program "
+          "again to open that run.",
+          name, result.reason);
+    case RequirementResult::Kind::NotReached: break;
+  }
+  return text(
+      "There is no verdict on {}: the grader needed {}, which no longer happens in this "
+      "run. Grade the program again.",
+      name, result.reason);
+}
+
 }  // namespace
 
-Result<EditedReplay> replay_edited(Interpreter& on) {
+bool EditedReplay::fails() const {
+  if (!graded) return new_violation.has_value();
+  return !is_fixed() && graded->kind != RequirementResult::Kind::NotReached;
+}
+
+bool EditedReplay::is_fixed() const {
+  if (graded) return graded->kind == RequirementResult::Kind::Met;
+  return old_violation && !new_violation && !is_cut_short;
+}
+
+Result<EditedReplay> replay_edited(Interpreter& on, const ProgressCallback& progress_callback,
+                                   RequirementCheck check) {
   if (on.timeline().config().program.empty()) {
     return fail(Errc::Unsupported,
                 "this cluster runs Orrery's own Raft, so there is no program to replay; start one "
@@ -214,29 +320,28 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
   const bool has_failed = replay.old_violation.has_value();
   if (!has_failed) replay.old_violation = first_warning_on(recorded);
 
-  const sim::ExternalNodeInterface& programs = on.programs();
-  programs.restart_for(recorded.world());
-  const auto fork = first_changed_reply(recorded, programs);
-  if (!fork) return fail(fork.error());
-  if (!*fork) {
+  ReportingPrograms reporting{on.programs(), progress_callback, steps_on_branch(recorded)};
+  const sim::ExternalNodeInterface programs = reporting.as_interface();
+  on.programs().restart_for(recorded.world());
+  if (check != nullptr) replay.graded = check(recorded, programs);
+  if (reporting.error) return fail(*reporting.error);
+  sim::Timeline edited = recorded;
+  const auto added = replay.graded ? add_graded_branch(replay.graded->run, edited, replay)
+                                   : add_followed_branch(recorded, edited, programs, replay);
+  if (!added) return fail(added.error());
+  if (replay.new_branch.empty()) {
     on.tracer().forget();
     replay.new_violation = replay.old_violation;
     return replay;
   }
 
-  sim::Timeline edited = recorded;
-  replay.new_branch = unused_edit_name(edited);
-  const auto followed =
-      edited.jump(**fork)
-          .and_then([&] { return edited.start_branch(replay.new_branch); })
-          .and_then([&] { return follow_recording(recorded, edited, programs, replay); });
-  if (!followed) return fail(followed.error());
   replay.new_violation = first_failure_on(edited);
   if (!has_failed && replay.old_violation && !replay.new_violation)
     replay.new_violation = first_warning_on(edited);
   find_difference(recorded, edited, replay);
-  const std::size_t shown = replay.new_violation ? replay.new_violation->position
-                                                 : std::max(replay.differing_step, **fork + 1);
+  std::size_t shown = std::max(replay.differing_step, edited.branches()[edited.branch()].fork + 1);
+  if (invariants::recorded_failure(edited)) shown = steps_on_branch(edited);
+  if (replay.new_violation) shown = replay.new_violation->position;
   if (const auto done = edited.jump(shown); !done) return fail(done.error());
   on.tracer().retire(recorded.branches().size());
   on.extend(std::move(edited));
@@ -244,6 +349,7 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
 }
 
 std::string verdict_of(const EditedReplay& replay) {
+  if (replay.graded) return graded_verdict(*replay.graded);
   const auto& before = replay.old_violation;
   const auto& now = replay.new_violation;
   if (now && before && now->what.invariant == before->what.invariant) {
@@ -260,21 +366,22 @@ std::string verdict_of(const EditedReplay& replay) {
                 before->position);
   }
   return "There is no verdict, because the recorded run violates no invariant. If it missed a "
-         "lab's "
-         "requirement, grade the program again.";
+         "lab's requirement, grade the program again.";
 }
 
 std::string report_of(const EditedReplay& replay, const std::string& program) {
   std::string out = verdict_of(replay) + "\n";
   if (replay.new_branch.empty()) {
+    if (replay.is_fixed()) return out;
     return out +
            "The program gives exactly the recorded replies. If you edited it, save the file, "
            "and compile it if its language needs that.\n";
   }
-  out +=
-      replay.differing_step == 0
-          ? "Only the program's output differs; its replies are the same.\n"
-          : text("First difference: step {}, where {}\n", replay.differing_step, replay.difference);
+  if (replay.differing_step != 0) {
+    out += text("First difference: step {}, where {}\n", replay.differing_step, replay.difference);
+  } else if (!replay.graded) {
+    out += "Only the program's output or line numbers differ; its replies are the same.\n";
+  }
   out += text("The new run is branch {}, and the old one is branch {}.", replay.new_branch,
               replay.old_branch);
   if (replay.skipped_steps > 0) {
@@ -282,6 +389,10 @@ std::string report_of(const EditedReplay& replay, const std::string& program) {
   }
   out += "\n";
   if (!replay.is_fixed()) return out;
+  if (replay.graded) {
+    return out + text("Grade lab {} again, for its other requirements and its random schedules.\n",
+                      replay.graded->lab);
+  }
   return out + text(
                    "One passing run does not prove the fix. Try more seeds: orrery fuzz "
                    "{} --seeds 1..1000\n",

@@ -4,6 +4,8 @@
 // performed again. It is matched instead: a timer by its name, a message by its content or else its type. Whatever
 // was pending in the recording happens when the recording says, and not earlier, so delayed messages stay delayed.
 // Whatever only the new code causes, such as a further disk write, happens when it is due.
+//   note: explain::ChangedReplay changes the faults and keeps the program, so it matches an event by its due time. An
+//         edit changes due times, with each new save or timeout, and must not escape the failure by that alone.
 //   invariant: if the replies have the recorded effects, the actions are exactly the recorded ones.
 #pragma once
 

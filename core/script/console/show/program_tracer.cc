@@ -8,6 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "sim/external_node/determinism_check.h"
+#include "sim/external_node/line_numbers.h"
 
 namespace orrery::script {
 namespace {
@@ -125,8 +126,12 @@ EventTrace next_event_trace(const EventTrace& previous, const std::string& recor
     // A program that crashed has no recorded reply, but its trace leads to the crash.
     const bool differs =
         recorded.is_array() && effects != recorded &&
-        !external_node::difference(json_text(recorded), json_text(effects)).empty();
+        !external_node::difference(external_node::without_line_numbers(json_text(recorded)),
+                                   external_node::without_line_numbers(json_text(effects)))
+             .empty();
     if (!differs) {
+      // If lines have moved, the notes must point into the text that is shown.
+      if (recorded.is_array()) recorded = std::move(effects);
       out.goroutines = previous.goroutines;
       read_trace_effect(trace, out);
     } else {

@@ -154,6 +154,8 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   settle_events();
   if (order.why || order.panel == q(kWhyPanel)) answer_why(session, order.why.value_or(0));
   shell.raise_panel(order.panel);
+  // A visible dock area would take the panel back when an empty one shrinks.
+  shell.dock_area()->hide();
   panel->setParent(nullptr);
   // A panel with a fixed height in the window gets the whole image here.
   panel->setMinimumHeight(0);

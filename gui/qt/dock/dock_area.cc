@@ -21,6 +21,7 @@ constexpr double kGap = 8;
 constexpr double kLeastWidth = 150;
 constexpr double kLeastPinnedWidth = 290;
 constexpr double kEmptyWidth = 250;
+constexpr double kEmptyHeight = 92;
 constexpr double kLeastHeight = 84;
 constexpr double kSidebarRatio = 0.36;  // its width relative to the views beside it
 constexpr double kEdge = 0.25;          // share of a card's size in which a drop splits it
@@ -112,7 +113,7 @@ void DockArea::set_empty(const QString& name, bool is_empty) {
   if (widget->property(kIsEmptyProperty).toBool() == is_empty) return;
   widget->setProperty(kIsEmptyProperty, is_empty);
   dragged_.reset();
-  show_cards();
+  if (isVisible()) show_cards();
 }
 
 bool DockArea::is_empty(const Area& area) const {
@@ -147,10 +148,11 @@ int DockArea::gap() const {
 
 Least DockArea::least() const {
   return [this](const Area& stack) {
+    if (is_empty(stack)) return QSize(whole(*theme_, kEmptyWidth), whole(*theme_, kEmptyHeight));
     const bool is_pinned = !stack.front.isEmpty() && faces_.at(stack.front).is_pinned;
-    return QSize(whole(*theme_, is_pinned         ? kLeastPinnedWidth
-                                : is_empty(stack) ? kEmptyWidth
-                                                  : kLeastWidth),
+    return QSize(whole(*theme_, is_pinned ? kLeastPinnedWidth
+
+                                          : kLeastWidth),
                  whole(*theme_, kLeastHeight));
   };
 }
@@ -471,6 +473,7 @@ void DockArea::paintEvent(QPaintEvent*) {
 }
 
 void DockArea::showEvent(QShowEvent* event) {
+  show_cards();
   show_windows();
   QWidget::showEvent(event);
 }

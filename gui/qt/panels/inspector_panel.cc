@@ -64,9 +64,9 @@ QString tree_text(const InspectorNode& node, int depth) {
 // One sentence from the guard that decided.
 QString sentence(const Why& why) {
   if (why.action.isEmpty()) return phrase("This is the initial state: nothing has happened yet.");
-  if (why.deciding < 0) return why.action + phrase(": no condition was evaluated.");
+  if (why.deciding < 0) return why.exact + phrase(": no condition was evaluated.");
   const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
-  return why.action + u"\n"_s + phrase("decided by: ") + q(describe_guard(guard));
+  return why.exact + u"\n"_s + phrase("decided by: ") + q(describe_guard(guard));
 }
 
 }  // namespace

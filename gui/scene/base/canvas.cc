@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/word_wrap.h"
@@ -47,6 +48,19 @@ double Canvas::write(const Rect& at, const std::string& text, Color color, Face 
       at.left() + (align == Align::Left ? 0 : spare / (align == Align::Right ? 1 : 2));
   picture_.text(Rect(left, at.top(), used, at.height()), text, color, face, align);
   return left + used;
+}
+
+void Canvas::write_compactly(const Rect& at, const std::string& text, Color color, Face face) {
+  if (text_width(text, face) > at.width()) face = Face::Small;
+  const std::vector<std::string> lines = wrapped(*scene_.metrics.measurer, text, face, at.width());
+  if (lines.size() < 2) {
+    write(at, text, color, face);
+    return;
+  }
+  const Rect upper(at.left(), at.centre().y() - px(12.5), at.width(), px(14));
+  write(upper, lines.front(), color, face);
+  write(upper.translated(0, px(11)),
+        std::string(trimmed(std::string_view(text).substr(lines.front().size()))), color, face);
 }
 
 std::string Canvas::fitting(const std::vector<std::string>& texts, double max_width,

@@ -413,8 +413,8 @@ class RevisionPainter {
 
   void draw_notice(Rect line) {
     if (window_.running() == nullptr) canvas_.restart_link(line);
-    canvas_.write(line, notice_, window_.job() != nullptr ? Color::Warn : Color::Bad,
-                  Face::DenseStrong);
+    canvas_.write_compactly(line, notice_, window_.job() != nullptr ? Color::Warn : Color::Bad,
+                            Face::DenseStrong);
     canvas_.picture().item({.area = line, .name = notice_});
   }
 

@@ -290,7 +290,9 @@ class DiskPainter {
       canvas_.write(line, "may be lost", Color::Bad, Face::Small, Align::Right);
       line.set_width(line.width() - canvas_.text_width("may be lost", Face::Small) - px(8));
     }
-    canvas_.write(line, labels.says, Color::Text, Face::Small);
+    canvas_.write(line,
+                  elide_middle(labels.says, {*scene_.metrics.measurer, Face::Small, line.width()}),
+                  Color::Text, Face::Small);
   }
 
   void draw_footer(Rect line) {

@@ -59,7 +59,8 @@ std::string describe_entry_payload(const raftpb::Entry& entry, const server::Clu
   }
   const bool plain = entry.type == raftpb::EntryType::Normal;
   if (plain && entry.data.empty()) return "a new leader's no-op entry";
-  if (plain && datadir::decode_payload(entry.data)) return describe_entry(entry);
+  if (const auto payload = datadir::decode_payload(entry.data); plain && payload)
+    return with_whole_key(describe_entry(entry), payload->request);
   return members_of(datadir::describe_payload(entry));
 }
 

@@ -131,6 +131,24 @@ std::string describe_entry(const sim::World& world, const raftpb::Entry& entry) 
   return is_plain ? describe_entry(entry) : narration::describe_entry(world, entry);
 }
 
+std::string with_whole_key(std::string label, const rpc::Request& request) {
+  const auto restore = [&](const std::string& brief, BytesView whole) {
+    constexpr int kMaxBytes = 160;
+    const std::size_t at = label.find(brief);
+    if (at != label.npos && brief.find("...") != brief.npos)
+      label.replace(at, brief.size(), bytes_text(whole, kMaxBytes));
+  };
+  const auto restore_key = [&](const auto* one) {
+    if (one != nullptr) restore(narration::shown_key(one->key), one->key);
+  };
+  const auto* put = get_if<rpc::PutRequest>(&request);
+  restore_key(put);
+  restore_key(get_if<rpc::RangeRequest>(&request));
+  restore_key(get_if<rpc::DeleteRangeRequest>(&request));
+  if (put != nullptr) restore(narration::shown(put->value), put->value);
+  return label;
+}
+
 std::string describe_payload(const server::Payload& payload) {
   if (const auto* message = get_if<Message>(&payload)) return describe_raft_message(*message);
   if (const auto* call = get_if<server::CallRequest>(&payload)) {

@@ -13,6 +13,8 @@ namespace orrery::scene {
 std::string describe_entry(const raftpb::Entry& entry);
 // The same, naming the member in a membership change: "add n3".
 std::string describe_entry(const sim::World& world, const raftpb::Entry& entry);
+// Narration shortens long keys and values. This restores them in a request's text, for a row that has the room.
+std::string with_whole_key(std::string label, const rpc::Request& request);
 // "append 7 to 9, term 3"
 std::string describe_payload(const server::Payload& payload);
 // "n1 apply: locks the backend (take-tx)", "MsgApp n1 to n2: append 7 to 9, term 3"

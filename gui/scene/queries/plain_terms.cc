@@ -155,8 +155,8 @@ std::string event_meaning(const sim::Action& action, const std::string& event) {
   if (run == nullptr || !rest.starts_with(" (")) return action_meaning(action) + rest;
   const std::string phase = rest.substr(2, rest.find(')') - 2);
   const std::string meaning = phase_meaning(run->lane.kind, phase);
-  return text("{}{}{}", server::to_text(run->lane.kind), meaning == phase ? "" : ": " + meaning,
-              rest);
+  return text("n{} {}{}{}", run->member, server::to_text(run->lane.kind),
+              meaning == phase ? "" : ": " + meaning, rest);
 }
 
 std::optional<std::string> lock_state(const GuardRecord& guard) {

@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/plain_terms.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
@@ -208,7 +209,7 @@ class EventsPainter {
     const Rect line = band.adjusted(px(7), 0, -px(5), 0);
     const std::string title = "Step " + with_commas(event.step);
     const double x = canvas_.write(line, title, Color::Text, Face::DenseStrong);
-    canvas_.write(from_x(line, x + px(8)), single_line(what), Color::Muted);
+    write_event(from_x(line, x + px(8)), single_line(what), Color::Muted, Face::Dense);
     canvas_.picture().item({.area = band,
                             .name = text("{}: {}{}", title, single_line(what),
                                          is_touched_step(scene_, event.step) ? kTouchedSuffix : ""),
@@ -227,9 +228,12 @@ class EventsPainter {
     canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, Color::Text,
                   face);
     // A long request or result takes the room that the other one leaves.
-    const std::string command = single_line(request.text);
-    const double command_end = columns_.text + canvas_.text_width(command, face) + px(8);
+
     const double result_start = columns_.time - canvas_.text_width(result, face) - px(4);
+    const std::string command = canvas_.fitting(
+        {single_line(with_whole_key(request.text, request.request)), single_line(request.text)},
+        result_start - columns_.text - px(8), face);
+    const double command_end = columns_.text + canvas_.text_width(command, face) + px(8);
     const double split = std::clamp(columns_.result, std::min(command_end, result_start),
                                     std::max(command_end, result_start));
     canvas_.write(cell_of(band, columns_.text, split - px(6)), command, Color::Text, face);
@@ -241,6 +245,17 @@ class EventsPainter {
                 single_line(request.text), result, took.empty() ? "" : " after " + took);
   }
 
+  // An event is followed by any number of effects, which its tooltip lists. The row has those that fit whole.
+  void write_event(const Rect& at, const std::string& event, Color color, Face face) {
+    std::size_t end = event.find("; ");
+    while (end != event.npos) {
+      const std::size_t next = event.find("; ", end + 1);
+      if (canvas_.text_width(event.substr(0, next), face) > at.width() - px(20)) break;
+      end = next;
+    }
+    canvas_.write(at, event.substr(0, end) + (end == event.npos ? "" : "; \u2026"), color, face);
+  }
+
   std::string write_step(const trace::TraceEvent& event, const Rect& band, Face face) {
     const Color color = event.kind == trace::EventKind::Fault ? Color::Bad : Color::Text;
     const std::string user =
@@ -248,7 +263,7 @@ class EventsPainter {
     canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, color, face);
     const std::string meaning =
         event_meaning(facts_.timeline().action_before(event.step), event.text);
-    canvas_.write(cell_of(band, columns_.text, columns_.end), single_line(meaning), color, face);
+    write_event(cell_of(band, columns_.text, columns_.end), single_line(meaning), color, face);
     return text("{}: {}", to_text(event.kind), single_line(event.text));
   }
 

@@ -235,7 +235,10 @@ class LeasesPainter {
     gauge_ = holder_ + (wide >= px(560) ? px(58) : 0);
     time_ = gauge_ + (wide >= px(400) ? std::min(px(150), wide * 0.14) : 0);
     keys_ = time_ + px(88);
-    status_ = wide >= px(560) ? keys_ + (wide - keys_) * 0.5 : wide - px(6);
+    status_ =
+        wide >= px(560)
+            ? keys_ + std::max(px(100), std::min((wide - keys_) * 0.5, wide - keys_ - px(250)))
+            : wide - px(6);
   }
 
   // Empty without a primary lessor.

@@ -116,7 +116,7 @@ Picture draw_txn_lines(RequestFacts& facts, const Scene& scene, trace::RequestNu
   Rect footer = canvas.line_at(bottom + canvas.px(2), canvas.px(22));
   if (window.end - window.first < txn.lines.size()) canvas.controls(footer);
   const std::string sentence = single_line(txn.sentence.empty() ? traced.cause : txn.sentence);
-  canvas.write(footer, sentence, Color::Muted);
+  canvas.write_compactly(footer, sentence, Color::Muted);
   canvas.picture().item({.area = footer, .name = sentence});
   return canvas.finish(trace::request_name(request) + txn_summary(txn));
 }

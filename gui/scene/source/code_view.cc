@@ -443,7 +443,7 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
     const std::string counterpart = model.shown.file->counterpart(model.shown.line);
     text = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
   }
-  canvas.write(line, text, model.lookup_error.empty() ? Color::Muted : Color::Bad);
+  canvas.write_compactly(line, text, model.lookup_error.empty() ? Color::Muted : Color::Bad);
   if (!text.empty()) canvas.picture().item({.area = line, .name = text});
   canvas.rule(canvas.px(kCodeHeading) - 1);
 }
@@ -498,7 +498,7 @@ void draw_bug_caption(Canvas& canvas, const std::string& caption) {
   const double top = canvas.height() - canvas.px(kBugCaption);
   const Rect line = canvas.line_at(top + 1, canvas.px(kBugCaption) - 2);
   canvas.rule(top);
-  canvas.write(line, caption, Color::Muted);
+  canvas.write_compactly(line, caption, Color::Muted);
   canvas.picture().item({.area = line, .name = caption});
 }
 

@@ -82,8 +82,8 @@ void draw_rule_row(Canvas& canvas, const RuleModel& model, const server::SafetyR
     state = off.size() == world.member_count() ? "off" : "off on " + joined(off, ", ");
   }
   const double kept = std::min(canvas.text_width(state, Face::SmallStrong) + 2, label.width() / 2);
-  canvas.write(label.adjusted(0, 0, -kept, 0), std::string(row.title), Color::Text,
-               is_chosen ? Face::DenseStrong : Face::Dense);
+  canvas.write_compactly(label.adjusted(0, 0, -kept, 0), std::string(row.title), Color::Text,
+                         is_chosen ? Face::DenseStrong : Face::Dense);
   canvas.write(from_x(label, label.right() - kept), state, Color::Bad, Face::SmallStrong,
                Align::Right);
   canvas.picture().item({.area = label,

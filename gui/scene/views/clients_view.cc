@@ -86,7 +86,8 @@ class ClientsPainter {
         static_cast<std::size_t>(std::max(0.0, canvas_.height() / canvas_.px(20) - 3));
     std::size_t shown = page;
     for (; shown > kLeastCalls; --shown) {
-      std::size_t rows = 0;
+      // A heading is a third higher than a row.
+      std::size_t rows = scene_.now.clients().size() / 3 + 1;
       for (const auto& [no, client] : scene_.now.clients())
         rows += 1 + client->watches().size() + std::min(client->calls().size(), shown + 1);
       if (rows <= page) break;

@@ -41,8 +41,9 @@ ListCell seen_on(const sim::World& world, std::uint32_t member,
 
 void list_matrix(const Scene& scene, RowList& list) {
   list.heading("Acknowledged writes on each member");
-  // Each click on the link below the table lists four times as many.
-  std::size_t shown = kWrites;
+  // The table leaves room for the sections below it. Each click on its link lists four times as many writes.
+  auto shown =
+      static_cast<std::size_t>(std::max(8.0, list.canvas().height() / list.canvas().px(20) - 20));
   while (scene.view.opened.contains(text("writes {}", shown))) shown *= 4;
   const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, shown + 1);
   if (writes.empty()) {

@@ -20,6 +20,8 @@ const QStringList kFourViews{u"raft-logs"_s, u"revisions"_s, u"watchers"_s, u"in
 
 TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
   ASSERT_EQ(window().view(), WindowView::Debugger);
+  // Without a watcher, two of the views are empty and give their space away.
+  run({"until leader != none", "watch a --prefix"});
   for (const QSize size : {QSize(1280, 800), QSize(1440, 900), QSize(1920, 1080)}) {
     window().resize(size);
     user_.settle();

@@ -1,5 +1,6 @@
 // Tests how the window spends its space, with real fonts: empty panels, cut text, forms, the panel menu and the timeline.
 #include "gui/qt/shell/timeline_bar.h"
+#include "gui/scene/source/source_workspace.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
 namespace orrery::gui {
@@ -42,12 +43,12 @@ TEST_F(WindowSpace, NoTextIsCutInAnyLayoutAt1280By800) {
 TEST_F(WindowSpace, AnEmptyPanelGivesItsSpaceAwayUntilItHasContent) {
   shell().show_layout(*find_layout("requests")->layout);
   run({"until leader != none", "role add r"});
-  ASSERT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() == 84; }));
+  ASSERT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() == 92; }));
   const int auth = card(u"auth"_s).height();
   run({"lease grant 60"});
   EXPECT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() > 150; }));
   EXPECT_LT(card(u"auth"_s).height(), auth);
-  EXPECT_EQ(card(u"transaction"_s).height(), 84);
+  EXPECT_EQ(card(u"transaction"_s).height(), 92);
 }
 
 TEST_F(WindowSpace, NoChoiceSquashesAForm) {
@@ -80,9 +81,10 @@ TEST_F(WindowSpace, TheTimelineShowsTheMarksAndViolationsOfItsBranch) {
   run({"until leader != none", "settle", "mark early", "put a 1"});
   run({"mark late"});
   EXPECT_TRUE(has(": early") && has(": late"));
-  run({"back 5", "put b 2", "always not n1.exists(\"c\")"});
+  run({"back 5", "put b 2"});
   EXPECT_TRUE(has(": early") && !has(": late") && !has("Invariant violated"));
-  session().execute(u"put c 3 --via n1"_s);
+  session().execute(q(text("counterexample {} off", server::safety_rule_table().front().name)));
+  session().jump(session().branch().length());
   user_.settle();
   EXPECT_TRUE(has("Invariant violated at step"));
 }

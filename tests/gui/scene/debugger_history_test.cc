@@ -258,7 +258,8 @@ TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
   const std::string written = text_in(draw_revisions(scene({900, 400})));
   EXPECT_TRUE(script::has(written, "|= 2|")) << written;
-  EXPECT_TRUE(script::has(written, "|dog|") && !script::has(written, "|put|")) << written;
+  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|= a-long-value|")) << written;
+  EXPECT_FALSE(script::has(text_in(draw_revisions(scene({500, 400}))), "|put|"));
 }
 
 TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {

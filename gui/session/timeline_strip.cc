@@ -21,10 +21,9 @@ bool is_on_current_branch(const sim::Timeline& timeline, const script::TimelineM
 
 scene::Picture draw_timeline(const Controller& controller, const scene::Scene& scene) {
   std::vector<scene::TimelineFlag> flags;
-  if (!controller.is_busy()) {
-    for (const scene::CheckStatus& check : controller.checks()) {
-      if (check.since) flags.push_back({*check.since, check.name, true});
-    }
+
+  for (const scene::CheckStatus& check : controller.checks()) {
+    if (check.since) flags.push_back({*check.since, check.name, true});
   }
   for (const script::TimelineMark& mark : controller.interpreter().marks().all()) {
     if (is_on_current_branch(controller.timeline(), mark))

@@ -233,7 +233,8 @@ Picture draw_cluster(const Scene& scene) {
   const Rect line = canvas.line_at(area.bottom(), pitch);
   if (faults.empty()) {
     const std::string health = cluster_health(scene, painter.members);
-    canvas.write(line, health, Color::Muted, Face::Dense, has_legend ? Align::Left : Align::Centre);
+    canvas.write(line, canvas.fitting({health, health.substr(0, health.find(';'))}, line.width()),
+                 Color::Muted, Face::Dense, has_legend ? Align::Left : Align::Centre);
     canvas.picture().item({.area = line, .name = health});
   } else {
     draw_fault_row(canvas, line, faults);

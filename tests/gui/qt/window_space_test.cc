@@ -1,4 +1,4 @@
-// Tests how the window spends its space, with real fonts: empty panels, cut text, forms, the panel menu and the timeline.
+// Tests with real fonts how the window uses its space: empty panels, cut text, forms, the panel menu and the timeline.
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/scene/source/source_workspace.h"
 #include "tests/gui/qt/workspace_fixture.h"
@@ -83,10 +83,9 @@ TEST_F(WindowSpace, TheTimelineShowsTheMarksAndViolationsOfItsBranch) {
   EXPECT_TRUE(has(": early") && has(": late"));
   run({"back 5", "put b 2"});
   EXPECT_TRUE(has(": early") && !has(": late") && !has("Invariant violated"));
-  session().execute(q(text("counterexample {} off", server::safety_rule_table().front().name)));
+  run({"counterexample commit_own_term off"});
   session().jump(session().branch().length());
-  user_.settle();
-  EXPECT_TRUE(has("Invariant violated at step"));
+  EXPECT_TRUE(QTest::qWaitFor([&] { return has("Invariant violated at step"); }));
 }
 
 TEST_F(WindowSpace, SourceNumbersTheLineThatTheHeadlineLinksTo) {

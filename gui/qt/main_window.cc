@@ -223,7 +223,11 @@ WindowShell& MainWindow::shell() {
           [this](const QString& name, const QString& panel) {
             const auto choice = find_layout(name.toStdString());
             if (!choice || shell_view_ == WindowView::Lecture) return feature_panel(panel);
+            // The user may already be typing the next command.
+            CommandLine* line = shell().console()->line();
+            const bool is_in_line = line->hasFocus() && !line->text().isEmpty();
             show_view(view_of(*choice->layout));
+            if (is_in_line) line->setFocus();
             if (!panel.isEmpty() || shell_view_ == WindowView::Overview)
               shell().feature_panel(panel);
           });
@@ -319,9 +323,7 @@ void MainWindow::show_view(WindowView view) {
   if (view == WindowView::Result) views_->setCurrentWidget(&result());
   give_space_to_current(*views_);
   refresh_title();
-  // A lab may change the layout while the user is typing the next command.
-  const CommandLine* line = shows_shell() ? shell().console()->line() : nullptr;
-  if (line == nullptr || !line->hasFocus() || line->text().isEmpty()) main_part()->setFocus();
+  main_part()->setFocus();
   follow_question();
   if (view == WindowView::Result) result().look();
 }

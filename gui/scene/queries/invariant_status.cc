@@ -17,10 +17,16 @@ using State = CheckStatus::State;
 
 constexpr std::int64_t kSmallHistory = 1'000;  // revisions
 constexpr std::size_t kSmallCalls = 1'000;
+constexpr std::size_t kSmallIndex = 2'000;  // keys
+constexpr std::size_t kSmallStreams = 1'000;
 
+// The invariants of a settled world read every key and watch, at every step of an idle cluster.
 bool is_small(const sim::World& world) {
   for (const server::VolatileState* memory : sim::all_running(world)) {
-    if (memory->store.current_revision() > kSmallHistory) return false;
+    if (memory->store.current_revision() > kSmallHistory ||
+        memory->store.index().size() > kSmallIndex || memory->streams.size() > kSmallStreams) {
+      return false;
+    }
   }
   return std::ranges::all_of(world.clients(), [](const auto& client) {
     return client.second->calls().size() <= kSmallCalls;

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "course/lab_catalog.h"
+#include "gui/qt/panels/checks_model.h"
 #include "sim/explain/replay_source.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
@@ -259,6 +260,14 @@ TEST_F(Workspace, UncheckedInvariantsAreAnnouncedUntilTheyCatchUpAndRaiseTheBann
   EXPECT_FALSE(progress->isVisible());
   EXPECT_EQ(invariant("CiCoupled").state, CheckStatus::State::Holds);
   EXPECT_TRUE(shell().banner()->isVisible());
+}
+
+TEST_F(Workspace, AClickOnAnUncheckedInvariantRunsItsCheck) {
+  run({"until leader != none", "put a 1 &"});
+  click(card(u"next-steps"_s).link());
+  click_row(*qobject_cast<QAbstractItemView*>(shell().panel(u"checks"_s)), u"checked when"_s,
+            ChecksModel::Invariant);
+  EXPECT_EQ(session().typed().back().toStdString(), "show violations");
 }
 
 TEST_F(Workspace, AuthShowsTheMembersCurrentRevisionsBesideAnOlderRequest) {

@@ -139,6 +139,16 @@ TEST(PendingChecks, CatchUpInBoundedSlicesAcrossTimeTravelAndFindWhatOnePassFind
   EXPECT_TRUE(on.checks() == scene::lights_of(at_once, hashes));
 }
 
+TEST(PendingChecks, WithManyWatchesTheChecksOfAnIdleClusterSayThatTheyWaitForARequest) {
+  HeadlessController on;
+  on.type("cluster 1|until leader != none|quietly repeat 1001 watch a &|settle");
+  on.advance_checks(SIZE_MAX);
+  const auto status =
+      std::ranges::find(on.checks(), "MembersAgree", &scene::CheckStatus::invariant);
+  EXPECT_EQ(status->state, scene::CheckStatus::State::Unknown);
+  EXPECT_THAT(status->sentence, ::testing::HasSubstr("on request"));
+}
+
 class StoppingController : public HeadlessController {
  public:
   std::size_t polls = 0;

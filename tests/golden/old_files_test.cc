@@ -1,5 +1,5 @@
-// Checks that files saved by Orrery 0.1.0 (commit 0d6668e), 0.2.0 and 0.3.0 replay exactly. The files in the folders
-// release-* were written by those releases and must never be regenerated.
+// Checks that files saved by Orrery 0.1.0 (commit 0d6668e), 0.2.0, 0.3.0 and 0.3.1 replay exactly. The files in the
+// folders release-* were written by those releases and must never be regenerated.
 #include <string>
 #include <vector>
 
@@ -68,6 +68,11 @@ TEST(OldRuns, OfOrrery02ReplayAndKeepTheirServerModelWhenSavedAgain) {
 
 TEST(OldRuns, OfOrrery030ReplayAndKeepTheirServerModelWhenSavedAgain) {
   expect_runs_to_keep_model("0.3.0", "model 3");
+}
+
+// Their digests cover the text that `lock` and `elect` print.
+TEST(OldRuns, OfOrrery031ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.3.1", "model 4");
 }
 
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {

@@ -5,7 +5,7 @@
 // student-copy.json was made in another student's copy of the labs, which orders the choices differently.
 //
 // Commit 7076e10b did the same for records/first-edition, in the variants of three students.
-// Commit 412f3ac8 did so for records/second-edition, from the last hints and the `wrong` lines, with random answers.
+// Commit 02beace4 did so for records/second-edition, from the last hints and the `wrong` lines, with random answers.
 #include <regex>
 #include <string>
 

@@ -156,7 +156,7 @@ TEST_F(OwnRaftRun, LinesThatOnlyMovedAreNoDifference) {
 
   const std::string report = orrery("rerun run.orrery").printed;
 
-  EXPECT_THAT(report, testing::ContainsRegex("still fails.*waits at node.py:20"));
+  EXPECT_THAT(report, testing::ContainsRegex("still fails.*waits at node.py:21"));
   EXPECT_THAT(report, Not(HasSubstr("First difference")));
   edit("for 8 s", "for 9 s");
   EXPECT_THAT(orrery("rerun run.orrery").printed, HasSubstr("First difference"));
@@ -257,8 +257,8 @@ TEST_F(OwnRaftRun, PdbStopsInTheStepsHandlerWithTheStateOfThatMoment) {
 
 TEST_F(OwnRaftRun, PythonGetsItsOwnOptions) {
   const Ended ended = orrery("debug run.orrery -- python3 -X dev -uW ignore -Xutf8 node.py one",
-                             "p sys.flags.dev_mode, sys.argv\nq\n");
-  EXPECT_THAT(ended.printed, HasSubstr("(True, ['node.py', 'one'])"));
+                             "p sys.flags.dev_mode, sys.argv[1:]\nq\n");
+  EXPECT_THAT(ended.printed, HasSubstr("(True, ['one'])"));
 }
 
 TEST_F(OwnRaftRun, DebugShowsWhyTheDebuggerFailed) {

@@ -125,8 +125,7 @@ TEST(RaftGrader, AStrayPrintIsReportedAsAProtocolErrorAndNothingElse) {
 TEST(RaftGrader, AFigure8FailureNamesTheCommitThatCausedIt) {
   const function_grader::CodeGrade grade = grade_of_mistake(25, "25-old-term");
   ASSERT_FALSE(grade.lost.empty());
-  EXPECT_THAT(grade.lost.front().why,
-              HasSubstr("before it had committed an entry of its own term"));
+  EXPECT_THAT(grade.lost.front().why, HasSubstr("the leader of term 3, commits entry 2 of term 1"));
 }
 
 TEST(RaftGrader, EachLabsFuzzingIncludesTheFaultsOfTheEarlierLabs) {

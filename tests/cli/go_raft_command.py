@@ -88,6 +88,13 @@ class GoRaftCommand(unittest.TestCase):
         self.source.write_text(self.correct)
         self.assertIn("no longer", self.orrery(0, "rerun", saved_run(report)))
 
+    def test_the_commands_between_a_deadlock_and_its_report_become_one_wait(self) -> None:
+        won = "rf.isLeader, rf.deadline = true, time.Now()"
+        self.plant(won, won + "; time.AfterFunc(time.Millisecond, func() { relock(rf) })")
+        report = self.orrery(1, "fuzz", "--go-raft", str(self.lab), "--seeds", "3")
+        self.assertEqual(re.findall(r"(?m)^    (\w.*)", report)[-1], "run 2s")
+        self.assertLessEqual(len(re.findall(r"(?m)^    \w", report)), 2)
+
     def test_a_compile_error_names_its_line(self) -> None:
         self.plant("go rf.ticker()", "go rf.tocker()")
         self.assertRegex(self.fuzz(2, "3A", 1), r"raft\.go:\d+.*tocker")

@@ -38,7 +38,13 @@ QJsonArray members_in(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
     const auto term = member.up() ? member.running().raft.term().value() : 0;
-    out << QJsonObject{{u"is"_s, role_of(member)}, {u"term"_s, static_cast<qint64>(term)}};
+    QJsonArray cut;
+    for (std::uint32_t to = 1; to <= world.member_count(); ++to) {
+      if (world.network().is_cut(server::member_address(no), server::member_address(to)))
+        cut << static_cast<int>(to);
+    }
+    out << QJsonObject{
+        {u"is"_s, role_of(member)}, {u"term"_s, static_cast<qint64>(term)}, {u"cut"_s, cut}};
   }
   return out;
 }

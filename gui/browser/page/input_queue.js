@@ -49,6 +49,7 @@ class InputQueue {
   /** What waits was meant to follow the whole command, so it is canceled too. */
   stop() {
     this.page.crank.pause();
+    if (this.core.inputs.some(({ isRunning }) => !isRunning)) this.page.run.tell('output');
     this.cancel(this.core.inputs);
     this.core.stop();
   }
@@ -56,9 +57,7 @@ class InputQueue {
   /** @param {QueuedInput[]} inputs */
   cancel(inputs) {
     for (const { id, label } of inputs) {
-      if (!this.core.cancel(id)) continue;
-      this.page.console.print([{ kind: 'note', text: `Canceled before it ran: ${label}` }]);
-      this.page.run.tell('output');
+      if (this.core.cancel(id)) this.page.console.print([{ kind: 'note', text: `Canceled before it ran: ${label}` }]);
     }
     if (document.activeElement === document.body || at('busy').contains(document.activeElement)) at('line').focus();
   }

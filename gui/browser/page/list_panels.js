@@ -109,7 +109,7 @@ function addListPanels({ run, host, menu, console }, help) {
 
   add('breakpoints', 'Breakpoints', ({ breakpoints }) => breakpoints.map(({ number, text, hits, stopped }) => (
     { text, value: String(hits), className: stopped ? 'stopped' : '', remove: `delete ${number}` })),
-  rowsOf(run, 'None. Continue and Play stop at breakpoints.')).addPlusButton('Add a breakpoint', (button) => menu.open('Break when', [
+  rowsOf(run, 'None. Add one with +.')).addPlusButton('Add a breakpoint', (button) => menu.open('Break when', [
     draft('a key changes…', 'break key hello'), draft('a condition holds…', 'break victims > 0'),
     draft('a value changes…', `break change n${run.member}.term`), draft('a message is delivered…', 'break message MsgVote'),
     { words: 'an invariant is violated', act: () => run.execute('break violation') }], button));
@@ -117,7 +117,7 @@ function addListPanels({ run, host, menu, console }, help) {
   add('pinned', 'Pinned values', ({ pins }) => pins.map(({ number, expression, before, after }) => ({ text: expression, remove: `unpin ${number}`,
     command: `last-change ${expression}`,
     value: before === after ? after : `${before} → ${after}`, className: before === after ? '' : 'changed' })),
-  rowsOf(run, 'None. Pin an expression to follow it.')).addPlusButton('Pin a value', () => console.draft(`pin n${run.member}.rev`));
+  rowsOf(run, 'None. Pin one with +.')).addPlusButton('Pin a value', () => console.draft(`pin n${run.member}.rev`));
 
   add('next-steps', 'Next steps', ({ next }) => next.map((one) => (
     { text: one.words, value: one.held ? 'held' : '', className: one.default ? 'default' : '', command: one.command })), rowsOf(run, 'No step is enabled.'));

@@ -170,10 +170,7 @@ class Shrinker {
   // only while the script is too long to read. Requests keep their flags, without which they would share a client.
   void shrink_for_programs() {
     constexpr std::size_t kReadableLines = 20;
-    if (external_node::is_go_raft(best_.scenario.config.program)) {
-      wait_instead_of_last_lines();
-      remove_restarts();
-    }
+    if (external_node::is_go_raft(best_.scenario.config.program)) wait_instead_of_last_lines();
     for (std::uint64_t before = 0; before != cost_ && goes_on();) {
       before = cost_;
       remove_lines(RemovalGroups::Disjoint);
@@ -206,22 +203,6 @@ class Shrinker {
         }
       }
       if (lines().size() < before) return;
-    }
-  }
-
-  // Each start of a Go Raft draws new timeouts and pauses, so a failure can depend on restarts that have nothing to do
-  // with its cause. Another seed may bring the same luck without them.
-  void remove_restarts() {
-    constexpr std::uint64_t kSeeds = 8;
-    constexpr std::size_t kFewLines = 6;
-    ScenarioLines candidate = lines();
-    const std::size_t removed = std::erase_if(candidate, [](const ScenarioLine& line) {
-      return line.command.starts_with("crash ") || line.command.starts_with("restart ");
-    });
-    sim::WorldConfig config = best_.scenario.config;
-    for (std::uint64_t i = 0; i < kSeeds && removed > kFewLines && player_.work() < budget_ / 3;
-         ++i, ++config.seed) {
-      if (tries(config, candidate, 0)) return;
     }
   }
 

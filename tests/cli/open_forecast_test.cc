@@ -242,5 +242,55 @@ TEST_F(OpenForecast, ASeparateWalFolderIsBackedUpAndMovedAsideWithItsDirectory) 
               AllOf(HasSubstr("for d in n1 n2 n3 fast;"), HasSubstr("mv -T fast fast.old\n")));
 }
 
+TEST_F(OpenForecast, RestoredMembersAgreeOnlyIfTheyGotTheSameSnapshot) {
+  make(1);
+  const auto restore = [&](const std::string& from, int no, const std::string& to) {
+    const ProcessResult result =
+        orrery(text("snapshot restore {0} --skip-hash-check --name m{1} --data-dir {2} "
+                    "--initial-cluster m1=http://127.0.0.1:1,m2=http://127.0.0.1:2 "
+                    "--initial-advertise-peer-urls http://127.0.0.1:{1}",
+                    at(from) + kDbFile, no, at(to)));
+    ASSERT_EQ(result.status, 0) << result.err;
+  };
+  restore("n1", 1, "first");
+  restore("n1", 2, "same");
+  restore("old/n1", 2, "older");
+
+  EXPECT_THAT(report({"first", "same"}, 0), HasSubstr("are sound"));
+  EXPECT_THAT(report({"first", "older"}),
+              AllOf(HasSubstr("diverged at revision 3"), HasSubstr("different snapshots"),
+                    HasSubstr("must not be started")));
+}
+
+TEST_F(OpenForecast, AProxyFolderStopsItsMember) {
+  make(3);
+  fs::create_directory(at("n2/proxy"));
+
+  EXPECT_THAT(report(), AllOf(HasSubstr("n2 won't start"), HasSubstr("Move each proxy folder"),
+                              Not(HasSubstr("member remove"))));
+}
+
+TEST_F(OpenForecast, SwappedDirectoriesAreFoundButRenumberedCopiesAreSound) {
+  make(3);
+  put_over("n3", "n4");
+  put_over("n2", "n3");
+  put_over("n1", "n2");
+  EXPECT_THAT(report({"n2", "n3", "n4"}, 0), HasSubstr("are sound"));
+
+  put_over("n3", "n1");
+  put_over("n4", "n3");
+  EXPECT_THAT(report(), AllOf(HasSubstr("n1 and n2 appear to be swapped"),
+                              HasSubstr("n1 and n2 must not be started")));
+}
+
+TEST_F(OpenForecast, ALoneLearnerIsNamedAsOne) {
+  make(1, "",
+       "run 6s\nmember add n2 --learner --peer-urls=http://127.0.0.1:22380\njoin n2\nrun 2s\neject "
+       "n2 @/n2\n");
+
+  EXPECT_THAT(report({"n2"}, 0), HasSubstr("It is a learner"));
+  EXPECT_THAT(report({"n1"}, 0), Not(HasSubstr("learner")));
+}
+
 }  // namespace
 }  // namespace orrery

@@ -5,6 +5,8 @@
 #include <numeric>
 
 #include "analysis/diagnose/differing_key_scan.h"
+#include "analysis/diagnose/start_check.h"
+#include "datadir/entry_payload.h"
 
 namespace orrery::diagnose {
 namespace {
@@ -37,6 +39,30 @@ const KeyState* find(const KeyStates& states, BytesView key) {
 
 bool is_there(const KeyState* state) {
   return state != nullptr && !state->is_deleted;
+}
+
+bool may_add_revision(const raftpb::Entry& entry) {
+  if (entry.type != raftpb::EntryType::Normal || entry.data.view().empty()) return false;
+  const auto payload = datadir::decode_payload(entry.data.view());
+  return !payload || !holds_alternative<rpc::ClusterRequest>(payload->request);
+}
+
+// A store that is a prefix of another is only behind if the entries that it has yet to apply can make up the rest.
+bool can_reach(const DirectoryScan& from, const DirectoryScan& to) {
+  const std::int64_t missing = to.store.revision - from.store.revision;
+  const auto entries = static_cast<std::int64_t>(to.store.applied - from.store.applied);
+  if (missing < 0 || missing > entries) return false;
+  // Reading the log again is slow, and only a restore gives a store revisions that no entry produced.
+  if (missing == 0 || !began_with_restore(to.log)) return true;
+  const auto known = entries_between(to.disk, from.store.applied + 1, to.store.applied);
+  return missing <= entries - std::ssize(known) + std::ranges::count_if(known, may_add_revision);
+}
+
+// Returns the first revision that one store has and that replaying the log cannot give the other, or 0.
+std::int64_t unreachable_revision(const DirectoryScan& a, const DirectoryScan& b) {
+  if (!a.store.is_readable || !b.store.is_readable) return 0;
+  if (a.store.applied <= b.store.applied ? can_reach(a, b) : can_reach(b, a)) return 0;
+  return std::min(a.store.revision, b.store.revision) + 1;
 }
 
 // A member that is consistent with several groups has not reached the point where they diverge.
@@ -77,7 +103,8 @@ std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b
 
 std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const DirectoryScan& b) {
   const auto entry = first_conflict(a, b);
-  const std::int64_t revision = difference_of_stores(a, b);
+  std::int64_t revision = difference_of_stores(a, b);
+  if (!entry && revision == 0) revision = unreachable_revision(a, b);
   if (!entry && revision == 0) return std::nullopt;
   return DivergencePoint{
       .entry = entry.value_or(Index(0)),

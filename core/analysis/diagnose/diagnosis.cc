@@ -29,9 +29,12 @@ class Finder {
     for (std::size_t i = 0; i < members_.size(); ++i) find_damage(i);
     find_strangers();
     find_removed();
+    for (std::size_t i = 0; i < members_.size(); ++i) find_unlisted(i);
     if (is_one_cluster_) compare();
     find_alarms();
     find_zombies();
+    if (is_one_cluster_) find_swapped();
+    for (std::size_t i = 0; i < members_.size(); ++i) find_proxy_folder(i);
     std::ranges::stable_sort(found_, {}, &Weighed::weight);
     for (Weighed& one : found_) out_.findings.push_back(std::move(one.finding));
     if (out_.findings.empty()) return {};
@@ -93,6 +96,68 @@ class Finder {
       if (weight == Weight::Unusable)
         suspect(member, std::move(one.evidence), std::move(one.caveat));
     }
+  }
+
+  // For a mistake that needs no member to be replaced, and that must be corrected before any other repair.
+  void advise_first(std::string what, std::string caveat) {
+    if (!out_.advice.what.empty()) return;
+    out_.advice = keep_copies_of(members_);
+    out_.advice.what = std::move(what);
+    out_.advice.rests_on = found_.back().finding.summary + ".";
+    out_.advice.caveat = std::move(caveat);
+  }
+
+  // from: etcd server/etcdmain/etcd.go (identifyDataDirOrDie)
+  void find_proxy_folder(std::size_t member) {
+    const DirectoryScan& one = members_[member];
+    if (!one.disk.exists("proxy")) return;
+    starts_[member] = {StartObstacle::ProxyFolder, "invalid datadir"};
+    say(Weight::Unusable, text("{} has both a member and a proxy folder", one.name),
+        "etcd once ran as a v2 proxy in this directory, and refuses a directory that has both.");
+    advise_first(
+        "Move each proxy folder out of its data directory, and open the directories again.",
+        "this host is meant to be a v2 proxy: then move the member folder out instead.");
+  }
+
+  void find_swapped() {
+    const Which swapped = swapped_directories(members_);
+    if (swapped.empty()) return;
+    std::string why;
+    for (const std::size_t member : swapped) {
+      const DirectoryScan& one = members_[member];
+      why += text("{} has the log of the member at {}. ", one.path,
+                  joined(member_info(members_, one.identity.node).peer_urls, ","));
+      suspect(member, "its directory is named after another member");
+    }
+    say(Weight::Unusable,
+        text("the directories of {} appear to be swapped", names_of(members_, swapped)),
+        why +
+            "etcd takes its identity from the log, so its peers would look for it at another "
+            "member's address.");
+    advise_first("Give each member its own directory back, and open the directories again.",
+                 "only these copies are misnamed: then rename them.");
+  }
+
+  // A member serves only if the configuration includes it.
+  void find_unlisted(std::size_t member) {
+    const DirectoryScan& one = members_[member];
+    const NodeId id = one.identity.node;
+    const auto lists_it = [&](const DirectoryScan& other) {
+      return is_among(other.store.members, id) ||
+             std::ranges::count(other.identity.members, id, &datadir::MemberInfo::id) > 0;
+    };
+    if (is_suspect(member) || std::ranges::any_of(members_, lists_it)) return;
+    if (std::ranges::count(one.former, id, &datadir::MemberInfo::id) > 0) return;
+    say(Weight::Unusable, text("{} is not in its own member list", one.name),
+        text("No member list here includes member {:x}, so it cannot elect a leader or serve "
+             "requests. The v2 command `etcdctl backup` writes such directories, and omits all v3 "
+             "keys unless it is given --with-v3.",
+             id.value()));
+    suspect(member, "it is not in its own member list");
+    advise_first(
+        "Restore a file from `etcdctl snapshot save` if you have one. Otherwise start a copy of "
+        "this directory with --force-new-cluster, and check its keys.",
+        "the member had only just joined a cluster: then open the other members' directories too.");
   }
 
   // The others hold the entries that produced its restored snapshot, and would send them to it again.
@@ -378,6 +443,14 @@ class Finder {
   Diagnosis out_;
 };
 
+// Without a voter's directory, "sound" could be taken to mean that these can serve by themselves.
+std::string learner_note(std::span<const DirectoryScan> members) {
+  const Which all = everyone(members);
+  if (voters_among(members, all, member_list(members, all)) > 0) return "";
+  return text(" {} cannot elect a leader or accept writes without the voting members.",
+              members.size() == 1 ? "It is a learner, and" : "They are learners, and");
+}
+
 std::string headline(std::span<const DirectoryScan> members, std::span<const ScanFinding> found) {
   constexpr std::size_t kMaxListed = 3;
   if (members.empty()) return "No data directory was found.";
@@ -388,6 +461,14 @@ std::string headline(std::span<const DirectoryScan> members, std::span<const Sca
   if (found.size() > kMaxListed) out += text("; and {} more", found.size() - kMaxListed);
   if (!out.empty()) return out + ".";
   const StoreScan& store = members.front().store;
+  const auto [lowest, highest] = std::ranges::minmax_element(
+      members, {}, [](const DirectoryScan& one) { return one.store.revision; });
+  if (lowest->store.revision != highest->store.revision) {
+    return text(
+        "{} are sound and have the same data up to revision {}. Not compared: the later revisions, "
+        "which {} has yet to apply from its log.",
+        names_of(members, everyone(members)), lowest->store.revision, lowest->name);
+  }
   const bool is_one = members.size() == 1;
   return text("{} {} sound{}: revision {}, entries applied up to {}.",
               names_of(members, everyone(members)), is_one ? "is" : "are",
@@ -399,6 +480,7 @@ std::string headline(std::span<const DirectoryScan> members, std::span<const Sca
 Diagnosis account_of(std::span<const DirectoryScan> members) {
   Diagnosis out = Finder(members).find();
   out.headline = headline(members, out.findings);
+  if (!members.empty()) out.headline += learner_note(members);
   return out;
 }
 

@@ -4,6 +4,7 @@
 
 #include "analysis/diagnose/log_entry_key_changes.h"
 #include "analysis/diagnose/repair_advice.h"
+#include "analysis/diagnose/start_check.h"
 #include "base/text.h"
 
 namespace orrery::diagnose {
@@ -97,6 +98,12 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
                      "it: a flipped bit, a file from an older or newer copy, or an etcd bug.",
                      members[agreement_groups.sides[witness->inconsistent_group].front()].name,
                      witness->summary);
+  }
+  if (began_with_restore(a.log) && began_with_restore(b.log)) {
+    return out +
+           "Both logs begin with `snapshot restore`, so the likely cause is a restore from "
+           "different snapshots. Raft compares only logs, so etcd does not repair this. Restore "
+           "every member from the same file.";
   }
   return out +
          "A store was changed by something other than the log, or has skipped entries: a flipped "

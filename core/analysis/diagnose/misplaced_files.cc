@@ -7,6 +7,9 @@
 
 #include "analysis/diagnose/member_list.h"
 #include "base/text.h"
+#include "datadir/paths.h"
+#include "proto/codec.h"
+#include "wal/log_reader.h"
 
 namespace orrery::diagnose {
 namespace {
@@ -30,6 +33,21 @@ bool is_named_after(std::string_view path, const std::string& name) {
     return i < path.size() && std::isalnum(static_cast<unsigned char>(path[i])) != 0;
   };
   return at != std::string_view::npos && !is_in_word(at - 1) && !is_in_word(at + name.size());
+}
+
+// A member publishes its --name at every start, so after a swap only the log's first entries have the original one.
+std::string original_name(std::span<const DirectoryScan> members, const DirectoryScan& one) {
+  wal::LogReader log(one.disk, datadir::kWalDir);
+  for (const auto* at = log.next_segment() ? log.next() : nullptr; at != nullptr; at = log.next()) {
+    if (at->record.type != walpb::RecordType::Entry) continue;
+    const auto entry = raftpb::decode<raftpb::Entry>(at->record.data);
+    if (!entry || entry->type != raftpb::EntryType::ConfChange) break;
+    const auto change = raftpb::decode<raftpb::ConfChange>(entry->data);
+    if (!change || change->node_id != one.identity.node) continue;
+    const auto info = datadir::parse_member(change->context);
+    if (info && !info->name.empty()) return info->name;
+  }
+  return member_info(members, one.identity.node).name;
 }
 
 class MisplacementFinder {
@@ -205,6 +223,26 @@ bool mixes_clusters(const DirectoryScan& one) {
 
 std::vector<Misplacement> set_aside_misplaced(std::span<DirectoryScan> members) {
   return MisplacementFinder(members).find();
+}
+
+Which swapped_directories(std::span<const DirectoryScan> members) {
+  std::vector<std::string> names;
+  names.reserve(members.size());
+  for (const DirectoryScan& one : members) names.push_back(original_name(members, one));
+  Which misnamed;
+  Which owners;
+  for (const std::size_t member : everyone(members)) {
+    Which named = everyone(members);
+    std::erase_if(named, [&](std::size_t other) {
+      return !is_named_after(members[member].path, names[other]);
+    });
+    if (named.size() != 1 || named.front() == member) continue;
+    misnamed.push_back(member);
+    owners.push_back(named.front());
+  }
+  // Copies may simply be numbered from 1 where the members are numbered from 0.
+  std::ranges::sort(owners);
+  return misnamed == owners ? misnamed : Which();
 }
 
 Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t member) {

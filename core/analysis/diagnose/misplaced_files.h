@@ -27,6 +27,9 @@ struct Misplacement {
 // member. The member ID stays 0 if several members could be it.
 std::vector<Misplacement> set_aside_misplaced(std::span<DirectoryScan> members);
 
+// Returns the directories that are named after each other's members, as when their volumes were swapped.
+Which swapped_directories(std::span<const DirectoryScan> members);
+
 // The advice for a directory whose Misplacement has no evidence.
 Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t member);
 

@@ -296,8 +296,7 @@ class Adviser {
         "is right: ask the owners of the keys that differ{}. Then start the chosen one, with "
         "--force-new-cluster if necessary, and add the others again, with empty directories.",
         names, is_complete ? "" : ", and open the other members' directories, too"));
-    out.rests_on =
-        "each group of members has data that the others lack, and no group is a majority.";
+    out.rests_on = "the groups of members have different data, and no group is a majority.";
     out.caveat = is_complete ? "one of the copies was only a test, and no client has used it."
                              : "another member's directory agrees with one of the copies.";
     return out;

@@ -151,6 +151,11 @@ Result<FoundMember> read_member(const MemberPlace& place,
   out.directory_scan = diagnose::directory_scan("", out.disk);
   out.directory_scan.path = place.shown;
   out.directory_scan.log_path = place.log;
+  // Only `member` is read, but etcd also looks at the names beside it.
+  if (!place.is_database && platform::file_exists(place.path + "/member") &&
+      platform::file_exists(place.path + "/proxy")) {
+    (void)out.directory_scan.disk.create("proxy");
+  }
   if (original.faults > 0) {
     out.directory_scan.store.faults = original.faults;
     out.directory_scan.store.fault = original.fault;

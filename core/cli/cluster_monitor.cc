@@ -208,6 +208,24 @@ void check_members_ahead(std::vector<Asking>& callers, std::int64_t due, Monitor
   round.alerts.insert(round.alerts.end(), among.alerts.begin(), among.alerts.end());
 }
 
+// A member answers the other requests from its own state, and may still name a leader that has lost its quorum. Like
+// `etcdctl endpoint health`, this sends a linearizable read, which learners do not serve.
+void check_service(std::vector<Asking>& callers, MonitorPoll& round) {
+  rpc::RangeRequest range;
+  range.key = Blob(std::string_view("health"));
+  for (std::size_t i = 0; i < callers.size(); ++i) {
+    const MemberSample& one = round.samples[i];
+    const bool is_learner =
+        one.members.contains(one.member) && one.members.at(one.member).is_learner;
+    if (!one.error.empty() || one.leader == 0 || is_learner) continue;
+    const auto read =
+        ask<rpc::RangeResponse>(callers[i], "/etcdserverpb.KV/Range", rpc::encode(range));
+    if (read) continue;
+    round.doubts.push_back(
+        text("{} cannot serve a linearizable read ({})", one.endpoint, read.error().detail));
+  }
+}
+
 MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& options,
                       const MonitorPoll& last) {
   MonitorPoll round;
@@ -233,6 +251,7 @@ MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& option
   if (!last.samples.empty()) check_members_ahead(callers, highest_revision(last), round);
   check_progress(round, last.samples.empty() ? round : last, options.tolerance);
   check_premises(round, last);
+  check_service(callers, round);
   count_compared(round);
   return round;
 }

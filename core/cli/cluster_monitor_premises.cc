@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 
 namespace orrery::cli {
@@ -53,12 +54,14 @@ void check_identities(const MemberSample& a, const MemberSample& b, const Monito
 }
 
 void check_health(const MemberSample& one, MonitorPoll& round) {
-  if (one.leader == 0) round.alerts.push_back(text("{} has no leader", one.endpoint));
+  if (one.leader == 0)
+    round.doubts.push_back(text("{} has no leader, so it cannot serve requests", one.endpoint));
   for (const std::string& error : one.errors) {
     if (error.find("CORRUPT") != std::string::npos) {
       round.doubts.push_back(text("{} reports a CORRUPT alarm", one.endpoint));
     } else if (error.find("alarm") != std::string::npos) {
-      round.alerts.push_back(text("{} reports {}", one.endpoint, error));
+      round.doubts.push_back(
+          text("{} rejects writes: it reports {}", one.endpoint, trimmed(error)));
     }
   }
   if (!one.members.empty() && !one.members.contains(one.member)) {

@@ -83,5 +83,20 @@ TEST(MonitorProgram, AVerdictNeedsDistinctMembersAndNamesThoseLeftOut) {
   expect(first, 0, "nothing to compare.\nNot checked, because no endpoint was given for them");
 }
 
+TEST(MonitorProgram, AClusterWithoutAQuorumDoesNotPass) {
+  const net::testing::Serving one("--listen-client-port 0");
+  // The simulated second voter never starts.
+  const auto added =
+      net::testing::shell("curl -sf " + one.endpoints() +
+                          R"(/v3/cluster/member/add -d '{"peerURLs":["http://127.0.0.1:22380"]}')");
+  if (added.status == 127) GTEST_SKIP() << "needs curl";
+  ASSERT_EQ(added.status, 0) << added.output;
+
+  const ProcessResult result = orrery("monitor --once --endpoints " + one.endpoints());
+
+  EXPECT_EQ(result.status, 3) << result.err;
+  EXPECT_NE(result.err.find("cannot serve"), std::string::npos) << result.err;
+}
+
 }  // namespace
 }  // namespace orrery

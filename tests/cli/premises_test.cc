@@ -128,6 +128,18 @@ TEST_F(CheckCoverage, SymptomsNamesTheOperatorsCauseOfAPanicBeforeAnyBug) {
               HasSubstr("accept_msg_for_other_id"));
 }
 
+TEST_F(CheckCoverage, SymptomsListsNoUnrelatedBugForAMessage) {
+  for (const auto& [message, answer] :
+       {std::pair("member 1f has already been bootstrapped", "empty data directory"),
+        {"mvcc: database space exceeded", "--quota-backend-bytes"},
+        {"panic: something new", "No known bug"}}) {
+    const std::string output = orrery(text("symptoms --release v3.6.14 '{}'", message)).out;
+    EXPECT_THAT(output, HasSubstr(answer));
+    EXPECT_THAT(output, ::testing::Not(HasSubstr("orrery play")));
+  }
+  expect_ending("symptoms --seen stops 'panic: something new'", 0, "orrery play");
+}
+
 TEST_F(CheckCoverage, ABugCanBeNamedByItsIssueItsFixOrItsMuseumId) {
   const char* const name = "mvcc_restore_ignores_lone_tombstone";
   for (const char* word :

@@ -1,6 +1,7 @@
 // Implements `orrery symptoms`, which asks up to six questions, lists the matching etcd bugs and plays each of them.
 #include "host/bug_catalog/symptoms.h"
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -217,6 +218,30 @@ Result<bool> take_flags(const SymptomsOptions& options, SymptomAnswers& answers)
   return has_any;
 }
 
+// A panic or an operator's mistake has its own message, and bugs that merely stop a member too would distract from it.
+// Prints what the log shows, and returns false if that is the whole answer.
+bool narrow_to_log(const SymptomAnswers& answers, std::vector<SuspectedBug>& suspects) {
+  using bug_catalog::Symptom;
+  const bug_catalog::LogClues& log = answers.log;
+  const bool has_cause = !log.operator_cause.empty();
+  if (has_cause) out(text("{}\n", log.operator_cause));
+  if (!has_cause && !log.symptoms.has(Symptom::Stops)) return true;
+  const bool has_other_symptom =
+      answers.seen || log.symptoms.has(Symptom::Alarm) || log.symptoms.has(Symptom::Differ);
+  if (std::ranges::none_of(suspects, &SuspectedBug::is_in_log)) {
+    out("No known bug that fits your answers prints this message.\n");
+    if (!has_cause && !has_other_symptom) {
+      out("`orrery open` checks the data directory, and `--seen stops` lists all bugs that stop a "
+          "member.\n");
+    }
+    return has_other_symptom;
+  }
+  if (!has_cause || has_other_symptom) return true;
+  std::erase_if(suspects, [](const SuspectedBug& one) { return !one.is_in_log; });
+  out("These bugs print the same message:\n");
+  return true;
+}
+
 }  // namespace
 
 int symptoms(const SymptomsOptions& options) {
@@ -245,14 +270,7 @@ int symptoms(const SymptomsOptions& options) {
     show_json(*suspects);
     return kHolds;
   }
-  if (!answers.log.operator_cause.empty()) {
-    // Bugs that merely stop a member too would distract from the cause.
-    std::erase_if(*suspects, [](const SuspectedBug& one) { return !one.is_in_log; });
-    out(text("{}\n{}\n", answers.log.operator_cause,
-             suspects->empty() ? "No known bug that fits your answers prints this message."
-                               : "These bugs print the same message:"));
-    if (suspects->empty()) return kHolds;
-  }
+  if (!narrow_to_log(answers, *suspects)) return kHolds;
   show(*suspects);
   if (asks && !suspects->empty()) play_some(*console, *suspects);
   return kHolds;

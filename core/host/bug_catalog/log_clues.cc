@@ -35,8 +35,10 @@ constexpr std::array kLoggedSymptoms{
 struct OperatorCause {
   std::string_view phrases;  // separated by |
   std::string_view text;
+  server::Symptom symptom = server::Symptom::Stops;
 };
 
+// The first match counts, so the messages with which etcd exits come first.
 constexpr std::array kOperatorCauses{
     OperatorCause{
         "Was the raft log corrupted, truncated, or lost?|tocommit(",
@@ -45,6 +47,62 @@ constexpr std::array kOperatorCauses{
         "and started again under its old ID. The leader still remembers the entries that it had "
         "acknowledged. Remove the member with `etcdctl member remove`, add it again, and start it "
         "with an empty data directory and --initial-cluster-state=existing."},
+    OperatorCause{
+        "has already been bootstrapped",
+        "The usual cause is no bug: the member started with an empty data directory, but the "
+        "cluster knows that it has run before. Check --data-dir. If the data is lost, remove the "
+        "member, add it again, and start it with --initial-cluster-state=existing."},
+    OperatorCause{"failed to recover v3 backend from snapshot|recovering backend from snapshot "
+                  "error|failed to find database snapshot file|of the backend is missing",
+                  "The usual cause is no bug: member/snap/db was deleted, or replaced by an older "
+                  "file or by a snapshot that was copied in place of `snapshot restore`. `orrery "
+                  "open` on the data directories gives the repair steps."},
+    OperatorCause{"both member and proxy directories exist",
+                  "The usual cause is no bug: etcd once ran as a v2 proxy in this data directory. "
+                  "Move the proxy folder out of it."},
+    OperatorCause{"permanently removed from the cluster",
+                  "The usual cause is no bug: the member was removed, and started again with its "
+                  "old data directory. Add it again, and start it with an empty directory and "
+                  "--initial-cluster-state=existing."},
+    OperatorCause{"member count is unequal|unmatched member while checking PeerURLs",
+                  "The usual cause is no bug: --initial-cluster differs from the cluster's member "
+                  "list. Run `etcdctl member add` first, and use the value that it prints.",
+                  server::Symptom::Members},
+    OperatorCause{"couldn't find local name|but missing from --initial-",
+                  "The usual cause is no bug: --name and --initial-advertise-peer-urls do not "
+                  "match an entry of --initial-cluster. Make them agree."},
+    OperatorCause{"walpb: crc mismatch|wal: crc mismatch|wal: file not found|is out of range [",
+                  "The usual cause is no bug: a WAL or .snap file was deleted, damaged, or copied "
+                  "while etcd ran. `orrery open` on the data directories gives the repair steps."},
+    OperatorCause{
+        "invalid database|freepages: failed to get all reachable pages|invalid freelist page",
+        "The usual cause is no bug: the db file was damaged by the disk or by an incomplete copy. "
+        "`orrery open` on the data directories gives the repair steps."},
+    OperatorCause{"cluster cannot be downgraded|invalid downgrade",
+                  "The usual cause is no bug: an older etcd started on the data of a newer "
+                  "cluster. Start the newer release again, and follow etcd's downgrade guide."},
+    OperatorCause{"bind: address already in use|bind: cannot assign requested address",
+                  "The usual cause is no bug: another process has the port, or the address is not "
+                  "this host's. Check --listen-client-urls and --listen-peer-urls."},
+    OperatorCause{"cannot access data directory",
+                  "The usual cause is no bug: etcd's user cannot write to the data directory, "
+                  "often after a restore as root. Check its owner and its mount."},
+    OperatorCause{"no space left on device",
+                  "The usual cause is no bug: the disk is full. Free space outside the data "
+                  "directory, and do not delete WAL files."},
+    OperatorCause{
+        "cluster ID mismatch",
+        "The usual cause is no bug: a member was bootstrapped or restored separately, or kept the "
+        "data directory of an earlier cluster. `orrery open` on the data directories shows which.",
+        server::Symptom::Stuck},
+    OperatorCause{"database space exceeded",
+                  "The usual cause is no bug: the store has reached --quota-backend-bytes. "
+                  "Compact, defragment each member, and run `etcdctl alarm disarm`.",
+                  server::Symptom::Stuck},
+    OperatorCause{"x509: certificate",
+                  "The usual cause is no bug: a certificate has expired, lacks the host's name, or "
+                  "is signed by another authority. Check it with `openssl x509 -text`.",
+                  server::Symptom::Stuck},
 };
 
 // A terminal or a mail program may have wrapped the lines.
@@ -92,7 +150,8 @@ LogClues clues_in(std::string_view log) {
   for (const OperatorCause& one : kOperatorCauses) {
     if (!has_any(normalized_log, one.phrases)) continue;
     out.operator_cause = one.text;
-    out.symptoms.add(server::Symptom::Stops);
+    out.symptoms.add(one.symptom);
+    break;
   }
   for (const server::BugRow& row : server::bug_table()) {
     if (!has_any(normalized_log, row.log_text)) continue;

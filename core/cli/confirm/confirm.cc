@@ -10,6 +10,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
+#include "compat/release.h"
 #include "course/file_session.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "host/confirm/etcd_binary.h"
@@ -103,6 +104,19 @@ Result<void> announce_builds(const ConfirmOptions& options, const ConfirmPlan& p
   return {};
 }
 
+// Without --exact, the etcd under test replaces any patch release of its minor version.
+void announce_replaced_releases(const ConfirmPlan& plan, const EtcdBinary& tested,
+                                const std::vector<MemberCommand>& commands) {
+  for (const real::Step& step : plan.steps) {
+    const auto* start = get_if<real::StartMember>(&step.what);
+    if (start == nullptr || commands.at(start->start).argv.front() != tested.path) continue;
+    const std::string named = server::release_of(plan.starts.at(start->start).release);
+    if (named == tested.version || step.text.find(named) == std::string::npos) continue;
+    err(text("orrery: line {} runs {}, the etcd under test; add --exact to run {}\n", step.line,
+             tested.version, named));
+  }
+}
+
 Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const ConfirmPlan& plan,
                                          const std::string& scratch) {
   std::vector<EtcdBinary> others;
@@ -124,6 +138,7 @@ Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const Co
     if (!etcd) return fail(etcd.error());
     const auto commands = member_commands(plan.starts, *etcd, others, scratch);
     if (!commands) return fail(commands.error());
+    announce_replaced_releases(plan, *etcd, *commands);
     all.push_back({.role = role, .version = etcd->version, .commands = *commands});
   }
   return all;
@@ -170,7 +185,10 @@ int conclude(const ConfirmOptions& options, const ConfirmPlan& plan,
   }
   const auto written = platform::write_file(options.go_test, go_test);
   if (!written) return stopped(written.error());
-  err(text("orrery: wrote {}; copy it to tests/e2e in etcd's repository\n", options.go_test));
+  err(
+      text("orrery: wrote {}; copy it to tests/e2e in etcd's repository, and run `make build` "
+           "before `go test`\n",
+           options.go_test));
   return status;
 }
 

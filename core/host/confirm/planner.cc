@@ -85,7 +85,7 @@ Result<void> Planner::map_command() {
   if (course::is_one_of(name, {"run", "settle", "until", "step"})) {
     return wait(name, plain->arguments);
   }
-  if (name == "stop") return stop(plain->arguments);
+  if (name == "stop") return stop();
   // A point such as apply.change is a phase of the model, not a gofail failpoint.
   if (name == "crash" && plain->arguments.text("POINT").find('.') == std::string::npos) {
     return crash(plain->arguments);

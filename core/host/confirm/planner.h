@@ -80,7 +80,7 @@ class Planner {
   // that lead to it: those since the last wait, back to the last request that the script waited for.
   std::size_t arming_position() const;
   bool has_uncommitted_writes(std::uint32_t no) const;
-  Result<void> stop(const script::Arguments& arguments);
+  Result<void> stop();
   Result<void> crash(const script::Arguments& arguments);
   void move_last_step_to(std::size_t at);
   // Maps the actions that the command performs in the model.

@@ -3,6 +3,7 @@
 
 #include "host/confirm/failpoints.h"
 #include "host/confirm/planner.h"
+#include "script/console/member_references.h"
 #include "script/language/expression/evaluate.h"
 #include "sim/world_lookups.h"
 
@@ -17,6 +18,12 @@ bool is_of_the_schedule(const sim::Action& action) {
          holds_alternative<sim::ClientWake>(action) || holds_alternative<sim::Wait>(action) ||
          holds_alternative<sim::SetClock>(action) || holds_alternative<sim::SetSelect>(action) ||
          holds_alternative<sim::RunLane>(action);
+}
+
+// Returns 0 if the command's MEMBER names none, in which case playing the command reports the error.
+std::uint32_t target_member(const script::Command& command, const sim::World& world) {
+  const auto named = script::resolved(get<script::PlainCommand>(command.body), world);
+  return named ? script::member_number(world, named->arguments.text("MEMBER")) : 0;
 }
 
 constexpr std::string_view kNoTornWrite =
@@ -48,15 +55,15 @@ bool Planner::has_uncommitted_writes(std::uint32_t no) const {
   return member.up() && member.running().backend.pending() > 0;
 }
 
-Result<void> Planner::stop(const script::Arguments& arguments) {
-  emit(real::InjectFault{.member = script::member_number(world(), arguments.text("MEMBER")),
+Result<void> Planner::stop() {
+  emit(real::InjectFault{.member = target_member(*command_, world()),
                          .kind = real::InjectFault::Kind::Stop});
   return play();
 }
 
 Result<void> Planner::crash(const script::Arguments& arguments) {
   if (arguments.has("torn")) approximate(kNoTornWrite);
-  const std::uint32_t member = script::member_number(world(), arguments.text("MEMBER"));
+  const std::uint32_t member = target_member(*command_, world());
   const std::string point = arguments.text("POINT");
   const bool loses_writes = member != 0 && has_uncommitted_writes(member) &&
                             !held_.contains({member, server::LaneKind::Commit});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <deque>
+#include <ranges>
 #include <set>
 
 #include "base/strings/split.h"
@@ -35,6 +36,12 @@ bool makes_writes_fail(const real::Step& step) {
   return fault != nullptr && fault->kind == real::InjectFault::Kind::FailWrites;
 }
 
+bool is_failed_response(const net::Lines& lines) {
+  return std::ranges::any_of(lines, [](const std::string& line) {
+    return line.starts_with("error ") || line == "no answer";
+  });
+}
+
 class RealRun {
  public:
   RealRun(const ConfirmPlan& plan, std::vector<MemberCommand> commands, std::string folder)
@@ -63,8 +70,11 @@ class RealRun {
     wait_for(kQuietTime);
     const auto compared = compare_observations();
     if (!compared) return without_verdict(compared.error().detail);
-    // A missing leader may be the bug, but it may also have kept the script from triggering the bug.
-    if (!result_.reason.empty() && !other_leader_.empty()) return without_verdict(other_leader_);
+    check_setup();
+    // A deviation may be the bug, but it may also have kept the script from triggering the bug.
+    if (!result_.reason.empty() && !deviation_.empty()) {
+      return without_verdict("real etcd did not reach the script's situation: " + deviation_);
+    }
     result_.verdict = result_.reason.empty() ? Verdict::Reproduced : Verdict::NotReproduced;
     return result_;
   }
@@ -89,6 +99,12 @@ class RealRun {
 
   void add_difference(std::string_view message) {
     result_.differences.push_back(at_this_step(message));
+  }
+
+  // A difference after which the run can reproduce the bug, but not rule it out.
+  void add_deviation(std::string_view message) {
+    add_difference(message);
+    if (deviation_.empty()) deviation_ = result_.differences.back();
   }
 
   bool wait_until(Nanos limit, const std::function<bool()>& condition) {
@@ -443,15 +459,22 @@ class RealRun {
       return false;
     });
     if (leads) return;
-    add_difference(
+    add_deviation(
         text("n{} is the leader in the simulator, but did not become the leader of the "
              "real etcd cluster",
              step.leader));
-    if (other_leader_.empty()) other_leader_ = result_.differences.back();
+  }
+
+  std::ptrdiff_t pending_calls() {
+    return std::ranges::count_if(calls_.observations(), [](const auto& call) {
+      return call.second == net::Lines{"no answer"};
+    });
   }
 
   Result<void> perform(const real::WaitUntil& step) {
     if (step.until.empty()) wait_for(std::max(step.time, kShortestWait));
+    const auto due = std::chrono::steady_clock::now();
+    const std::ptrdiff_t pending = step_->text.starts_with("run ") ? pending_calls() : 0;
     // A condition such as `leader == n2` holds only after the transfer.
     follow_leader(step);
     const auto holds = [&] { return script::holds(step.until, terms_).value_or(false); };
@@ -460,10 +483,17 @@ class RealRun {
                   "the `until` condition did not become true on the real etcd cluster in time");
     }
     if (!wait_until(kCatchUpLimit, [&] { return have_caught_up(step.caught_up); })) {
-      add_difference(
+      add_deviation(
           "the real etcd members did not catch up in time, although the simulated members did");
     }
     compare_statuses(step.statuses);
+    // A stalled member also stalls the requests above, so the next line may come after the stall that it should meet.
+    const auto overrun =
+        std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - due);
+    if (overrun.count() > 0 && pending_calls() < pending) {
+      add_deviation(text("the wait overran by {} s, and a background request ended in that time",
+                         overrun.count()));
+    }
     return {};
   }
 
@@ -488,6 +518,9 @@ class RealRun {
   void add_miss(const real::Expect& step, const std::string& what) {
     const std::string message = text("line {}, {}", step_->line, what);
     if (!step.is_last) result_.differences.push_back(message);
+    // If a bug decides whether an earlier `expect` holds, a fixed release is right to fail it.
+    const bool is_setup = !step.is_last && plan_.without_bugs.empty() && plan_.unmet.empty();
+    if (is_setup && deviation_.empty()) deviation_ = message;
     if (step.is_last && result_.reason.empty()) result_.reason = message;
   }
 
@@ -551,6 +584,34 @@ class RealRun {
     }
   }
 
+  // Whether the last `expect` asks how this request, its client's last, ended.
+  bool is_outcome_checked(const real::SendRequest& request) const {
+    const std::vector<std::string> terms{request.label, text("c{}.error", request.client),
+                                         text("c{}.calls", request.client),
+                                         text("c{}.answers", request.client)};
+    const std::string checked = joined(plan_.checked, "\n");
+    return std::ranges::any_of(
+        terms, [&](const std::string& term) { return checked.find(term) != std::string::npos; });
+  }
+
+  // Finds the first request that failed in only one of the two clusters, unless a bug's absence explains that.
+  void check_setup() {
+    std::set<std::uint32_t> clients;
+    for (const real::Step& step : plan_.steps | std::views::reverse) {
+      const auto* request = get_if<real::SendRequest>(&step.what);
+      if (request == nullptr) continue;
+      if (clients.insert(request->client).second && is_outcome_checked(*request)) continue;
+      const net::Lines& seen = seen_.at(request->label);
+      const auto ends_alike = [&](const Observations& model) {
+        const auto found = model.find(request->label);
+        return found != model.end() &&
+               is_failed_response(found->second) == is_failed_response(seen);
+      };
+      if (ends_alike(plan_.model) || ends_alike(plan_.without_bugs)) continue;
+      deviation_ = difference_text(request->label, seen);
+    }
+  }
+
   Result<void> compare_observations() {
     observe_the_end();
     for (const auto& [label, model] : plan_.model) {
@@ -583,7 +644,7 @@ class RealRun {
   RealCalls calls_;
   RealSessions sessions_;
   RealTerms terms_{members_, client_, watches_, calls_, sessions_, plan_.root};
-  std::string other_leader_;              // the first time that the model's leader did not lead
+  std::string deviation_;                 // why the run cannot rule the bug out
   std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
   std::map<std::int64_t, Renewal> leases_;
   std::deque<std::string> grants_;  // the labels of those in flight

@@ -87,9 +87,10 @@ class ConfirmCommand : public ::testing::Test {
   }
 
   // `orrery etcd` stands in for etcd.
-  net::testing::Output run_on_orrery(std::string_view script, const std::string& more = "") const {
+  net::testing::Output run_on_orrery(std::string_view script, const std::string& more = "",
+                                     const std::string& etcd_flags = "") const {
     const std::string etcd =
-        write("etcd", text("#!/bin/sh\nexec '{}' etcd \"$@\"\n", ORRERY_PROGRAM));
+        write("etcd", text("#!/bin/sh\nexec '{}' etcd \"$@\" {}\n", ORRERY_PROGRAM, etcd_flags));
     std::filesystem::permissions(etcd, std::filesystem::perms::owner_all);
     write("s.crank", script);
     return net::testing::shell(text("cd '{}' && '{}' confirm s.crank --etcd ./etcd --runs 1 {}",
@@ -128,6 +129,25 @@ TEST_F(ConfirmCommand, OverlappingGrantsAllTakeEffect) {
       "expect eventually within 30s: count(n1.leases) == 150\n");
 
   EXPECT_EQ(result.status, 0) << result.output;
+}
+
+TEST_F(ConfirmCommand, ARefusedRequestRulesABugOutOnlyIfItIsTheEvidence) {
+  const std::string script = text("cluster 1\nput a {}\nexpect ", std::string(600, 'x'));
+  const std::string limit = "--max-request-bytes=500";
+
+  const auto setup = run_on_orrery(script + "n1.rev == 2\n", "", limit);
+  const auto evidence = run_on_orrery(script + "c1.error == \"\"\n", "", limit);
+
+  EXPECT_EQ(setup.status, 3) << setup.output;
+  EXPECT_THAT(setup.output, ::testing::HasSubstr("the script's situation: line 2"));
+  EXPECT_EQ(evidence.status, 1) << evidence.output;
+}
+
+TEST_F(ConfirmCommand, SaysWhenTheTestedEtcdReplacesTheReleaseOfARestart) {
+  const auto result = run_on_orrery(
+      "cluster 1\nput a 1\nstop leader\nrestart n1 --as v3.6.2\nexpect n1.status == up\n");
+
+  EXPECT_THAT(result.output, ::testing::HasSubstr("add --exact to run 3.6.2"));
 }
 
 TEST_F(ConfirmCommand, AnUnconfirmedScriptIsNotExported) {

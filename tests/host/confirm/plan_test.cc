@@ -4,8 +4,10 @@
 
 #include <gmock/gmock.h>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "host/confirm/go_test.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::cli {
 namespace {
@@ -405,6 +407,100 @@ TEST(GoTest, ALineThatEtcdsFrameworkCannotPerformIsRefusedWithItsPosition) {
     ASSERT_FALSE(test) << line;
     EXPECT_THAT(test.error().detail, ::testing::StartsWith("s.crank:2: "));
   }
+}
+
+using Forms = std::vector<std::string>;
+
+Forms samples_for(std::string_view word) {
+  static const std::map<std::string_view, Forms> samples{
+      {"MEMBER", {"n2", "leader", "n1.lead", "{n1.vote}"}},
+      {"MEMBER...", {"n2", "leader"}},
+      {"PARTY", {"leader", "c1"}},
+      {"GROUPS", {"leader"}},
+      {"ID", {"n2", "leader"}},
+      {"LINK", {"leader->n2", "n1<->n2"}},
+      {"LEASE", {"L1"}},
+      {"WATCH", {"w1"}},
+      {"DURATION", {"10ms"}},
+      {"POINT", {"raftBeforeSave"}},
+      {"TYPE", {"MsgApp"}},
+      {"#K", {"#1"}},
+      {"LANE", {"apply"}},
+      {"TIMER", {"tick"}},
+      {"PATH", {"db"}},
+      {"TERM", {"sleep(1)"}},
+      {"TEXT", {"get a"}},
+      {"KEY", {"a"}},
+      {"NAME", {"a"}},
+      {"CONDITION", {"true"}},
+      {"EXPR", {"true"}},
+      {"ASSERTION", {"true"}},
+      {"TARGET_VERSION", {"3.5"}},
+      {"flags", {}}};
+  if (samples.contains(word)) return samples.at(word);
+  return {word.front() >= 'A' && word.front() <= 'Z' ? "1" : std::string(word)};
+}
+
+// Expands a usage line up to its closing bracket: every alternative, with and without each optional part.
+Forms forms_of(std::string_view& usage) {
+  Forms done;
+  Forms current{""};
+  while (!(usage = trimmed(usage)).empty()) {
+    const auto token = usage.substr(0, std::max<std::size_t>(1, usage.find_first_of(" ()[]|")));
+    usage.remove_prefix(token.size());
+    if (token == ")" || token == "]") break;
+    const Forms heads = std::exchange(current, {});
+    if (token == "|") {
+      done.insert(done.end(), heads.begin(), heads.end());
+      current = {""};
+      continue;
+    }
+    if (token == "[") current = heads;
+    for (const std::string& tail :
+         token == "(" || token == "[" ? forms_of(usage) : samples_for(token)) {
+      for (const std::string& head : heads) current.push_back(text("{} {}", head, trimmed(tail)));
+    }
+  }
+  done.insert(done.end(), current.begin(), current.end());
+  return done;
+}
+
+// Returns whether the line has a plan.
+bool expect_planned_or_refused(const std::string& line) {
+  SCOPED_TRACE(line);
+  const auto plan =
+      planned(text("cluster 3\nsettle election\nput a 1\nlease grant 60\nwatch a\n{}\n\n\n\nexpect "
+                   "n1.status == up\n",
+                   line));
+  if (!plan) {
+    EXPECT_THAT(plan.error().detail, HasSubstr("s.crank:6"));
+    return false;
+  }
+  const auto check_member = [](const auto& what) {
+    if constexpr (requires { what.member; }) {
+      EXPECT_TRUE(what.member >= 1 && what.member <= 4) << what.member;
+    }
+  };
+  for (const real::Step& step : plan->steps) visit(check_member, step.what);
+  return true;
+}
+
+TEST(Plan, EveryDocumentedFormIsPlannedForExistingMembersOrRefusedAtItsLine) {
+  int forms = 0;
+  int plans = 0;
+  for (const script::CommandRow& row : script::command_table()) {
+    std::string_view usage = row.usage;
+    Forms lines = forms_of(usage);
+    for (std::string& line : lines) line.insert(0, row.name);
+    lines.emplace_back(row.example);
+    forms += static_cast<int>(lines.size());
+    plans += static_cast<int>(std::ranges::count_if(lines, expect_planned_or_refused));
+  }
+  RecordProperty("forms", forms);
+  RecordProperty("plans", plans);
+  EXPECT_GT(plans, 300) << "the sample arguments no longer fit the commands";
+  EXPECT_TRUE(expect_planned_or_refused("crash leader"));
+  EXPECT_TRUE(expect_planned_or_refused("stop n1.lead"));
 }
 
 }  // namespace

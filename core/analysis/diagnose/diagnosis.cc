@@ -146,7 +146,8 @@ class Finder {
       return is_among(other.store.members, id) ||
              std::ranges::count(other.identity.members, id, &datadir::MemberInfo::id) > 0;
     };
-    if (is_suspect(member) || std::ranges::any_of(members_, lists_it)) return;
+    if (is_suspect(member) || one.log.segments.empty()) return;
+    if (std::ranges::any_of(members_, lists_it)) return;
     if (std::ranges::count(one.former, id, &datadir::MemberInfo::id) > 0) return;
     say(Weight::Unusable, text("{} is not in its own member list", one.name),
         text("No member list here includes member {:x}, so it cannot elect a leader or serve "

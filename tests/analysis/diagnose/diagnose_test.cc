@@ -87,7 +87,7 @@ TEST(Differences, AMemberThatAppliedLessIsBehind) {
 
 TEST(Differences, ACompactionHidesNeitherMissingRevisionsNorDivergence) {
   std::vector<DirectoryScan> members{member(1, {{8, "g"}}), member(2, kAll),
-                                     member(3, {{2, "a"}}, 4)};
+                                     member(3, {{2, "a"}}, 3)};
   members[0].store.compacted = 8;
 
   EXPECT_EQ(describe_findings(members), Arguments{"n3 is missing revisions 3 to 8"});
@@ -95,6 +95,11 @@ TEST(Differences, ACompactionHidesNeitherMissingRevisionsNorDivergence) {
   members.push_back(member(4, {{2, "x"}, {8, "h"}}));
   EXPECT_TRUE(describe_findings(members).front().starts_with("n4 has diverged from "))
       << describe_findings(members)[0];
+}
+
+TEST(Differences, AMemberThatLacksMoreRevisionsThanEntriesHasDiverged) {
+  EXPECT_EQ(describe_findings({member(1, kAll), member(2, {{2, "a"}}, 4)}),
+            Arguments{"n1 and n2 have diverged at revision 3"});
 }
 
 TEST(Differences, WithTwoMembersNeitherIsBlamed) {

@@ -57,6 +57,7 @@ class Console {
     at('offers').hidden = true;
     this.completion = null;
     await this.run.execute(line);
+    this.run.tell('typed');
     this.revealOutput();
   }
 

@@ -4,11 +4,12 @@
 
 class Guide {
   constructor(run, draft, host, help) {
-    Object.assign(this, { run, draft, host, lab: null, number: 0, name: '', way: [], runId: null });
+    Object.assign(this, { run, draft, host, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
     this.panel = host.add(new Panel({ name: 'lab', title: 'Lab', help }, at('guide')));
     run.addEventListener('view', () => this.showStrip());
     at('to-guide').onclick = () => host.reveal('lab');
     run.addEventListener('stand', () => this.follow());
+    run.addEventListener('typed', () => this.warnBeforeTask());
     at('continue').onclick = () => this.goOn();
     // The second click of a double click would land on whatever the first one brought up.
     at('guide').addEventListener('click', (event) => {
@@ -26,7 +27,18 @@ class Guide {
   }
 
   static kept(name) {
-    return Kept.get('labs', {})[name] ?? '';
+    return Guide.ownRecord(name, Kept.get('labs', {})[name] ?? '');
+  }
+
+  // All open labs share one record file in the core. This drops the other labs' entries, which may be outdated.
+  static ownRecord(name, text) {
+    try {
+      const entries = Object.entries(JSON.parse(text)).filter(([key]) => key.startsWith(`${name} `) || !/^\S+ \d+ /.test(key));
+      return `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
+    } catch {
+      // The core explains what is wrong with a damaged record.
+      return text;
+    }
   }
 
   // Where the student left this lab: its part, and what `open` needs to return to the same step.
@@ -34,9 +46,16 @@ class Guide {
     return Kept.get('places', {})[name];
   }
 
+  // The same for one part, which need not be the last that the student visited.
+  static placeIn(name, part) {
+    return Guide.place(name)?.part === part ? Guide.place(name) : Guide.place(`${name} ${part}`);
+  }
+
   // Opens the lab where it was left. With a `record` from a file, or the first time, it opens at the first part that is not done.
   async open({ name }, record, part = record ? undefined : Guide.place(name)?.part) {
-    const resume = !record && Guide.place(name)?.part === part ? Guide.place(name) : undefined;
+    const resume = record ? undefined : Guide.placeIn(name, part);
+    // An answer that follow() still waits for describes the previous lab.
+    this.turn += 1;
     Object.assign(this, { lab: null, way: [] });
     const lab = await this.run.lab({ do: 'open', lab: name, record: record || Guide.kept(name) || '{}', part, resume });
     if (!lab) return false;
@@ -95,7 +114,7 @@ class Guide {
   async follow() {
     if (!this.lab?.task && !this.lab?.question && this.runId === this.currentRun) return;
     this.runId = this.currentRun;
-    const turn = this.turn = (this.turn ?? 0) + 1;
+    const turn = ++this.turn;
     const answer = await this.run.wait(this.run.core.ask('lab', { do: '' }));
     // Of several quick acts the last one tells.
     if (!answer?.stand || turn !== this.turn) return;
@@ -107,10 +126,11 @@ class Guide {
   async keep() {
     const { name, number, lab } = this;
     const answer = await this.run.wait(this.run.core.ask('lab', { do: 'record' }));
-    Kept.set('places', { ...Kept.get('places', {}), [name]: lab.over ? undefined : lab.place });
-    const text = answer?.lab?.text;
-    // Who has only read has none yet.
-    if (!text || text.trim() === '{}') return null;
+    Kept.set('places', { ...Kept.get('places', {}), [name]: lab.over ? undefined : lab.place, [`${name} ${lab.part}`]: lab.place });
+    const text = Guide.ownRecord(name, answer?.lab?.text ?? '');
+    // The student has only read so far, or another lab has replaced the file since this one last changed.
+    const hasWork = (record) => record.includes(`"${name} `);
+    if (!hasWork(text)) return hasWork(Guide.kept(name)) ? Guide.kept(name) : null;
     Kept.set('labs', { ...Kept.get('labs', {}), [name]: text });
     Kept.set('last', { number, name });
     return text;
@@ -164,12 +184,24 @@ class Guide {
     if (page !== this.page) at('guide-body').scrollTop = 0;
     else if (lab.hints.length > this.hintsShown) [...at('guide-body').querySelectorAll('.hint')].at(-1)?.scrollIntoView({ block: 'nearest' });
     if (page !== this.page) [...at('guide-body').querySelectorAll('.choices [aria-pressed]')].at(-1)?.scrollIntoView({ block: 'nearest' });
+    if (page === this.earlyCommandPage) {
+      at('guide-body').prepend(make('p', { id: 'no-task', className: 'card', role: 'status' }, 'No task is open yet. Commands count only after you continue to a goal.'));
+      at('guide-body').scrollTop = 0;
+    }
     this.page = page;
     this.hintsShown = lab.hints.length;
     this.showContinue();
     this.showStrip();
     if (hadFocus) (at('guide-body').querySelector('.choices :is(button, input):enabled') ?? at('continue')).focus({ preventScroll: true });
     return null;
+  }
+
+  // The cluster takes commands during a part's introduction too, but the task starts afresh.
+  warnBeforeTask() {
+    const { lab } = this;
+    if (!lab || this.hasGoal || lab.given || lab.over || lab.part_over) return;
+    this.earlyCommandPage = this.page;
+    this.show();
   }
 
   // A question below the task is part of it.

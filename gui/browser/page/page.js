@@ -123,7 +123,7 @@ class Page {
 
   async load(file) {
     const text = await Files.read(file);
-    const name = text.match(/^\s*\{\s*"([a-z-]+) \d+ [a-z]+"/)?.[1];
+    const name = text.match(/^\s*\{\s*(?:"(?:format|student)":.*,\s*)*"([a-z-]+) \d+ [a-z]+"/)?.[1];
     const { labs } = await this.run.core.ask('labs');
     const lab = labs.find((one) => one.name === name);
     if (lab) return this.beginLab(lab, text);

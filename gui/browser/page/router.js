@@ -95,7 +95,7 @@ class Router {
     const { page } = this;
     /** @type {{labs: {name: string, number: number}[]}} */
     const { labs } = await page.run.core.ask('labs');
-    const lab = labs.find((one) => one.name === name);
+    const lab = labs.find((one) => one.name === name || one.number === Number(name));
     if (!lab) throw new Error(`There is no lab named ${name}. Choose All labs to see them.`);
     // In the student's own history, the place that the guide has kept is newer than the address.
     await page.enter(() => page.guide.open(lab, undefined, part && !history.state ? part - 1 : undefined), view ?? 'overview');

@@ -1,6 +1,8 @@
 // Tests that a task's goal is described in sentences.
 #include "course/scoring/goal_text.h"
 
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "course/lab_catalog.h"
@@ -45,6 +47,8 @@ TEST(GoalText, EveryGoalOfTheLabsFirstEditionsHasASentence) {
     const auto course = LabProgress::open(first);
     ASSERT_TRUE(course) << lab.name;
     for (const Part& part : course->parts()) {
+      // A named goal shows its name instead of a generated sentence.
+      if (std::ranges::none_of(part.goal_names, &std::string::empty)) continue;
       for (const script::Expression& goal : part.goals) {
         for (const script::Expression& one : conditions_in(goal)) {
           const std::string description = describe_goal(one);

@@ -204,6 +204,8 @@ TEST(LatencyTerms, ASlowDiskDelaysOnlyTheRequestsThatWaitForIt) {
   console.run("expect n1.fsync_latency == 300ms and n2.fsync_latency < 10ms");
   console.run("put a 1 --via=n3\nexpect c1.latency > 0s and c1.latency < 10ms\nrun 2s");
   console.run("put a 2 --via=n1\nexpect c1.latency >= 300ms");
+  console.run("member list --via=n3\nexpect c1.latency < 10ms");
+  console.run(R"(expect c1.latency("a") >= 300ms and c1.latency("b") == 0s)");
 }
 
 TEST(ServerLogs, ACachedServerLogEqualsAFreshOneAfterJumpsAndBranchSwitches) {

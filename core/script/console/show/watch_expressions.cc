@@ -136,6 +136,10 @@ const client::Call* last_put_of(const CallHistory& calls, std::string_view key) 
   return out;
 }
 
+Value latency_of_call(const client::Call* call) {
+  return call == nullptr ? counted(0) : Value(call->returned->value() - call->invoked.value());
+}
+
 std::string client_key_term(const CallHistory& calls, std::string_view name, std::string_view key) {
   if (name == "told") return latest_value_received(calls, key, Nanos(0));
   const client::Call* put = last_put_of(calls, key);
@@ -175,15 +179,15 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
 Value response_term(const CallHistory& calls, std::string_view name,
                     const std::vector<Value>& arguments) {
   if (arguments.size() > 1) {
-    return Value(client_key_term(calls, name, get<std::string>(arguments.back().held)));
+    const auto& key = get<std::string>(arguments.back().held);
+    if (name == "latency") return latency_of_call(last_put_of(calls, key));
+    return Value(client_key_term(calls, name, key));
   }
   const client::Call* last = nullptr;
   for (const auto& [call, state] : calls) {
     if (state.returned && (last == nullptr || *state.returned >= *last->returned)) last = &state;
   }
-  if (name == "latency") {
-    return last == nullptr ? counted(0) : Value(last->returned->value() - last->invoked.value());
-  }
+  if (name == "latency") return latency_of_call(last);
   if (last == nullptr || !last->answer->error) return Value("");
   return Value(last->answer->error->detail);
 }

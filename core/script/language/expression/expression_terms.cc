@@ -215,8 +215,9 @@ constexpr std::array kTerms{
             "c1.answers == 2"},
     TermRow{"error", kOfClient, 1, kText,
             "the error in a client's last response, or \"\" if there was none", "c1.error == \"\""},
-    TermRow{"latency", kOfClient, 1, kDuration,
-            "how long a client waited for its last response, or 0s before the first",
+    TermRow{"latency", kOfClientKey, 1, kDuration,
+            "how long a client waited for its last response or, given a key, for its last "
+            "acknowledged put of that key; 0s if there was none",
             "c1.latency < 50ms"},
     TermRow{"wrote", kOfClientKey, 2, kText,
             "the value of a client's last acknowledged put of a key, or \"\" if there was none",

@@ -59,7 +59,7 @@ async function measureWhy(name, path, files = {}) {
     while (state.checking) state = await whyCore.ask('check');
     return whyCore.ask('stand');
   })()`);
-  const first = await timed('whyCore.ask("why_action", { action: "open" }).then(() => whyCore.ask("why_action", { action: "why violation" }))' +
+  const first = await timed('whyCore.ask("why_action", { action: "open" }).then((state) => state.of_violation || whyCore.ask("why_action", { action: "why violation" }))' +
     '.then(() => whyCore.ask("picture", { view: "why", width: 420, height: 640 }))');
   const tests = await timed('(async () => { while ((await whyCore.ask("why_action", { action: "advance" })).working); })()');
   const { items } = await page.ask('whyCore.ask("picture", { view: "why", width: 420, height: 2000 })');

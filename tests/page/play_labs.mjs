@@ -27,8 +27,12 @@ async function act(place, expression) {
   await checkMarkdown(place, 'guide');
   if (!await page.ask('at("invariants").matches(".violated") || !at("promise").hidden')) return false;
   const { text } = await page.ask('app.run.core.ask("run")');
-  const isFaulty = /^set quirk |^ {2}rule \w+ off/m.test(text);
-  if (!isFaulty) problems.add(`${place}: ${await page.ask('app.run.core.ask("claims").then(({ claims }) => claims.find((one) => one.state === "broken")?.sentence)')}`);
+  const isFaulty = /^set (quirk|without) |^ {2}rule \w+ off/m.test(text);
+  const { claims } = await page.ask('app.run.core.ask("claims")');
+  // A lab's own `always` is a condition of its task, which a student can violate on a correct cluster.
+  const violated = claims.filter(({ state }) => ['broken', 'mended'].includes(state));
+  const isOfTask = violated.length > 0 && violated.every(({ name }) => name.startsWith('always '));
+  if (!isFaulty && !isOfTask) problems.add(`${place} shows a violation: ${violated.map(({ name }) => name)}`);
   return isFaulty;
 }
 

@@ -19,7 +19,7 @@ class_packages=(python3-aiohttp)
 window_packages=(tigervnc-standalone-server novnc)
 # For `labs/page`: the core in a browser.
 page_packages=(
-  cmake ninja-build ccache python3 python3-pip libfmt-dev libexpected-dev nlohmann-json3-dev libjs-codemirror libdeflate-tools
+  cmake ninja-build ccache python3 python3-pip libfmt-dev libexpected-dev nlohmann-json3-dev libjs-codemirror libdeflate-tools esbuild
   binaryen clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32
 )
 test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)

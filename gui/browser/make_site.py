@@ -52,9 +52,14 @@ def python_files(pyodide: Path) -> dict[str, bytes]:
     return {f"pyodide/{path.name.replace('.mjs', '.js')}": path.read_bytes() for path in found}
 
 
+def minified(script: bytes) -> bytes:
+    """Top-level names stay, so the scripts still find each other."""
+    return subprocess.run(["esbuild", "--minify", "--target=es2022"], input=script, stdout=subprocess.PIPE, check=True).stdout
+
+
 def editor_library(*modes: str) -> bytes:
     names = ["lib/codemirror", "addon/mode/simple", *(f"mode/{mode}/{mode}" for mode in modes)]
-    return b"\n".join((CODEMIRROR / f"{name}.js").read_bytes() for name in names)
+    return minified(b"\n".join((CODEMIRROR / f"{name}.js").read_bytes() for name in names))
 
 
 def packed(data: bytes) -> bytes:
@@ -89,7 +94,7 @@ def one_file(files: dict[str, bytes]) -> str:
         return f"<style>\n{files[found[1]].decode()}</style>"
 
     def script(found: re.Match[str]) -> str:
-        return f"<script>\n{files[found[1]].decode()}</script>"
+        return f"<script>\n{minified(files[found[1]]).decode()}</script>"
 
     page = re.sub(r'<link rel="stylesheet" href="([^"]+)">', style, page)
     page = re.sub(r'<script src="([^"]+)"></script>', script, page)

@@ -37,7 +37,8 @@ bool violates_always_since(script::Interpreter& run, std::size_t from) {
                 .value_or(true);
   };
   while (std::ranges::none_of(run.invariants(), fails)) {
-    if (at == end || !world.perform(run.timeline().action_before(++at))) return false;
+    if (at == end) return false;
+    if (!world.perform(run.timeline().action_before(++at))) return false;
   }
   return true;
 }

@@ -104,6 +104,14 @@ QWidget* part_named(WindowShell& shell, const QString& name) {
   return shell.console();
 }
 
+void finish_background_work(Session& session) {
+  // The timeline's summary of a long run is built in deferred slices.
+  const auto summarized = [&session] { return session.branch_summary().ranks().size(); };
+  for (std::size_t last = 0; std::exchange(last, summarized()) < summarized();)
+    QCoreApplication::processEvents();
+  session.advance_checks(SIZE_MAX);
+}
+
 // Opens and shows what the order asks for, then lets `take` capture it.
 Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&)>& take) {
   Session session;
@@ -117,11 +125,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   if (order.at) session.scrub(*order.at);
   if (order.view == WindowView::Debugger) highlight_last_command(session);
   select(session, order.select);
-  // The timeline's summary of a long run is built in deferred slices.
-  const auto summarized = [&session] { return session.branch_summary().ranks().size(); };
-  for (std::size_t last = 0; std::exchange(last, summarized()) < summarized();)
-    QCoreApplication::processEvents();
-  session.advance_checks(SIZE_MAX);
+  finish_background_work(session);
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);
   MainWindow window(&session, theme);

@@ -87,7 +87,7 @@ struct PolledQuestion {
   WordingTally incorrect_answers = {};
 
   // Choices correspond by their position. A typed value stays as it is.
-  const std::string& in_common_wording(const Prediction& one, const std::string& answer) const {
+  std::string in_common_wording(const Prediction& one, const std::string& answer) const {
     const auto choice =
         static_cast<std::size_t>(std::ranges::find(one.choices, answer) - one.choices.begin());
     return choice < wording->choices.size() ? wording->choices[choice] : answer;
@@ -99,7 +99,7 @@ struct PolledQuestion {
     if (one.is_right) return;
     std::string mistake = in_common_wording(one, one.answer);
     // What is wrong in this student's variant may be the right answer that the table shows.
-    const std::string& expected = in_common_wording(one, one.right);
+    const std::string expected = in_common_wording(one, one.right);
     if (expected != wording->right)
       mistake += text(" (in a variant whose answer is: {})", expected);
     incorrect_answers.add(mistake, mistake);

@@ -173,9 +173,10 @@ WhyQuestion with_handlers(sim::Timeline& timeline, const FoundViolation& failure
                          : "Orrery found no earlier mistake. These handlers led up to the failure.";
   const bool is_about_log =
       mistake != nullptr && (mistake->label == "log" || mistake->label == "commit");
-  if (is_about_log && external_node::is_go_raft(timeline.config().program))
+  if (is_about_log && external_node::is_go_raft(timeline.config().program)) {
     question.found.sentence +=
         " Orrery guessed which of your fields are the log and the commit index.";
+  }
   links.push_back(std::move(ending));
   question.found.links = std::move(links);
   return question;

@@ -438,7 +438,7 @@ void DockArea::mouseMoveEvent(QMouseEvent* event) {
   Area moved = shown_root();
   move_seam(moved, *dragged_, dragged_->is_upright ? way.x() : way.y(), content_bounds(), gap(),
             least());
-  // The parts with content divide their total share anew, and the empty ones keep theirs.
+  // The parts with content divide their total share again, and the empty ones keep theirs.
   Area& area = divided_area(plan_.root, *dragged_);
   const std::vector<Area>& sized = divided_area(moved, *dragged_).parts;
   std::vector<std::size_t> resized;

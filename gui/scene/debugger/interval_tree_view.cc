@@ -42,9 +42,10 @@ class TreePainter {
   Picture draw() {
     const double footer = canvas_.height() - px(kTreeFooter);
     if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down(footer);
-    if (members_with_watchers(scene_.now).empty() && members_with_watchers(scene_.before).empty())
+    if (members_with_watchers(scene_.now).empty() && members_with_watchers(scene_.before).empty()) {
       return draw_empty_view(scene_, "No watcher watches a range.",
                              "This tree holds prefix and range watches.");
+    }
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
     const double high = canvas_.height();

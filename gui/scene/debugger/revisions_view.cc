@@ -150,9 +150,10 @@ class RevisionPainter {
     double values = px(all.job() != nullptr ? kRevisionColumn : 34);
     for (const KeyLine& row : all.rows()) {
       keys = std::max(keys, canvas_.text_width(key_text(row.key), Face::MonoStrong) + px(22));
-      for (const auto& [revision, record] : row.records)
+      for (const auto& [revision, record] : row.records) {
         values = std::max(values,
                           canvas_.text_width(value_text(record.value), Face::SmallStrong) + px(8));
+      }
     }
     return {keys, std::min(values, px(kRevisionColumn))};
   }
@@ -331,9 +332,10 @@ class RevisionPainter {
     const std::string word = look.word;
     if (!word.empty()) {
       const std::string brief = word == "pending" ? "pend." : word;
-      if (record.tombstone)
+      if (record.tombstone) {
         return canvas_.fitting({"del " + word, "del " + brief, "del"}, available_width,
                                Face::SmallStrong);
+      }
       return canvas_.fitting({plain + " " + word, word, brief, word.substr(0, 1)}, available_width,
                              Face::SmallStrong);
     }

@@ -136,10 +136,14 @@ class PagesPainter {
                       .is_heading = true,
                       .touched = old != nullptr && old->backend.pending() < pending,
                       .fold = pending > kFoldedRows ? "batch" : ""});
+    collect_batch_rows(*memory);
+  }
+
+  void collect_batch_rows(const server::VolatileState& memory) {
     const std::size_t max_rows = scene_.view.opened.contains("batch") ? 200 : kFoldedRows;
     for (const backend::Bucket bucket : backend::kBuckets) {
       const std::string name(backend::bucket_name(bucket));
-      const auto& rows = memory->backend.batch()[static_cast<std::size_t>(bucket)];
+      const auto& rows = memory.backend.batch()[static_cast<std::size_t>(bucket)];
       std::size_t left = rows.size();
       for (const auto& [key, value] : rows) {
         if (left-- > max_rows) continue;

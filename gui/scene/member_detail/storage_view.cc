@@ -212,16 +212,18 @@ class StoragePainter {
            (before_->raft.log().committed() < index) != (memory_->raft.log().committed() < index);
   }
 
+  std::string log_summary(const LogEnd& log, bool names_last_entry) const {
+    if (sim::is_wiped(scene_.now.member(scene_.member))) return "wiped";
+    if (!log.is_known) return "unreadable";
+    if (log.last == 0) return "empty";
+    if (log.cells.empty()) return text("snapshot at entry {}", with_commas(log.last));
+    return names_last_entry ? text("up to entry {}", with_commas(log.last)) : "";
+  }
+
   void draw_entries(const Rect& area, bool in_file) {
     const LogEnd& log = in_file ? held_.log_file : held_.log;
     const std::size_t shown = std::min(rows_in(area), log.cells.size());
-    const std::string count =
-        sim::is_wiped(scene_.now.member(scene_.member)) ? "wiped"
-        : !log.is_known                                 ? "unreadable"
-        : log.last == 0                                 ? "empty"
-        : log.cells.empty()     ? text("snapshot at entry {}", with_commas(log.last))
-        : shown == 0 || in_file ? text("up to entry {}", with_commas(log.last))
-                                : "";
+    const std::string count = log_summary(log, shown == 0 || in_file);
     Rect row = draw_heading(area, in_file ? "WAL" : "Raft log", count);
     if (count.empty() && log_.first() + shown <= log.last) {
       Rect heading(area.left() + px(56), area.top(), area.width() - px(56), px(kStorageLine));

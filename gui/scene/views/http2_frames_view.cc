@@ -37,10 +37,11 @@ ListCell window_gauge(Canvas& canvas, double share) {
   return {.paint = [&canvas, share](const Rect& cell) {
     const Rect gauge = cell.adjusted(0, canvas.px(4), 0, -canvas.px(4));
     canvas.picture().round(gauge, Color::Line);
-    if (share > 0)
+    if (share > 0) {
       canvas.picture().round(
           Rect(gauge.top_left(), Size(gauge.width() * std::min(share, 1.0), gauge.height())),
           Color::Accent);
+    }
   }};
 }
 

@@ -157,9 +157,10 @@ class MetricsPainter {
     // The columns that do not fit continue below. The main ones take room from the charts.
     while (at < count &&
            top + height + px(6 + kLeastChart * (at < kMainColumns ? 1 : 3)) <= bottom) {
-      for (std::size_t i = first; i < end; ++i)
+      for (std::size_t i = first; i < end; ++i) {
         canvas_.write(Rect(px(28), top + row_top(i - first), px(22), px(kMetricsRow)),
                       text("n{}", i + 1), Color::Text, Face::DenseStrong);
+      }
       at = draw_columns(at, {px(50), top + px(3)}, first, end);
       top += height;
     }

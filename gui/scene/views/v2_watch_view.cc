@@ -96,9 +96,10 @@ Picture draw_old_watch(const Scene& scene) {
       memory != nullptr && memory->v2_watches.open() ? &memory->v2_watches.history() : nullptr;
   const bool has_polls = std::ranges::any_of(
       scene.now.clients(), [](const auto& client) { return !client.second->polls().empty(); });
-  if (ring == nullptr && !has_polls)
+  if (ring == nullptr && !has_polls) {
     return draw_empty_view(scene, "No event history yet.",
                            "It starts with the first v2 poll. Try: poll hello");
+  }
   RowList list(scene);
   Canvas& canvas = list.canvas();
   if (ring == nullptr) {

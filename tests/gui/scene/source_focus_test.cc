@@ -70,6 +70,11 @@ std::string expected_for_lane(const server::Member& member, const server::LaneId
   }
   std::string phase = server::position_of(member, lane);
   if (phase.find(": ") != std::string::npos) return "run_frame";
+  if (lane.kind == LaneKind::Apply && phase == "begin") {
+    const server::ApplyLane& apply = member.running().apply;
+    const raftpb::Entry& entry = apply.jobs.front()->entries[apply.next_entry];
+    if (entry.type != raftpb::EntryType::Normal) return "apply_conf_change";
+  }
   // The phases that hand their work to the store, or whose function has another name.
   const std::map<std::string, std::string> others{
       {"change",

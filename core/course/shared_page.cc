@@ -191,24 +191,31 @@ std::string invariants_of(const script::Report& report, const Violations& all) {
   return out + "</ul>\n";
 }
 
+// Why? puts commands in backticks, which its panel shows as quotes.
+std::string sentence_html(std::string sentence) {
+  std::ranges::replace(sentence, '`', '"');
+  return html_text(sentence);
+}
+
 // Why? about the run's violation; empty if there is none.
 std::string why_section(const sim::Timeline& timeline) {
   const auto explained = explain::explain_run(timeline);
   if (!explained) return {};
   const explain::WhyAnswer& answer = *explained;
-  std::string out = text("<h2>{}</h2>\n<p>{}</p>\n<ol>\n", html_text(answer.question.text),
-                         html_text(answer.sentence));
+  std::string out = text("<h2>{}</h2>\n<p>{}</p>\n<ol>\n", sentence_html(answer.question.text),
+                         sentence_html(answer.sentence));
   for (const explain::WhyLink& link : answer.links) {
     out += text("<li><b>{}</b>, step {}: {}", explain::to_text(link.role), link.step,
-                html_text(link.sentence));
+                sentence_html(link.sentence));
     if (link.role == explain::LinkRole::FaultyLine) {
       out +=
           text(" <code>{}:{} {}</code>", html_text(link.file), link.line, html_text(link.values));
     }
-    out += link.is_tested() ? text(" <i>Tested. {}</i></li>\n", html_text(link.test)) : "</li>\n";
+    out +=
+        link.is_tested() ? text(" <i>Tested. {}</i></li>\n", sentence_html(link.test)) : "</li>\n";
   }
   out += "</ol>\n";
-  for (const std::string& note : answer.notes) out += text("<p>{}</p>\n", html_text(note));
+  for (const std::string& note : answer.notes) out += text("<p>{}</p>\n", sentence_html(note));
   return out;
 }
 

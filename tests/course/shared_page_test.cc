@@ -42,6 +42,8 @@ TEST(SharedPage, NamesTheViolatedInvariantAndItsFaultyLine) {
                      "until leader != none within 5s", "put k 1", "del k", "compact 3", "settle"}));
   EXPECT_NE(page.find("<b>WatchResumable</b>"), std::string::npos);
   EXPECT_NE(page.find("<b>Faulty line</b>"), std::string::npos);
+  const std::size_t links = page.rfind("<ol>", page.find("<b>Faulty line</b>"));
+  EXPECT_GT(page.find('`', links), page.find("</ol>", links));
   EXPECT_NE(page.find("key_index.cc"), std::string::npos);
 }
 

@@ -142,7 +142,8 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   if (order.panel.isEmpty()) {
     window.report_findings();
     show(window, order);
-    if (order.why) answer_why(session, *order.why);
+    // A student's failure opens Why? by itself.
+    if (order.why || session.explainer().has_work()) answer_why(session, order.why.value_or(0));
     take(window);
     return {};
   }

@@ -112,6 +112,10 @@ constexpr auto kPhaseMeanings = std::to_array<PhaseMeaning>({
     {"handler", "snapshot-commit", "commits the backend"},
     {"handler", "snapshot-send", "sends a chunk"},
     {"handler", "answer", "responds"},
+    {"stream-recv", "request", "reads a request"},
+    {"stream-send", "event", "takes events"},
+    {"stream-send", "control", "takes a reply"},
+    {"stream-send", "response", "sends a response"},
 });
 
 template <class Link>

@@ -154,8 +154,10 @@ async function checkUncheckedInvariants() {
   await page.ask(`window.summaries = []; new MutationObserver(() => summaries.push(at('invariants').textContent)).observe(at('invariants'), { childList: true })`);
   await page.type('quietly repeat 500 put k %');
   await page.click('#invariants');
-  await page.until('!/not checked/.test(at("invariants").textContent + at("panel-checks").textContent)');
-  assert.match((await page.ask('summaries')).join(), /not checked yet.*hold$/);
+  await page.until('!/not checked/.test(at("panel-checks").textContent)');
+  // The others are checked only in an idle cluster.
+  await page.type('settle');
+  assert.match((await page.ask('summaries')).join(), /11 not checked yet.* 4 not checked yet.*all 19 hold$/);
   await screenshot('invariants');
 }
 

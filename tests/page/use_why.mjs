@@ -64,7 +64,7 @@ async function askAboutAWatcher() {
 /** @type {(issue: number, file: string) => Promise<void>} */
 async function findTheFaultyLine(issue, file) {
   await page.go(`${address}#bug=${issue}`);
-  await page.until('document.querySelector("#headline").className === "lost"');
+  await page.until('document.querySelector("#headline").matches(".lost")');
   await page.settle();
   await screenshot(`${issue}-harm`);
   await askWhy();
@@ -72,6 +72,7 @@ async function findTheFaultyLine(issue, file) {
   assert.match(await page.text('#source-link'), new RegExp(file));
   assert.match(await namesIn('source'), new RegExp(`${file}:\\d+ is the bug`));
   assert.match(await namesIn('compare'), /With the fix/);
+  assert(await page.ask('at("told").scrollHeight < 1.2 * at("told").clientHeight'), 'the headline is whole');
   await screenshot(`${issue}`);
   await page.press('Escape');
 }

@@ -34,6 +34,7 @@ class Headline {
   complain(words) {
     at('refused').textContent = words;
     at('refused').title = words;
+    if (words) at('headline').classList.remove('long');
   }
 
   async show() {
@@ -53,6 +54,7 @@ class Headline {
     Object.assign(at('source-link'), { textContent: link.text, title: link.tooltip, hidden: !link.text });
     Object.assign(at('moment'), { textContent: told.moment, hidden: !told.moment, onclick: () => run.execute(`jump ${told.step}`) });
     this.sourceStep = link.step;
+    at('headline').classList.toggle('long', !at('refused').textContent && at('told').scrollHeight > 1.5 * at('told').clientHeight);
     this.showInvariants(summary, violated);
     this.showViolation(this.page.guide.keepsSecret || run.stand.why.of_violation ? [] : claims);
     if (run.stand.checking && !this.isChecking) this.catchUp();

@@ -26,7 +26,7 @@ jobs:
       - run: >-
           apt-get update && apt-get install -y --no-install-recommends
           ca-certificates git debootstrap xvfb xdotool netpbm nodejs chromium
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Check that the tag is the project's version
@@ -41,13 +41,13 @@ jobs:
           cp /tmp/orrery-fresh/results/orrery_*.deb \
             "release/orrery_${GITHUB_REF_NAME#v}_debian${DEBIAN}_$(dpkg --print-architecture).deb"
           if [ "$DEBIAN" = 12 ]; then cp build/site/orrery.html release; fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release-${{ matrix.debian }}
           path: release
           if-no-files-found: error
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: screenshots-${{ matrix.debian }}
           path: /tmp/orrery-fresh/results/**/*.png
@@ -60,15 +60,15 @@ jobs:
       options: --privileged
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates debootstrap git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: tests/bundle release
       - run: tests/release/check-bundle release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release-bundle
           path: |
@@ -86,7 +86,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: release-*
           merge-multiple: true

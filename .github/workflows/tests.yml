@@ -23,13 +23,13 @@ jobs:
       options: --init
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The linter checks the files that changed since the commit in tests/tidy/baseline.
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/ccache
           key: tests-${{ github.sha }}
@@ -44,10 +44,10 @@ jobs:
     container: debian:13
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: ~/.cache/ccache
           key: page-${{ github.sha }}

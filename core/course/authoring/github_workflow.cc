@@ -36,7 +36,7 @@ jobs:
       REF: '<REF>'
       CCACHE_DIR: ${{ github.workspace }}/ccache
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           path: submission
           persist-credentials: false
@@ -54,7 +54,7 @@ jobs:
           fi
       # A branch, or a repository without a release, has no bundle and is built from source.
       - if: steps.bundle.outputs.missing
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           repository: ${{ env.REPOSITORY }}
           ref: ${{ env.REF }}
@@ -62,7 +62,7 @@ jobs:
           persist-credentials: false
       - if: steps.bundle.outputs.missing
         id: cache
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v6
         with:
           path: ccache
           key: orrery-${{ hashFiles('orrery/core/**') }}
@@ -74,7 +74,7 @@ jobs:
           echo "$PWD/orrery/build/bin" >> "$GITHUB_PATH"
       # Saved before grading, because a job that fails does not save its caches.
       - if: steps.bundle.outputs.missing && steps.cache.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v6
         with:
           path: ccache
           key: ${{ steps.cache.outputs.cache-primary-key }}
@@ -85,7 +85,7 @@ jobs:
       - if: ${{ !cancelled() && hashFiles('grade.txt') != '' }}
         run: sed 's/^/    /' grade.txt >> "$GITHUB_STEP_SUMMARY"
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: grade
           path: grade.xml

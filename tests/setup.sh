@@ -33,7 +33,7 @@ slurm_packages=(munge slurmctld slurmd slurm-client)
 # For the replay under Wine.
 windows_packages=(g++-mingw-w64-x86-64-posix wine wine64)
 lint_packages=(clang-19 clang-tidy-22 shellcheck python3-venv)
-command -v npm >/dev/null || lint_packages+=(npm)
+command -v npm >/dev/null || lint_packages+=(npm) page_packages+=(npm)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 jobs=$(nproc 2>/dev/null || echo 2)
@@ -225,19 +225,21 @@ END
 # What clang uses of WebAssembly, as wasm-opt calls it.
 page_features=(exception-handling bulk-memory nontrapping-float-to-int sign-ext mutable-globals reference-types multivalue)
 
-# The module for browsers, and build/site with it.
-# Pyodide runs students' Python programs in the web app. The site works without it, and then says so.
+# Pyodide runs students' Python programs in the web app.
 fetch_pyodide() {
   local to=$root/build/pyodide version=314.0.8
   if grep -qs "\"version\": \"$version\"" "$to/package.json"; then return; fi
   say "fetching Pyodide (7 MB)"
   rm -rf "$to"
   mkdir -p "$to"
-  (cd "$to" && npm pack --silent "pyodide@$version" >/dev/null && tar xzf pyodide-*.tgz --strip-components=1)
+  (cd "$to" && npm pack --silent "pyodide@$version" >/dev/null && tar xzf pyodide-*.tgz --strip-components=1) ||
+    die "npm could not fetch pyodide@$version, which runs Python in the web app. Check \`npm ping\`, or unpack that package into $to"
 }
 
+# The module for browsers, and build/site with it.
 build_page() {
   fetch_llvm_sources
+  fetch_pyodide
   configure page "$root/build/page" -DORRERY_LLVM="$root/build/llvm" -DORRERY_STRICT=OFF >&2
   build "$root/build/page" orrery-page >&2
   local linked=$root/build/page/bin/orrery.wasm module=$root/build/page/orrery.wasm
@@ -245,12 +247,7 @@ build_page() {
     say "making the module smaller"
     wasm-opt -Os "${page_features[@]/#/--enable-}" "$linked" -o "$module"
   fi
-  local python=(--pyodide "$root/build/pyodide")
-  if ! fetch_pyodide; then
-    say "npm could not fetch Pyodide, so this site will run JavaScript programs but no Python"
-    python=()
-  fi
-  python3 "$root/gui/browser/make_site.py" "${python[@]}" "$module" "$root/build/site" \
+  python3 "$root/gui/browser/make_site.py" --pyodide "$root/build/pyodide" "$module" "$root/build/site" \
     "$root/build/llvm/libcxxabi/LICENSE.TXT" \
     /usr/share/doc/{libfmt-dev,libexpected-dev,nlohmann-json3-dev,wasi-libc,libjs-codemirror}/copyright
 }

@@ -1,5 +1,5 @@
 # For a tag such as v0.2.0: builds the Debian packages, the web app, and the Linux tarball and wheel, tries each in a new
-# root, and attaches them to the tag's release.
+# root, and attaches them to the tag's release. tests/release/workflow.py runs these jobs locally.
 name: release
 
 on:
@@ -59,7 +59,8 @@ jobs:
       image: debian:12
       options: --privileged
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates debootstrap git
+      # The bundle has no compiler or interpreter, and the check grades labs with the system's.
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates debootstrap git g++ python3
       - uses: actions/checkout@v7
         with:
           persist-credentials: false

@@ -1,6 +1,5 @@
 # shellcheck shell=bash
-# Makes a new minimal Debian or Ubuntu and runs commands in it. Sourced by tests/release/run and tests/fresh-debian,
-# which define `fail`.
+# Makes a new minimal Debian or Ubuntu and runs commands in it. The script that sources it defines `fail`.
 
 enter=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)/enter
 
@@ -35,6 +34,7 @@ make_root() {
   mkdir "$new_root"
   tar -C "$new_root" -xf "$caches/$release.tar"
   cp /etc/resolv.conf "$new_root/etc/resolv.conf"
+  if [ -d /usr/local/share/ca-certificates ]; then cp -rL /usr/local/share/ca-certificates "$new_root/usr/local/share"; fi
   # Ubuntu 24.04 got clang 19 with its updates.
   if [ "$release" = noble ]; then echo "deb $mirror noble-updates main universe" >>"$new_root/etc/apt/sources.list"; fi
   # The root is disposable, so dpkg need not wait for the disk, and packages must not start services.

@@ -46,4 +46,5 @@ dependencies:
   - curl
   - parallel
   - patchelf
+  - pyyaml
   - xz

@@ -193,8 +193,11 @@ void MainWindow::add_help_commands() {
   });
   help.add("About Orrery", {}, [this] {
     notices_->show_notice(
-        {.message = phrase("Orrery is an educational implementation of etcd v3 with a "
-                           "time-travel debugger. Apache License 2.0.")});
+        {.message =
+             phrase("Orrery is an educational implementation of etcd v3 with a "
+                    "time-travel debugger. Apache License 2.0. It uses Qt and other libraries "
+                    "under the GNU LGPL. In the Linux bundle, share/doc/orrery/licenses has their "
+                    "licenses, exact builds and sources.")});
   });
 }
 

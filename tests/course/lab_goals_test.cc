@@ -153,6 +153,8 @@ TEST_F(LabGoals, TheCheckFindsBadHintsGoalsAndTexts) {
   EXPECT_EQ(mistakes_with("Write.", "Write."), "");
   EXPECT_THAT(mistakes_with(", then `put b x`", ""), HasSubstr("last hint lose a point"));
   EXPECT_THAT(mistakes_with("put b y", "put b x"), HasSubstr("wrong attempt gets all points"));
+  EXPECT_THAT(mistakes_with("put b y", "put b x & ; put b y & ; settle"),
+              HasSubstr("meets the goal on its way"));
   EXPECT_THAT(mistakes_with("task Store", "put a x &\nput b x &\ntask Store"),
               HasSubstr("only clicks Step"));
   EXPECT_THAT(mistakes_with("{leader} leads.", "The log has 9 entries."), HasSubstr("contains 9"));

@@ -162,8 +162,10 @@ class Checker {
       }
     }
     for (std::size_t i = part.first; i < part.behind; ++i) {
-      if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "wrong"))
+      if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "wrong")) {
         out.push_back(written_attempt(TestAttempt::Kind::Incorrect, *line, way));
+        if (auto rewound = rewound_to_goal(course_, out.back())) out.push_back(*std::move(rewound));
+      }
       if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "right"))
         out.push_back(written_attempt(TestAttempt::Kind::Alternative, *line, way));
     }
@@ -209,10 +211,11 @@ class Checker {
     ++report_.attempts;
     const std::string finding = finding_of(attempt);
     if (finding.empty()) return;
-    std::vector<std::string>& to = attempt.kind == TestAttempt::Kind::Omission ? report_.notes
-                                   : attempt.kind == TestAttempt::Kind::Stepping
-                                       ? findings_of_style()
-                                       : report_.mistakes;
+    using enum TestAttempt::Kind;
+    const bool needs_luck = attempt.kind == Stepping || attempt.kind == Rewound;
+    std::vector<std::string>& to = attempt.kind == Omission ? report_.notes
+                                   : needs_luck             ? findings_of_style()
+                                                            : report_.mistakes;
     to.push_back(
         script::fail_at(attempt.place, text("part {}: {}", part + 1, finding)).value().detail);
   }

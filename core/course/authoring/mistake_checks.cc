@@ -6,8 +6,10 @@
 #include "base/text.h"
 #include "course/lab_record.h"
 #include "script/console/syntax/parser.h"
+#include "script/language/expression/evaluate.h"
 #include "script/language/text/command_tokens.h"
 #include "sim/narration/step_granularity.h"
+#include "sim/replay.h"
 
 namespace orrery::course {
 
@@ -97,6 +99,27 @@ std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabP
   return lines;
 }
 
+// The first step after `from` and before the cursor at which the task is completed.
+std::optional<std::size_t> first_step_at_goal(LabProgress course, std::size_t from) {
+  script::Interpreter& run = course.session().interpreter();
+  const std::size_t end = run.timeline().position();
+  if (from >= end) return std::nullopt;
+  // Moving the cursor is slow, so a replayed world rules out most steps. It does not know the violations.
+  std::vector<TaskCondition> conditions = course.conditions();
+  std::erase_if(conditions, [](const TaskCondition& one) {
+    return script::has_term(one.expression, "violations");
+  });
+  sim::World world = run.world_at(from);
+  const auto holds = [&](const TaskCondition& one) {
+    return script::holds(one.expression, script::WorldTerms(world)).value_or(false);
+  };
+  for (std::size_t at = from + 1; at < end; ++at) {
+    sim::walk_on(run.timeline(), at - 1, world);
+    if (std::ranges::all_of(conditions, holds) && run.go_to(at) && course.is_reached()) return at;
+  }
+  return std::nullopt;
+}
+
 std::size_t max_attempts(const std::vector<std::vector<TestAttempt>>& attempts) {
   std::size_t max_count = 0;
   for (const auto& of_part : attempts) max_count = std::max(max_count, of_part.size());
@@ -124,6 +147,23 @@ std::vector<TestAttempt> omissions(const Way& way) {
       out.push_back({TestAttempt::Kind::Omission, one->place, solution_without(way, one)});
   }
   return out;
+}
+
+std::optional<TestAttempt> rewound_to_goal(LabProgress course, const TestAttempt& attempt) {
+  const Part& part = course.parts()[course.part()];
+  if (part.goals.empty() || !part.trials.empty()) return std::nullopt;
+  TestAttempt out{TestAttempt::Kind::Rewound, attempt.place, {}};
+  for (const std::string& line : attempt.lines) {
+    const std::size_t from = course.session().interpreter().timeline().position();
+    play_again(course, {command_of_line(line)});
+    out.lines.push_back(line);
+    if (course.is_reached()) return std::nullopt;
+    if (const auto step = first_step_at_goal(course, from)) {
+      out.lines.push_back(text("jump {}", *step));
+      return out;
+    }
+  }
+  return std::nullopt;
 }
 
 bool differs_from(const Way& way, const TestAttempt& attempt) {
@@ -176,6 +216,12 @@ std::string finding_of(const TestAttempt& attempt) {
                              : "a student who answers wrongly and only lets time pass " + score;
     case Stepping: return is_full ? "a student who only clicks Step solves the task" : "";
     case Incorrect: return is_full ? "this wrong attempt gets all points" : "";
+    case Rewound:
+      return is_full ? text(
+                           "this wrong attempt meets the goal on its way, and gets all points "
+                           "after `{}`",
+                           attempt.lines.back())
+                     : "";
     case Omission: return is_full ? "a student who omits this line still gets all points" : "";
   }
   return {};

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,7 @@ struct TestAttempt {
     Waiting,      // wrong answers and `settle`; must get none
     Stepping,     // right answers and many steps; must lose points
     Incorrect,    // right answers and a `wrong` line; must lose points
+    Rewound,      // the same, but going back to a step at which the goals held; must lose points
     Omission,     // the solution without one line; should lose points
     Alternative,  // right answers and a `right` line; must get all points
   };
@@ -44,6 +46,10 @@ std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& 
                                           const script::TextPlace& place);
 // One attempt for each line of the solution that does more than inspect or let time pass.
 std::vector<TestAttempt> omissions(const Way& way);
+
+// The grader looks at the goals only between commands, but a student can go back to any step. Returns the attempt up
+// to a step within a command at which they hold, if there is one. `course` is at the student's turn.
+std::optional<TestAttempt> rewound_to_goal(LabProgress course, const TestAttempt& attempt);
 
 // Whether the attempt differs from the solution in more than inspecting and letting time pass.
 bool differs_from(const Way& way, const TestAttempt& attempt);

@@ -284,7 +284,8 @@ bool LabProgress::has_hints() const {
 bool LabProgress::holds(const script::Expression& condition) {
   script::Interpreter& run = student_.interpreter();
   std::vector<std::string> violated = run.monitor().violated(run.timeline(), condition);
-  // The interpreter counts a violated `always` for good, but a try that the student took back must not block the goal.
+  // The interpreter also counts an `always` that fails after the cursor, but a try that was taken back must not block
+  // the goal.
   const bool is_students = stage_.session().interpreter().monitor().user_violations() == 0;
   if (is_students && std::ranges::count(violated, "always") > 0 &&
       !violates_always_since(run, setup().position()))

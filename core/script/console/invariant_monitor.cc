@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "script/language/expression/evaluate.h"
+#include "sim/branches.h"
 #include "sim/invariants/run_invariants.h"
 
 namespace orrery::script {
@@ -60,13 +61,41 @@ Result<void> InvariantMonitor::forget(const std::string& name) {
       0) {
     return fail(Errc::NotFound, text("there is no invariant named {}", name));
   }
+  for (UserViolation& one : violations_) {
+    if (one.name == name) one.name.clear();
+  }
   return {};
+}
+
+bool InvariantMonitor::UserViolation::is_on_current_branch(const sim::Timeline& timeline) const {
+  return position <= sim::common_past(timeline, branch, timeline.branch());
+}
+
+std::uint64_t InvariantMonitor::earliest_violation(std::string_view name) const {
+  std::uint64_t out = UINT64_MAX;
+  for (const UserViolation& one : violations_) {
+    if (one.name == name) out = std::min(out, one.position);
+  }
+  return out;
+}
+
+void InvariantMonitor::follow_branch(const sim::Timeline& timeline) {
+  for (WatchedInvariant& invariant : invariants_) {
+    invariant.broken_at.reset();
+    for (const UserViolation& one : violations_) {
+      if (one.name == invariant.name && one.is_on_current_branch(timeline))
+        invariant.broken_at = std::min(one.position, invariant.broken_at.value_or(UINT64_MAX));
+    }
+  }
 }
 
 std::vector<std::string> InvariantMonitor::violated(const sim::Timeline& timeline,
                                                     const Expression& asking) const {
   if (!has_term(asking, "violations")) return {};
-  std::vector<std::string> out(violations_, "always");
+  std::vector<std::string> out;
+  for (const UserViolation& one : violations_) {
+    if (one.is_on_current_branch(timeline)) out.emplace_back("always");
+  }
   for (const Violation& one : log_.violations(timeline)) out.push_back(one.invariant);
   return out;
 }
@@ -79,8 +108,7 @@ Result<void> InvariantMonitor::check_step(const sim::Timeline& timeline, Program
     const std::optional<bool> before = one.holds;
     one.holds = evaluate_invariant(one.invariant, now);
     if (one.holds != false || before == false) continue;
-    ++violations_;
-    if (!one.broken_at) one.broken_at = timeline.position();
+    violations_.push_back({one.name, timeline.branch(), timeline.position()});
     const std::string after = timeline.position() == 0
                                   ? std::string("at the beginning")
                                   : text("after step {} ({})", timeline.position(),
@@ -89,6 +117,7 @@ Result<void> InvariantMonitor::check_step(const sim::Timeline& timeline, Program
                text("always {}: {} does not hold {}{}", one.name, to_text(one.invariant), after,
                     comparison_sides(one.invariant, now)));
   }
+  follow_branch(timeline);
   return out;
 }
 
@@ -96,6 +125,7 @@ void InvariantMonitor::reevaluate(const sim::Timeline& timeline, ProgramTracer& 
   for (WatchedInvariant& one : invariants_) {
     one.holds = evaluate_invariant(one.invariant, terms(timeline, one.invariant, tracer));
   }
+  follow_branch(timeline);
 }
 
 // The checks of a settled cluster read whole stores, which is too slow to repeat at every step, so they are left out.

@@ -23,7 +23,7 @@ struct WatchedInvariant {
   Expression invariant;
   // Whether it held after the last step; empty if it could not be evaluated.
   std::optional<bool> holds = {};
-  std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
+  std::optional<std::uint64_t> broken_at = {};  // its first violation on the current branch
   std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
   std::optional<std::uint64_t> added_at =
       {};  // the step from which it must hold; older saved runs omit it
@@ -36,8 +36,10 @@ class InvariantMonitor {
       : invariants_(std::move(invariants)) {}
 
   const std::vector<WatchedInvariant>& user_invariants() const { return invariants_; }
-  // How often one of them has been violated.
-  std::uint64_t user_violations() const { return violations_; }
+  // How often one of them has been violated, on all branches.
+  std::uint64_t user_violations() const { return violations_.size(); }
+  // The earliest step of any branch that violated this one; UINT64_MAX if none did.
+  std::uint64_t earliest_violation(std::string_view name) const;
   // A cache, whose results depend only on the timeline.
   ViolationLog& log() const { return log_; }
 
@@ -63,8 +65,18 @@ class InvariantMonitor {
   }
 
  private:
+  struct UserViolation {
+    std::string name;  // empty once the invariant is deleted
+    sim::BranchId branch = 0;
+    std::uint64_t position = 0;
+
+    bool is_on_current_branch(const sim::Timeline& timeline) const;
+  };
+
+  void follow_branch(const sim::Timeline& timeline);
+
   std::vector<WatchedInvariant> invariants_;
-  std::uint64_t violations_ = 0;
+  std::vector<UserViolation> violations_;
   mutable ViolationLog log_;
 };
 

@@ -222,8 +222,9 @@ RecordedSetup recorded_setup_of(const Interpreter& run, bool has_hits) {
   for (const WatchedInvariant& one : run.invariants()) {
     // After a step back, an invariant can fail before the step at which it was added.
     const std::string from =
-        one.added_at ? text("from {} ", std::min(*one.added_at, one.broken_at.value_or(UINT64_MAX)))
-                     : "";
+        one.added_at
+            ? text("from {} ", std::min(*one.added_at, run.monitor().earliest_violation(one.name)))
+            : "";
     out.probes.push_back({ProbeKind::Always, one.name, from + to_text(one.invariant)});
   }
   return out;

@@ -207,10 +207,11 @@ Result<EventFilter> EventFilter::parse(std::string_view line) {
   return out;
 }
 
-std::vector<std::size_t> EventFilter::matches(const EventIndex& index, std::size_t position) const {
+std::vector<std::size_t> EventFilter::matches(const EventIndex& index, std::size_t position,
+                                              std::size_t first) const {
   std::vector<std::size_t> out;
   const std::size_t count = index.count(position);
-  for (std::size_t i = 0; i < count; ++i) {
+  for (std::size_t i = first; i < count; ++i) {
     const auto holds = [&](const Term& term) {
       return holds_for_event(term, index.events()[i], index.requests(), position) !=
              term.is_negated;
@@ -221,6 +222,12 @@ std::vector<std::size_t> EventFilter::matches(const EventIndex& index, std::size
     if (std::ranges::any_of(alternatives_, all_hold)) out.push_back(i);
   }
   return out;
+}
+
+bool EventFilter::is_by_kind() const {
+  return std::ranges::all_of(alternatives_, [](const std::vector<Term>& terms) {
+    return std::ranges::count(terms, Term::Type::Kind, &Term::type) == std::ssize(terms);
+  });
 }
 
 }  // namespace orrery::trace

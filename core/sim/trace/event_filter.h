@@ -24,7 +24,11 @@ class EventFilter {
   static Result<EventFilter> parse(std::string_view line);
 
   // Returns the places in index.events() of the matches up to `position`, ascending. Outcomes are those at `position`.
-  std::vector<std::size_t> matches(const EventIndex& index, std::size_t position) const;
+  // The search starts at the place `first`.
+  std::vector<std::size_t> matches(const EventIndex& index, std::size_t position,
+                                   std::size_t first = 0) const;
+  // Whether it tests only the kinds of events, so that later steps do not change what matches.
+  bool is_by_kind() const;
 
   struct Term {
     enum class Type : std::uint8_t {

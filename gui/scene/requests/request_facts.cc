@@ -1,5 +1,8 @@
 #include "gui/scene/requests/request_facts.h"
 
+#include <algorithm>
+#include <iterator>
+
 #include "sim/trace/event_filter.h"
 
 namespace orrery::scene {
@@ -9,8 +12,9 @@ bool RequestFacts::follow(const sim::Timeline& timeline, std::size_t max_steps) 
   index_.follow(timeline, max_steps);
   const std::tuple now(timeline.branch(), timeline.position(), index_.steps());
   if (now != answered_for_) {
+    if (timeline.branch() != std::get<0>(answered_for_)) filter_.reset();
     answered_for_ = now;
-    filter_.reset();
+    has_current_matches_ = false;
     decoded_event_.reset();
     traces_.clear();
   }
@@ -18,11 +22,21 @@ bool RequestFacts::follow(const sim::Timeline& timeline, std::size_t max_steps) 
 }
 
 const Result<std::vector<std::size_t>>& RequestFacts::matches(const std::string& filter) {
-  if (filter_ != filter) {
-    filter_ = filter;
-    matches_ = trace::EventFilter::parse(filter).map(
-        [&](const trace::EventFilter& parsed) { return parsed.matches(index_, position()); });
+  if (filter_ == filter && has_current_matches_) return matches_;
+  const auto parsed = trace::EventFilter::parse(filter);
+  const std::size_t count = index_.count(position());
+  if (filter_ == filter && parsed && parsed->is_by_kind()) {
+    // A step must not search a long run again.
+    matches_->erase(std::ranges::lower_bound(*matches_, count), matches_->end());
+    std::ranges::copy(parsed->matches(index_, position(), searched_events_),
+                      std::back_inserter(*matches_));
+  } else {
+    matches_ =
+        parsed.map([&](const trace::EventFilter& one) { return one.matches(index_, position()); });
   }
+  filter_ = filter;
+  searched_events_ = count;
+  has_current_matches_ = true;
   return matches_;
 }
 

@@ -45,6 +45,8 @@ class RequestFacts {
   std::tuple<sim::BranchId, std::size_t, std::size_t> answered_for_;
   std::optional<std::string> filter_;
   Result<std::vector<std::size_t>> matches_;
+  std::size_t searched_events_ = 0;  // by filter_
+  bool has_current_matches_ = false;
   std::optional<std::size_t> decoded_event_;
   std::vector<trace::EventField> fields_;
   std::map<trace::RequestNumber, trace::RequestTrace> traces_;

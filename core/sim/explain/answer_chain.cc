@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "sim/explain/program_failure.h"
 #include "sim/explain/step_link.h"
+#include "sim/narration/invariant_text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
 
@@ -146,7 +147,8 @@ class ChainBuilder {
     std::string noticed_later;
     for (const FoundViolation& one : findings_.violations) {
       if (has_client_noticed(findings_) && is_complete && one.step > harm_step) {
-        noticed_later += text(" This violates {}.", invariant_text_and_name(one.what.invariant));
+        noticed_later +=
+            text(" This violates {}.", narration::invariant_text_and_name(one.what.invariant));
       } else {
         const bool is_last = &one == &findings_.violations.back();
         add(violation_link(timeline_, one),
@@ -346,8 +348,8 @@ class ChainBuilder {
 std::string violation_sentence(const Violation& what) {
   if (what.invariant == kPanicInvariant)
     return as_sentence(std::string(what.sentence).insert(what.sentence.find(':'), " panics"));
-  const std::string invariant = invariant_text_and_name(what.invariant);
-  if (invariant == invariant_text(what.invariant))
+  const std::string invariant = narration::invariant_text_and_name(what.invariant);
+  if (invariant == narration::invariant_text(what.invariant))
     return as_sentence(text("{} is violated: {}", invariant, what.sentence));
   return text("{} This violates {}.", as_sentence(what.sentence), invariant);
 }
@@ -409,12 +411,12 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   if (const auto& first = findings.first_violation) {
     answer.notes.push_back(text(
         "The same flaw first violates {} at step {}, before the execution that does the damage.",
-        invariant_text(first->what.invariant), first->step));
+        narration::invariant_text(first->what.invariant), first->step));
   }
   for (const FoundViolation& one : findings.other_violations) {
     answer.notes.push_back(
         text("{} is violated at step {} even with this fix; `why {}` explains that.",
-             invariant_text(one.what.invariant), one.step, one.step));
+             narration::invariant_text(one.what.invariant), one.step, one.step));
   }
   if (!findings.faults.untested.empty()) {
     answer.notes.push_back(
@@ -431,7 +433,7 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
 
 std::string violation_question(const Violation& what) {
   if (what.invariant != kPanicInvariant)
-    return text("Why is {} violated?", invariant_text(what.invariant));
+    return text("Why is {} violated?", narration::invariant_text(what.invariant));
   return text("Why did {} panic?", what.sentence.substr(0, what.sentence.find(':')));
 }
 

@@ -10,6 +10,7 @@
 #include "sim/explain/answer_chain.h"
 #include "sim/explain/program_failure.h"
 #include "sim/explain/why_job.h"
+#include "sim/narration/invariant_text.h"
 
 namespace orrery::explain {
 namespace {
@@ -70,7 +71,7 @@ WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation)
                   .text = violation.what.sentence},
       .text = violation_question(violation.what),
       .about = is_panic ? text("the panic of {}", member)
-                        : text("the invariant {}", invariant_text(name)),
+                        : text("the invariant {}", narration::invariant_text(name)),
       .position = violation.step};
   std::vector<WhyLink> links;
   const bool runs_etcd = timeline.config().program.empty();
@@ -90,9 +91,9 @@ Result<WhyQuestion> ask_about_violation(const sim::Timeline& timeline, const std
     found = named(violations_until(timeline, timeline.position(), true), name);
   }
   if (found) return question_of(timeline, *found);
-  return fail(Errc::NotFound, name.empty()
-                                  ? "no invariant is violated in this run"
-                                  : text("{} is not violated in this run", invariant_text(name)));
+  return fail(Errc::NotFound, name.empty() ? "no invariant is violated in this run"
+                                           : text("{} is not violated in this run",
+                                                  narration::invariant_text(name)));
 }
 
 std::optional<FoundViolation> violation_of_step(const sim::Timeline& timeline, std::size_t step) {
@@ -145,7 +146,7 @@ Result<WhyAnswer> explain_run(const sim::Timeline& timeline, const WhyOptions& o
     WhyAnswer later = answer_why(timeline, question_of(timeline, one), options, progress_callback);
     if (later.bug.empty() || later.bug == first.bug) continue;
     later.notes.push_back(text("Another bug violates {} at step {}; `why {}` explains that.",
-                               invariant_text(question->topic.name), question->position,
+                               narration::invariant_text(question->topic.name), question->position,
                                question->position));
     return later;
   }

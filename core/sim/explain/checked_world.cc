@@ -4,7 +4,6 @@
 #include <bit>
 #include <utility>
 
-#include "base/invariant_catalog.h"
 #include "base/text.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/run_invariants.h"
@@ -18,11 +17,6 @@ std::uint64_t panicked_members(const sim::World& world) {
     if (invariants::has_panicked(world.member(no))) out |= std::uint64_t{1} << no;
   }
   return out;
-}
-
-std::string_view invariant_label(std::string_view name) {
-  const Invariant* known = find_invariant(name);
-  return known == nullptr ? std::string_view() : known->label;
 }
 
 }  // namespace
@@ -68,17 +62,6 @@ Violations CheckedWorld::state_violations() const {
   }
   add(invariants::progress_violations(world_));
   return out;
-}
-
-std::string invariant_text_and_name(std::string_view name) {
-  return invariant_label(name).empty() ? invariant_text(name)
-                                       : text("{} ({})", invariant_text(name), name);
-}
-
-std::string invariant_text(std::string_view name) {
-  if (!invariant_label(name).empty()) return text("\"{}\"", invariant_label(name));
-  const bool is_sentence = !name.empty() && name.front() >= 'a' && name.front() <= 'z';
-  return is_sentence ? text("\"{}\"", name) : std::string(name);
 }
 
 }  // namespace orrery::explain

@@ -52,9 +52,4 @@ class CheckedWorld {
   Violations latest_;
 };
 
-// An invariant as part of a sentence: its label, or else its name. Those that are sentences themselves get quotes.
-std::string invariant_text(std::string_view name);
-// The same, with the name that scripts use beside a label.
-std::string invariant_text_and_name(std::string_view name);
-
 }  // namespace orrery::explain

@@ -11,6 +11,7 @@
 #include "sim/explain/client_difference.h"
 #include "sim/explain/counterfactual_of_replay.h"
 #include "sim/explain/intervention.h"
+#include "sim/narration/invariant_text.h"
 #include "sim/trace/step_event.h"
 
 namespace orrery::explain {
@@ -88,12 +89,12 @@ class WhatIfRun {
     };
     if (const std::string gone = only_in(source_.at_end(), replay_->state()); !gone.empty()) {
       return gone == kPanicInvariant ? "no member panics"
-                                     : text("{} is not violated", invariant_text(gone));
+                                     : text("{} is not violated", narration::invariant_text(gone));
     }
     const std::string fresh = only_in(replay_->state(), source_.at_end());
     if (fresh.empty()) return std::nullopt;
     return fresh == kPanicInvariant ? "a member panics"
-                                    : text("{} is violated", invariant_text(fresh));
+                                    : text("{} is violated", narration::invariant_text(fresh));
   }
 
   ReplaySource source_;

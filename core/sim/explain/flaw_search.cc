@@ -12,6 +12,7 @@
 #include "sim/explain/state_names.h"
 #include "sim/explain/step_link.h"
 #include "sim/invariants/run_invariants.h"
+#include "sim/narration/condition_text.h"
 
 namespace orrery::explain {
 namespace {
@@ -78,13 +79,6 @@ std::optional<switches::BugExecution> effective_execution(const sim::World& befo
   return first;
 }
 
-std::string facts_text(const GuardRecord& guard) {
-  std::vector<std::string> facts;
-  facts.reserve(guard.facts.size());
-  for (const auto& [name, value] : guard.facts) facts.push_back(text("{} = {}", name, value));
-  return joined(facts, ", ");
-}
-
 bool describes_rule(const sim::World& before, const sim::Action& action,
                     const std::vector<Flaw>& flaws, FaultyExecution& out) {
   for (const GuardRecord& guard : before.explain(action).guards) {
@@ -94,7 +88,7 @@ bool describes_rule(const sim::World& before, const sim::Action& action,
     out.flaw = flaw;
     out.link.file = guard.file;
     out.link.line = guard.line;
-    out.link.values = facts_text(guard);
+    out.link.values = narration::operands_text(guard, " = ");
     out.link.sentence += text(" The rule \"{}\" is off.", server::row_of(flaw.rule()).title);
     return true;
   }

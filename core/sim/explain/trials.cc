@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "sim/explain/recovery.h"
 #include "sim/invariants/external_node_invariants.h"
+#include "sim/narration/invariant_text.h"
 
 namespace orrery::explain {
 namespace {
@@ -51,8 +52,9 @@ std::optional<OutcomeCheck> Trial::advance() {
 OutcomeCheck Trial::no_violation() const {
   const std::string& name = goal_.question.topic.name;
   return {.kind = OutcomeCheck::Kind::Different,
-          .clause = name == kPanicInvariant ? "no member panics"
-                                            : text("{} is not violated", invariant_text(name))};
+          .clause = name == kPanicInvariant
+                        ? "no member panics"
+                        : text("{} is not violated", narration::invariant_text(name))};
 }
 
 std::optional<OutcomeCheck> Trial::look_for_step_violation() {

@@ -4,5 +4,5 @@ orrery_library(narration
     step_granularity.cc sentences/background_work.cc sentences/clients.cc sentences/elections.cc
     sentences/external_nodes.cc sentences/network_links.cc sentences/log_replication.cc sentences/ready_and_apply_loops.cc
     sentences/message_arrivals.cc sentences/mvcc_store.cc sentences/user_actions.cc sentences/watches.cc
-    fault_summary.cc sentences/lasting_faults.cc
+    condition_text.cc invariant_text.cc fault_summary.cc sentences/lasting_faults.cc
   USES base proto raft datadir server client sim invariants)

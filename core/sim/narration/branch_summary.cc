@@ -1,14 +1,13 @@
 #include "sim/narration/branch_summary.h"
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <iterator>
 #include <utility>
 
 #include "base/assert.h"
-#include "base/invariant_catalog.h"
 #include "sim/branches.h"
+#include "sim/narration/invariant_text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/recent_sentences.h"
 #include "sim/narration/step_granularity.h"
@@ -53,44 +52,17 @@ bool is_own_question(const client::Call& call) {
   return call.program == 0 && call.watches_on == 0;
 }
 
-struct ViolationRow {
-  std::string_view invariant;
-  std::string_view description;
-};
+// A failed compare is no error, but a check mark would suggest that the transaction did what it was sent for.
+Tone tone_of_response(const rpc::Response& response) {
+  const auto* txn = get_if<rpc::TxnResponse>(&response);
+  return txn != nullptr && !txn->succeeded ? Tone::Neutral : Tone::Safe;
+}
 
-constexpr auto kInvariantSummaries = std::to_array<ViolationRow>({
-    {"Election Safety", "at most one leader is elected per term"},
-    {"Log Matching", "logs that share an entry are identical up to it"},
-    {"Leader Completeness", "a new leader has every committed entry"},
-    {"State Machine Safety", "all members apply the same entry at each index"},
-    {"AcknowledgedWriteSurvives", "an acknowledged write is never lost"},
-    {"MembersAgree", "all members make the same changes at each revision"},
-    {"StateEq", "the same entries produce the same revision"},
-    {"HashesAgree", "stores at the same revision have the same hash"},
-    {"RevMonotone", "the revision never decreases"},
-    {"CiCoupled", "the consistent index matches the backend's contents"},
-    {"AuthRevEq", "members agree on the auth revision"},
-    {"NothingWithoutPermission", "no request succeeds without permission"},
-    {"LinearizableReads", "a linearizable read sees every earlier write"},
-    {"ReadsTellTheTruth", "a read returns the store's contents at the revision that it reports"},
-    {"LeaseNeverEarly", "a lease never expires before its TTL"},
-    {"LeaseKeysGone", "revoking a lease deletes its keys"},
-    {"OneHolder", "a lock has at most one holder"},
-    {"WatchOrdered", "a watch delivers events in revision order"},
-    {"WatchUnique", "a watch never delivers an event twice"},
-    {"WatchAtomic", "a watch delivers the events of a revision together"},
-    {"WatchReliable", "a watch leaves no gaps between events"},
-    {"WatchResumable", "a resumed watch misses no events"},
-    {"WatchComplete", "a watch eventually delivers every event"},
-    {"WatchBookmarkable",
-     "a progress notification arrives only after all events up to its revision"},
-    {"WatchFilter", "a watch delivers only events that match its request"},
-    {"WatchPrevKv", "an event's prev_kv is the key's previous value"},
-    {"WatchTrue", "a watch delivers only events that happened"},
-    {"WatchFramed", "a watch's events come between its creation and cancellation"},
-    {"NobodyPanics", "no member panics"},
-    {"Progress", "once faults stop, the cluster elects a leader and serves requests"},
-});
+// A bar has more room than a message, so it need not end in the middle of a word.
+std::string bar_label(const rpc::Request& request) {
+  const std::string label = request_label(request);
+  return label.ends_with("\u2026") ? cut(describe_request(request), kMaxLabelCharacters) : label;
+}
 
 }  // namespace
 
@@ -168,7 +140,10 @@ void BranchSummary::look_at(const sim::Action& action) {
     if (one.rank != Rank::Landmark) return;
     marks.push_back({position, one.kind, one.tone, one.label, one.text});
   };
-  keep(step_narration.sentence, is_fault(action) ? faults_ : landmarks_);
+  // A program's reply is a fault only if the program fails in it.
+  const bool is_harmless_reply =
+      holds_alternative<sim::Reply>(action) && step_narration.sentence.tone != Tone::Lost;
+  keep(step_narration.sentence, is_fault(action) && !is_harmless_reply ? faults_ : landmarks_);
   for (const Sentence& one : step_narration.more) keep(one, landmarks_);
   if (const std::uint32_t client = client_in(action); client != 0) follow_calls(before, client);
   if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
@@ -202,7 +177,7 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
                       .from = ranks_.size(),
                       .to = 0,
                       .tone = Tone::Neutral,
-                      .label = request_label(request)});
+                      .label = bar_label(request)});
   };
   difference(was.open_calls(), is.open_calls(),
              [&](std::uint64_t number, const bool* then, const bool* now) {
@@ -210,7 +185,8 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
                if (then == nullptr && is_own_question(call)) open(number, call.request);
                if (now != nullptr) return;
                const bool well = call.answer && !call.answer->error;
-               close_call(client, number, well ? Tone::Safe : Tone::Lost);
+               close_call(client, number,
+                          well ? tone_of_response(call.answer->response) : Tone::Lost);
              });
   difference(was.external_clients().calls(), is.external_clients().calls(),
              [&](std::uint64_t call_id, const auto* then, const auto* now) {
@@ -252,18 +228,10 @@ std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std
 }
 
 Sentence violated_invariant(const Violation& violation) {
-  const auto row =
-      std::ranges::find(kInvariantSummaries, violation.invariant, &ViolationRow::invariant);
-  const Invariant* known = find_invariant(violation.invariant);
-  const std::string_view meaning = row != kInvariantSummaries.end() ? row->description
-                                   : known != nullptr               ? known->label
-                                                                    : "";
-  const std::string description =
-      meaning.empty() ? violation.invariant : text("{} ({})", violation.invariant, meaning);
   return {.kind = "broken-promise",
           .rank = Rank::Landmark,
           .tone = Tone::Lost,
-          .text = "Invariant violated: " + description + ".",
+          .text = "Invariant violated: " + invariant_with_meaning(violation.invariant) + ".",
           .why = violation.sentence,
           .label = "invariant violated",
           .about = {}};

@@ -24,7 +24,7 @@ struct Landmark {
   std::size_t position = 0;
   std::string_view kind;
   Tone tone = Tone::Neutral;
-  std::string label;     // at most 18 characters
+  std::string label;     // a few words
   std::string text;      // the sentence
   bool goes_on = false;  // the next step belongs to the same fault and carries its label
 
@@ -94,7 +94,7 @@ struct NarratedStep {
 };
 std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std::size_t count);
 
-// Describes a violation: "Invariant violated: WatchUnique (a watch never delivers an event twice)."
+// Describes a violation: Invariant violated: "No event arrives twice" (WatchUnique).
 Sentence violated_invariant(const Violation& violation);
 
 }  // namespace orrery::narration

@@ -15,6 +15,8 @@
 namespace orrery::narration {
 
 inline constexpr std::size_t kMaxCharacters = 18;
+// The timeline measures its labels, so this only bounds the users' own text in them.
+inline constexpr std::size_t kMaxLabelCharacters = 40;
 
 // Truncates the text to `max_characters` characters, ending in "..." if anything was removed.
 std::string cut(std::string_view text, std::size_t max_characters = kMaxCharacters);

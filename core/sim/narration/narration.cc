@@ -34,7 +34,7 @@ Sentence sentence_of(const MatchedSentence& one) {
           .tone = row.tone,
           .text = one.values.fill(row.text),
           .why = one.values.fill(row.why),
-          .label = one.is_later ? "" : cut(one.values.fill(row.label)),
+          .label = one.is_later ? "" : cut(one.values.fill(row.label), kMaxLabelCharacters),
           .about = one.values.about()};
 }
 

@@ -48,7 +48,7 @@ struct Sentence {
   Tone tone = Tone::Neutral;
   std::string text;   // at most 15 words
   std::string why;    // a short gloss of the term or rule; may be empty
-  std::string label;  // set only for a landmark; at most 18 characters
+  std::string label;  // set only for a landmark; a few words
   About about;
 
   friend bool operator==(const Sentence&, const Sentence&) = default;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "sim/narration/condition_text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/why/why.h"
 #include "sim/world_lookups.h"
@@ -106,12 +107,9 @@ void Inquiry::add_rule(std::size_t step, std::string sentence, LinkView view,
   const sim::Explanation explanation = world_at(step - 1).explain(run_.action_before(step));
   for (const GuardRecord& guard : explanation.guards | std::views::reverse) {
     if (guard.description.find(condition) == std::string::npos) continue;
-    std::vector<std::string> values;
-    values.reserve(guard.facts.size());
-    for (const auto& [name, value] : guard.facts) values.push_back(text("{} = {}", name, value));
     links_.back().file = guard.file;
     links_.back().line = guard.line;
-    links_.back().values = joined(values, ", ");
+    links_.back().values = narration::operands_text(guard, " = ");
     return;
   }
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "sim/narration/condition_text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
 #include "sim/trace/backward_search.h"
@@ -73,9 +74,9 @@ Obstacle lock_obstacle(const sim::World& world, std::uint32_t no, const server::
   const bool can_run = server::readiness(world.member(no), lane, Guards(&guards)).enabled;
   if (can_run || guards.empty() || guards.back().held || depth == 0) return {};
   const GuardRecord& guard = guards.back();
-  if (guard.facts.empty() || guard.facts.front().first != "owner lane") return {};
-  const server::LaneId holder =
-      lock_holder(world.member(no).running(), static_cast<LaneKind>(guard.facts.front().second));
+  const auto owner = narration::lock_owner(guard);
+  if (!owner) return {};
+  const server::LaneId holder = lock_holder(world.member(no).running(), *owner);
   Obstacle out = stopped_lane(world, no, holder);
   if (out.empty()) out = lock_obstacle(world, no, holder, depth - 1);
   if (out.empty()) out = disk_obstacle(world, no);

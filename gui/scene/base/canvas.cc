@@ -18,6 +18,12 @@ void add_scroll_gesture(Picture& picture, const char* gesture, const char* verb,
   if (to != range.position) picture.gestures[gesture] = text("{} {}", verb, to);
 }
 
+Face small_face(Face face) {
+  const Font font = type_of(face);
+  if (font.mono) return Face::MonoSmall;
+  return font.weight > type_of(Face::Small).weight ? Face::SmallStrong : Face::Small;
+}
+
 }  // namespace
 
 Canvas::Canvas(const Scene& scene)
@@ -40,6 +46,8 @@ Rect Canvas::line_at(double top, double height) const {
 double Canvas::write(const Rect& at, const std::string& text, Color color, Face face, Align align) {
   if (text.empty()) return at.left();
   const double natural_width = text_width(text, face);
+  if (natural_width > at.width() + 0.5 && text_width(text, small_face(face)) <= at.width())
+    return write(at, text, color, small_face(face), align);
   // An ellipsis with hardly a letter before it says nothing.
   if (at.width() < std::min(natural_width, px(18))) return at.left();
   const double used = std::min(natural_width + 1, at.width());
@@ -50,17 +58,19 @@ double Canvas::write(const Rect& at, const std::string& text, Color color, Face 
   return left + used;
 }
 
-void Canvas::write_compactly(const Rect& at, const std::string& text, Color color, Face face) {
+void Canvas::write_compactly(const Rect& at, const std::string& text, Color color, Face face,
+                             Align align) {
   if (text_width(text, face) > at.width()) face = Face::Small;
   const std::vector<std::string> lines = wrapped(*scene_.metrics.measurer, text, face, at.width());
   if (lines.size() < 2) {
-    write(at, text, color, face);
+    write(at, text, color, face, align);
     return;
   }
   const Rect upper(at.left(), at.centre().y() - px(12.5), at.width(), px(14));
-  write(upper, lines.front(), color, face);
+  write(upper, lines.front(), color, face, align);
   write(upper.translated(0, px(11)),
-        std::string(trimmed(std::string_view(text).substr(lines.front().size()))), color, face);
+        std::string(trimmed(std::string_view(text).substr(lines.front().size()))), color, face,
+        align);
 }
 
 std::string Canvas::fitting(const std::vector<std::string>& texts, double max_width,

@@ -65,12 +65,13 @@ class Canvas {
   // The panel's width within its side margins.
   Rect line_at(double top, double height) const;
 
-  // Writes one line and returns where it ends. The painter elides text that is too long.
+  // Writes one line and returns where it ends. Text that is too long gets a small face if it fits in that, and the
+  // painter elides it otherwise.
   double write(const Rect& at, const std::string& text, Color color = Color::Text,
                Face face = Face::Dense, Align align = Align::Left);
   // Writes one line, or two small ones if the text is too long. They need a height of 22 pixels.
   void write_compactly(const Rect& at, const std::string& text, Color color,
-                       Face face = Face::Dense);
+                       Face face = Face::Dense, Align align = Align::Left);
   // Returns the first of the texts that fits, or else the last.
   std::string fitting(const std::vector<std::string>& texts, double max_width,
                       Face face = Face::Dense) const;

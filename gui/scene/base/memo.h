@@ -1,4 +1,4 @@
-// Memo remembers the last few results of a slow function, such as decoding a file, by the digest of its input. Views
+// Memo remembers the last few results of a slow function, such as decoding a file, by its input or a digest. Views
 // stay pure functions, because equal inputs give equal results.
 //   note: only the GUI thread draws, and WebAssembly has no thread-local destructors, so memos are plain statics.
 #pragma once
@@ -13,11 +13,11 @@
 
 namespace orrery::scene {
 
-template <class Value, std::size_t kKept>
+template <class Value, std::size_t kKept, class Input = Digest>
 class Memo {
  public:
   template <class Compute>
-  std::shared_ptr<const Value> get(Digest input, const Compute& compute) {
+  std::shared_ptr<const Value> get(const Input& input, const Compute& compute) {
     auto found = std::ranges::find(known_, input, &Known::first);
     if (found == known_.end()) {
       if (known_.size() == kKept) known_.pop_back();
@@ -28,7 +28,7 @@ class Memo {
   }
 
  private:
-  using Known = std::pair<Digest, std::shared_ptr<const Value>>;
+  using Known = std::pair<Input, std::shared_ptr<const Value>>;
 
   std::vector<Known> known_;  // the most recently used first
 };

@@ -29,6 +29,17 @@ std::size_t end_of_line(std::string_view text, std::string_view fits) {
   return blank == std::string_view::npos || blank == 0 ? fits.size() : blank;
 }
 
+// A comma in a list of members or numbers ends no clause: half of such a list would be a false statement.
+std::string_view without_last_clause(std::string_view text) {
+  for (std::size_t at = text.size(); at > 0; --at) {
+    const std::string_view rest = text.substr(at);
+    const bool is_in_list = rest.substr(0, 4).find_first_of("0123456789") != std::string_view::npos;
+    if (rest.starts_with("; ") || (rest.starts_with(", ") && !is_in_list))
+      return text.substr(0, at);
+  }
+  return {};
+}
+
 }  // namespace
 
 std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view text, Face face,
@@ -42,6 +53,17 @@ std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view 
     rest = trimmed(rest.substr(end));
   }
   return out;
+}
+
+FittedLines fit_subtitle(const TextMeasurer& measurer, std::string_view text, Face face,
+                         double width) {
+  for (; !text.empty(); text = without_last_clause(text)) {
+    if (measurer.width(text, face) <= width) return {{std::string(text)}, face};
+    if (measurer.width(text, Face::Small) > 2 * width) continue;
+    std::vector<std::string> lines = wrapped(measurer, text, Face::Small, width);
+    if (lines.size() <= 2 && joined(lines, " ") == text) return {std::move(lines)};
+  }
+  return {};
 }
 
 double WordWrapper::line_height(Face face) const {

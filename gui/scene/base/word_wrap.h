@@ -14,6 +14,16 @@ namespace orrery::scene {
 std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view text, Face face,
                                  double width);
 
+struct FittedLines {
+  std::vector<std::string> lines;
+  Face face = Face::Small;
+};
+
+// Fits a panel's subtitle on one line, or else on two small ones. It leaves out whole clauses from the end, or even all
+// of them, rather than cut a word.
+FittedLines fit_subtitle(const TextMeasurer& measurer, std::string_view text, Face face,
+                         double width);
+
 class WordWrapper {
  public:
   WordWrapper(Picture& picture, const Metrics& metrics)

@@ -33,18 +33,40 @@ std::string describe_refusal(const Error& error) {
   return is_own ? "timed out" : narration::describe_error(error);
 }
 
+std::vector<std::string> shorter_refusals(const Error& error) {
+  if (error.code == Errc::NoSpace) return {"space exceeded"};
+  return {std::string(until(describe_refusal(error), ": "))};
+}
+
+// Alternatives to a command that is too long, longest first.
+std::vector<std::string> shorter_commands(const client::Call& call) {
+  const std::string line = request_line(call.line);
+  if (const auto* txn = get_if<rpc::TxnRequest>(&call.request)) {
+    if (txn->compare.empty()) return {"txn"};
+    return {std::string(until(line, " then ")), "txn on " + bytes_text(txn->compare.front().key)};
+  }
+  const std::string label = narration::request_label(call.request);
+  return {label.ends_with("\u2026") ? line.substr(0, line.rfind(' ')) : label};
+}
+
 CardLine outcome(const client::Call& call) {
   if (!call.answer) return {.icon = Icon::Clock, .text = "waiting for an answer"};
   if (call.answer->error) {
-    return {
-        .icon = Icon::Cross, .color = Color::Bad, .text = describe_refusal(*call.answer->error)};
+    return {.icon = Icon::Cross,
+            .color = Color::Bad,
+            .text = describe_refusal(*call.answer->error),
+            .shorter = shorter_refusals(*call.answer->error)};
   }
   const rpc::Response& response = call.answer->response;
   if (holds_alternative<rpc::RangeResponse>(response)) {
+    const std::string read = narration::describe_read(call.request, response);
     return {.icon = Icon::Check,
             .color = Color::Good,
-            .text = narration::describe_read(call.request, response)};
+            .text = read,
+            .shorter = {std::string(until(read, ", revision "))}};
   }
+  if (const auto* txn = get_if<rpc::TxnResponse>(&response); txn != nullptr && !txn->succeeded)
+    return {.icon = Icon::Cross, .color = Color::Warn, .text = "compare failed"};
   const rpc::ResponseHeader* header = rpc::header_of(response);
   const bool revised = header != nullptr && header->revision > 0;
   return {.icon = Icon::Check,
@@ -96,11 +118,14 @@ void add_call(const client::Call& call, bool alone, ClientCard& out) {
   CardLine result = outcome(call);
   const std::string line = request_line(call.line);
   if (!alone) {
-    out.lines.push_back(
-        {.icon = result.icon, .color = result.color, .text = line, .is_strong = true});
+    out.lines.push_back({.icon = result.icon,
+                         .color = result.color,
+                         .text = line,
+                         .is_strong = true,
+                         .shorter = shorter_commands(call)});
     return;
   }
-  out.lines.push_back({.text = line, .is_strong = true});
+  out.lines.push_back({.text = line, .is_strong = true, .shorter = shorter_commands(call)});
   out.lines.push_back(std::move(result));
 }
 

@@ -214,8 +214,9 @@ void draw_program_heading(Canvas& canvas, const ProgramCodeModel& model, const S
               {.name = "Replay this run's faults and schedule against the program as it is now",
                .command = "rerun"});
   const bool shows_error = !model.error.empty() && !model.sources.empty();
-  canvas.picture().say(line, shows_error ? model.error : describe_program_step(model.step),
-                       shows_error ? Color::Bad : Color::Muted, Face::Dense);
+  const std::string note = shows_error ? model.error : describe_program_step(model.step);
+  canvas.write_compactly(line, note, shows_error ? Color::Bad : Color::Muted);
+  canvas.picture().item({.area = line, .name = note});
   canvas.rule(canvas.px(29));
 }
 

@@ -71,10 +71,13 @@ std::string pending_saves_text(const server::Member& member) {
 }
 
 void draw_variables_hint(Canvas& canvas, double top, const std::string& error) {
-  canvas.picture().say(
-      canvas.line_at(top + canvas.px(2), canvas.px(20)),
-      error.empty() ? "Click a value to pin it, break on it or go to its last change." : error,
-      error.empty() ? Color::Muted : Color::Bad, Face::Small);
+  const Rect line = canvas.line_at(top + canvas.px(2), canvas.px(20));
+  const std::string hint =
+      canvas.fitting({"Click a value to pin it, break on it or go to its last change.",
+                      "Click a value to pin it or break on it."},
+                     line.width(), Face::Small);
+  canvas.picture().say(line, error.empty() ? hint : error,
+                       error.empty() ? Color::Muted : Color::Bad, Face::Small);
 }
 
 }  // namespace

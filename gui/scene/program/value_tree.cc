@@ -85,6 +85,13 @@ class ValueTreePainter {
     pitch_ = std::max(0.0, canvas.width() - left_ - canvas.px(10)) / static_cast<double>(columns);
   }
 
+  double row_height() const { return canvas_.px(has_two_lines() ? 25 : 19); }
+
+  void write(const Rect& at, const std::string& text, Color color, Face face) {
+    if (has_two_lines()) return canvas_.write_compactly(at, text, color, face);
+    canvas_.write(at, text, color, face);
+  }
+
   Rect cell_at(const Rect& line, std::size_t column) const {
     return {left_ + pitch_ * static_cast<double>(column), line.top(),
             std::max(0.0, pitch_ - canvas_.px(6)), line.height()};
@@ -93,7 +100,7 @@ class ValueTreePainter {
   void draw_name(const ValueRow& row, const Rect& line, bool is_open) {
     const Rect at(indent_of(row), line.top(), std::max(0.0, left_ - indent_of(row) - 4),
                   line.height());
-    canvas_.write(at, row.name);
+    write(at, row.name, Color::Text, Face::Dense);
     Item item{.area = Rect(0, line.top(), left_, line.height()), .name = row.path};
     if (row.has_children()) {
       canvas_.write(Rect(at.left() - canvas_.px(13), at.top(), canvas_.px(12), at.height()),
@@ -116,12 +123,15 @@ class ValueTreePainter {
     }
     const Face face = value.has_changed() ? Face::DenseStrong : Face::Dense;
     const Color default_color = value.now.empty() ? Color::Muted : Color::Text;
-    canvas_.write(at, canvas_.fitting(forms, at.width() - 1, face),
-                  value.has_changed() ? Color::Accent : default_color, face);
+    write(at, canvas_.fitting(forms, at.width() - 1, face),
+          value.has_changed() ? Color::Accent : default_color, face);
     return forms.front();
   }
 
  private:
+  // Narrow columns have no room for a word such as "candidate" on one line.
+  bool has_two_lines() const { return pitch_ < canvas_.px(66); }
+
   double indent_of(const ValueRow& row) const {
     return canvas_.px(21 + 12 * static_cast<double>(row.depth));
   }
@@ -138,11 +148,11 @@ std::size_t draw_value_tree(Canvas& canvas, const Scene& scene, const Rect& area
   std::vector<ValueRow> rows;
   add_value_rows(columns, nullptr, scene.view, rows);
   ValueTreePainter painter(canvas, rows, columns.size());
-  const double height = canvas.px(19);
+  const double height = painter.row_height();
   Rect line(0, area.top(), area.width(), height);
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    canvas.write(painter.cell_at(line, i), columns[i].title,
-                 columns[i].is_active ? Color::Accent : Color::Text, Face::DenseStrong);
+    painter.write(painter.cell_at(line, i), columns[i].title,
+                  columns[i].is_active ? Color::Accent : Color::Text, Face::DenseStrong);
   }
   const Rect body = area.adjusted(0, height, 0, 0);
   const auto visible = static_cast<std::size_t>(std::max(1.0, body.height() / height));

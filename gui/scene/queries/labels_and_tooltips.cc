@@ -14,6 +14,7 @@
 #include "sim/external_node/value_text.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
+#include "sim/narration/condition_text.h"
 #include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
@@ -258,12 +259,7 @@ std::string due_text(Nanos now, Nanos due) {
 
 std::string describe_guard(const GuardRecord& guard) {
   std::string out = guard.description + (guard.held ? ": yes" : ": no");
-  if (const auto lock = lock_state(guard)) return text("{} ({})", out, *lock);
-  for (std::size_t i = 0; i < guard.facts.size(); ++i) {
-    const auto& [name, value] = guard.facts[i];
-    out += text("{}{} {}", i == 0 ? " (" : ", ", name, value);
-  }
-  return guard.facts.empty() ? out : out + ")";
+  return guard.facts.empty() ? out : text("{} ({})", out, narration::operands_text(guard));
 }
 
 std::string command_text(std::string_view line) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "base/invariant_catalog.h"
 #include "base/text.h"
 
 namespace orrery::scene {
@@ -161,18 +160,6 @@ std::string event_meaning(const sim::Action& action, const std::string& event) {
   const std::string meaning = phase_meaning(run->lane.kind, phase);
   return text("n{} {}{}{}", run->member, server::to_text(run->lane.kind),
               meaning == phase ? "" : ": " + meaning, rest);
-}
-
-std::optional<std::string> lock_state(const GuardRecord& guard) {
-  if (guard.facts.empty() || guard.facts.front().first != "owner lane") return std::nullopt;
-  if (guard.held) return "no goroutine holds it";
-  return text("held by the {} goroutine",
-              server::to_text(static_cast<server::LaneKind>(guard.facts.front().second)));
-}
-
-std::string invariant_title(const std::string& name) {
-  const Invariant* known = find_invariant(name);
-  return known == nullptr || known->label.empty() ? name : text("{} ({})", known->label, name);
 }
 
 }  // namespace orrery::scene

@@ -1,11 +1,9 @@
 // Says what the simulator's internal names mean. Panels put the meaning first, and the name beside it or in a tooltip.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
-#include "base/condition_trace.h"
 #include "sim/action.h"
 
 namespace orrery::scene {
@@ -16,9 +14,5 @@ std::string phase_meaning(server::LaneKind lane, std::string_view position);
 std::string action_meaning(const sim::Action& action);
 // Rewords the text of a trace::TraceEvent, which starts with the command of its action.
 std::string event_meaning(const sim::Action& action, const std::string& event);
-// "held by the apply goroutine", if the condition tests a lock.
-std::optional<std::string> lock_state(const GuardRecord& guard);
-// "Equal auth revision (AuthRevEq)".
-std::string invariant_title(const std::string& name);
 
 }  // namespace orrery::scene

@@ -1,12 +1,16 @@
 #include "gui/scene/source/code_view.h"
 
 #include <algorithm>
+#include <memory>
+#include <tuple>
 #include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/base/memo.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "gui/scene/queries/plain_terms.h"
 #include "script/console/hidden_rule.h"
 #include "script/plain_code/plain_code.h"
 #include "script/plain_code/source_tokens.h"
@@ -68,8 +72,7 @@ std::string break_command(const SourceSite& site, std::optional<bool> outcome,
 }
 
 std::string pill_text(const CodeRow& row) {
-  const std::optional<std::string> lock = lock_state(*row.outcome);
-  return (lock ? text("{}: {}", row.outcome->held, *lock) : script::outcome_text(*row.outcome)) +
+  return script::outcome_text(*row.outcome) +
          (row.more_outcomes == 0 ? "" : text(" (and {} more)", row.more_outcomes));
 }
 
@@ -78,9 +81,8 @@ std::uint32_t folded_member(const CodeModel& model) {
   return std::max(model.trace.member, 1U);
 }
 
-std::vector<PlainLine> lines_to_show(const CodeModel& model, const Scene& scene) {
+plain_code::FoldOptions fold_options(const CodeModel& model, const Scene& scene) {
   const script::SourceFile& file = *model.shown.file;
-  if (scene.view.opened.contains(kAsWritten)) return plain_code::as_written(file.lines());
   plain_code::FoldOptions options{.behavior = scene.now.member(folded_member(model)).behavior(),
                                   .shown_line = model.shown.line};
   if (script::hides_rules(model.run)) options.behavior.omitted_rules = {};
@@ -89,7 +91,24 @@ std::vector<PlainLine> lines_to_show(const CodeModel& model, const Scene& scene)
     if (!fold.starts_with(prefix)) continue;
     options.opened.insert(leading_number<unsigned>(fold.substr(prefix.size())));
   }
-  return plain_code::folded(file.lines(), options);
+  return options;
+}
+
+// Folding reads the whole file, and steps keep returning to the same few lines.
+std::shared_ptr<const std::vector<PlainLine>> lines_to_show(const CodeModel& model,
+                                                            const Scene& scene,
+                                                            std::size_t columns) {
+  const script::SourceFile* file = model.shown.file;
+  const bool is_as_written = scene.view.opened.contains(kAsWritten);
+  const plain_code::FoldOptions options = fold_options(model, scene);
+  std::tuple input(file, options.shown_line, columns, is_as_written, options.opened,
+                   options.behavior);
+  static Memo<std::vector<PlainLine>, 32, decltype(input)> memo;
+  return memo.get(input, [&] {
+    return plain_code::wrapped(is_as_written ? plain_code::as_written(file->lines())
+                                             : plain_code::folded(file->lines(), options),
+                               columns);
+  });
 }
 
 class CodePainter {
@@ -104,9 +123,8 @@ class CodePainter {
 
   void draw(const Rect& area) {
     const double columns = (canvas_.width() - canvas_.px(30) - column_x(0)) / letter_;
-    lines_ = plain_code::wrapped(lines_to_show(model_, scene_),
-                                 static_cast<std::size_t>(std::max(0.0, columns)));
-    for (std::span<const PlainLine> rest = lines_; !rest.empty();) {
+    lines_ = lines_to_show(model_, scene_, static_cast<std::size_t>(std::max(0.0, columns)));
+    for (std::span<const PlainLine> rest = *lines_; !rest.empty();) {
       const auto next = std::ranges::find_if(rest.subspan(1), &PlainLine::first_line);
       add_rows({rest.begin(), next});
       rest = {next, rest.end()};
@@ -419,7 +437,7 @@ class CodePainter {
   const script::SourceFile& file_;
   std::string name_;
   double letter_;  // the width of a character
-  std::vector<PlainLine> lines_;
+  std::shared_ptr<const std::vector<PlainLine>> lines_;
   std::vector<CodeRow> rows_;
 };
 
@@ -443,7 +461,11 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
     const std::string counterpart = model.shown.file->counterpart(model.shown.line);
     text = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
   }
-  canvas.write_compactly(line, text, model.lookup_error.empty() ? Color::Muted : Color::Bad);
+  // Where the directories do not fit, the file's name is enough to search for.
+  const bool fits = !model.lookup_error.empty() || !text.starts_with("in etcd") ||
+                    wrapped(*scene.metrics.measurer, text, Face::Small, line.width()).size() <= 2;
+  canvas.write_compactly(line, fits ? text : "in etcd: " + std::string(behind_last(text, "/")),
+                         model.lookup_error.empty() ? Color::Muted : Color::Bad);
   if (!text.empty()) canvas.picture().item({.area = line, .name = text});
   canvas.rule(canvas.px(kCodeHeading) - 1);
 }

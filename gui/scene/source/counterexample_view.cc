@@ -7,10 +7,10 @@
 #include "base/text.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/member_status.h"
-#include "gui/scene/queries/plain_terms.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
 #include "script/console/hidden_rule.h"
+#include "sim/narration/invariant_text.h"
 
 namespace orrery::scene {
 namespace {
@@ -133,12 +133,13 @@ class StoryPainter {
     const std::optional<script::Finding>& found = shown_.violation;
     if (model_.loaded == nullptr) {
       return {"An example, not your run",
-              found ? text("Without this rule, the example violates {} at its step {}.",
-                           invariant_title(found->what.invariant), found->position)
-                    : "The steps below show what happens without this rule."};
+              found
+                  ? text("Without this rule, the example violates {} at its step {}.",
+                         narration::invariant_text_and_name(found->what.invariant), found->position)
+                  : "The steps below show what happens without this rule."};
     }
     if (found) {
-      return {invariant_title(found->what.invariant) + " is violated",
+      return {narration::invariant_text_and_name(found->what.invariant) + " is violated",
               text("At step {}: {}", found->position, found->what.sentence), Color::Bad,
               Color::RemovedTint, Icon::Warn};
     }
@@ -222,10 +223,12 @@ class StoryPainter {
     const std::uint64_t first = last < columns ? 1 : last - columns + 1;
     const auto draw = [=, this, &world](const Rect& at) {
       Rect line(at.left(), at.top() + canvas_.px(6), at.width(), canvas_.px(kStoryLine));
-      canvas_.write(line,
-                    text("{} logs at step {}; pale is uncommitted",
-                         model_.loaded != nullptr ? "Raft" : "Example's", world.steps()),
-                    Color::Muted, Face::Small);
+      const std::string title = text(
+          "{} logs at step {}", model_.loaded != nullptr ? "Raft" : "Example's", world.steps());
+      canvas_.write(
+          line,
+          canvas_.fitting({title + "; pale is uncommitted", title}, line.width(), Face::Small),
+          Color::Muted, Face::Small);
       line.translate(0, line.height());
       for (std::uint64_t index = first; index <= last; ++index) {
         canvas_.write(cell_at(line, index - first), text("{}", index), Color::Muted, Face::Small,
@@ -282,9 +285,9 @@ class StoryPainter {
 void draw_story_button(Canvas& canvas, const Rect& at, bool is_primary, Item item) {
   canvas.outline(at, is_primary ? Color::Accent : Color::Card,
                  is_primary ? Color::Accent : Color::Line, 1, false);
-  canvas.write(at.adjusted(canvas.px(4), 0, -canvas.px(4), 0), item.name,
-               is_primary ? Color::OnAccent : Color::Text,
-               is_primary ? Face::DenseStrong : Face::Dense, Align::Centre);
+  canvas.write_compactly(at.adjusted(canvas.px(4), 0, -canvas.px(4), 0), item.name,
+                         is_primary ? Color::OnAccent : Color::Text,
+                         is_primary ? Face::DenseStrong : Face::Dense, Align::Centre);
   item.area = at;
   item.is_button = !item.command.empty();
   canvas.picture().item(std::move(item));

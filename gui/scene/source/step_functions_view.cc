@@ -38,8 +38,10 @@ Picture draw_step_functions(const CodeModel& model, const Scene& scene) {
     }
     const double end =
         canvas.write(line, one.name, Color::Text, is_marked ? Face::MonoStrong : Face::MonoDense);
-    canvas.write(from_x(line, end + canvas.px(8)), script::short_file_name(one.place.file->path()),
-                 Color::Muted, Face::Small, Align::Right);
+    const Rect rest = from_x(line, end + canvas.px(8));
+    const std::string file(script::short_file_name(one.place.file->path()));
+    canvas.write(rest, canvas.fitting({file, ""}, rest.width(), Face::Small), Color::Muted,
+                 Face::Small, Align::Right);
     canvas.picture().item(
         {.area = line,
          .name = text("{} in {}{}", one.name, place_text(one.place), is_marked ? "; shown" : ""),

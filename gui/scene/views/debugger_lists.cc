@@ -28,9 +28,12 @@ double list_scale(const Scene& scene) {
 Picture draw_empty_list(const Scene& scene, const std::string& explanation) {
   Picture picture{.size = scene.viewport_size};
   const double margin = 11 * list_scale(scene);
-  WordWrapper(picture, scene.metrics)
-      .write({margin, margin / 2}, scene.viewport_size.width() - 2 * margin, explanation,
-             Color::Muted, Face::Dense);
+  const double width = scene.viewport_size.width() - 2 * margin;
+  WordWrapper wrapper(picture, scene.metrics);
+  const bool fits =
+      margin / 2 + wrapper.height(explanation, Face::Dense, width) <= picture.size.height();
+  wrapper.write({margin, margin / 2}, width, explanation, Color::Muted,
+                fits ? Face::Dense : Face::Small);
   return picture;
 }
 
@@ -47,15 +50,11 @@ std::string without_directories(const std::string& label, const TextMeasurer& me
   return out;
 }
 
-void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& row,
-                   const Rect& at) {
+// `at` is the first line. Returns the bottom of the row, whose label may need more lines.
+double draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& row,
+                     const Rect& at) {
   const double scale = list_scale(scene);
-  if (row.is_highlighted) picture.round(at.adjusted(4, 1, -4, -1), Color::ChangedTint);
-  double left = 11 * scale;
-  if (row.has_dot) {
-    picture.circle({left + 5 * scale, at.centre().y()}, 5 * scale, Color::Bad);
-    left += 17 * scale;
-  }
+  const double left = (row.has_dot ? 28 : 11) * scale;
   const Rect remove(at.right() - 26 * scale, at.top(), 22 * scale, at.height());
   const Face face = row.has_changed ? Face::DenseStrong : Face::Dense;
   const TextMeasurer& measurer = *scene.metrics.measurer;
@@ -64,22 +63,31 @@ void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& 
   const double value_width =
       std::min(measurer.width(row.value, face) + 2,
                std::max(space / 2, space - measurer.width(row.label, Face::Dense) - 2));
-  picture.add({.kind = Shape::Kind::Text,
-               .at = Rect(left, at.top(), space - value_width, at.height()),
-               .pen = Color::Text,
-               .text = without_directories(row.label, measurer, space - value_width),
-               .face = Face::Dense,
-               .cut = Elision::Middle});
+  const double label_width = space - value_width;
+  const std::vector<std::string> lines = wrapped(
+      measurer, without_directories(row.label, measurer, label_width), Face::Dense, label_width);
+  const double pitch = 15 * scale;
+  const Rect whole = at.adjusted(0, 0, 0, pitch * static_cast<double>(std::ssize(lines) - 1));
+  if (row.is_highlighted) picture.round(whole.adjusted(4, 1, -4, -1), Color::ChangedTint);
+  if (row.has_dot) picture.circle({16 * scale, at.centre().y()}, 5 * scale, Color::Bad);
+  Rect line(left, at.top(), label_width, at.height());
+  for (const std::string& one : lines) {
+    picture.text(line, one, Color::Text, Face::Dense);
+    line.translate(0, pitch);
+  }
   picture.text(Rect(remove.left() - value_width, at.top(), value_width, at.height()), row.value,
                row.has_changed ? Color::Accent : Color::Muted, face, Align::Right);
+  if (!row.value.empty())
+    picture.shapes.back().cut = Elision::Middle;  // a change ends with the new value
   picture.icon(Icon::Cross, remove.centre(), 10 * scale, Color::Muted);
-  picture.item({.area = Rect(0, at.top(), remove.left(), at.height()),
+  picture.item({.area = Rect(0, at.top(), remove.left(), whole.height()),
                 .name = row.description,
                 .command = row.command});
   picture.item({.area = remove,
                 .name = "Remove " + row.label,
                 .command = row.remove_command,
                 .is_button = true});
+  return whole.bottom();
 }
 
 Picture draw_debugger_list(const Scene& scene, const std::vector<DebuggerListRow>& rows) {
@@ -87,13 +95,11 @@ Picture draw_debugger_list(const Scene& scene, const std::vector<DebuggerListRow
   const double height =
       std::clamp((scene.viewport_size.height() - 3) / static_cast<double>(rows.size()),
                  19 * list_scale(scene), 24 * list_scale(scene));
-  Picture picture{
-      .size = Size(scene.viewport_size.width(), 2 + height * static_cast<double>(rows.size()))};
+  Picture picture{.size = scene.viewport_size};
   double top = 2;
-  for (const DebuggerListRow& row : rows) {
-    draw_list_row(picture, scene, row, Rect(0, top, scene.viewport_size.width(), height));
-    top += height;
-  }
+  for (const DebuggerListRow& row : rows)
+    top = draw_list_row(picture, scene, row, Rect(0, top, scene.viewport_size.width(), height));
+  picture.size.set_height(top);
   return picture;
 }
 
@@ -110,8 +116,12 @@ Picture draw_breakpoints(const script::Interpreter& interpreter, const Scene& sc
     const std::string trigger = script::to_text(breakpoint.trigger);
     const bool stopped =
         std::ranges::count(interpreter.breakpoint_set().stopped_by(), breakpoint.number) > 0;
+    // In a narrow list, the highlight alone shows which one stopped the run.
+    const bool has_room =
+        scene.metrics.measurer->width(trigger, Face::Dense) + 125 * list_scale(scene) <=
+        scene.viewport_size.width();
     rows.push_back({.label = trigger,
-                    .value = text("{}{}", stopped ? "stopped, " : "", breakpoint.hits),
+                    .value = text("{}{}", stopped && has_room ? "stopped, " : "", breakpoint.hits),
                     .description = text("Breakpoint {}: {}; hits: {}{}", breakpoint.number, trigger,
                                         breakpoint.hits, stopped ? "; stopped here" : ""),
                     .remove_command = text("delete {}", breakpoint.number),

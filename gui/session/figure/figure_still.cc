@@ -16,8 +16,14 @@ void add_pane(scene::Picture& still, const FigurePane& pane, double left) {
                          kStillTitleHeight);
   const double title = scene::svg_measurer().width(pane.title, scene::Face::LabelStrong);
   still.text(line, pane.title, scene::Color::Text, scene::Face::LabelStrong);
-  still.text(line.adjusted(title + kStillMargin, 0, 0, 0), pane.picture.subtitle,
-             scene::Color::Muted, scene::Face::Label);
+  scene::Rect at = line.adjusted(title + kStillMargin, 0, 0, 0);
+  const auto [lines, face] = scene::fit_subtitle(scene::svg_measurer(), pane.picture.subtitle,
+                                                 scene::Face::Label, at.width());
+  if (lines.size() > 1) at.set_height(at.height() / 2);
+  for (const std::string& one : lines) {
+    still.text(at, one, scene::Color::Muted, face);
+    at.translate(0, at.height());
+  }
   for (scene::Shape shape : pane.picture.shapes) {
     shape.at.translate(left, kStillTitleHeight);
     still.shapes.push_back(shape);

@@ -255,5 +255,17 @@ TEST(ClusterView, NumberedCauseMarkersOnTheSameMemberDoNotOverlap) {
       shapes_of(picture, "cause 1").at(0).at.intersects(shapes_of(picture, "cause 2").at(0).at));
 }
 
+TEST(ClientCards, AFailedCompareGetsNoCheckMark) {
+  ShownRun run;
+  for (const bool succeeds : {true, false}) {
+    run.run(R"(txn if version("a") = "0" then put a 1)");
+    const Picture picture = run.draw("cluster");
+    EXPECT_EQ(std::ranges::count(shapes_of(picture, "c1 card"), Icon::Check, &Shape::icon) > 0,
+              succeeds);
+    EXPECT_TRUE(shows(picture, succeeds ? "OK, revision 2" : "compare failed"));
+    EXPECT_EQ(run.branch_summary().calls().back().tone == narration::Tone::Safe, succeeds);
+  }
+}
+
 }  // namespace
 }  // namespace orrery::scene

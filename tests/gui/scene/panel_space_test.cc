@@ -1,6 +1,7 @@
 // Tests that a view uses its room before it folds or cuts, and that every folded count opens.
 #include "base/strings/split.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/base/word_wrap.h"
 #include "tests/gui/scene/shown_run.h"
 
 namespace orrery::scene {
@@ -96,6 +97,19 @@ TEST(PanelSpace, AHeldRequestIsNamedBehindAnyNumberOfHeartbeats) {
   ASSERT_TRUE(names(cluster, "n2 \u2192 n3 is held: "));
   run.run(item_named(cluster, " is held: ")->command);
   EXPECT_TRUE(names(run.draw("cluster"), "no faults"));
+}
+
+TEST(Subtitles, LoseWholeClausesButNoPartOfAWordOrAList) {
+  const std::string subtitle = "revision 7 on n1, n2, n3; 5 keys, newest first";
+  std::set<std::string> shown;
+  for (int width = 0; width < 400; width += 3) {
+    const FittedLines fitted = fit_subtitle(rough_measurer(), subtitle, Face::Dense, width);
+    for (const std::string& line : fitted.lines)
+      EXPECT_LE(rough_measurer().width(line, fitted.face), width);
+    shown.insert(joined(fitted.lines, " "));
+  }
+  EXPECT_EQ(shown, (std::set<std::string>{"", "revision 7 on n1, n2, n3",
+                                          "revision 7 on n1, n2, n3; 5 keys", subtitle}));
 }
 
 }  // namespace

@@ -258,7 +258,9 @@ TEST(ShownGlosses, AreShownTwiceAndAgainAtTheSameSteps) {
 
 TEST(BranchSummary, DescribesAViolatedInvariantInWords) {
   const Sentence known = violated_invariant({"WatchUnique", "w1 got PUT k1@7 twice"});
-  EXPECT_EQ(known.text, "Invariant violated: WatchUnique (a watch never delivers an event twice).");
+  EXPECT_EQ(known.text, "Invariant violated: \"No event arrives twice\" (WatchUnique).");
+  EXPECT_EQ(violated_invariant({"Election Safety", ""}).text,
+            "Invariant violated: Election Safety (\"At most one leader is elected in a term\").");
   EXPECT_EQ(known.why, "w1 got PUT k1@7 twice");
   EXPECT_EQ(violated_invariant({"SomethingNew", ""}).text, "Invariant violated: SomethingNew.");
 }

@@ -12,6 +12,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/show/describe.h"
 #include "sim/explain/answer_chain.h"
+#include "sim/narration/condition_text.h"
 #include "sim/narration/step_granularity.h"
 #include "sim/narration/why/why.h"
 #include "sim/world_lookups.h"
@@ -29,7 +30,12 @@ bool is_higher_term(const GuardRecord& guard) {
 
 std::string guard_lines(const std::vector<GuardRecord>& guards) {
   std::string out;
-  for (const GuardRecord& guard : guards) out += "  " + to_text(guard) + "\n";
+  for (GuardRecord guard : guards) {
+    // to_text() would print a lock's owner as a number.
+    if (!guard.facts.empty()) guard.description += text(" ({})", narration::operands_text(guard));
+    guard.facts.clear();
+    out += "  " + to_text(guard) + "\n";
+  }
   return out;
 }
 

@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/show/describe.h"
+#include "sim/narration/condition_text.h"
 #include "sim/replay.h"
 
 namespace orrery::script {
@@ -108,11 +109,9 @@ std::vector<FunctionVisit> functions_of(const StepTrace& trace) {
 }
 
 std::string outcome_text(const GuardRecord& condition) {
-  std::vector<std::string> operands;
-  operands.reserve(condition.facts.size());
-  for (const auto& [name, value] : condition.facts) operands.push_back(text("{} {}", name, value));
+  const std::string operands = narration::operands_text(condition);
   return text("{}{}: {}", condition.held, condition.ignored ? ", but the rule is off" : "",
-              operands.empty() ? condition.description : joined(operands, ", "));
+              operands.empty() ? condition.description : operands);
 }
 
 }  // namespace orrery::script

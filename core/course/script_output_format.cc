@@ -48,12 +48,6 @@ std::string lines_painted(std::string_view lines, std::string_view code, std::st
   return out;
 }
 
-bool is_silent(const script::CommandBody& body) {
-  return holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body) ||
-         is_declaration(body) ||
-         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "quietly"});
-}
-
 // An empty list is left out.
 std::string list_field(std::string_view name, const std::vector<std::string>& items) {
   return items.empty() ? "" : text(R"(,"{}":[{}])", name, joined(items, ","));
@@ -195,6 +189,12 @@ std::string json_line(const LabScene& scene, const sim::World& world) {
          list_field("errors", errors) + list_field("notes", notes);
   if (scene.outcome.error) out += ",\"error\":" + json_of(scene.outcome.error->detail);
   return out + text(",\"step\":{},\"clock_ns\":{}}}\n", world.steps(), world.now().value());
+}
+
+bool is_silent(const script::CommandBody& body) {
+  return holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body) ||
+         is_declaration(body) ||
+         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "quietly"});
 }
 
 }  // namespace orrery::course

@@ -19,6 +19,9 @@ struct OutputFormat {
   bool is_terminal = false;  // a terminal would break long lines mid-word
 };
 
+// Whether a script plays this command without echoing it.
+bool is_silent(const script::CommandBody& body);
+
 // Formats the command and its result.
 std::string narrate(const LabScene& scene, const OutputFormat& style);
 std::string narrate(const script::Outcome& outcome, const OutputFormat& style);

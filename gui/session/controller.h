@@ -142,7 +142,9 @@ class Controller : public scene::RunFacts {
   void stop() { work_.stop(); }
 
   // -- Invariants that a long command has left unchecked. The front end calls advance_checks() while it is idle.
-  bool has_pending_checks() const { return !is_busy() && index_.unchecked_steps() > 0; }
+  bool has_pending_checks() const {
+    return !is_busy() && index_.unchecked_steps() + index_.unchecked_later_steps() > 0;
+  }
   void advance_checks(std::size_t max_steps = 256);
   // "Checking invariants: 47,735 steps left"; empty unless has_pending_checks().
   std::string pending_checks_text() const;
@@ -192,6 +194,8 @@ class Controller : public scene::RunFacts {
     return index_.branch_summary();
   }
   const std::vector<scene::CheckStatus>& checks() const override { return index_.checks(); }
+  // The first violation of each built-in invariant on the current branch, before or after the cursor.
+  std::vector<script::Finding> first_violations() const { return index_.first_violations(); }
   const scene::StepIndex& steps() const { return index_.steps(); }
   // The member that was last selected, directly or through one of its items; 0 if none.
   std::uint32_t chosen_member() const { return selection_.chosen_member(world()); }

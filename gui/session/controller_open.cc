@@ -13,7 +13,6 @@
 #include "gui/session/explainer.h"
 #include "host/importer/find_data_dirs.h"
 #include "platform/files.h"
-#include "script/console/hidden_rule.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/syntax/parser.h"
 
@@ -117,14 +116,15 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   lesson->record.begin(0, lesson->course.worlds(), lesson->course.edition());
   lab->has_points = lesson->stepping == Stepping::Reader;
   lab->done = course::parts_done(lesson->course, lesson->record);
-  RunOrigin origin{.name = lab->number > 0 ? text("Lab {}", lab->number) : lab->title,
-                   .key = lab->source};
+  RunOrigin origin{
+      .name = lab->number > 0 ? text("{}: {}", position_in_track(*lab), lab->name) : lab->title,
+      .key = lab->source};
   RunVersion version = version_of(lesson->course.session().interpreter());
   begin({.origin = std::move(origin),
          .saved = std::move(version),
          .lesson = std::move(lesson),
          .lab = std::move(*lab)});
-  if (!played.empty()) echo(script::with_rules_hidden(played));
+  if (!played.empty()) echo(played);
   if (!error.empty()) say(LineKind::Error, error);
   return {};
 }
@@ -149,14 +149,20 @@ void Controller::work(std::string description,
 }
 
 void Controller::advance_checks(std::size_t max_steps) {
-  if (!has_pending_checks() || !index_.check_steps(max_steps)) return;
+  if (!has_pending_checks()) return;
+  if (index_.unchecked_steps() == 0) {
+    if (index_.check_later_steps(max_steps)) notify(Change::History);
+    return;
+  }
+  if (!index_.check_steps(max_steps)) return;
   if (scene::summarize_invariants(checks()).is_violated) explainer_->follow_cursor();
   notify(Change::History);
 }
 
 std::string Controller::pending_checks_text() const {
   if (!has_pending_checks()) return {};
-  return text("Checking invariants: {} left", scene::counted(index_.unchecked_steps(), "step"));
+  return text("Checking invariants: {} left",
+              scene::counted(index_.unchecked_steps() + index_.unchecked_later_steps(), "step"));
 }
 
 // Runs the line in a new session, which opens only if the line succeeds.

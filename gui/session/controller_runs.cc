@@ -102,6 +102,8 @@ bool Controller::separate_replaced(const script::Command& command) {
     // A lab's record replays the command in the lab's own session, so the lab keeps the new run.
     keep_lab_work(*other);
     runs_.forget_saved();
+    const std::string name = origin_of(command).name;
+    document().replacement = name.empty() ? "New cluster" : name;
     return false;
   }
   other->interpreter().end_live_line();
@@ -135,6 +137,7 @@ void Controller::leave_behind() {
 void Controller::arrive(const Place& before) {
   const bool is_same_run =
       !is_another_run_ && (before.position == 0 || timelines_ == interpreter().timelines());
+  document().replacement.clear();
   runs_.forget_saved();
   moved(before);
   announce_runs();

@@ -7,8 +7,8 @@
 #include "course/faulty_line.h"
 #include "course/lab_completion.h"
 #include "course/open_goal.h"
+#include "course/script_output_format.h"
 #include "gui/session/controller.h"
-#include "script/console/hidden_rule.h"
 
 namespace orrery::gui {
 
@@ -155,8 +155,8 @@ bool LabPlayer::show_scene(const course::LabScene& scene) {
   const bool is_setup = lesson().stepping == Stepping::Reader && !lesson().plays_way;
   if (is_setup && course::is_command(scene.command.body, {"quietly", "task", "reveal"}))
     return true;
-  if (hidden_faults().until == 0)
-    host_.say(LineKind::Command, script::with_rules_hidden(scene.line));
+  if (hidden_faults().until == 0 && !course::is_silent(scene.command.body))
+    host_.say(LineKind::Command, scene.line);
   host_.show(scene.outcome);
   return true;
 }

@@ -81,6 +81,8 @@ struct RunDocument {
   std::unique_ptr<course::FileSession> run = {};  // null for a lab
   std::unique_ptr<Lesson> lesson = {};
   LabState lab = {};
+  // Names the run that the student has put in the place of the lab's own; otherwise empty.
+  std::string replacement = {};
   std::string findings = {};
   std::vector<CursorPosition> undo_stack = {};
   bool has_strayed = false;  // the student has added steps since the lab's last narration

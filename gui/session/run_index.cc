@@ -18,6 +18,7 @@ constexpr std::size_t kTracedAtOnce = 5'000;    // steps
 void RunIndex::reset() {
   steps_ = {};
   branch_summary_ = {};
+  violations_ = {};
   sampler_ = {};
   requests_ = {};
 }
@@ -92,6 +93,21 @@ const std::vector<scene::CheckStatus>& RunIndex::checks() {
   checks_ = scene::lights_of(host_.session().interpreter(), hashes_);
   is_catching_up_ = unchecked_steps() > 0;
   return *checks_;
+}
+
+std::size_t RunIndex::unchecked_later_steps() const {
+  const std::size_t left = violations_.steps_left(host_.timeline());
+  return violations_.is_under_way() || left > scene::kStepsCheckedAtOnce ? left : 0;
+}
+
+bool RunIndex::check_later_steps(std::size_t max_steps) {
+  violations_.check(host_.interpreter(), max_steps);
+  return !violations_.is_under_way();
+}
+
+std::vector<script::Finding> RunIndex::first_violations() {
+  if (unchecked_steps() == 0 && unchecked_later_steps() == 0) check_later_steps(SIZE_MAX);
+  return violations_.first_findings(host_.timeline());
 }
 
 std::string RunIndex::hash_badge(std::uint32_t member) {

@@ -11,6 +11,7 @@
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/requests/request_facts.h"
+#include "gui/session/branch_violations.h"
 #include "sim/narration/branch_summary.h"
 
 namespace orrery::gui {
@@ -32,6 +33,9 @@ class RunIndex {
   std::size_t unchecked_steps() const;
   // Checks some of those steps, and returns true if none is left.
   bool check_steps(std::size_t max_steps);
+  // The same two for the steps after the cursor, which only first_violations() needs.
+  std::size_t unchecked_later_steps() const;
+  bool check_later_steps(std::size_t max_steps);
   // From now on, requests() leaves a long backlog to deferred slices.
   void trace_in_slices() { traces_in_slices_ = true; }
 
@@ -40,6 +44,7 @@ class RunIndex {
   const scene::Series& series();
   scene::RequestFacts& requests();
   const std::vector<scene::CheckStatus>& checks();
+  std::vector<script::Finding> first_violations();
   std::string hash_badge(std::uint32_t member);
 
  private:
@@ -54,6 +59,7 @@ class RunIndex {
   bool is_slice_skipped_ = false;  // one was due during long work, and follows it
   std::optional<std::vector<scene::CheckStatus>> checks_;
   bool is_catching_up_ = false;  // until check_steps() reaches the cursor
+  BranchViolations violations_;
   scene::HashCache hashes_;
   scene::Sampler sampler_;
   scene::RequestFacts requests_;

@@ -80,7 +80,8 @@ RunDocument* RunList::find(RunId id) {
 
 OpenRun RunList::row_of(const RunDocument& one) const {
   return {.id = one.id,
-          .name = one.origin.name,
+          .name = one.replacement.empty() ? one.origin.name
+                                          : text("{} in {}", one.replacement, one.origin.name),
           .file = one.origin.file,
           .is_edited = is_edited(one),
           .is_current = &one == current_,

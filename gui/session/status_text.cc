@@ -4,6 +4,7 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
+#include "sim/replay.h"
 
 namespace orrery::gui {
 namespace {
@@ -55,11 +56,11 @@ CursorNarration narration_of_step(const sim::Timeline& timeline,
                                   const narration::BranchSummary& branch_summary, std::size_t at,
                                   narration::Rank limit) {
   if (at == 0) return {.telling = beginning(timeline.world())};
-  sim::Timeline copy = timeline;
-  const sim::World before = copy.world_at(at - 1);
-  CursorNarration out{
-      .telling = narration::narrate(before, timeline.action_before(at), copy.world_at(at)),
-      .position = at};
+  const sim::World before = sim::Timeline(timeline).world_at(at - 1);
+  sim::World after = before;
+  sim::walk_on(timeline, at - 1, after);
+  CursorNarration out{.telling = narration::narrate(before, timeline.action_before(at), after),
+                      .position = at};
   const auto& ranks = branch_summary.ranks();
   for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
     if (ranks[i] != narration::Rank::Quiet) ++out.smaller;

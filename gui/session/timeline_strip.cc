@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gui/scene/queries/invariant_status.h"
 #include "gui/session/controller.h"
 #include "sim/branches.h"
 
@@ -21,9 +22,16 @@ bool is_on_current_branch(const sim::Timeline& timeline, const script::TimelineM
 
 scene::Picture draw_timeline(const Controller& controller, const scene::Scene& scene) {
   std::vector<scene::TimelineFlag> flags;
-
   for (const scene::CheckStatus& check : controller.checks()) {
     if (check.since) flags.push_back({*check.since, check.name, true});
+  }
+  for (const script::Finding& one : controller.first_violations()) {
+    if (one.position > controller.position())
+      flags.push_back({one.position, scene::unlit(one.what.invariant).name, true});
+  }
+  for (const script::WatchedInvariant& one : controller.invariants()) {
+    if (one.broken_at)
+      flags.push_back({static_cast<std::size_t>(*one.broken_at), "always " + one.name, true});
   }
   for (const script::TimelineMark& mark : controller.interpreter().marks().all()) {
     if (is_on_current_branch(controller.timeline(), mark))

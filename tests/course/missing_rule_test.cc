@@ -102,10 +102,8 @@ TEST_P(MissingRule, FullPointsRequireNamingTheSafetyRuleThatIsOff) {
 
 TEST_P(MissingRule, NoOutputRevealsWhichSafetyRuleIsOff) {
   std::string seen;
-  ASSERT_TRUE(course_.begin(kHiddenPart, [&](const LabScene& scene) {
-    seen += narrate(scene, OutputFormat());
-    if (!is_command(scene.command.body, {"vary"})) seen += script::with_rules_hidden(scene.line);
-  }));
+  ASSERT_TRUE(course_.begin(
+      kHiddenPart, [&](const LabScene& scene) { seen += narrate(scene, OutputFormat()); }));
   EXPECT_THAT(printed_by(course_, "show violations"), HasSubstr("no invariant is violated"));
   EXPECT_THAT(printed_by(course_, "rule commit_quorum on"),
               HasSubstr("cannot be turned on or off in this lab"));
@@ -140,14 +138,6 @@ TEST(HiddenRule, TheWhyCommandMentionsADisabledSafetyRuleOnlyIfItIsNotHidden) {
       EXPECT_EQ(why.find("the rule is off") == std::string::npos, is_hidden) << rule;
     }
   }
-}
-
-TEST(HiddenRule, DisabledRuleNamesAreMaskedOnlyInAClusterCommandPrefixedWithQuietly) {
-  EXPECT_EQ(script::with_rules_hidden("quietly cluster 3 --without a,b --seed 2"),
-            "quietly cluster 3 --without (hidden) --seed 2");
-  EXPECT_EQ(script::with_rules_hidden("quietly cluster --without=a"),
-            "quietly cluster --without (hidden)");
-  EXPECT_EQ(script::with_rules_hidden("cluster 3 --without a"), "cluster 3 --without a");
 }
 
 }  // namespace

@@ -45,17 +45,4 @@ StepTrace as_shown(const Interpreter& run, StepTrace trace) {
   return trace;
 }
 
-std::string with_rules_hidden(std::string_view line) {
-  std::string out(line);
-  if (!line.starts_with("quietly cluster")) return out;
-  for (const std::string_view name : {" --without", " --bug", " --quirk"}) {
-    const std::size_t flag = out.find(name);
-    if (flag == std::string::npos) continue;
-    const std::size_t value = out.find_first_not_of(" =", flag + name.size());
-    const std::size_t end = std::min(out.find(' ', value), out.size());
-    out = text("{}{} (hidden){}", out.substr(0, flag), name, out.substr(end));
-  }
-  return out;
-}
-
 }  // namespace orrery::script

@@ -21,7 +21,4 @@ bool hides_rules(const Interpreter& run);
 sim::Explanation as_shown(const Interpreter& run, sim::Explanation explanation);
 StepTrace as_shown(const Interpreter& run, StepTrace trace);
 
-// A line of a lab's script as a console may echo it: `quietly cluster` loses the values of `--without` and `--bug`.
-std::string with_rules_hidden(std::string_view line);
-
 }  // namespace orrery::script

@@ -279,7 +279,10 @@ Json labs_json() {
   Json out = Json::array();
   for (const course::Lab& one : course::all_labs()) {
     const std::string title = course::course_map({one}).front().labs.front().title;
-    out.push_back({{"number", one.number}, {"name", one.name}, {"title", title}});
+    out.push_back({{"number", one.number},
+                   {"name", one.name},
+                   {"title", title},
+                   {"position", course::track_position(one)}});
   }
   return out;
 }

@@ -4,6 +4,8 @@
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/explainer.h"
+#include "gui/session/timeline_strip.h"
+#include "sim/trace/event_filter.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {
@@ -181,6 +183,61 @@ TEST(WhatIfReplay, PollsTheFrontEndThroughoutAndCanBeStoppedAtAnyPoint) {
     on.explainer().apply(what_if);
     EXPECT_TRUE(on.explainer().featured_panels().empty()) << poll;
     EXPECT_LE(on.polls, poll + 1);
+  }
+}
+
+std::vector<std::string> violation_flags(HeadlessController& on) {
+  while (on.has_pending_checks()) on.advance_checks();
+  const scene::Picture picture =
+      draw_timeline(on, {.now = on.world(), .before = on.base(), .viewport_size = {1000, 64}});
+  std::vector<std::string> out;
+  for (const scene::Item& item : picture.items) {
+    if (item.name.starts_with("Invariant violated")) out.push_back(item.name);
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+TEST(TimelineFlags, ViolationsAfterTheCursorAreFlaggedOnTheirBranchOnly) {
+  HeadlessController on;
+  on.type("counterexample commit_own_term off");
+  on.jump(on.branch().length());
+  on.type("step 4000");
+  const std::vector<std::string> at_end = violation_flags(on);
+  ASSERT_FALSE(at_end.empty());
+  on.type("jump 5|save " + on.path("early.orrery"));
+  EXPECT_EQ(violation_flags(on), at_end);
+  HeadlessController fresh;
+  ASSERT_TRUE(fresh.open({on.path("early.orrery")}));
+  EXPECT_TRUE(fresh.has_pending_checks());
+  EXPECT_EQ(violation_flags(fresh), at_end);
+  on.type("crash n1|step 10|back 5");
+  EXPECT_THAT(violation_flags(on), ::testing::IsEmpty());
+}
+
+TEST(TimelineFlags, AnAlwaysIsViolatedOnlyOnBranchesThatContainTheStep) {
+  HeadlessController on;
+  on.type("until leader != none|settle|always young: all m: rev(m) < 2|mark fork");
+  EXPECT_FALSE(on.execute("put a 1"));
+  on.type("jump fork|crash n3|run 2s|expect violations == 0");
+  EXPECT_EQ(on.checks().back().state, scene::CheckStatus::State::Holds);
+  EXPECT_THAT(violation_flags(on), ::testing::IsEmpty());
+  on.type("switch main|expect violations == 1");
+  EXPECT_THAT(
+      violation_flags(on),
+      ::testing::ElementsAre(text("Invariant violated at step {}: always young", on.position())));
+}
+
+TEST(EventMatches, ThoseKeptBetweenStepsEqualANewSearch) {
+  for (const char* filter : {"request or fault", "not timer", "waiting"}) {
+    HeadlessController on;
+    for (const char* line : {"until leader != none", "put a 1 &", "settle", "crash n3", "back 30",
+                             "forward 9", "put b 2", "switch main"}) {
+      on.type(line);
+      EXPECT_EQ(on.requests().matches(filter).value(),
+                trace::EventFilter::parse(filter)->matches(on.requests().index(), on.position()))
+          << filter << " after " << line;
+    }
   }
 }
 

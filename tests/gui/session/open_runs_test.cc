@@ -69,7 +69,7 @@ TEST(OpenRuns, ALabOpensBesideTheCurrentRunAndKeepsItsStateAcrossSwitches) {
   const RunId mine = on.current_run().id;
   ASSERT_TRUE(on.open_lab("1", Stepping::Reader));
   on.lab_player().continue_lab();
-  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Lab 1"));
+  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Consensus 1: Writes and watches"));
   const RunId lab = on.current_run().id;
   const LabState state = on.lab();
   const std::string contents = contents_of(on);
@@ -79,7 +79,7 @@ TEST(OpenRuns, ALabOpensBesideTheCurrentRunAndKeepsItsStateAcrossSwitches) {
   EXPECT_EQ(on.lab(), state);
   EXPECT_EQ(contents_of(on), contents);
   ASSERT_TRUE(on.open_lab("2", Stepping::Reader));
-  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Lab 2"));
+  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Consensus 2: Crashes and partitions"));
 }
 
 TEST(OpenRuns, EditsMadeWhileAScriptIsPausedAreKeptAsASeparateRunWhenItContinues) {
@@ -144,6 +144,23 @@ TEST(OpenRuns, BranchesAreListedAndSwitched) {
   EXPECT_TRUE(on.switch_branch("main"));
   EXPECT_EQ(on.position(), 9U);
   EXPECT_FALSE(on.switch_branch("other"));
+}
+
+TEST(OpenRuns, ANewClusterInALabHasItsOwnTitleUntilTheLabGoesOn) {
+  HeadlessController on;
+  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader));
+  on.type("cluster 5");
+  EXPECT_EQ(on.current_run().name, "New cluster in Lab 77: a small one");
+  on.lab_player().continue_lab();
+  EXPECT_EQ(on.current_run().name, "Lab 77: a small one");
+}
+
+TEST(OpenRuns, AScriptEchoesNeitherItsQuietCommandsNorItsGoals) {
+  HeadlessController on;
+  ASSERT_TRUE(on.open({on.write("a.crank", "quietly " + std::string(kTwoPartLab))}));
+  on.play_to_harm();
+  EXPECT_THAT(on.console, ::testing::HasSubstr("put c 3"));
+  EXPECT_THAT(on.console, ::testing::Not(::testing::ContainsRegex("quietly|goal any|task Write")));
 }
 
 }  // namespace

@@ -3,13 +3,13 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 
 add_library(orrery_gui STATIC
   qt/paint/font_measurer.cc qt/paint/glossary.cc qt/paint/icons.cc qt/paint/inline_code.cc
-  qt/paint/painter.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc qt/paint/theme.cc
+  qt/paint/painter.cc qt/paint/picture_raster.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc qt/paint/theme.cc
   qt/session/autosave.cc qt/session/open_lab.cc qt/session/player.cc qt/session/session.cc qt/session/world_server.cc
   qt/session/input_queue.cc qt/input_during_work.cc qt/panels/checks_progress.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc
   qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
-  qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc
+  qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc qt/panels/wrapping_delegate.cc
   qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_driver.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
   qt/controls/save_dialog.cc qt/controls/background_widget.cc

@@ -18,7 +18,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kRunNameWidth = 200;  // units: pixels
+constexpr int kRunNameWidth = 200;  // units: pixels; a lab's name may be longer
 
 QString run_label(const OpenRun& run, const QString& name) {
   if (run.is_edited) return phrase("%1, edited").arg(name);
@@ -35,8 +35,9 @@ void MainWindow::refresh_title() {
   // Qt reads "[*]" in a title as a placeholder, unless it is doubled.
   const QString name = q(run.name).replace(u"[*]"_s, u"[*][*]"_s);
   setWindowTitle(has_run ? QString(name + mark + u" \u2014 Orrery"_s) : u"Orrery"_s);
+  const int name_width = run.is_lab ? width() * 2 / 5 : kRunNameWidth;
   QString label =
-      run_label(run, fontMetrics().elidedText(q(run.name), Qt::ElideMiddle, kRunNameWidth));
+      run_label(run, fontMetrics().elidedText(q(run.name), Qt::ElideMiddle, name_width));
   if (count > 1) label += phrase(" (%1 runs open)").arg(count);
   if (label != runs_->text()) runs_->set_label(Icon::None, label);
   runs_->setVisible(has_run);

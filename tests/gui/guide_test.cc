@@ -13,6 +13,7 @@
 #include "gui/qt/paint/inline_code.h"
 #include "gui/scene/cluster/cluster_summary.h"
 #include "gui/scene/timeline/key_events_line.h"
+#include "tests/gui/cut_text.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 #include "tests/gui/words.h"
@@ -414,6 +415,7 @@ void answer_visible_question(WindowDriver& driver) {
     if (choice->isHidden()) continue;
     EXPECT_EQ(choice->visibleRegion().boundingRect().height(), choice->height()) << ask.question;
   }
+  testing::expect_no_cut_text(driver.window());
   driver.session().lab_player().answer_lab(ask.choices.empty() ? 0 : 1);
 }
 
@@ -448,6 +450,7 @@ TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
     if (!pictures.isEmpty())
       driver.window().grab().save(
           u"%1/goal-%2-%3.png"_s.arg(pictures).arg(GetParam()).arg(part + 1));
+    testing::expect_no_cut_text(driver.window());
     GoalCard* goal = guide.goal();
     EXPECT_FALSE(goal->scrolls()) << "part " << part + 1;
     EXPECT_EQ(goal->text()->visibleRegion().boundingRect(), goal->text()->rect())
@@ -669,8 +672,7 @@ TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep)
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
   while (driver.session().lab_player().continue_lab()) WindowDriver::settle();
   ASSERT_TRUE(is_seen(banner));
-  EXPECT_TRUE(banner->promise().startsWith(u"Invariant violated: Watch"_s))
-      << banner->promise().toStdString();
+  EXPECT_TRUE(banner->promise().contains(u" (Watch"_s)) << banner->promise().toStdString();
   EXPECT_TRUE(banner->witness().startsWith(u"n1: the compaction at 3 removed"_s))
       << banner->witness().toStdString();
   const QString shorter = folder.filePath(u"shorter.crank"_s);

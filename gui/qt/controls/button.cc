@@ -9,6 +9,7 @@
 
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/text_layout_cache.h"
 
 namespace orrery::gui {
 namespace {
@@ -86,6 +87,7 @@ Button::Button(const Theme* theme, Kind kind, Icon icon, const QString& label, Q
 }
 
 void Button::set_label(Icon icon, const QString& label) {
+  if (icon_ == icon && text() == label) return;
   icon_ = icon;
   setText(label);
   setAccessibleName(label);
@@ -153,7 +155,7 @@ double Button::label_width() const {
   // A segment keeps its width when its label becomes bold.
   QFont font = label_font();
   if (kind_ == Kind::Part) font.setWeight(theme_->font(Face::BodyStrong).weight());
-  return width + QFontMetricsF(font).horizontalAdvance(text());
+  return width + TextLayoutCache::shared().width(font, text());
 }
 
 double Button::cap_width() const {

@@ -7,12 +7,15 @@
 #include <QFontMetricsF>
 #include <QMenu>
 #include <QPainter>
+#include <QToolTip>
 
 #include "gui/qt/controls/background_widget.h"
-#include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/text_layout_cache.h"
+#include "gui/scene/base/word_wrap.h"
 
 namespace orrery::gui {
 namespace {
@@ -305,10 +308,24 @@ void PanelStack::paintEvent(QPaintEvent*) {
   paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Color::Card),
             QPen(theme_->color(Color::Line), 1));
   painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
-  const QFontMetricsF metrics(theme_->font(Face::Dense));
-  paint_text(painter, *theme_, {Face::Dense, Color::Muted}, subtitle_at_,
-             static_cast<int>(Qt::AlignVCenter) | Qt::TextSingleLine,
-             metrics.elidedText(subtitle_, Qt::ElideRight, subtitle_at_.width()));
+  const auto [lines, face] = scene::fit_subtitle(
+      font_measurer(theme_->scale()), subtitle_.toStdString(), Face::Dense, subtitle_at_.width());
+  const double pitch = scaled(*theme_, 12);
+  QRectF at = QRectF(subtitle_at_).translated(0, lines.size() > 1 ? -pitch / 2 : 0);
+  painter.setFont(theme_->font(face));
+  painter.setPen(theme_->color(Color::Muted));
+  for (const std::string& line : lines) {
+    TextLayoutCache::shared().draw(painter, at, Qt::AlignVCenter, Qt::ElideRight, q(line));
+    at.translate(0, pitch);
+  }
+}
+
+// A narrow header leaves out some of its subtitle.
+bool PanelStack::event(QEvent* event) {
+  const auto* help = event->type() == QEvent::ToolTip ? static_cast<QHelpEvent*>(event) : nullptr;
+  if (help == nullptr || help->y() >= head_height()) return QWidget::event(event);
+  QToolTip::showText(help->globalPos(), subtitle_, this);
+  return true;
 }
 
 void PanelStack::contextMenuEvent(QContextMenuEvent* event) {

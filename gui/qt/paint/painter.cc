@@ -13,11 +13,6 @@ namespace {
 
 constexpr double kThick = 2.5;  // lines of this width have round ends
 
-Rect reach(const Shape& shape) {
-  const double margin = shape.width + 10;
-  return shape.at.normalized().adjusted(-margin, -margin, margin, margin);
-}
-
 Qt::Alignment flags(Align align) {
   switch (align) {
     case Align::Left: break;
@@ -78,7 +73,7 @@ void paint_turned_icon(QPainter& painter, const Shape& shape, const Theme& theme
 
 void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
                  const FontMeasurer& faces) {
-  set_tools(painter, shape, theme);
+  if (shape.kind != Shape::Kind::Text) set_tools(painter, shape, theme);
   painter.setRenderHint(QPainter::Antialiasing, shape.kind != Shape::Kind::Box);
   switch (shape.kind) {
     case Shape::Kind::Box:
@@ -117,16 +112,27 @@ void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
 
 }  // namespace
 
-void paint(QPainter& painter, const Picture& picture, const Theme& theme, const QRectF& visible) {
+QRectF painted_area(const Shape& shape, const Theme& theme) {
+  const QRectF at = q(shape.at).normalized();
+  if (shape.kind == Shape::Kind::Text) {
+    // A line is centered in its rectangle, even in one that is too low for it.
+    const double size = scene::type_of(shape.face).pixels * theme.scale() / 100.0;
+    return {at.left() - size / 2, at.center().y() - size, at.width() + size, 2 * size};
+  }
+  // The corners of a turned icon leave its square.
+  const double margin = shape.width + 2 + (shape.kind == Shape::Kind::Icon ? at.width() / 4 : 0);
+  return at.adjusted(-margin, -margin, margin, margin);
+}
+
+void paint(QPainter& painter, const Shape& shape, const Theme& theme) {
   const FontMeasurer& faces = font_measurer(theme.scale());
-  const Rect seen = plain(visible);
+  if (shape.alpha < 1 || shape.drained > 0) return paint_passing(painter, shape, theme, faces);
+  paint_shape(painter, shape, theme, faces);
+}
+
+void paint(QPainter& painter, const Picture& picture, const Theme& theme, const QRectF& visible) {
   for (const Shape& shape : picture.shapes) {
-    if (!reach(shape).intersects(seen)) continue;
-    if (shape.alpha < 1 || shape.drained > 0) {
-      paint_passing(painter, shape, theme, faces);
-    } else {
-      paint_shape(painter, shape, theme, faces);
-    }
+    if (painted_area(shape, theme).intersects(visible)) paint(painter, shape, theme);
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 #include <QKeyEvent>
 #include <QPointer>
@@ -171,9 +172,9 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   log_->setMaximumBlockCount(5'000);
   log_->setFrameShape(QFrame::NoFrame);
   log_->setAccessibleName(phrase("console"));
-  connect(session_, &Session::console_changed, this, &ConsolePanel::append_new);
+  connect(session_, &Session::console_changed, this, &ConsolePanel::follow_console);
   connect(line_, &CommandLine::candidates, this, [this](const QString& message) {
-    log_->appendPlainText(message);
+    log()->appendPlainText(message);
     summary_->setText(message);
   });
   restyle();
@@ -207,6 +208,7 @@ void ConsolePanel::lay_out() {
 }
 
 void ConsolePanel::show_transcript(bool shown) {
+  if (shown) append_new();
   log_->setVisible(shown);
   grip_->setVisible(shown);
   show_waiting();
@@ -288,15 +290,24 @@ void ConsolePanel::restyle() {
   line_->setFont(theme_->font(Face::Mono));
   log_->clear();
   shown_ = 0;
-  append_new();
+  follow_console();
+}
+
+// A hidden transcript is written when it opens, because one click can print hundreds of lines.
+void ConsolePanel::follow_console() {
+  const std::size_t count = session_->console().size();
+  if (std::exchange(known_, count) > count) {
+    shown_ = 0;
+    log_->clear();
+  }
+  if (shows_transcript()) append_new();
+  fit();
+  show_summary();
 }
 
 void ConsolePanel::append_new() {
   const auto& lines = session_->console();
-  if (shown_ > lines.size()) {
-    shown_ = 0;
-    log_->clear();
-  }
+  if (shown_ >= lines.size()) return;
   QTextCursor end(log_->document());
   end.movePosition(QTextCursor::End);
   // One click can print hundreds of steps. Outside an edit block, Qt lays out each line three times.
@@ -322,7 +333,6 @@ void ConsolePanel::append_new() {
   log_->to_end();
   if (shows_help_ && !command.isNull())
     log_->verticalScrollBar()->setValue(command.block().firstLineNumber());
-  show_summary();
 }
 
 }  // namespace orrery::gui

@@ -54,7 +54,10 @@ class ConsolePanel : public BackgroundWidget {
   ConsolePanel(Session* session, const Theme* theme, QWidget* parent);
 
   CommandLine* line() { return line_; }
-  QPlainTextEdit* log() { return log_; }
+  QPlainTextEdit* log() {
+    append_new();
+    return log_;
+  }
   Button* toggle() { return toggle_; }
   // The last command and the last line that it printed.
   QString summary() const { return summary_->text(); }
@@ -80,6 +83,7 @@ class ConsolePanel : public BackgroundWidget {
   void show_summary();
   void show_waiting();
   bool has_long_answer() const;
+  void follow_console();
   void append_new();
   void restyle();
 
@@ -97,7 +101,8 @@ class ConsolePanel : public BackgroundWidget {
   std::optional<int>
       drag_base_;  // the height plus the pointer's y on the screen, when the grip was pressed
   bool shows_help_ = false;  // the last command's output is a page to read
-  std::size_t shown_ = 0;    // lines of the session's console
+  std::size_t shown_ = 0;    // lines of the session's console that are in log_
+  std::size_t known_ = 0;    // its length at its last change
 };
 
 }  // namespace orrery::gui

@@ -37,7 +37,10 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
   // One long name would widen the first column of every row.
   if (lane.size() <= kShortLaneName) return out;
   out.brief_actor = member;
-  out.brief_what = at.isEmpty() ? lane : QString(lane + u": "_s + out.brief_what);
+  if (at.isEmpty()) out.brief_what = lane;
+  if (run.lane.kind == server::LaneKind::StreamSend ||
+      run.lane.kind == server::LaneKind::StreamRecv)
+    out.brief_what += phrase(" (stream %1)").arg(run.lane.no);
   return out;
 }
 

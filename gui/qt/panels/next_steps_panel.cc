@@ -2,15 +2,17 @@
 
 #include <algorithm>
 
-#include <QFontMetrics>
 #include <QHeaderView>
 #include <QScrollBar>
 #include <QSignalBlocker>
+#include <QtMath>
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/text_layout_cache.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/qt/panels/wrapping_delegate.h"
 
 namespace orrery::gui {
 
@@ -23,6 +25,7 @@ constexpr double kNarrowList = 300;    // a narrower list leaves out the due tim
 constexpr double kWideList = 480;      // a narrower list has short texts
 constexpr double kFilterHeight = 180;  // a lower panel needs all its height for rows
 constexpr int kMeasured = 40;          // rows whose words decide how wide the columns are
+constexpr int kWrappedUpTo = 200;      // measuring more rows would delay each step
 constexpr int kFilteredFrom = 12;      // a shorter list is seen whole
 
 }  // namespace
@@ -44,7 +47,7 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
   filter_->setFrame(false);
   filter_->setTextMargins(10, 2, 10, 2);
   view_->setModel(model_);
-  view_->setItemDelegate(new RowDelegate(theme, kRowHeight, view_));
+  view_->setItemDelegate(new WrappingDelegate(theme, kRowHeight, view_));
   view_->setIndentation(whole(*theme, 14));
   view_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   view_->setExpandsOnDoubleClick(false);
@@ -88,6 +91,7 @@ void NextStepsPanel::refresh() {
   {
     const QSignalBlocker quiet(view_);
     model_->rebuild();
+    view_->setUniformRowHeights(model_->rowCount({}) > kWrappedUpTo);
     for (int i = model_->rowCount({}) - 1; i >= 0; --i) {
       const QModelIndex index = model_->index(i, 0, {});
       const NextGroup* group = model_->group_at(index);
@@ -113,19 +117,21 @@ void NextStepsPanel::fit_columns() {
   model_->set_width(is_narrow                              ? Width::Narrow
                     : width() < scaled(*theme_, kWideList) ? Width::Medium
                                                            : Width::Wide);
-  const QFontMetrics strong(theme_->font(model_->face_of(NextStepsModel::Actor)));
-  const QFontMetrics plain(theme_->font(Face::Label));
+  const QFont strong = theme_->font(model_->face_of(NextStepsModel::Actor));
+  const QFont plain = theme_->font(Face::Label);
+  const auto width_of = [](const QFont& font, const QString& text) {
+    return qCeil(TextLayoutCache::shared().width(font, text));
+  };
   int actor_width = 0;
   int due = 0;
   const std::vector<NextRow>& rows = model_->groups().front().rows;
   for (std::size_t i = 0; i < rows.size() && i < kMeasured; ++i) {
-    actor_width = std::max(
-        actor_width, strong.horizontalAdvance(model_->text_of(rows[i], NextStepsModel::Actor)));
-    due = std::max(due, plain.horizontalAdvance(rows[i].due));
+    actor_width =
+        std::max(actor_width, width_of(strong, model_->text_of(rows[i], NextStepsModel::Actor)));
+    due = std::max(due, width_of(plain, rows[i].due));
   }
   const int beside = whole(*theme_, is_narrow ? 8 : 12);
-  const int key =
-      view_->indentation() + (is_narrow ? 0 : plain.horizontalAdvance(u"+9"_s) + beside);
+  const int key = view_->indentation() + (is_narrow ? 0 : width_of(plain, u"+9"_s) + beside);
   actor_width = std::min(actor_width + beside, view_->width() / 2);
   due = due + beside;
   view_->header()->resizeSection(NextStepsModel::Key, key);

@@ -11,6 +11,7 @@
 #include <QHelpEvent>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPaintEngine>
 #include <QPainter>
 #include <QScrollBar>
 #include <QToolTip>
@@ -79,6 +80,8 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
   setFrameShape(QFrame::NoFrame);
   setFocusPolicy(Qt::StrongFocus);
   viewport()->setMouseTracking(true);
+  viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
+  viewport()->setAutoFillBackground(false);
   setMinimumSize(80, 40);
   make_pictures_accessible();
   way_.setStartValue(0.0);
@@ -103,6 +106,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
     if (!fresh_) viewport()->update();
   });
   on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
+  on_events(this, {QEvent::Hide}, [this] { raster_ = {}; });
 }
 
 void PicturePanel::change_view(std::string_view action) {
@@ -263,9 +267,15 @@ void PicturePanel::paintEvent(QPaintEvent*) {
   refresh();
   QPainter painter(viewport());
   const QRectF seen(origin(), QSizeF(viewport()->size()));
-  painter.fillRect(viewport()->rect(), theme_->color(Color::Card));
   painter.translate(-origin());
-  paint(painter, moment(), *theme_, seen);
+  if (painter.paintEngine()->type() == QPaintEngine::Raster) {
+    raster_.update(moment(), *theme_, seen, painter.deviceTransform().m11());
+    painter.drawImage(origin(), raster_.image());
+  } else {
+    // An exported drawing needs the shapes themselves.
+    painter.fillRect(seen, theme_->color(Color::Card));
+    paint(painter, moment(), *theme_, seen);
+  }
   if (focused_ < 0 || !hasFocus() || is_marked_as_chosen()) return;
   painter.setRenderHint(QPainter::Antialiasing, false);
   painter.setBrush(Qt::NoBrush);

@@ -10,6 +10,7 @@
 #include <QAbstractScrollArea>
 #include <QVariantAnimation>
 
+#include "gui/qt/paint/picture_raster.h"
 #include "gui/qt/session/session.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/views/view_registry.h"
@@ -127,6 +128,7 @@ class PicturePanel : public QAbstractScrollArea {
   Draw draw_;
   std::string name_;
   Picture picture_;
+  PictureRaster raster_;
   ViewState view_;
   bool fits_ = false;  // the view scrolls through view_, not through the scroll bars
   std::uint64_t run_ = 0;

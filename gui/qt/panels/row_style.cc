@@ -19,7 +19,6 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                         const QModelIndex& index) const {
   QStyleOptionViewItem row = option;
   initStyleOption(&row, index);
-  constexpr int kTextMargin = 3;  // as Qt's own
   const QRect at = row.rect.adjusted(kTextMargin, 0, -kTextMargin, 0);
   const QStyleOptionViewItem::ViewItemFeatures text_features =
       QStyleOptionViewItem::WrapText | QStyleOptionViewItem::HasDisplay;

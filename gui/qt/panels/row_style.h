@@ -11,6 +11,8 @@ namespace orrery::gui {
 
 class RowDelegate : public QStyledItemDelegate {
  public:
+  static constexpr int kTextMargin = 3;  // as Qt's own
+
   // `height` at a text size of 100 %; a row whose words wrap is higher.
   RowDelegate(const Theme* theme, double height, QObject* parent)
       : QStyledItemDelegate(parent), theme_(theme), height_(height) {}

@@ -5,6 +5,7 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/text_layout_cache.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/shell/tool_bar.h"
 #include "gui/scene/source/source_workspace.h"
@@ -13,14 +14,36 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
+namespace {
+
+// A QLabel that wraps finds its size by laying its text out at many widths, and a new size makes every page of the
+// window do the same. These labels change at each step, and mostly have one line.
+class HeadlineLabel : public WrappedLabel {
+ public:
+  using WrappedLabel::WrappedLabel;
+
+  QSize minimumSizeHint() const override { return {1, fontMetrics().height()}; }
+  QSize sizeHint() const override { return {kUsualWidth, fontMetrics().height()}; }
+  int heightForWidth(int width) const override {
+    const bool fits =
+        !text().contains(u'\n') && TextLayoutCache::shared().width(font(), text()) + 2 < width;
+    return fits ? fontMetrics().height() : WrappedLabel::heightForWidth(width);
+  }
+
+ private:
+  static constexpr int kUsualWidth = 800;
+};
+
+}  // namespace
+
 Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      sentence_(new WrappedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      sentence_(new HeadlineLabel(theme, Face::BodyStrong, Color::Text, this)),
       moment_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       source_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
-      reason_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
+      reason_(new HeadlineLabel(theme, Face::Label, Color::Muted, this)),
       minor_steps_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       why_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Why?"), this)) {
   sentence_->setAccessibleName(phrase("last step"));
@@ -32,7 +55,6 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   auto* buttons = new_row(nullptr, 8, {0, 3, 0, 3});
   add_all(buttons, {moment_, source_, minor_steps_, why_});
   row->addLayout(buttons);
-  for (Label* line : {sentence_, reason_}) line->setMinimumWidth(1);
   for (Button* link : {moment_, source_, minor_steps_}) link->set_compact(true);
   moment_->setToolTip(phrase("The panels show a later step. Go back to this one."));
   connect(moment_, &QAbstractButton::clicked, this,

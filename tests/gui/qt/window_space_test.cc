@@ -1,6 +1,10 @@
 // Tests with real fonts how the window uses its space: empty panels, cut text, forms, the panel menu and the timeline.
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/scene/source/source_workspace.h"
+#include "gui/session/explainer.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "source_dir.h"
+#include "tests/gui/cut_text.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
 namespace orrery::gui {
@@ -11,22 +15,16 @@ using namespace Qt::Literals::StringLiterals;
 class WindowSpace : public Workspace {
  protected:
   void expect_no_cut_text() {
-    const Scene scene = scene_of(session(), window().theme(), {}, {});
-    for (const LayoutSpec& layout : layouts()) {
-      shell().show_layout(layout);
-      user_.settle();
-      user_.settle();
-      for (const QString& name : shell().panel_names()) {
-        auto* panel = qobject_cast<PicturePanel*>(shell().panel(name));
-        if (panel == nullptr || !panel->isVisible()) continue;
-        for (const Shape& shape : panel->picture().shapes) {
-          EXPECT_TRUE(shape.text.empty() || scene.metrics.measurer->width(shape.text, shape.face) <=
-                                                shape.at.width() + 0.5)
-              << "cut in " << name.toStdString() << " at " << shape.at.width() << ": "
-              << shape.text;
-        }
-      }
-    }
+    for (const LayoutSpec& layout : layouts()) expect_no_cut_text_in(layout);
+  }
+
+  void expect_no_cut_text_in(const LayoutSpec& layout) {
+    SCOPED_TRACE(layout.name);
+    shell().show_layout(layout);
+    user_.settle();
+    testing::expect_no_cut_text(window());
+    ++actions_;
+    keep_picture();
   }
 };
 
@@ -38,6 +36,26 @@ TEST_F(WindowSpace, NoTextIsCutInAnyLayoutAt1280By800) {
   expect_no_cut_text();
   run({"partition leader", "run 3s", "crash n2", "put hello again &", "run 200ms"});
   expect_no_cut_text();
+}
+
+TEST_F(WindowSpace, NoTextIsCutBesideALabsGuide) {
+  window().resize(1280, 800);
+  ASSERT_TRUE(window().open(u"9"_s));
+  run({"cluster 5", "until leader != none", "watch hello &", "settle", "partition n4,n5", "run 3s",
+       "break n1.consistent_index > 1000", "pin n1.consistent_index", "put hello world &",
+       "until n1.rev == 2"});
+  expect_no_cut_text();
+}
+
+TEST_F(WindowSpace, NoTextIsCutBesideWhyOnAStudentsProgram) {
+  if (!platform::why_not_sandboxed().empty()) GTEST_SKIP() << platform::why_not_sandboxed();
+  window().resize(1280, 800);
+  session().set_program_prompt([](const QString& /*program*/) { return true; });
+  run({"cluster 3 --program \"python3 " ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py\"",
+       "until leader != none", "partition leader", "run 1s", "break node.py:101", "continue"});
+  session().explainer().open();
+  for (const char* layout : {"source", "debugger"})
+    expect_no_cut_text_in(*find_layout(layout)->layout);
 }
 
 TEST_F(WindowSpace, AnEmptyPanelGivesItsSpaceAwayUntilItHasContent) {

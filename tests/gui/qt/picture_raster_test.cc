@@ -1,0 +1,77 @@
+// Tests that painting only what changed gives the pixels of a full repaint, and paints far fewer shapes.
+#include "gui/qt/paint/picture_raster.h"
+
+#include <gtest/gtest.h>
+
+#include "gui/qt/paint/painter.h"
+#include "gui/qt/panels/picture_panel.h"
+#include "gui/scene/base/animation.h"
+#include "tests/gui/application.h"
+
+namespace orrery::gui {
+namespace {
+
+class PartialRepaint : public ::testing::TestWithParam<double> {
+ protected:
+  void SetUp() override { testing::application(); }
+
+  void expect_full_repaint(PictureRaster& raster, const Picture& picture) {
+    painted_ += raster.update(picture, theme_, visible_, GetParam());
+    shapes_ += picture.shapes.size();
+    QImage full((visible_.size() * GetParam()).toSize(), QImage::Format_RGB32);
+    full.setDevicePixelRatio(GetParam());
+    full.fill(theme_.color(Color::Card));
+    QPainter painter(&full);
+    painter.translate(-visible_.topLeft());
+    for (const Shape& shape : picture.shapes) paint(painter, shape, theme_);
+    painter.end();
+    EXPECT_TRUE(raster.image() == full);
+  }
+
+  Theme theme_;
+  QRectF visible_{0, 0, 560, 360};
+  std::size_t painted_ = 0;
+  std::size_t shapes_ = 0;
+};
+
+TEST_P(PartialRepaint, EqualsAFullOneInEveryViewAndAnimation) {
+  Session session;
+  session.explore();
+  std::map<std::string, std::pair<PictureRaster, Picture>> panels;
+  for (const char* line :
+       {"put /registry/pods/a 1 &", "step", "step 3", "step 9", "step 20", "lease grant 5",
+        "partition leader", "run 2s", "step", "crash n1", "back 40"}) {
+    ASSERT_TRUE(session.execute(q(line))) << line;
+    for (const PictureRow& row : picture_rows()) {
+      SCOPED_TRACE(std::string(row.name) + " after " + line);
+      auto& [raster, before] = panels[row.name];
+      const Picture now = row.draw(session, scene_of(session, theme_, visible_.size(), visible_));
+      expect_full_repaint(raster, scene::between(before, now, 0.4));
+      expect_full_repaint(raster, now);
+      before = now;
+    }
+  }
+  EXPECT_LT(painted_, shapes_ * 2 / 3);
+}
+
+TEST_P(PartialRepaint, FollowsTheOrderOfShapesTheThemeAndScrolling) {
+  Picture picture;
+  picture.circle({40, 40}, 30, Color::Good);
+  picture.circle({60, 40}, 30, Color::Bad);
+  PictureRaster raster;
+  expect_full_repaint(raster, picture);
+  EXPECT_EQ(raster.update(picture, theme_, visible_, GetParam()), 0U);
+  std::ranges::reverse(picture.shapes);
+  expect_full_repaint(raster, picture);
+  theme_ = Theme(Theme::Mode::Dark);
+  expect_full_repaint(raster, picture);
+  visible_.translate(7, 21);
+  expect_full_repaint(raster, picture);
+  picture.shapes.pop_back();
+  expect_full_repaint(raster, picture);
+}
+
+INSTANTIATE_TEST_SUITE_P(PixelRatios, PartialRepaint, ::testing::Values(1.0, 1.25, 2.0));
+
+}  // namespace
+}  // namespace orrery::gui

@@ -38,6 +38,14 @@ void remove_data_directories(const std::string& folder) {
   }
 }
 
+// One line for each request, watch and final state, so that `diff` can compare two such files.
+Result<void> write_responses(const std::string& folder, const Observations& all) {
+  std::string table;
+  for (const auto& [label, lines] : all) table += text("{}\t{}\n", label, joined(lines, "\t"));
+  return platform::write_file(folder + "/responses.tsv", table,
+                              {.is_private = false, .is_synced = false});
+}
+
 // etcd preallocates 128 MB of WAL per member, so only the first run with each verdict keeps its data directories.
 void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
                 const ConfirmOptions& options, const std::string& folder) {
@@ -53,6 +61,9 @@ void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
                                     : RunResult{.reason = made.error().detail};
       const std::scoped_lock lock(mutex);
       series.runs[i] = result;
+      if (const auto written = write_responses(place, result.seen); made && !written) {
+        err(text("orrery: warning: {}\n", written.error().detail));
+      }
       if (!kept.insert(result.verdict).second) remove_data_directories(place);
       if (result.verdict == RunResult::Verdict::Unmapped) next = options.runs;
       err(text("{} run {}: {}\n", series.version, i + 1, result_text(result)));
@@ -222,6 +233,8 @@ int confirm_script(const ConfirmOptions& options) {
   if (!folder) return stopped(folder.error());
   auto all = series_of(options, plan, scratch.folder());
   if (!all) return status_of_error(all.error());
+  if (const auto saved = write_responses(*folder, plan.model); !saved)
+    return stopped(saved.error());
   // gRPC shuts down with its last channel and logs errors if it is restarted at once. This one never connects.
   const net::GrpcClient keeps_grpc_running("127.0.0.1:0");
   for (RunSeries& series : *all) {

@@ -39,6 +39,7 @@ struct SendRequest {
   client::BeginCall command;
   std::vector<std::uint32_t> members = {};  // that receive the request
   bool is_background = false;
+  Nanos timeout = {};  // the simulated client's
   std::optional<rpc::Response> model_response = {};
 };
 // Starts a `lease keep-alive`, `lock` or `elect` client. A WatchCommand with its name pauses or cancels it.

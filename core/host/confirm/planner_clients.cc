@@ -98,8 +98,9 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
         "each peer URL must be the URL that the simulator assigns to a member, such as {} for n4",
         server::peer_url_of(4)));
   }
-  if (is_background && holds_alternative<rpc::ClusterRequest>(begin.request)) {
-    return unmapped("a membership request cannot run in the background");
+  if (is_background && holds_alternative<rpc::ClusterRequest>(begin.request) &&
+      nested_message<rpc::ClusterRequest, rpc::MemberListRequest>(&begin.request) == nullptr) {
+    return unmapped("a membership change cannot run in the background");
   }
   const auto* user = nested_message<rpc::AuthRequest, rpc::AuthUserAddRequest>(&begin.request);
   if (user != nullptr && user->name == "root") plan_.root = {user->name, user->password};
@@ -114,7 +115,8 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
                          .client = client_id,
                          .command = begin,
                          .members = begin.each ? begin.among : std::vector{std::max(begin.via, 1U)},
-                         .is_background = is_background});
+                         .is_background = is_background,
+                         .timeout = world().config().settings.calls.client_timeout});
   return play();
 }
 

@@ -6,6 +6,19 @@
 #include "server/membership.h"
 
 namespace orrery::cli {
+namespace {
+
+// Asking such a member for its status could take until the stall is over, and the next line would miss the stall.
+bool is_in_timed_stall(const sim::World& world, std::uint32_t no) {
+  const server::InjectedFaults& faults = world.member(no).faults();
+  const server::VolatileState& memory = world.member(no).running();
+  const bool is_writing =
+      !memory.batch_tx.free() || memory.raft_lane.phase != server::RaftLane::Phase::TakeReady;
+  return !faults.sleeping.empty() ||
+         (is_writing && faults.fsync_latency >= world.settings_of(no).raft.tick);
+}
+
+}  // namespace
 
 bool Planner::is_stalled(std::uint32_t no) const {
   return held_.contains({no, server::LaneKind::Raft}) ||
@@ -40,6 +53,7 @@ void Planner::emit_wait(Nanos before, const script::Expression& until) {
     const auto status = script::WorldTerms(world())("status", {script::member_text(no)});
     step.statuses.push_back(get<std::string>(status.value().held));
     if (step.leader == 0 || !world().member(no).up() || is_stalled(no)) continue;
+    if (is_in_timed_stall(world(), no)) continue;
     // A member that the leader does not know may have another log, whose indexes mean nothing here.
     const server::Membership& members = world().member(step.leader).running().membership;
     if (no != step.leader && members.find(world().member(no).id()) == nullptr) continue;

@@ -8,10 +8,12 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "host/confirm/processes.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
+#include "sim/client/retry.h"
 
 namespace orrery::cli {
 namespace {
@@ -23,17 +25,38 @@ Nanos steady_time() {
   return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
 }
 
-// etcdctl, which the model imitates, keeps dialing a member that is down, and gives up before the server does.
-CallReply as_etcdctl_sees(CallReply reply, Nanos took) {
-  const bool is_late = took > seconds(5) && reply.message.starts_with(wire_text(Errc::Timeout));
-  if (reply.code == kGrpcDeadlineExceeded || is_late ||
-      reply.message.starts_with("failed to connect")) {
-    return {.code = grpc_code(Errc::Timeout), .message = "context deadline exceeded", .bytes = {}};
+CallReply deadline_reply() {
+  return {.code = grpc_code(Errc::Timeout), .message = "context deadline exceeded", .bytes = {}};
+}
+
+// etcdctl, which the model imitates, keeps dialing a member that is down.
+CallReply as_etcdctl_sees(CallReply reply) {
+  if (reply.code == kGrpcDeadlineExceeded || reply.message.starts_with("failed to connect")) {
+    return deadline_reply();
   }
   // gRPC's C++ library has other words than Go's for a connection that ends during a call.
   if (reply.message == "Socket closed" || reply.message.ends_with("Connection reset by peer"))
     reply.message = wire_text(Errc::Unavailable);
   return reply;
+}
+
+// Like the simulated client, it repeats a harmless request while the member is unavailable, until its deadline.
+CallReply call_like_etcdctl(MirroredCluster& cluster, std::uint32_t member,
+                            const real::SendRequest& step, const rpc::Request& request) {
+  // etcd gets the deadline too, and may report it in its own words just before the client does.
+  constexpr Nanos kDeadlineSlack = millis(50);
+  const Nanos deadline = steady_time() + step.timeout.value();
+  const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
+  const bool may_repeat = !step.command.each && client::is_repeatable(request);
+  CallReply reply;
+  const bool has_ended = poll_until(step.timeout, [&] {
+    cluster.set_time_limit(Nanos(deadline - steady_time()));
+    reply = cluster.exchange(member, step.command.login, request, model);
+    return !may_repeat || reply.code != kGrpcUnavailable ||
+           !reply.message.starts_with("etcdserver: ");
+  });
+  const bool is_late = reply.code != 0 && steady_time() + kDeadlineSlack.value() >= deadline;
+  return !has_ended || is_late ? deadline_reply() : as_etcdctl_sees(std::move(reply));
 }
 
 template <class Request, class Response>
@@ -68,13 +91,10 @@ void RealCalls::start(const real::SendRequest& step, const rpc::Request& request
   const auto send = [&step, method, bytes = method->encode(request), cluster] {
     const Result<rpc::Request> own = method->decode(bytes);
     check(own.has_value(), "a script's request survives encoding");
-    const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
     Exchanged out;
     out.invoked = steady_time();
     for (const std::uint32_t no : step.members) {
-      const Nanos before = steady_time();
-      CallReply reply = cluster->exchange(no, step.command.login, *own, model);
-      out.replies.push_back(as_etcdctl_sees(std::move(reply), Nanos(steady_time() - before)));
+      out.replies.push_back(call_like_etcdctl(*cluster, no, step, *own));
     }
     out.returned = steady_time();
     return out;

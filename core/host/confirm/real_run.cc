@@ -36,10 +36,9 @@ bool makes_writes_fail(const real::Step& step) {
   return fault != nullptr && fault->kind == real::InjectFault::Kind::FailWrites;
 }
 
-bool is_failed_response(const net::Lines& lines) {
-  return std::ranges::any_of(lines, [](const std::string& line) {
-    return line.starts_with("error ") || line == "no answer";
-  });
+bool is_background_request(const real::Step& step) {
+  const auto* request = get_if<real::SendRequest>(&step.what);
+  return request != nullptr && request->is_background;
 }
 
 class RealRun {
@@ -57,7 +56,10 @@ class RealRun {
   RunResult run() {
     for (const real::Step& step : plan_.steps) {
       step_ = &step;
+      const auto began = std::chrono::steady_clock::now();
       auto done = visit([&](const auto& what) { return perform(what); }, step.what);
+      const std::chrono::nanoseconds took = std::chrono::steady_clock::now() - began;
+      head_start_ = Nanos(is_background_request(step) ? took.count() : 0);
       if (done) done = check_lease_timing();
       if (platform::Interrupt::came()) return {.verdict = Verdict::None, .reason = "interrupted"};
       if (result_.verdict == Verdict::Unmapped) return result_;
@@ -382,6 +384,7 @@ class RealRun {
     const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600),
                                          [&] { return calls_.has_returned(step.label); });
     if (has_returned) client_ = *own;  // it may have learned the ID of a new member
+    client_.set_time_limit(kCatchUpLimit);
     return {};
   }
 
@@ -450,7 +453,7 @@ class RealRun {
     };
     if (!is_free(step.leader)) return;
     const bool leads = wait_until(kCatchUpLimit, [&] {
-      const std::uint32_t now = terms_.leader();
+      const std::uint32_t now = terms_.leader(step.caught_up);
       if (now == step.leader || !is_free(step.leader)) return true;
       const auto target = terms_.status_of(step.leader);
       if (!is_free(now) || !target) return false;
@@ -472,7 +475,7 @@ class RealRun {
   }
 
   Result<void> perform(const real::WaitUntil& step) {
-    if (step.until.empty()) wait_for(std::max(step.time, kShortestWait));
+    if (step.until.empty()) wait_for(std::max(step.time, kShortestWait) - head_start_.value());
     const auto due = std::chrono::steady_clock::now();
     const std::ptrdiff_t pending = step_->text.starts_with("run ") ? pending_calls() : 0;
     // A condition such as `leader == n2` holds only after the transfer.
@@ -552,21 +555,22 @@ class RealRun {
   }
 
   void observe_the_end() {
-    seen_ = calls_.observations();
+    result_.seen = calls_.observations();
     for (const auto& [name, watch] : watches_.all()) {
       if (!watch.is_created) continue;
-      net::Lines& lines = seen_["watch " + name];
+      net::Lines& lines = result_.seen["watch " + name];
       for (const rpc::WatchResponse& response : watch.responses)
         add_watch_response(lines, response);
     }
     for (const auto& [name, session] : sessions_) {
-      seen_[lock_label(name)] = {session.phase() == RealSession::Phase::Held ? "true" : "false"};
+      result_.seen[lock_label(name)] = {session.phase() == RealSession::Phase::Held ? "true"
+                                                                                    : "false"};
     }
     for (const auto& [no, one] : members_) {
       for (const std::string_view term : kFinalTerms) {
         const auto value = terms_(term, {text("n{}", no)});
-        if (value) seen_[final_label(no, term)] = {script::to_text(*value)};
-        if (!value && !one->is_up()) seen_[final_label(no, term)] = {"unknown"};
+        if (value) result_.seen[final_label(no, term)] = {script::to_text(*value)};
+        if (!value && !one->is_up()) result_.seen[final_label(no, term)] = {"unknown"};
       }
     }
   }
@@ -578,34 +582,33 @@ class RealRun {
 
   // A step often fails because an earlier request had another response than in the model.
   void compare_responses_so_far() {
-    for (const auto& [label, seen] : calls_.observations()) {
+    result_.seen = calls_.observations();
+    for (const auto& [label, seen] : result_.seen) {
       if (net::are_same(plan_.model.at(label), seen)) continue;
       result_.differences.push_back(difference_text(label, seen));
     }
   }
 
-  // Whether the last `expect` asks how this request, its client's last, ended.
+  // Whether the last `expect` asks about the response to this request, its client's last.
   bool is_outcome_checked(const real::SendRequest& request) const {
-    const std::vector<std::string> terms{request.label, text("c{}.error", request.client),
-                                         text("c{}.calls", request.client),
-                                         text("c{}.answers", request.client)};
     const std::string checked = joined(plan_.checked, "\n");
-    return std::ranges::any_of(
-        terms, [&](const std::string& term) { return checked.find(term) != std::string::npos; });
+    const std::string client = text("c{}", request.client);
+    const std::vector<std::string_view> words = split_fields(checked, " \n.,()[]");
+    return checked.find(request.label) != std::string::npos ||
+           std::ranges::count(words, std::string_view(client)) > 0;
   }
 
-  // Finds the first request that failed in only one of the two clusters, unless a bug's absence explains that.
+  // Finds the first request with another response than in the model, unless a bug's absence explains that.
   void check_setup() {
     std::set<std::uint32_t> clients;
     for (const real::Step& step : plan_.steps | std::views::reverse) {
       const auto* request = get_if<real::SendRequest>(&step.what);
       if (request == nullptr) continue;
       if (clients.insert(request->client).second && is_outcome_checked(*request)) continue;
-      const net::Lines& seen = seen_.at(request->label);
+      const net::Lines& seen = result_.seen.at(request->label);
       const auto ends_alike = [&](const Observations& model) {
         const auto found = model.find(request->label);
-        return found != model.end() &&
-               is_failed_response(found->second) == is_failed_response(seen);
+        return found != model.end() && net::are_same(found->second, seen);
       };
       if (ends_alike(plan_.model) || ends_alike(plan_.without_bugs)) continue;
       deviation_ = difference_text(request->label, seen);
@@ -615,14 +618,14 @@ class RealRun {
   Result<void> compare_observations() {
     observe_the_end();
     for (const auto& [label, model] : plan_.model) {
-      const auto seen = seen_.find(label);
+      const auto seen = result_.seen.find(label);
       const bool is_evidence = plan_.symptoms.contains(label);
-      if (seen == seen_.end() && is_evidence) {
+      if (seen == result_.seen.end() && is_evidence) {
         return fail(Errc::Unavailable, label +
                                            " could not be read from the real etcd cluster, so it "
                                            "cannot be compared with the simulator");
       }
-      if (seen == seen_.end() || net::are_same(model, seen->second)) continue;
+      if (seen == result_.seen.end() || net::are_same(model, seen->second)) continue;
       const std::string message = difference_text(label, seen->second);
       if (!is_evidence) result_.differences.push_back(message);
       if (is_evidence && result_.reason.empty()) result_.reason = message;
@@ -634,6 +637,8 @@ class RealRun {
   std::vector<MemberCommand> commands_;
   std::string folder_;
   const real::Step* step_ = nullptr;
+  Nanos
+      head_start_;  // spent on a background request in the last step, which takes no simulated time
   PeerLinks links_;
   std::set<std::uint32_t> stale_;
   std::set<std::string> failpoints_;  // that the binary has
@@ -648,7 +653,6 @@ class RealRun {
   std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
   std::map<std::int64_t, Renewal> leases_;
   std::deque<std::string> grants_;  // the labels of those in flight
-  Observations seen_;
   RunResult result_;
 };
 

@@ -19,6 +19,7 @@ struct RunResult {
   Verdict verdict = Verdict::None;
   std::string reason = {};                    // why it was not reproduced or has no verdict
   std::vector<std::string> differences = {};  // from the model, outside the evidence
+  Observations seen = {};
 };
 
 // `commands` has one command for each of the plan's starts. Logs and data directories are written to `folder`. No

@@ -78,10 +78,11 @@ Result<rpc::StatusResponse> RealTerms::status_of(std::uint32_t member) const {
   return status;
 }
 
-std::uint32_t RealTerms::leader() const {
+std::uint32_t RealTerms::leader(const std::vector<std::uint32_t>& among) const {
   std::uint32_t found = 0;
   std::uint64_t term = 0;
   for (const auto& [no, member] : members_) {
+    if (!among.empty() && std::ranges::count(among, no) == 0) continue;
     const auto status = status_of(no);
     if (!status || status->leader.value() != status->header.member_id) continue;
     if (status->raft_term < term) continue;

@@ -42,8 +42,9 @@ class RealTerms {
                                    const std::vector<script::Value>& arguments) const;
 
   Result<rpc::StatusResponse> status_of(std::uint32_t member) const;
-  // Of those that claim to lead, the member with the highest term; 0 = none.
-  std::uint32_t leader() const;
+  // Of those that claim to lead, the member with the highest term; 0 = none. Only the members in `among` are
+  // asked, or all if it is empty.
+  std::uint32_t leader(const std::vector<std::uint32_t>& among = {}) const;
 
   template <class Response>
   Result<Response> ask(std::uint32_t member, const rpc::Request& request) const;

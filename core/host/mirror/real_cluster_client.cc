@@ -14,7 +14,7 @@ using net::GrpcClient;
 using net::Lines;
 using Reply = GrpcClient::Reply;
 
-constexpr Nanos kTimeLimit = seconds(10);
+constexpr Nanos kReachLimit = seconds(10);
 constexpr Nanos kInspectLimit = seconds(2);
 constexpr Nanos kFirstResponse = seconds(5);
 constexpr std::string_view kNoAuth = "etcdserver: authentication is not enabled";
@@ -31,7 +31,7 @@ bool disarms_everything(const rpc::Request& request) {
 }
 
 Result<rpc::StatusResponse> status_at(GrpcClient& caller) {
-  const auto bytes = caller.call("/etcdserverpb.Maintenance/Status", BytesView(), kTimeLimit);
+  const auto bytes = caller.call("/etcdserverpb.Maintenance/Status", BytesView(), kReachLimit);
   return bytes ? rpc::decode<rpc::StatusResponse>(*bytes) : fail(bytes.error());
 }
 
@@ -116,9 +116,9 @@ Reply MirroredCluster::send(std::size_t endpoint, const rpc::Request& request,
   const Bytes bytes = method->encode(request);
   GrpcClient& caller = callers_[endpoint];
   if (method->shape == rpc::Streaming::Unary) {
-    return caller.ask(method->path, bytes, kTimeLimit, token);
+    return caller.ask(method->path, bytes, time_limit_, token);
   }
-  return caller.ask_stream(method->path, bytes, kTimeLimit, token);
+  return caller.ask_stream(method->path, bytes, time_limit_, token);
 }
 
 Reply MirroredCluster::enable_auth(std::size_t endpoint, const rpc::Request& request,

@@ -44,6 +44,8 @@ class MirroredCluster {
   // Opens a new connection for the member `via`.
   void connect(std::uint32_t via, const std::string& endpoint);
 
+  // Limits each call of ask() and exchange().
+  void set_time_limit(Nanos limit) { time_limit_ = limit; }
   // Sends a simulated client's request to the real member `via` and returns its response.
   net::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
                  const rpc::Response* model);
@@ -86,6 +88,7 @@ class MirroredCluster {
   client::Login login_;
   std::string root_token_;  // for inspect()
   std::string version_;
+  Nanos time_limit_ = seconds(10);
   std::map<std::uint64_t, std::uint64_t> members_;  // simulated ID -> real ID
 };
 

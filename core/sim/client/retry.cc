@@ -1,5 +1,7 @@
 // Implements the client's endpoint failover and decides which requests are safe to retry.
 // from: etcd clientv3/retry.go (isSafeRetry), retry_interceptor.go (backoff 25 ms after each round of a quorum)
+#include "sim/client/retry.h"
+
 #include <algorithm>
 
 #include "base/assert.h"
@@ -17,7 +19,8 @@ bool is_any(const Group& group) {
   return (holds_alternative<Ms>(group) || ...);
 }
 
-// Whether the request is safe to send twice. etcd's retry policy calls such requests "repeatable".
+}  // namespace
+
 bool is_repeatable(const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
     return !is_any<rpc::LeaseGrantRequest>(*lease);
@@ -34,8 +37,6 @@ bool is_repeatable(const rpc::Request& request) {
   }
   return holds_alternative<rpc::RangeRequest>(request);
 }
-
-}  // namespace
 
 std::size_t Client::endpoint_count(const std::vector<std::uint32_t>& among) const {
   return among.empty() ? endpoints_ : among.size();

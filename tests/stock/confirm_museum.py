@@ -26,6 +26,7 @@ def record(cells: list[str]) -> None:
 def confirm(options: argparse.Namespace, cells: list[str]) -> bool:
     """Runs one row, prints its result, and returns whether it passed."""
     bug, script, affected, control, runs = cells[:5]
+    runs = str(options.runs or runs)
     command = [options.orrery, "confirm", str(MUSEUM / f"{script}.crank"), "--etcd", f"v{affected}"]
     command += ["--fixed", f"v{control}", "--runs", runs, "--jobs", str(options.jobs)]
     ran = subprocess.run(command, capture_output=True, text=True, check=False)
@@ -46,6 +47,7 @@ def main() -> int:
     parser.add_argument("orrery", help="the orrery program")
     parser.add_argument("scripts", nargs="*", help="names of scripts, such as A1-lost-delete (default: all)")
     parser.add_argument("--jobs", type=int, default=3, help="runs at a time")
+    parser.add_argument("--runs", type=int, help="runs on each release (default: as in the table)")
     parser.add_argument("--record", action="store_true", help="write the counts to the table")
     parser.add_argument("--verbose", action="store_true", help="print the output of rows that pass, too")
     options = parser.parse_args()

@@ -1,26 +1,29 @@
 #!/usr/bin/env python3
 """Plays generated scripts on the simulator and on real etcd 3.5 and 3.6, and reports where they differ.
 
-The scripts change the membership, use authentication, and restart, upgrade and reconfigure members. `orrery confirm`
-compares every response, and whether each member runs. A difference counts only if a second run shows it too, because
-real etcd depends on timing.
+calm_scripts.py and stall_scripts.py write the scripts. `orrery confirm` compares every response, and whether each
+member runs. A difference counts only if a second run shows it too, because real etcd depends on timing.
 """
 
 import argparse
 import os
-import random
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from calm_scripts import CalmScript
+from stall_scripts import StallScript
+
+KINDS = ["calm", "stalls"]
 RELEASES = ["3.5.21", "3.6.4"]
-CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "stock-etcd"
-# Members are only killed, so fsync changes nothing that a script can see. These settings save time and CPU.
-ETCD_ENVIRONMENT = {"ETCD_UNSAFE_NO_FSYNC": "true", "GOMAXPROCS": "1", "GOGC": "400"}
-# The first difference of each script that meets a limit in docs/differences.md.
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+# These settings save CPU.
+ETCD_ENVIRONMENT = {"GOMAXPROCS": "1", "GOGC": "400"}
+# The first difference of each calm script that meets a limit in docs/differences.md.
 LISTED = {
     7: "line 25, `run 4s`: n3 is up (the simulator: down)",  # "A new etcd cluster logs ... its version"
     86: "line 29, `run 4s`: n1 is panicked (the simulator: down)",  # "... reaches --snapshot-count later"
@@ -28,194 +31,51 @@ LISTED = {
     127: "line 28, `run 4s`: n2 is panicked (the simulator: down)",  # as 7
     288: "line 17, `run 4s`: n1 is down (the simulator: panicked)",  # "... performs --force-new-cluster as one step"
 }
-MOST_MEMBERS = 4
-COMMON_FLAGS = ["--snapshot-count=4", "--pre-vote=false", "--strict-reconfig-check=false", "--max-txn-ops=1"]
-FLAGS_OF_36 = ["--max-learners=2", "--max-learners=0"]
-KEYS = ["a", "b", "c"]
-LOGINS = ["root:pw", "root:pw", "alice:pw", "alice:wrong", ""]
-
-
-class Generator:
-    """Writes one script, and asks the simulator which members run before each step."""
-
-    def __init__(self, orrery: str, releases: list[str], seed: int, file: Path) -> None:
-        """`releases` are those of 3.5 and 3.6, in this order."""
-        self.orrery, self.releases, self.file = orrery, releases, file
-        self.random = random.Random(seed)
-        self.release = releases[seed % 2]
-        self.size = self.random.choice([1, 1, 2, 3, 3])
-        self.lines = [f"cluster {self.size} --preset v{self.release} --exact --seed {seed}{self.flag(self.release)}"]
-        self.lines.append("settle election")
-        self.has_auth = False
-        self.is_healthy = False
-        self.up: list[str] = []
-        self.down: list[str] = []
-        self.leader = ""
-
-    def flag(self, release: str) -> str:
-        """Returns one of etcd's flags, or none."""
-        flags = COMMON_FLAGS + (FLAGS_OF_36 if release == self.releases[1] else [])
-        return " " + self.random.choice(flags) if self.random.randrange(2) else ""
-
-    def some_release(self) -> str:
-        """Returns 3.5 or 3.6, but only 3.6 once a member has a flag that 3.5 lacks."""
-        is_bound = any(flag in line for flag in FLAGS_OF_36 for line in self.lines)
-        return self.releases[1] if is_bound else self.random.choice(self.releases)
-
-    def play(self, *more: str) -> str | None:
-        """Returns the output of the script with these lines appended, or None if one fails."""
-        self.file.write_text("\n".join([*self.lines, *more]) + "\n")
-        command = [self.orrery, "play", "--quiet", str(self.file)]
-        ran = subprocess.run(command, capture_output=True, text=True, check=False)
-        return ran.stdout if ran.returncode == 0 else None
-
-    def add(self, *lines: str) -> bool:
-        """Appends the lines if the simulator accepts them."""
-        state = ["print leader", *(f"print n{no}.status" for no in range(1, self.size + 1))]
-        output = self.play(*lines, *state)
-        if output is None:
-            return False
-        self.lines += lines
-        self.leader, *statuses = (line.strip('"') for line in output.splitlines()[-len(state) :])
-        self.up = [f"n{no}" for no, status in enumerate(statuses, 1) if status == "up"]
-        self.down = [f"n{no}" for no, status in enumerate(statuses, 1) if status != "up"]
-        return True
-
-    def via(self, *, as_root: bool = True) -> str:
-        """Returns the flags of a request."""
-        login = "root:pw" if as_root else self.random.choice(LOGINS)
-        return f" --endpoints={self.random.choice(self.up)}" + (f" --user={login}" if self.has_auth and login else "")
-
-    def requests(self) -> None:
-        """Reads and writes."""
-        for _ in range(3):
-            key, number = self.random.choice(KEYS), self.random.randrange(1, 6)
-            request = self.random.choice(
-                [
-                    f"put {key} {number}",
-                    f"put {key} {number} --prev-kv",
-                    f"del {key} --from-key",
-                    f"get {key} --rev={number}",
-                    "get a --from-key",
-                    f"compact {number}",
-                    "lease grant 600",
-                    "lease list",
-                    "alarm list",
-                    "member list",
-                    "defrag",
-                ]
-            )
-            # A follower may apply a write later than the member that answered it.
-            self.add(request + self.via(as_root=False), "run 20ms")
-
-    def authentication(self) -> None:
-        """Enables authentication, or changes it."""
-        if not self.has_auth:
-            setup = ["user add root:pw", "user add alice:pw", "role add writer", "user grant-role alice writer"]
-            setup += ["role grant-permission writer readwrite a c", "auth enable"]
-            via = f" --endpoints={self.leader}"
-            self.has_auth = self.add(*(line + via for line in setup), "run 20ms")
-            return
-        change = self.random.choice(
-            ["user revoke-role alice writer", "role delete writer", "user delete alice", "user delete root"]
-            + ["role revoke-permission writer a c", "user get alice", "role get writer", "role list", "auth disable"]
-        )
-        self.add(change + self.via(as_root=False), "run 20ms")
-
-    def membership(self) -> None:
-        """Adds, promotes, updates or removes a member."""
-        if not self.is_healthy:
-            # etcd refuses a change until its peers have been connected for five seconds.
-            self.is_healthy = self.add("run 6s")
-        if not self.up:
-            return
-        member = self.random.choice(self.up + self.down)
-        kind = self.random.choice(["add", "add", "add", "promote", "remove", "update"])
-        if kind == "add" and self.size < MOST_MEMBERS:
-            self.add_member()
-        elif kind == "update":
-            self.add(f"member update {member} --peer-urls={peer_url(int(member[1:]))}{self.via()}", "run 20ms")
-        elif kind != "add":
-            self.add(f"member {kind} {member}{self.via(as_root=False)}", "run 3s")
-
-    def add_member(self) -> None:
-        """Adds a learner or a voter, and starts it."""
-        name, is_learner = f"n{self.size + 1}", self.random.randrange(3) > 0
-        self.add(f"member add {name} --peer-urls={peer_url(self.size + 1)}{' --learner' * is_learner}{self.via()}")
-        release = self.some_release()
-        self.size += 1
-        if not self.add("run 20ms", f"join {name} --preset v{release} --exact{self.flag(release)}", "run 3s"):
-            self.size -= 1
-            return
-        self.is_healthy = False
-        if is_learner and self.up and self.random.randrange(2):
-            self.add(f"member promote {name}{self.via()}", "run 20ms")
-
-    def outage(self) -> None:
-        """Ends a member, and mostly starts it again."""
-        member = self.random.choice(self.up)
-        end = self.random.choice([f"stop {member}", f"stop {member}", f"crash {member} keep all"])
-        self.add("run 300ms", end)
-        damage = self.random.choice([f"wipe {member}", f"truncate {member} db 0", *[""] * 8])
-        if damage:
-            self.add(damage)
-        if self.random.randrange(4):
-            self.restart()
-        else:
-            self.add("run 3s")
-
-    def restart(self) -> None:
-        """Starts a member that is down, as it was or with another release or flag."""
-        if not self.down:
-            return
-        options = ""
-        if self.random.randrange(2):
-            release = self.some_release()
-            options = f" --preset v{release} --exact{self.flag(release)}"
-        if not self.up and self.random.randrange(4) == 0:
-            options += " --force-new-cluster"
-        self.add(f"restart {self.random.choice(self.down)}{options}", "run 4s")
-        self.is_healthy = False
-
-    def write(self) -> None:
-        """Writes the script to its file."""
-        self.add()
-        steps = [self.requests, self.authentication, self.membership, self.membership, self.outage, self.outage]
-        for _ in range(5):
-            if not self.up or self.leader not in self.up or (self.down and self.random.randrange(3) == 0):
-                self.restart()
-            else:
-                self.random.choice(steps)()
-        if self.leader in self.up:
-            self.requests()
-            self.add(f"member list{self.via()}")
-        self.play("expect count(members) > 0")
-
-
-def peer_url(number: int) -> str:
-    """Returns the peer URL that the simulator gives a member."""
-    return f"http://127.0.0.1:{number if number > 1 else ''}2380"
 
 
 def differences(orrery: str, script: Path, binaries: list[Path], seed: int) -> set[str]:
     """Runs the script once on real etcd. Failing to run it counts as a difference."""
-    command = [orrery, "confirm", str(script), "--runs=1", f"--etcd={binaries[seed % 2]}"]
+    command = [orrery, "confirm", str(script), "--runs=1", f"--etcd={binaries[seed % len(binaries)]}"]
     command += [f"--with={binary}" for binary in binaries]
     ran = subprocess.run(command, capture_output=True, text=True, check=False, env=os.environ | ETCD_ENVIRONMENT)
     found = set(re.findall(r"^- in 1 of the runs, (.*)", ran.stdout, re.MULTILINE))
     return found if ran.returncode == 0 else found | {ran.stderr.strip()}
 
 
-def is_listed(seed: int, found: set[str]) -> bool:
-    """Returns whether the script's first difference is its listed one. The later ones follow from that."""
+def is_remaining_time(difference: str) -> bool:
+    """Returns whether two responses differ only in a lease's remaining time."""
+    without = re.sub(r"; TTL: [1-9]\d*", "", difference)
+    return re.fullmatch(r"line \d+, `lease timetolive .*`: (.*) \(the simulator: \1\)", without) is not None
+
+
+def is_listed(kind: str, seed: int, found: set[str]) -> bool:
+    """Returns whether docs/differences.md lists the differences. In a calm script, all follow from the first."""
+    if kind == "stalls":
+        return bool(found) and all(map(is_remaining_time, found))
     lines = {int(match[1]): one for one in sorted(found) if (match := re.match(r"line (\d+)", one))}
     return bool(lines) and lines[min(lines)] == LISTED.get(seed)
 
 
 def fetched(release: str) -> Path:
     """Returns the etcd binary of a release, which is built the first time."""
-    subprocess.run([Path(__file__).parent / "fetch-release", release, CACHE / release], check=True)
-    return CACHE / release / "etcd"
+    folder = CACHE / "stock-etcd" / release
+    subprocess.run([Path(__file__).parent / "fetch-release", release, folder], check=True)
+    return folder / "etcd"
+
+
+def with_failpoints(orrery: str, release: str, folder: Path) -> Path:
+    """Returns the binary that `orrery confirm` builds for a release."""
+    script = folder / "build.crank"
+    script.write_text("cluster 1\nexpect n1.status == up\n")
+    subprocess.run([orrery, "confirm", script, "--runs=1", f"--etcd=v{release}"], stdout=subprocess.DEVNULL, check=True)
+    return max((CACHE / "orrery" / "etcd").glob(f"etcd-v{release}-*"), key=lambda binary: binary.stat().st_mtime)
+
+
+def without_fsync(binary: Path, wrapper: Path) -> Path:
+    """Wraps the binary, so that a busy disk adds no stall. Members are only killed, so they lose no write."""
+    wrapper.write_text(f'#!/bin/sh\nexec {shlex.quote(str(binary.resolve()))} --unsafe-no-fsync "$@"\n')
+    wrapper.chmod(0o700)
+    return wrapper
 
 
 def release_of(binary: Path) -> str:
@@ -224,42 +84,56 @@ def release_of(binary: Path) -> str:
     return output.splitlines()[0].split()[-1]
 
 
+def compare(options: argparse.Namespace, kind: str, folder: Path) -> bool:
+    """Runs the scripts of one kind, and returns whether all their differences are listed."""
+    if kind == "calm":
+        binaries = options.binaries or [fetched(release) for release in RELEASES]
+    else:
+        release = release_of(options.binaries[1]) if options.binaries else RELEASES[1]
+        binaries = [without_fsync(with_failpoints(options.orrery, release, folder), folder / "etcd")]
+    releases = [release_of(binary) for binary in binaries]
+
+    def check(seed: int) -> str:
+        script = folder / f"{kind}-{seed}.crank"
+        if kind == "calm":
+            CalmScript(options.orrery, releases, seed, script).write()
+        else:
+            StallScript(options.orrery, releases[0], seed, script).write()
+        first = differences(options.orrery, script, binaries, seed)
+        if is_listed(kind, seed, first):
+            return "listed"
+        second = first and differences(options.orrery, script, binaries, seed)
+        if is_listed(kind, seed, second):
+            return "listed"
+        if second:
+            print(f"{kind}: seed {seed} differs:", *sorted(second), script.read_text(), sep="\n", flush=True)
+        return "differs" if second else "timing" if first else "same"
+
+    with ThreadPoolExecutor(options.jobs) as pool:
+        results = list(pool.map(check, range(options.first, options.first + options.count)))
+    differs, listed, timing = (results.count(result) for result in ("differs", "listed", "timing"))
+    print(f"{kind}: {len(results)} scripts: {differs} differ, {listed} in a listed way, {timing} in one run of two")
+    return differs == 0
+
+
 def main() -> int:
     """Returns 0 if no script has a difference that is not listed."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", help="the orrery program")
     parser.add_argument("binaries", nargs="*", type=Path, metavar="ETCD", help=f"3.5, then 3.6 (default: {RELEASES})")
     parser.add_argument("--first", type=int, default=1, help="the first seed")
-    parser.add_argument("--count", type=int, default=300, help="the number of scripts")
+    parser.add_argument("--count", type=int, default=300, help="the number of scripts of each kind")
+    parser.add_argument("--only", choices=KINDS, help="one kind of script")
     parser.add_argument("--jobs", type=int, default=8, help="scripts at a time")
     parser.add_argument("--keep", type=Path, help="a folder for the scripts")
     options = parser.parse_args()
     if len(options.binaries) not in (0, len(RELEASES)):
         parser.error("name both etcd 3.5 and etcd 3.6, or neither")
-    options.binaries = options.binaries or [fetched(release) for release in RELEASES]
-    releases = [release_of(binary) for binary in options.binaries]
-
-    def check(folder: Path, seed: int) -> str:
-        script = folder / f"{seed}.crank"
-        Generator(options.orrery, releases, seed, script).write()
-        first = differences(options.orrery, script, options.binaries, seed)
-        if is_listed(seed, first):
-            return "listed"
-        second = first and differences(options.orrery, script, options.binaries, seed)
-        if is_listed(seed, second):
-            return "listed"
-        if second:
-            print(f"seed {seed} differs:", *sorted(second), script.read_text(), sep="\n", flush=True)
-        return "differs" if second else "timing" if first else "same"
-
-    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(options.jobs) as pool:
-        folder = options.keep or Path(scratch)
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = (options.keep or Path(scratch)).resolve()
         folder.mkdir(parents=True, exist_ok=True)
-        seeds = range(options.first, options.first + options.count)
-        results = list(pool.map(lambda seed: check(folder, seed), seeds))
-    differs, listed, timing = (results.count(kind) for kind in ("differs", "listed", "timing"))
-    print(f"{len(results)} scripts: {differs} differ, {listed} in a listed way, {timing} in one run of two")
-    return 1 if "differs" in results else 0
+        passed = [compare(options, kind, folder) for kind in ([options.only] if options.only else KINDS)]
+    return 0 if all(passed) else 1
 
 
 if __name__ == "__main__":

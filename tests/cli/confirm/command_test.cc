@@ -143,6 +143,15 @@ TEST_F(ConfirmCommand, ARefusedRequestRulesABugOutOnlyIfItIsTheEvidence) {
   EXPECT_EQ(evidence.status, 1) << evidence.output;
 }
 
+TEST_F(ConfirmCommand, ASetUpRequestThatSucceedsWithAnotherResponseRulesNothingOut) {
+  // A longer election timeout raises a lease's minimum TTL.
+  const auto result = run_on_orrery("cluster 1\nlease grant 20\nexpect n1.rev == 7\n", "",
+                                    "--election-timeout=20000");
+
+  EXPECT_EQ(result.status, 3) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("the script's situation: line 2"));
+}
+
 TEST_F(ConfirmCommand, SaysWhenTheTestedEtcdReplacesTheReleaseOfARestart) {
   const auto result = run_on_orrery(
       "cluster 1\nput a 1\nstop leader\nrestart n1 --as v3.6.2\nexpect n1.status == up\n");

@@ -409,6 +409,17 @@ TEST(GoTest, ALineThatEtcdsFrameworkCannotPerformIsRefusedWithItsPosition) {
   }
 }
 
+TEST(Plan, AWaitDoesNotAskAMemberThatSleepsInAFailpoint) {
+  const auto plan = planned(
+      "cluster 3\nsettle election\nfailpoint n1 defragBeforeCopy sleep(9000)\n"
+      "defrag --endpoints=n1 &\nrun 1s\nexpect n1.status == up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  const auto wait = std::ranges::find(plan->steps, 5U, &real::Step::line);
+  ASSERT_NE(wait, plan->steps.end());
+  EXPECT_THAT(get<real::WaitUntil>(wait->what).caught_up, ::testing::ElementsAre(2U, 3U));
+}
+
 using Forms = std::vector<std::string>;
 
 Forms samples_for(std::string_view word) {

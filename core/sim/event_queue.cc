@@ -38,6 +38,21 @@ Subject subject_of(const OneOf<ChannelId, RunLane>& what) {
   return lane_subject(lane.member, lane.lane);
 }
 
+// Returns the commit index of a leader that the member can reach, and that has committed an entry of its own term.
+std::optional<Index> reachable_commit(const World& world, std::uint32_t no) {
+  const server::Address own = server::member_address(no);
+  for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
+    const server::Address peer = server::member_address(other);
+    if (!world.member(other).up() || world.is_paused(peer)) continue;
+    if (world.network().is_cut(own, peer) || world.network().is_cut(peer, own)) continue;
+    const raft::Raft& raft = world.member(other).running().raft;
+    if (!raft.is_leader() || !raft.cluster().is_member(world.member(no).id())) continue;
+    const Index committed = raft.log().committed();
+    if (raft.log().term_or_zero(committed) == raft.term()) return committed;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Action action_of(const World& world, const Subject& subject) {
@@ -245,6 +260,9 @@ void World::run_errands(ActionContext& effects, server::Effects& member_effects,
 void World::refresh_member(std::uint32_t no) {
   Member& member = edit_member(no);
   if (config_.settings.hashes_prose()) member.hash_prose();
+  if (member.up() && !member.running().client_port.is_open) {
+    server::open_client_port_if_caught_up(member, reachable_commit(*this, no));
+  }
   for (std::size_t kind = 0; kind < server::kFixedLanes; ++kind) {
     refresh_lane(no, member, LaneId{.kind = static_cast<server::LaneKind>(kind)});
   }

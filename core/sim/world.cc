@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "server/client_disconnect.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
 
@@ -341,6 +342,11 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
                                      action.client, action.call));
   }
   now_ = std::max(now_, (*client)->calls().find(action.call)->deadline);
+  const std::uint32_t via = (*client)->calls().find(action.call)->via;
+  if (is_up(server::member_address(via)) &&
+      server::expire_call(edit_member(via), server::client_address(action.client), action.call)) {
+    refresh_member(via);
+  }
   Effects member_effects = effects.step(*this);
   edit_client(action.client).time_out(member_effects, action.call);
   run_errands(effects, member_effects, action.client);

@@ -163,7 +163,7 @@ constexpr auto kTopics = std::to_array<Topic>({
     {"Membership and discovery", "cluster_calls|zombie|discovery|peer_identity"},
     {"Snapshots", "snapshots/|v2_store"},
     {"The WAL and the backend file", "/wal/|/backend/|without_wal|proto/codec"},
-    {"Simulated disks and faults", "/disk/|fault|failpoint|crash_points"},
+    {"Simulated disks and faults", "/disk/|fault|failpoint|crash_points|server/locks|client_port"},
     {"Logs, metrics and health checks", "net/api/|net/peer/|health|server_log|base/text|etcd\\.cc"},
     {"Running a server", "core/net/"},
     {"Internal structure", "."},

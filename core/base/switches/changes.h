@@ -76,9 +76,11 @@ enum class Change : std::uint16_t {
   StartChecksLearners,
   // -- This came with model 4.
   UnknownMemberPanics,
+  // -- This came with model 5.
+  FastLeaseKeepAlive,
 };
 
-inline constexpr std::size_t kChanges = 55;
+inline constexpr std::size_t kChanges = 56;
 static_assert(kChanges <= kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace orrery::switches

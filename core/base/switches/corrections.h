@@ -27,6 +27,13 @@ enum class Correction : std::uint16_t {
   AsksOnlyInitialMembers,
   RemovedMemberClosesFiles,
   EmptyBackendRecoversFromLog,
+  ReadersWaitForCommit,
+  ServesAfterPublishing,
+  ElectionKeepsConnections,
+  LeaseCallsWaitForApply,
+  StalledLeaderConfirmsRenewals,
+  StatusHasSeenLeader,
+  ExpiredCallsAreNotProposed,
 };
 
 }  // namespace orrery::switches

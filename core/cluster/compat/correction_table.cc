@@ -75,6 +75,32 @@ constexpr std::array kCorrectionRows{
                   "etcdserver/bootstrap.go (bootstrapBackend)",
                   "A backend that is rebuilt from the log gets the cluster's version, and "
                   "--force-new-cluster can start from one."},
+    CorrectionRow{Correction::ReadersWaitForCommit, "ReadersWaitForCommit", 5,
+                  "storage/backend/batch_tx.go (commit)",
+                  "A backend commit or a defragmentation blocks the calls that read the store or "
+                  "its revision."},
+    CorrectionRow{
+        Correction::ServesAfterPublishing, "ServesAfterPublishing", 5, "embed/serve.go (serve)",
+        "A member that restarts or joins serves no client until it has caught up with a leader."},
+    CorrectionRow{Correction::ElectionKeepsConnections, "ElectionKeepsConnections", 5,
+                  "etcdserver/api/rafthttp/peer_status.go (activeSince)",
+                  "A new leader's connections are as old as they were before the election."},
+    CorrectionRow{Correction::LeaseCallsWaitForApply, "LeaseCallsWaitForApply", 5,
+                  "etcdserver/v3_server.go (waitAppliedIndex)",
+                  "The leader renews a lease or reports its time to live only after it has applied "
+                  "its committed entries."},
+    CorrectionRow{
+        Correction::StalledLeaderConfirmsRenewals, "StalledLeaderConfirmsRenewals", 5,
+        "etcdserver/server.go (ensureLeadership)",
+        "A leader whose Raft loop has stalled confirms its leadership before it renews a lease."},
+    CorrectionRow{Correction::StatusHasSeenLeader, "StatusHasSeenLeader", 5,
+                  "etcdserver/server.go (Leader)",
+                  "Status names the leader that the Raft loop last reported, although Raft may "
+                  "know a newer one."},
+    CorrectionRow{
+        Correction::ExpiredCallsAreNotProposed, "ExpiredCallsAreNotProposed", 5,
+        "etcdserver/v3_server.go (processInternalRaftRequestOnce)",
+        "A request that still waits for a leader at its client's deadline is never proposed."},
 };
 
 }  // namespace

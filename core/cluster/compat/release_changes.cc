@@ -257,6 +257,10 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::UnknownMemberPanics, "UnknownMemberPanics", kFrom36,
               "etcdserver/api/membership/cluster.go (UpdateAttributes)",
               "A member panics when a learner that it has rejected publishes its URLs."},
+    ChangeRow{Change::FastLeaseKeepAlive, "FastLeaseKeepAlive", kFrom37,
+              "3.7 etcdserver/v3_server.go (LeaseRenew)",
+              "The leader renews a lease that it knows without waiting for its apply loop, unless "
+              "a follower forwarded the renewal."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

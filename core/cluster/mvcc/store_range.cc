@@ -109,6 +109,9 @@ Result<rpc::RangeResponse> Store::range(const Backend& backend, View view,
   }
   rpc::RangeResponse response;
   response.header.revision = now;
+  // differs: before 3.5.37, 3.6.18 and 3.7.5, etcd can take a range_end that is encoded with length 0 for "all later
+  //   keys", although it authorizes only the first. Protobuf encoders omit an empty field. Orrery does not tell the two
+  //   encodings apart, and selects one key whichever release it runs as.
   const KeyInterval interval = KeyInterval::of(request.key, request.range_end);
   if (request.count_only) {
     response.count = index_.count(interval, at);

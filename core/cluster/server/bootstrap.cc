@@ -104,6 +104,7 @@ void join(Effects& effects, Member& member, const std::optional<Membership>& clu
   make_wal(effects, member, false);
   make_db(effects, member, version);
   restart(effects, member);
+  close_client_port(context);
 }
 
 void recreate_empty_backend(Effects& effects, Member& member, const std::string& cluster_version) {

@@ -2,6 +2,8 @@
 //   differs: etcd ends a canceled linearizable read at once; Orrery awaits the read index, then drops the response.
 //   from: grpc-go internal/transport/http2_server.go (handleRSTStream); etcd server/etcdserver/api/v3rpc/watch.go
 //         (serverWatchStream.close)
+#include "server/client_disconnect.h"
+
 #include <algorithm>
 
 #include "server/context.h"
@@ -51,6 +53,19 @@ void cancel_call(Context& context, const Address& client, std::uint64_t call) {
 }
 
 }  // namespace
+
+bool expire_call(Member& member, const Address& client, std::uint64_t call) {
+  const Behavior& behavior = member.behavior();
+  if (!behavior.has_correction(Correction::ExpiredCallsAreNotProposed)) return false;
+  for (const auto& [no, known] : member.running().handlers) {
+    if (known.client != client || known.call != call || known.phase != HandlerPhase::Propose)
+      continue;
+    member.touch({.kind = LaneKind::Handler, .no = no});
+    refuse(*member.edit_running().handlers.edit(no), Errc::Timeout);
+    return true;
+  }
+  return false;
+}
 
 void receive_reset(Context& context, const Address& client, const CallReset& reset) {
   context.trace_call();

@@ -157,6 +157,11 @@ inline bool is_leader(const VolatileState& memory) {
 // -- locks.cc
 bool batch_tx_is_free(const ConstContext& context);
 bool watch_mutex_is_free(const ConstContext& context);
+// A backend commit and a defragmentation replace the transaction that readers share, and hold its lock meanwhile.
+bool is_read_tx_locked(const VolatileState& memory);
+bool read_tx_is_free(const ConstContext& context);
+// Rechecks the lanes that need the read tx, after its lock was taken or released.
+void touch_readers(Context& context);
 void acquire(Lock& lock, LaneKind owner);
 // These two also recheck the streams whose receive loop waits for the mutex.
 void acquire_watch_mutex(Context& context, LaneKind owner);

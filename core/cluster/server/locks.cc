@@ -1,4 +1,6 @@
-// Implements the backend's batch tx lock and the watch store's mutex.
+// Implements the backend's batch tx lock and read tx lock, and the watch store's mutex.
+//   differs: when a stall ends, Go's scheduler decides in which order etcd serves the requests that waited for it.
+//            Orrery's order is fixed.
 //   from: etcd server/storage/backend/batch_tx.go (Lock, Unlock), server/storage/mvcc/watchable_store.go
 #include "base/assert.h"
 #include "server/context.h"
@@ -29,6 +31,27 @@ bool batch_tx_is_free(const ConstContext& context) {
 
 bool watch_mutex_is_free(const ConstContext& context) {
   return is_free(context, context.memory.watch_mutex, "the watch store's mutex is free");
+}
+
+// The owner of the batch tx lock is the only lane that can commit, so the read tx lock needs no state of its own.
+bool is_read_tx_locked(const VolatileState& memory) {
+  if (memory.batch_tx.owner == LaneKind::Apply) return memory.apply.commit.has_value();
+  if (memory.batch_tx.owner == LaneKind::Compact) return memory.compact.commit.has_value();
+  return !memory.batch_tx.free();
+}
+
+bool read_tx_is_free(const ConstContext& context) {
+  if (!context.has_correction(Correction::ReadersWaitForCommit)) return true;
+  return !is_read_tx_locked(context.memory) ||
+         is_free(context, context.memory.batch_tx, "the read tx lock is free");
+}
+
+void touch_readers(Context& context) {
+  if (!context.has_correction(Correction::ReadersWaitForCommit)) return;
+  for (const auto& [no, handler] : context.memory.handlers) {
+    if (reads_backend(handler)) context.touch_handler(no);
+  }
+  touch_receivers(context);
 }
 
 void acquire(Lock& lock, LaneKind owner) {

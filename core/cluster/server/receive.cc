@@ -17,6 +17,9 @@ void on_call(Context& context, const Packet& packet, const CallRequest& request)
   handler.call = request.call;
   handler.request = request.request;
   handler.token = request.token;
+  if (!context.memory.client_port.is_open && handler.is_of_client()) {
+    handler.deadline = context.now() + context.settings().calls.client_timeout.value();
+  }
   const auto issued_at = auth::token_index(request.token);
   if (issued_at && Index(*issued_at) > context.memory.applied) {
     context.memory.waiting_for_apply.push_back(no);

@@ -175,6 +175,12 @@ void start_timers(const Context& context) {
   }
 }
 
+// A restore, a wipe and a member's replacement also install a disk.
+bool has_imported_data(const Member& member) {
+  return member.installs() != 0 && !member.plan().is_recovered && !member.faults().is_damaged &&
+         member.plan().replaced.empty();
+}
+
 }  // namespace
 
 void choose_behavior(const Effects& effects, Member& member) {
@@ -203,6 +209,7 @@ void restart(Effects& effects, Member& member) {
   meet_members(context);
   start_monitors(context);
   start_timers(context);
+  if (member.restarts() > 1 && !has_imported_data(member)) close_client_port(context);
   context.memory.next_request_id = first_request_id(context);
   context.memory.node.republishes =
       member.restarts() <= 1 && context.behavior().publishes_at_first_start;

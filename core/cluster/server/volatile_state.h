@@ -21,6 +21,7 @@
 #include "mvcc/store.h"
 #include "raft/raft.h"
 #include "server/alarms.h"
+#include "server/client_port.h"
 #include "server/http2.h"
 #include "server/lane.h"
 #include "server/lanes/apply_lane.h"
@@ -130,6 +131,7 @@ struct VolatileState {
   v2watch::Hub v2_watches;  // the long polls of etcd's v2 API, which the apply lane answers
 
   // -- The handler lanes, one for each call in flight, and the read lane
+  ClientPort client_port;
   OrderedMap<std::uint64_t, HandlerLane> handlers;  // by number
   std::uint64_t next_handler = 1;
   std::uint64_t next_request_id = 0;  // the last ID given to a proposal or a ReadIndex request

@@ -53,7 +53,8 @@ void Planner::emit_wait(Nanos before, const script::Expression& until) {
     const auto status = script::WorldTerms(world())("status", {script::member_text(no)});
     step.statuses.push_back(get<std::string>(status.value().held));
     if (step.leader == 0 || !world().member(no).up() || is_stalled(no)) continue;
-    if (is_in_timed_stall(world(), no)) continue;
+    if (is_in_timed_stall(world(), no) || !world().member(no).running().client_port.is_open)
+      continue;
     // A member that the leader does not know may have another log, whose indexes mean nothing here.
     const server::Membership& members = world().member(step.leader).running().membership;
     if (no != step.leader && members.find(world().member(no).id()) == nullptr) continue;

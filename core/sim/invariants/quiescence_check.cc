@@ -174,6 +174,7 @@ Reason at_work(const Member& member) {
   if (!memory.compact.jobs.empty()) return text("n{} compacts", member.no());
   if (!memory.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
   if (memory.watches.has_victims()) return text("n{} has victims", member.no());
+  if (!memory.client_port.is_open) return std::nullopt;  // its streams may wait forever
   for (const auto& [no, lane] : memory.streams) {
     if (has_output(memory, no, lane)) {
       return text("n{} has something to send on stream {}", member.no(), no);

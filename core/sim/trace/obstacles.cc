@@ -181,26 +181,17 @@ Obstacle applying_text(const TracedRequest& request, const RpcAttempt& attempt,
                entry.value())};
 }
 
-Obstacle catching_up_text(const RpcAttempt& attempt, const sim::World& world,
-                          std::size_t position) {
-  const auto index =
-      static_cast<std::uint64_t>(attempt.find(TraceStage::ReadIndexKnown, position)->number);
-  const Index applied = world.member(attempt.member).running().applied;
-  if (applied >= Index(index)) {
-    return {text("n{} has reached the read index {}, and is about to serve the read.",
-                 attempt.member, index)};
-  }
-  return with_obstacle(text("n{} must apply the log up to the read index {}, and is at {}",
-                            attempt.member, index, applied.value()),
-                       apply_obstacle(world, attempt.member, Index(index)));
-}
-
 Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
                        const sim::World& world) {
   const std::uint32_t no = attempt.member;
   for (const auto& [number, handler] : world.member(no).running().handlers) {
     if (handler.client.no != request.client || (!handler.is_own() && handler.call != request.call))
       continue;
+    if (!world.member(no).running().client_port.is_open) {
+      return with_obstacle(
+          text("After a start, n{} serves no client until it has caught up with a leader", no),
+          apply_obstacle(world, no, Index(UINT64_MAX)));
+    }
     using Phase = server::HandlerLane::Phase;
     if (handler.phase == Phase::Forward || handler.phase == Phase::WaitPeer) {
       return with_obstacle(
@@ -220,6 +211,24 @@ Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
   return {text("n{} is handling the request.", no)};
 }
 
+Obstacle catching_up_text(const TracedRequest& request, const RpcAttempt& attempt,
+                          const sim::World& world, std::size_t position) {
+  const auto index =
+      static_cast<std::uint64_t>(attempt.find(TraceStage::ReadIndexKnown, position)->number);
+  const Index applied = world.member(attempt.member).running().applied;
+  if (applied >= Index(index)) {
+    if (!world.member(attempt.member).running().batch_tx.free()) {
+      Obstacle waiting = handling_text(request, attempt, world);
+      if (!waiting.blockers.empty()) return waiting;
+    }
+    return {text("n{} has reached the read index {}, and is about to serve the read.",
+                 attempt.member, index)};
+  }
+  return with_obstacle(text("n{} must apply the log up to the read index {}, and is at {}",
+                            attempt.member, index, applied.value()),
+                       apply_obstacle(world, attempt.member, Index(index)));
+}
+
 }  // namespace
 
 Obstacle waits_for(const TracedRequest& request, const RpcAttempt& attempt, const sim::World& world,
@@ -235,7 +244,7 @@ Obstacle waits_for(const TracedRequest& request, const RpcAttempt& attempt, cons
     case AttemptProgress::Replicating: return describe_replicating(attempt, world, position);
     case AttemptProgress::Applying: return applying_text(request, attempt, world, position);
     case AttemptProgress::ReadIndex: return read_index_obstacle(world, no);
-    case AttemptProgress::CatchingUp: return catching_up_text(attempt, world, position);
+    case AttemptProgress::CatchingUp: return catching_up_text(request, attempt, world, position);
     case AttemptProgress::Responded: return describe_responded(request, attempt, world);
     case AttemptProgress::Delivered:
       return {text("c{} has n{}'s response, and waits before it tries again.", request.client, no)};

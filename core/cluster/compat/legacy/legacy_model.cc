@@ -132,6 +132,7 @@ Behavior as_recorded(Behavior behavior, const Release& release,
                      std::uint32_t model) {
   ChangeSet& changes = behavior.changes;
   if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
+  if (model < 5) undo_from(Change::FastLeaseKeepAlive, changes);
   if (model < 4) undo_from(Change::UnknownMemberPanics, changes);
   if (legacy || model < 3) undo_from(Change::PromotionWaitsForApply, changes);
   // Model 1 had some corrections of model 2, depending on its switches. The calls below undo the others.

@@ -1,6 +1,7 @@
 // CommitFrame performs a backend commit, which writes the batch to the bbolt file; it is unrelated to a Raft commit. A
 // frame is a subroutine with its own phases that several lanes can run. etcd commits in whichever goroutine unlocks a
-// full batch, which is why a commit is a frame and not a lane. The calling lane holds the batch tx lock throughout.
+// full batch, which is why a commit is a frame and not a lane. The calling lane holds the batch tx lock throughout,
+// and readers wait too.
 //
 //   Hook -> WritePages -> SyncPages -> WriteMeta -> SyncMeta
 //

@@ -2,7 +2,7 @@
 //
 //   Lock -> Commit -> Copy -> Sync -> Rename
 //
-//   Lock    take the batch tx lock, which is held to the end
+//   Lock    take the batch tx lock and the read tx lock, so that writers and readers wait to the end
 //   Commit  commit the pending changes to the old file (backend_commit.h)
 //   Copy    copy some records into the new file, and commit them there; repeats
 //   Sync    fsync the new file

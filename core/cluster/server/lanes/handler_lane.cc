@@ -71,6 +71,9 @@ void admit_service(Context& context, std::uint64_t no, HandlerLane& handler) {
 void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
   std::erase(context.memory.waiting_for_apply, no);
+  // The client has given up connecting, so its request must never take effect.
+  if (handler.is_of_client() && !context.memory.client_port.is_open)
+    return refuse(handler, Errc::Timeout);
   const auto checked = check_call(context, handler);
   if (!checked) {
     refuse(handler, error_for_client(context, handler.request, checked.error()));
@@ -158,6 +161,7 @@ void timed_out(Context& context, HandlerLane& handler) {
 // -- WaitRead and Serve: the path of a read
 
 void after_read(HandlerLane& handler) {
+  if (holds_alternative<rpc::LeaseRequest>(handler.request)) return after_leadership_check(handler);
   const auto* auth = get_if<rpc::AuthRequest>(&handler.request);
   handler.phase = auth != nullptr ? HandlerPhase::CheckPassword : HandlerPhase::Serve;
   if (handler.error) handler.phase = HandlerPhase::Answer;
@@ -241,7 +245,25 @@ void answer(Context& context, std::uint64_t no, HandlerLane& handler) {
 
 }  // namespace
 
+// etcd opens a read tx even to put the revision into a response's header, which only the Cluster service omits.
+// from: etcd server/storage/mvcc/kv_view.go (Rev)
+bool reads_backend(const HandlerLane& handler) {
+  const rpc::Request& request = handler.request;
+  if (!handler.is_of_client()) return false;
+  if (handler.phase == HandlerPhase::Admit) {
+    return lease_request<rpc::LeaseKeepAliveRequest>(request) != nullptr;
+  }
+  if (handler.phase == HandlerPhase::Answer && !handler.error) {
+    return holds_alternative<rpc::AuthRequest>(request) ||
+           lease_request<rpc::LeaseTimeToLiveRequest>(request) != nullptr ||
+           maintenance_request<rpc::AlarmRequest>(request) != nullptr;
+  }
+  return handler.phase == HandlerPhase::CheckPassword ||
+         (handler.phase == HandlerPhase::Serve && !holds_alternative<rpc::ClusterRequest>(request));
+}
+
 Readiness handler_readiness(const ConstContext& context, const HandlerLane& handler) {
+  if (reads_backend(handler) && !read_tx_is_free(context)) return kBlocked;
   switch (handler.phase) {
     case HandlerPhase::Propose:
       // As in etcd, a proposal waits until a leader is known.
@@ -256,7 +278,10 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
     case HandlerPhase::WaitRead:
       context.guards(handler.woken, "the read lane has released this reader");
       return ready_if(handler.woken);
-    case HandlerPhase::Admit: return ready_if(token_can_be_known(context, handler));
+    case HandlerPhase::Admit:
+      if (handler.is_of_client() && !client_port_is_open(context))
+        return ready_at(handler.deadline);
+      return ready_if(token_can_be_known(context, handler));
     case HandlerPhase::Renew: return renew_readiness(context, handler);
     case HandlerPhase::WaitRevoked: return wait_revoked_readiness(context, handler);
     case HandlerPhase::Forward:

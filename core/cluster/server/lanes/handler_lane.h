@@ -5,11 +5,11 @@
 //   Admit ----+-- linearizable read ----> WaitRead -> Serve -----+--> Answer
 //             +-- serializable read ----------------> Serve -----+
 //
-//   Admit      authenticate and validate the call; waits until its token's entry is applied
+//   Admit      authenticate and validate the call; waits for the client port, and for its token's entry
 //   Propose    give the request an ID and propose it to Raft; waits for a leader
 //   WaitApply  wait until the apply lane hands over the response, or the request times out
 //   WaitRead   wait until the read lane has confirmed that the store is current
-//   Serve      answer from this member's own state
+//   Serve      answer from this member's own state; waits while the backend commits
 //   Answer     send the response or the error, and end
 //
 // The other services add these paths, which are implemented in handler/:
@@ -17,7 +17,7 @@
 //   log in       WaitRead -> CheckPassword -> Propose -> WaitApply -> Confirm
 //   renew lease  Renew -> [Propose -> WaitApply] -> Refresh; Renew <-> WaitRevoked
 //   leader only  Forward <-> WaitPeer
-//   promote      CatchUp -> Admit
+//   behind       CatchUp -> Admit, before a promotion, a renewal or a lease's time to live
 //   maintenance  WaitLeader, Defrag, or SnapshotCommit -> SnapshotSend
 //
 //   CheckPassword   compare the password with the stored hash, before the token is proposed
@@ -113,6 +113,7 @@ struct HandlerLane {
 
   // Reports whether the member made this call itself, so that no client waits for it.
   bool is_own() const { return client.no == 0; }
+  bool is_of_client() const { return client.kind == Address::Kind::Client; }
 
   template <class F>
   void fields(F&& f) const {
@@ -129,6 +130,8 @@ struct HandlerLane {
 };
 std::string_view to_text(HandlerLane::Phase phase);
 
+// Reports whether the handler's next phase needs the backend's read tx.
+bool reads_backend(const HandlerLane& handler);
 Readiness handler_readiness(const ConstContext& context, const HandlerLane& handler);
 void run_handler(Context& context, std::uint64_t no);
 // These set the call's outcome and make Answer its next phase. An Errc gets etcd's message.

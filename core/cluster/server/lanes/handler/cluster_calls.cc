@@ -49,6 +49,11 @@ bool is_connected(const Context& context, const rpc::Member& member) {
   if (active_before(memory, member.id, since)) return true;
   if (has_external_peers) return false;
   // A newly elected leader cannot have heard from every member for that long, even if all connections work.
+  const Nanos first_replies =
+      memory.leader_since + context.settings().raft.election_timeout().value();
+  if (context.has_correction(Correction::ElectionKeepsConnections) &&
+      active_before(memory, member.id, first_replies))
+    return true;
   const bool is_new = memory.leader_since > since &&
                       std::ranges::any_of(memory.active_since,
                                           [&](const auto& peer) { return peer.second < since; });
@@ -146,24 +151,15 @@ void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateReque
   propose(handler, ConfChangeType::UpdateNode, member);
 }
 
-// A follower may have acknowledged the learner's addition before this member has applied it (etcd #15096). Returns true
-// if the call must wait for the apply lane first.
-bool must_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const Index committed = context.memory.raft.log().committed();
-  if (handler.awaited != Index(0) || context.memory.applied >= committed) return false;
-  handler.awaited = committed;
-  handler.retry_at = context.now() + seconds(1).value();  // etcd: applyTimeout
-  handler.phase = HandlerPhase::CatchUp;
-  context.memory.waiting_for_apply.push_back(no);
-  return true;
-}
-
 // Only the leader knows how far a learner has caught up.
 void promote(Context& context, std::uint64_t no, HandlerLane& handler,
              const rpc::MemberPromoteRequest& request) {
   VolatileState& memory = context.memory;
-  if (context.release_does(Change::PromotionWaitsForApply) && must_catch_up(context, no, handler))
+  // A follower may have acknowledged the learner's addition before this member has applied it (etcd #15096).
+  if (context.release_does(Change::PromotionWaitsForApply) &&
+      must_catch_up(context, no, handler, memory.raft.log().committed())) {
     return;
+  }
   if (!is_leader(memory)) {
     handler.phase = HandlerPhase::Forward;
     // Without the token the leader refuses, and the follower retries until the call times out.
@@ -214,20 +210,6 @@ void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
             [&](const auto&) { handler.phase = HandlerPhase::Propose; },
         },
         request);
-}
-
-Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler) {
-  const bool has_caught_up =
-      context.guards(context.memory.applied >= handler.awaited, "the committed entries are applied",
-                     {{"committed", handler.awaited}, {"applied", context.memory.applied}});
-  return has_caught_up ? kReady : ready_at(handler.retry_at);
-}
-
-void end_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
-  context.trace_call();
-  std::erase(context.memory.waiting_for_apply, no);
-  if (context.memory.applied < handler.awaited) return refuse(handler, Errc::TimeoutWaitApplied);
-  handler.phase = HandlerPhase::Admit;
 }
 
 void serve_cluster(Context& context, HandlerLane& handler, const rpc::ClusterRequest& request) {

@@ -48,6 +48,12 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   }
   // That member is no longer the leader. The next retry goes to its successor.
   if (answer.error && answer.error->code == Errc::NotLeader) return;
+  // A lease call is also sent again if the leader's apply loop was behind.
+  const bool is_lease_call = holds_alternative<rpc::LeaseRequest>(handler->request);
+  if (context.has_correction(Correction::LeaseCallsWaitForApply) && is_lease_call && answer.error &&
+      answer.error->code == Errc::TimeoutWaitApplied) {
+    return;
+  }
   context.touch_handler(answer.call);
   handler->error = answer.error;
   handler->phase = HandlerPhase::Answer;

@@ -25,6 +25,7 @@ void admit_lease(Context& context, std::uint64_t no, HandlerLane& handler,
 void serve_lease(Context& context, HandlerLane& handler, const rpc::LeaseRequest& request);
 // Returns the request as it goes into the log, where a grant always has a lease ID.
 rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request);
+void after_leadership_check(HandlerLane& renewal);
 void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler);
 Readiness renew_readiness(const ConstContext& context, const HandlerLane& handler);
 void renew(Context& context, std::uint64_t no, HandlerLane& handler);
@@ -43,6 +44,10 @@ void confirm_token(Context& context, HandlerLane& handler);
 void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
                    const rpc::ClusterRequest& request);
 void serve_cluster(Context& context, HandlerLane& handler, const rpc::ClusterRequest& request);
+
+// -- catch_up.cc
+// Returns true if the call must wait for the apply lane. It then returns to Admit, and does not wait again.
+bool must_catch_up(Context& context, std::uint64_t no, HandlerLane& handler, Index committed);
 Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler);
 void end_catch_up(Context& context, std::uint64_t no, HandlerLane& handler);
 

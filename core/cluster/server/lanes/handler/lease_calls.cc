@@ -1,5 +1,6 @@
 // Handles the calls of the Lease service. Grants and revocations go through the log. Renewals do not: the primary
 // lessor, on the leader, serves them from memory.
+//   differs: a lease's remaining time can be some seconds lower in etcd, where each line of a script takes real time.
 //   from: etcd server/etcdserver/v3_server.go (LeaseGrant, LeaseRenew, LeaseTimeToLive), api/v3rpc/lease.go
 #include <algorithm>
 #include <utility>
@@ -70,16 +71,20 @@ bool bug_renews_without_waiting(const ConstContext& context, const HandlerLane& 
   return handler.client.kind != Address::Kind::Member;
 }
 
+bool skips_apply_wait(const ConstContext& context, const HandlerLane& handler) {
+  // etcd #13690: the leader answers without waiting for its apply loop.
+  if (context.has_bug(Bug::LeaseRenewBeforeApplied))
+    return bug_renews_without_waiting(context, handler);
+  return false;
+}
+
 // A follower may acknowledge a grant before the leader has applied it. The leader must wait, or it would answer a
 // renewal with "lease not found" (etcd #13690).
 bool is_grant_under_way(const ConstContext& context, const HandlerLane& handler) {
   const VolatileState& memory = context.memory;
   const LeaseId id = renewed(handler);
   if (!memory.lessor.is_primary() || memory.lessor.find(id) != nullptr) return false;
-  if (context.has_bug(Bug::LeaseRenewBeforeApplied) &&
-      bug_renews_without_waiting(context, handler)) {
-    return false;
-  }
+  if (skips_apply_wait(context, handler)) return false;
   const raft::Log& log = memory.raft.log();
   const Index from = std::max(memory.applied + 1, log.first_index());
   for (Index at = from; at <= log.committed(); ++at) {
@@ -88,14 +93,53 @@ bool is_grant_under_way(const ConstContext& context, const HandlerLane& handler)
   return false;
 }
 
-// Reports whether the server still considers itself the leader although Raft already knows of another.
-// differs: before renewing a lease, an etcd leader that has stalled confirms its leadership with its peers; Orrery's
-//   leader checks only its own Raft state.
-bool was_replaced(const Context& context) {
+Error not_primary() {
+  return {Errc::Unmapped, "not a primary lessor"};
+}
+
+bool checks_leadership(const Context& context) {
   // etcd #15247: the leadership is not checked.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return false;
+  return is_leader(context.memory);
+}
+
+// Reports whether the server still considers itself the leader although Raft already knows of another.
+bool was_replaced(const Context& context) {
   if (!context.has_correction(Correction::DeposedLeaderRefusesRenewals)) return false;
-  return is_leader(context.memory) && !context.memory.raft.is_leader();
+  return checks_leadership(context) && !context.memory.raft.is_leader();
+}
+
+// A leader whose Raft loop has stalled may have been replaced, which a linearizable read finds out.
+bool must_confirm_leadership(const Context& context, const HandlerLane& handler) {
+  if (!context.has_correction(Correction::StalledLeaderConfirmsRenewals)) return false;
+  const RaftLane& lane = context.memory.raft_lane;
+  const bool is_stalled = lane.phase != RaftLane::Phase::TakeReady &&
+                          context.now() > lane.taken_at + 3 * context.settings().raft.tick.value();
+  return is_stalled && handler.is_of_client() && !handler.woken && checks_leadership(context);
+}
+
+// Returns true if the leader must first apply the entries that its Raft loop has handed over. So a leader whose apply
+// loop is blocked renews no lease.
+bool waits_for_apply(Context& context, std::uint64_t no, HandlerLane& handler) {
+  if (!context.has_correction(Correction::LeaseCallsWaitForApply)) return false;
+  const auto& jobs = context.memory.apply.jobs;
+  if (!is_leader(context.memory) || jobs.empty() || jobs.back()->entries.empty()) return false;
+  if (skips_apply_wait(ConstContext(context.member, context.guards), handler)) return false;
+  return must_catch_up(context, no, handler, jobs.back()->entries.back().index);
+}
+
+bool is_fast_renewal(const Context& context, const HandlerLane& handler) {
+  if (!context.release_does(Change::FastLeaseKeepAlive)) return false;
+  return handler.is_of_client() && context.memory.lessor.find(renewed(handler)) != nullptr;
+}
+
+void admit_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
+  if (must_confirm_leadership(context, handler)) return await_read(context, no, handler);
+  if (!is_fast_renewal(context, handler) && waits_for_apply(context, no, handler)) return;
+  rpc::LeaseKeepAliveResponse response;
+  response.header = header(context, context.memory.store.current_revision());
+  handler.response = rpc::LeaseResponse(response);
+  begin_renewal(context, no, handler);
 }
 
 }  // namespace
@@ -103,13 +147,9 @@ bool was_replaced(const Context& context) {
 void admit_lease(Context& context, std::uint64_t no, HandlerLane& handler,
                  const rpc::LeaseRequest& request) {
   visit(Overloaded{
-            [&](const rpc::LeaseKeepAliveRequest&) {
-              rpc::LeaseKeepAliveResponse response;
-              response.header = header(context, context.memory.store.current_revision());
-              handler.response = rpc::LeaseResponse(response);
-              begin_renewal(context, no, handler);
-            },
+            [&](const rpc::LeaseKeepAliveRequest&) { admit_renewal(context, no, handler); },
             [&](const rpc::LeaseTimeToLiveRequest&) {
+              if (waits_for_apply(context, no, handler)) return;
               handler.phase =
                   is_leader(context.memory) ? HandlerPhase::Serve : HandlerPhase::Forward;
             },
@@ -138,6 +178,11 @@ rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request) 
 
 // -- Renewals
 
+void after_leadership_check(HandlerLane& renewal) {
+  if (renewal.error) return refuse(renewal, not_primary());
+  renewal.phase = HandlerPhase::Admit;
+}
+
 void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.phase = HandlerPhase::Renew;
   const bool waits = is_grant_under_way(ConstContext(context.member, context.guards), handler);
@@ -154,7 +199,7 @@ void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
   if (context.now() >= handler.deadline) {
     return refuse(handler, Errc::Timeout);
   }
-  if (was_replaced(context)) return refuse(handler, {Errc::Unmapped, "not a primary lessor"});
+  if (was_replaced(context)) return refuse(handler, not_primary());
   const LeaseId id = renewed(handler);
   const auto found = context.memory.lessor.begin_renew(id, context.guards);
   if (!found) {

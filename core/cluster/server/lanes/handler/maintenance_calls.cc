@@ -48,7 +48,8 @@ rpc::StatusResponse status(const Context& context) {
   out.version = release_of(context.member.plan().release());
   out.db_size = static_cast<std::int64_t>(memory.backend.size());
   out.db_size_in_use = static_cast<std::int64_t>(memory.backend.size_in_use());
-  out.leader = memory.raft.leader();
+  out.leader = memory.seen_leader;
+  if (!context.has_correction(Correction::StatusHasSeenLeader)) out.leader = memory.raft.leader();
   out.raft_index = memory.raft.log().committed().value();
   out.raft_term = header(context, 0).raft_term;
   out.raft_applied_index = memory.applied_before_snapshot.value_or(memory.applied).value();

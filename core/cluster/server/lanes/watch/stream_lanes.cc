@@ -147,7 +147,9 @@ Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& l
         {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
   }
   if (!context.guards(!lane.inbox.empty(), "a request has arrived on the stream")) return kBlocked;
-  return ready_if(watch_mutex_is_free(context));
+  // The response's header has the store's revision.
+  return ready_if(client_port_is_open(context) && read_tx_is_free(context) &&
+                  watch_mutex_is_free(context));
 }
 
 void run_stream_recv(Context& context, std::uint64_t no) {

@@ -1,0 +1,31 @@
+// Makes a call wait, for at most a second, until the entries that were committed on its arrival are applied.
+//   from: etcd server/etcdserver/v3_server.go (waitAppliedIndex)
+#include "server/context.h"
+#include "server/lanes/handler/handler_parts.h"
+
+namespace orrery::server {
+
+bool must_catch_up(Context& context, std::uint64_t no, HandlerLane& handler, Index committed) {
+  if (handler.awaited != Index(0) || context.memory.applied >= committed) return false;
+  handler.awaited = committed;
+  handler.retry_at = context.now() + seconds(1).value();  // etcd: applyTimeout
+  handler.phase = HandlerLane::Phase::CatchUp;
+  context.memory.waiting_for_apply.push_back(no);
+  return true;
+}
+
+Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const bool has_caught_up =
+      context.guards(context.memory.applied >= handler.awaited, "the committed entries are applied",
+                     {{"committed", handler.awaited}, {"applied", context.memory.applied}});
+  return has_caught_up ? kReady : ready_at(handler.retry_at);
+}
+
+void end_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
+  std::erase(context.memory.waiting_for_apply, no);
+  if (context.memory.applied < handler.awaited) return refuse(handler, Errc::TimeoutWaitApplied);
+  handler.phase = HandlerLane::Phase::Admit;
+}
+
+}  // namespace orrery::server

@@ -64,32 +64,43 @@ constexpr std::array kOperatorCauses{
                   "The usual cause is no bug: the member was removed, and started again with its "
                   "old data directory. Add it again, and start it with an empty directory and "
                   "--initial-cluster-state=existing."},
-    OperatorCause{"member count is unequal|unmatched member while checking PeerURLs",
-                  "The usual cause is no bug: --initial-cluster differs from the cluster's member "
-                  "list. Run `etcdctl member add` first, and use the value that it prints.",
-                  server::Symptom::Members},
+    OperatorCause{
+        "member count is unequal|unmatched member while checking PeerURLs|PeerURLs: no match found",
+        "The usual cause is no bug: --initial-cluster differs from the cluster's member "
+        "list. Run `etcdctl member add` first, and use the value that it prints.",
+        server::Symptom::Members},
+    OperatorCause{"cannot fetch cluster info from peer urls",
+                  "The usual cause is no bug: the member has an empty data directory and "
+                  "--initial-cluster-state=existing, but reaches no other member. Check that they "
+                  "run, and check --initial-cluster and the peer certificates."},
     OperatorCause{"couldn't find local name|but missing from --initial-",
                   "The usual cause is no bug: --name and --initial-advertise-peer-urls do not "
                   "match an entry of --initial-cluster. Make them agree."},
-    OperatorCause{"walpb: crc mismatch|wal: crc mismatch|wal: file not found|is out of range [",
-                  "The usual cause is no bug: a WAL or .snap file was deleted, damaged, or copied "
-                  "while etcd ran. `orrery open` on the data directories gives the repair steps."},
-    OperatorCause{
-        "invalid database|freepages: failed to get all reachable pages|invalid freelist page",
-        "The usual cause is no bug: the db file was damaged by the disk or by an incomplete copy. "
-        "`orrery open` on the data directories gives the repair steps."},
-    OperatorCause{"cluster cannot be downgraded|invalid downgrade",
+    OperatorCause{"walpb: crc mismatch|wal: crc mismatch|wal: file not found|wal: max entry size "
+                  "limit exceeded|failed to read WAL, cannot be repaired|state.commit",
+                  "The usual cause is no bug: a WAL or .snap file was deleted, copied while etcd "
+                  "ran, or damaged by a power failure or a full disk. `orrery open` on the data "
+                  "directories gives the repair steps."},
+    OperatorCause{"invalid database|freepages: failed to get all reachable pages|invalid freelist "
+                  "page|but self identifies as|signal SIGBUS|mvcc: cannot unmarshal event|failed "
+                  "to unmarshal mvccpb.KeyValue",
+                  "The usual cause is no bug: the db file was damaged by a power failure, the disk "
+                  "or an incomplete copy. "
+                  "`orrery open` on the data directories gives the repair steps."},
+    OperatorCause{"cluster cannot be downgraded|lower than determined cluster version",
                   "The usual cause is no bug: an older etcd started on the data of a newer "
                   "cluster. Start the newer release again, and follow etcd's downgrade guide."},
     OperatorCause{"bind: address already in use|bind: cannot assign requested address",
                   "The usual cause is no bug: another process has the port, or the address is not "
                   "this host's. Check --listen-client-urls and --listen-peer-urls."},
-    OperatorCause{"cannot access data directory",
-                  "The usual cause is no bug: etcd's user cannot write to the data directory, "
-                  "often after a restore as root. Check its owner and its mount."},
     OperatorCause{"no space left on device",
                   "The usual cause is no bug: the disk is full. Free space outside the data "
                   "directory, and do not delete WAL files."},
+    OperatorCause{"cannot access data directory|cannot access member directory|error listing data "
+                  "dir|failed to list data directory|/member: permission denied|/snap: permission "
+                  "denied|/db: permission denied|wal: permission denied",
+                  "The usual cause is no bug: etcd's user cannot write to the data directory, "
+                  "often after a restore as root. Check its owner and its mount."},
     OperatorCause{
         "cluster ID mismatch",
         "The usual cause is no bug: a member was bootstrapped or restored separately, or kept the "
@@ -99,7 +110,7 @@ constexpr std::array kOperatorCauses{
                   "The usual cause is no bug: the store has reached --quota-backend-bytes. "
                   "Compact, defragment each member, and run `etcdctl alarm disarm`.",
                   server::Symptom::Stuck},
-    OperatorCause{"x509: certificate",
+    OperatorCause{"x509: certificate|x509: cannot validate certificate|tls: bad certificate",
                   "The usual cause is no bug: a certificate has expired, lacks the host's name, or "
                   "is signed by another authority. Check it with `openssl x509 -text`.",
                   server::Symptom::Stuck},
@@ -116,9 +127,15 @@ std::string comparable(std::string_view text) {
   return out;
 }
 
+// It may also have wrapped them within a word.
+std::string without_blanks(std::string text) {
+  std::erase(text, ' ');
+  return text;
+}
+
 bool has_any(std::string_view log, std::string_view phrases) {
   return std::ranges::any_of(split_fields(phrases, "|"), [&](std::string_view one) {
-    return log.find(comparable(one)) != std::string_view::npos;
+    return log.find(without_blanks(comparable(one))) != std::string_view::npos;
   });
 }
 
@@ -142,8 +159,9 @@ std::string release_in(std::string_view log) {
 }  // namespace
 
 LogClues clues_in(std::string_view log) {
-  const std::string normalized_log = comparable(log);
-  LogClues out{.release = release_in(normalized_log)};
+  const std::string words = comparable(log);
+  const std::string normalized_log = without_blanks(words);
+  LogClues out{.release = release_in(words)};
   for (const LoggedSymptom& one : kLoggedSymptoms) {
     if (has_any(normalized_log, one.phrases)) out.symptoms.add(one.symptom);
   }

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "compat/release.h"
+#include "datadir/member_identity.h"
 #include "host/confirm/planner.h"
 #include "script/console/client_submission.h"
 #include "script/language/expression/evaluate.h"
@@ -124,10 +125,18 @@ Result<void> Planner::restore_snapshot() {
     flags.insert(flags.end(),
                  {text("--bump-revision={}", request.bump_revision), "--mark-compacted"});
   }
+  // With --initial-cluster, the new cluster has more members than this command restores.
+  const server::Member& restored = model_.world().member(request.members.front());
+  const auto identity = datadir::read_identity(restored.disk());
+  if (!identity) return fail(identity.error());
+  std::vector<std::uint32_t> cluster;
+  cluster.reserve(identity->members.size());
+  for (const auto& one : identity->members) cluster.push_back(restored.plan().number_of(one.id));
+  std::ranges::sort(cluster);
   for (const std::uint32_t no : request.members) {
     MemberStart start = start_of(no);
     start.needs_etcdutl = true;
-    emit(real::RestoreMember{no, saved->second.first, index_of(start), request.members, flags});
+    emit(real::RestoreMember{no, saved->second.first, index_of(start), cluster, flags});
   }
   return {};
 }

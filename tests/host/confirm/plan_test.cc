@@ -136,7 +136,8 @@ TEST(Plan, ARestartKeepsItsReleaseAndFlagsButForcesANewClusterOnlyOnce) {
 
 TEST(Plan, ASavedSnapshotIsRestoredOnEachNamedMember) {
   const auto plan = planned(
-      "cluster 3\nput a 1\nsnapshot save s.db\nsnapshot restore s.db n1 n3\nrestart n1\n"
+      "cluster 3\nput a 1\nsnapshot save s.db\nsnapshot restore s.db n1 n3\n"
+      "snapshot restore s.db n3 --initial-cluster n1,n3\nrestart n1\n"
       "expect n1.rev == 2\n");
 
   ASSERT_TRUE(plan) << plan.error().detail;
@@ -148,7 +149,7 @@ TEST(Plan, ASavedSnapshotIsRestoredOnEachNamedMember) {
     EXPECT_THAT(restore->cluster, ElementsAre(1U, 3U));
     EXPECT_TRUE(plan->starts.at(restore->start).needs_etcdutl);
   }
-  EXPECT_THAT(restored, ElementsAre(1U, 3U));
+  EXPECT_THAT(restored, ElementsAre(1U, 3U, 3U));
 }
 
 TEST(Plan, ALineThatRealEtcdCannotRunIsRefusedWithItsPosition) {

@@ -145,6 +145,10 @@ Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
 }
 
 constexpr std::array kSnapshotFlags{
+    FlagRow{"initial-cluster", '\0', "VALUE", "",
+            "`restore` only: all members of the new cluster, such as n1,n2,n3, if this command "
+            "restores only some of them",
+            "", "restore"},
     FlagRow{"initial-cluster-token", '\0', "VALUE", "",
             "`restore` only: token from which the new cluster and member IDs are derived", "",
             "restore"},

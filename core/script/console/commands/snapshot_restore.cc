@@ -1,20 +1,50 @@
 // Implements `snapshot restore`, which does for each named member what `etcdutl snapshot restore` does on its machine.
+#include <algorithm>
 #include <utility>
 
 #include "base/switches/changes.h"
 #include "base/text.h"
 #include "datadir/restore.h"
+#include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::script {
 namespace {
+
+// Returns the members that --initial-cluster lists, or else the restored ones.
+Result<std::vector<std::uint32_t>> new_cluster_of(const sim::World& world,
+                                                  const RestoreSnapshot& request) {
+  const auto command = parse_command_text("", request.line);
+  const Arguments* const arguments = command ? arguments_of(command->body, "snapshot") : nullptr;
+  if (arguments == nullptr || !arguments->has("--initial-cluster")) return request.members;
+  std::vector<std::uint32_t> out;
+  for (const std::string& name : split_list(arguments->text("--initial-cluster"))) {
+    const auto no = member_of(world, name);
+    if (!no) {
+      return fail(
+          Errc::InvalidArgument,
+          text("--initial-cluster: expected members of this cluster, such as n1,n2,n3, found {}",
+               quoted(name)));
+    }
+    if (std::ranges::count(out, *no) == 0) out.push_back(*no);
+  }
+  for (const std::uint32_t no : request.members) {
+    if (std::ranges::count(out, no) > 0) continue;
+    return fail(Errc::InvalidArgument,
+                text("--initial-cluster must list every restored member, but lacks n{}", no));
+  }
+  return out;
+}
 
 // All disks are made first, so that a bad file changes nothing.
 Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& request,
                                BytesView file) {
   datadir::RestoreOptions options;
   options.cluster.clear();
-  for (const std::uint32_t no : request.members) {
+  const auto cluster = new_cluster_of(world, request);
+  if (!cluster) return fail(cluster.error());
+  for (const std::uint32_t no : *cluster) {
     const auto& peer = world.member(no).plan().peers[no - 1];
     options.cluster.push_back({.name = peer.name, .url = peer.peer_url});
   }

@@ -1,6 +1,7 @@
 // Tests what `orrery open` predicts and advises after ordinary mishaps. Each expectation is what real etcd does with
 // such directories, which tests/stock/open_oracle checks.
 #include <filesystem>
+#include <fstream>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,20 @@ class OpenForecast : public testing::Test {
     const std::string file = at("backup.db");
     ASSERT_EQ(orrery(text("snapshot save {} {}", at("n1"), file)).status, 0);
     ASSERT_EQ(orrery(text("snapshot restore {} --data-dir {}", file, at(name))).status, 0);
+  }
+
+  // n1 gets a snapshot from before `between` and stays down. n2 and n3 get one from after it, and run.
+  void restore_around(const std::string& between, const std::string& later = "") const {
+    fs::remove_all(at(""));
+    fs::create_directories(at(""));
+    found_.eject(
+        text("cluster 3\nsettle election\nput a 1\nput a 2\nsnapshot save @/early.db\n{}\nrun "
+             "1s\nsnapshot save @/late.db\n"
+             "snapshot restore @/early.db n1 --initial-cluster n1,n2,n3\n"
+             "snapshot restore @/late.db n2 n3 --initial-cluster n1,n2,n3\n"
+             "restart n2\nrestart n3\nrun 5s\nrepeat 3 del absent --via n2\nrun 1s\n{}"
+             "eject n1 @/n1\neject n2 @/n2\neject n3 @/n3\n",
+             between, later));
   }
 
   // Returns the report, with the paths relative to the test's folder.
@@ -229,8 +244,9 @@ TEST_F(OpenForecast, ADamagedSnapFileIsReportedThoughTheMemberStarts) {
   const std::string newest = platform::names_in(at("n1/member/snap")).rbegin()[1];
   fs::resize_file(at("n1/member/snap/" + newest), 100);
 
-  EXPECT_THAT(report({"n1"}), AllOf(StartsWith("n1 has 1 unusable .snap file.\n"),
-                                    HasSubstr("  n1 will start and serve requests.\n")));
+  EXPECT_THAT(report({"n1"}),
+              AllOf(StartsWith("n1 has 1 unusable .snap file. Otherwise n1 is sound"),
+                    HasSubstr("  n1 will start and serve requests.\n")));
 }
 
 TEST_F(OpenForecast, ASeparateWalFolderIsBackedUpAndMovedAsideWithItsDirectory) {
@@ -260,6 +276,92 @@ TEST_F(OpenForecast, RestoredMembersAgreeOnlyIfTheyGotTheSameSnapshot) {
   EXPECT_THAT(report({"first", "older"}),
               AllOf(HasSubstr("diverged at revision 3"), HasSubstr("different snapshots"),
                     HasSubstr("must not be started")));
+}
+
+TEST_F(OpenForecast, StoresAreComparedAfterTheReplayOfTheirLogs) {
+  make(3, "", "lease grant 100\nrole add reader\ndel a\ncompaction 20\n");
+  take_from_backup(std::string("n1") + kDbFile);
+
+  EXPECT_THAT(report({"n1", "n2", "n3"}, 0),
+              AllOf(StartsWith("n1, n2 and n3 are sound and have the same data: revision 28,"),
+                    HasSubstr("once n1 has replayed the log")));
+  EXPECT_THAT(report({"n1"}, 0), AllOf(StartsWith("n1 is sound: revision 28,"),
+                                       HasSubstr("without which there is no quorum")));
+}
+
+// kubernetes #89595
+TEST_F(OpenForecast, AScriptCanRestoreOneClusterFromTwoSnapshots) {
+  restore_around("put b 2",
+                 "restart n1\nrun 3s\nput c 3\nrun 1s\nexpect n1.rev == 4 and n2.rev == 5\n");
+
+  EXPECT_THAT(report(), HasSubstr("different snapshots"));
+  for (const auto& [list, error] : {std::pair("n2,n3", "lacks n1"), {"n1,n7", "found \"n7\""}}) {
+    const std::string lines =
+        text("cluster 3\nsnapshot restore {} n1 --initial-cluster {}\n", at("late.db"), list);
+    EXPECT_THAT(orrery("console", lines).err, HasSubstr(error));
+  }
+}
+
+TEST_F(OpenForecast, AMemberThatSeemsBehindHasDivergedIfReplayGivesItOtherData) {
+  for (const auto& [between, finding] : {std::pair("put b 2", "n1 has diverged from n2 and n3"),
+                                         {"lease grant 100", "n1 has different leases"},
+                                         {"role add reader", "n1 has different roles"},
+                                         {"compaction 3", "n1 has different metadata"}}) {
+    restore_around(between);
+    EXPECT_THAT(report(), AllOf(HasSubstr(finding), HasSubstr("n1 must not be started")));
+  }
+  restore_around("get a");
+  EXPECT_THAT(report({"n1", "n2", "n3"}, 0), HasSubstr("are sound"));
+}
+
+TEST_F(OpenForecast, AStoreOnWhichTheSimulatedServerStopsIsNotCalledSound) {
+  make(1, "", "put marker 1\n");
+  std::string db = platform::read_file(at("n1") + kDbFile).value_or("");
+  for (std::size_t i = db.find("\x06marker"); i != std::string::npos; i = db.find("\x06marker")) {
+    db[i] = '\x7f';  // the key's length
+  }
+  std::ofstream(at("n1") + kDbFile, std::ios::binary) << db;
+
+  EXPECT_THAT(report({"n1"}, 3),
+              AllOf(HasSubstr("Could not compute n1's state"), Not(HasSubstr("sound"))));
+}
+
+TEST_F(OpenForecast, ARestoredStoreMustNotMeetTheOldLog) {
+  make(1, "", "snapshot save @/s.db\neject n1 @/before\nsnapshot restore @/s.db\n");
+  put_over(std::string("n1") + kDbFile, std::string("before") + kDbFile);
+
+  EXPECT_THAT(report({"before"}),
+              AllOf(HasSubstr("and its log wasn't"), HasSubstr("must not be started")));
+}
+
+TEST_F(OpenForecast, AVoterThatWasAddedAndNeverStartedCanCostTheQuorum) {
+  make(1, "", "run 6s\nmember add n2 --peer-urls=http://127.0.0.1:22380\n");
+
+  EXPECT_THAT(report({"n1"}), AllOf(HasSubstr("which has never started"),
+                                    HasSubstr("n1 will start, but without a quorum")));
+}
+
+TEST_F(OpenForecast, AnOldLeadersUncommittedEntriesAreNoDivergence) {
+  make(
+      3, "",
+      "expect leader == n3\npartition n3 | n1 n2\nput lost 1 --via n3\nrun 5s\nput c 3 --via n1\n");
+
+  EXPECT_THAT(report(), StartsWith("n3 is missing revision 28. Otherwise n1, n2 and n3 are sound"));
+}
+
+TEST_F(OpenForecast, ALearnerThatWasForcedIntoANewClusterIsRestoredFromItsStore) {
+  make(1, "",
+       "run 6s\nmember add n2 --learner --peer-urls=http://127.0.0.1:22380\njoin n2\nrun 2s\n"
+       "stop n2\nrestart n2 --force-new-cluster\neject n2 @/n2\n");
+
+  EXPECT_THAT(report({"n2"}),
+              AllOf(HasSubstr("removes every voter"), HasSubstr("snapshot restore n2.old/")));
+}
+
+TEST_F(OpenForecast, ARejectedMemberAddLeavesNoMember) {
+  make(1, "", "run 6s\nmember add n2 --peer-urls=http://127.0.0.1:2380\n");
+
+  EXPECT_THAT(report({"n1"}, 0), Not(HasSubstr("never started")));
 }
 
 TEST_F(OpenForecast, AProxyFolderStopsItsMember) {

@@ -5,8 +5,6 @@
 #include <numeric>
 
 #include "analysis/diagnose/differing_key_scan.h"
-#include "analysis/diagnose/start_check.h"
-#include "datadir/entry_payload.h"
 
 namespace orrery::diagnose {
 namespace {
@@ -29,7 +27,7 @@ std::optional<Index> first_conflict(const DirectoryScan& a, const DirectoryScan&
 
 // The state of a key is unknown if a compaction may have removed all its records.
 bool is_known(const DirectoryScan& one, const KeyState* state, std::int64_t at) {
-  return state != nullptr || one.store.compacted <= at;
+  return state != nullptr || scheduled_compaction(one.store) <= at;
 }
 
 const KeyState* find(const KeyStates& states, BytesView key) {
@@ -41,21 +39,11 @@ bool is_there(const KeyState* state) {
   return state != nullptr && !state->is_deleted;
 }
 
-bool may_add_revision(const raftpb::Entry& entry) {
-  if (entry.type != raftpb::EntryType::Normal || entry.data.view().empty()) return false;
-  const auto payload = datadir::decode_payload(entry.data.view());
-  return !payload || !holds_alternative<rpc::ClusterRequest>(payload->request);
-}
-
 // A store that is a prefix of another is only behind if the entries that it has yet to apply can make up the rest.
 bool can_reach(const DirectoryScan& from, const DirectoryScan& to) {
   const std::int64_t missing = to.store.revision - from.store.revision;
   const auto entries = static_cast<std::int64_t>(to.store.applied - from.store.applied);
-  if (missing < 0 || missing > entries) return false;
-  // Reading the log again is slow, and only a restore gives a store revisions that no entry produced.
-  if (missing == 0 || !began_with_restore(to.log)) return true;
-  const auto known = entries_between(to.disk, from.store.applied + 1, to.store.applied);
-  return missing <= entries - std::ssize(known) + std::ranges::count_if(known, may_add_revision);
+  return missing >= 0 && missing <= entries;
 }
 
 // Returns the first revision that one store has and that replaying the log cannot give the other, or 0.

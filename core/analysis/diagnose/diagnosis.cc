@@ -9,10 +9,13 @@
 #include "analysis/diagnose/directory_damage.h"
 #include "analysis/diagnose/divergence_report.h"
 #include "analysis/diagnose/forecast.h"
+#include "analysis/diagnose/headline.h"
 #include "analysis/diagnose/identity_check.h"
+#include "analysis/diagnose/log_replay.h"
 #include "analysis/diagnose/member_list.h"
 #include "analysis/diagnose/misplaced_files.h"
 #include "analysis/diagnose/record_differences.h"
+#include "analysis/diagnose/swapped_volumes.h"
 #include "analysis/diagnose/zombie_members.h"
 #include "base/text.h"
 
@@ -30,25 +33,37 @@ class Finder {
     find_strangers();
     find_removed();
     for (std::size_t i = 0; i < members_.size(); ++i) find_unlisted(i);
-    if (is_one_cluster_) compare();
+    replayed_ = members_;
+    peers_ = is_one_cluster_ ? everyone(members_) : largest_cluster(members_);
+    compare();
+    if (is_one_cluster_) find_unstarted();
     find_alarms();
     find_zombies();
-    if (is_one_cluster_) find_swapped();
+    find_swapped();
     for (std::size_t i = 0; i < members_.size(); ++i) find_proxy_folder(i);
     std::ranges::stable_sort(found_, {}, &Weighed::weight);
     for (Weighed& one : found_) out_.findings.push_back(std::move(one.finding));
-    if (out_.findings.empty()) return {};
+    if (!out_.findings.empty()) forecast_and_advise();
+    out_.headline = headline_of(members_, replayed_, out_);
+    return std::move(out_);
+  }
+
+ private:
+  void forecast_and_advise() {
     out_.forecast = forecast_of(members_, starts_, agreement_groups_, suspects_);
+    if (std::ranges::any_of(replayed_,
+                            [](const DirectoryScan& one) { return !one.store.alarms.empty(); })) {
+      out_.forecast.emplace_back(
+          "A member with an alarm in its store rejects puts until the alarm is disarmed.");
+    }
     if (is_one_cluster_ && out_.advice.what.empty()) {
       out_.advice = advice_of(members_, agreement_groups_, suspects_);
     }
     if (out_.advice.what.empty() && !zombies_.empty()) {
       out_.advice = zombie_advice(members_, zombies_);
     }
-    return std::move(out_);
   }
 
- private:
   enum class Weight : std::uint8_t { Unusable, Diverged, Full, Behind, Harmless };
 
   struct Weighed {
@@ -79,7 +94,11 @@ class Finder {
 
   void find_misplaced() {
     for (const Misplacement& one : set_aside_misplaced(members_)) {
-      refuse(one.summary, one.why);
+      if (one.may_be_simulated) {
+        say(Weight::Unusable, one.summary, one.why);
+      } else {
+        refuse(one.summary, one.why);
+      }
       suspect(one.member, one.evidence, one.caveat);
       if (one.evidence.empty()) out_.advice = mixed_files_advice(members_, one.member);
     }
@@ -88,6 +107,8 @@ class Finder {
   void find_damage(std::size_t member) {
     starts_.push_back(check_start(as_found_[member]));
     if (is_suspect(member)) return;  // misplaced files contradict each other in many ways
+    if (has_restored_store_only(members_[member])) report_restored_store(member);
+    find_forced_learner(member);
     for (DirectoryDamage& one : damage_of(as_found_[member], starts_.back())) {
       const Weight weight = one.kind == DamageKind::NeedsRepair   ? Weight::Unusable
                             : one.kind == DamageKind::SelfHealing ? Weight::Full
@@ -96,6 +117,43 @@ class Finder {
       if (weight == Weight::Unusable)
         suspect(member, std::move(one.evidence), std::move(one.caveat));
     }
+  }
+
+  void report_restored_store(std::size_t member) {
+    const DirectoryScan& one = members_[member];
+    say(Weight::Unusable,
+        text("{}'s store was restored from a snapshot, and its log wasn't", one.name),
+        text("The store is at revision {}, but counts only {} entries as applied, so etcd would "
+             "apply the old log to it again. A restore must replace the whole data directory, and "
+             "the --wal-dir folder.",
+             one.store.revision, one.store.applied.value()));
+    suspect(
+        member, "its store was restored without its log",
+        "you meant to go back to the snapshot: then restore every member into an empty directory.");
+    suspects_.back().has_divergent_store = true;
+  }
+
+  void find_forced_learner(std::size_t member) {
+    const DirectoryScan& one = members_[member];
+    if (one.log.removals.empty() || one.identity.members.empty()) return;
+    if (!std::ranges::all_of(one.identity.members, &datadir::MemberInfo::is_learner)) return;
+    say(Weight::Unusable, text("{}'s log removes every voter", one.name),
+        "It was started with --force-new-cluster while it was a learner. That flag does not "
+        "promote it, so no member is left to elect a leader.");
+    suspect(member, "its log removes every voter",
+            "a voter still has its directory: then open that too.");
+  }
+
+  void find_unstarted() {
+    const Which all = everyone(members_);
+    if (!needs_unstarted_voters(members_, all)) return;
+    const datadir::MemberInfo added =
+        unstarted_voters(members_, member_list(members_, all)).front();
+    say(Weight::Unusable,
+        text("the quorum needs member {:x}, which has never started", added.id.value()),
+        text("It was added with the peer URL {}. A voter counts from `member add` on, and without "
+             "a quorum it cannot be removed.",
+             joined(added.peer_urls, ",")));
   }
 
   // For a mistake that needs no member to be replaced, and that must be corrected before any other repair.
@@ -120,22 +178,24 @@ class Finder {
   }
 
   void find_swapped() {
-    const Which swapped = swapped_directories(members_);
-    if (swapped.empty()) return;
+    Which swapped;
     std::string why;
-    for (const std::size_t member : swapped) {
-      const DirectoryScan& one = members_[member];
-      why += text("{} has the log of the member at {}. ", one.path,
-                  joined(member_info(members_, one.identity.node).peer_urls, ","));
-      suspect(member, "its directory is named after another member");
+    for (const SwappedVolume& one : swapped_volumes(select(members_, peers_))) {
+      swapped.push_back(peers_[one.member]);
+      why += one.evidence + " ";
+      suspect(swapped.back(), "its directory is another member's");
     }
+    if (swapped.empty()) return;
     say(Weight::Unusable,
-        text("the directories of {} appear to be swapped", names_of(members_, swapped)),
+        swapped.size() == 1
+            ? text("the directory of {} appears to be swapped", names_of(members_, swapped))
+            : text("the directories of {} appear to be swapped", names_of(members_, swapped)),
         why +
             "etcd takes its identity from the log, so its peers would look for it at another "
             "member's address.");
-    advise_first("Give each member its own directory back, and open the directories again.",
-                 "only these copies are misnamed: then rename them.");
+    advise_first(
+        "Give each member its own directory back, and open the directories again.",
+        "each host has its own directory now: then name these copies after their members.");
   }
 
   // A member serves only if the configuration includes it.
@@ -151,8 +211,7 @@ class Finder {
     if (std::ranges::count(one.former, id, &datadir::MemberInfo::id) > 0) return;
     say(Weight::Unusable, text("{} is not in its own member list", one.name),
         text("No member list here includes member {:x}, so it cannot elect a leader or serve "
-             "requests. The v2 command `etcdctl backup` writes such directories, and omits all v3 "
-             "keys unless it is given --with-v3.",
+             "requests.",
              id.value()));
     suspect(member, "it is not in its own member list");
     advise_first(
@@ -167,7 +226,7 @@ class Finder {
       const DirectoryScan& one = members_[member];
       const auto other = std::ranges::find_if(
           members_, [&](const DirectoryScan& all) { return was_restored_beside(one, all); });
-      if (other == members_.end()) continue;
+      if (other == members_.end() || has_restored_store_only(one)) continue;
       say(Weight::Unusable,
           text("{} was restored from a snapshot, and {} wasn't", one.name, other->name),
           text("{}'s store is at revision {}, which no entry of its log produced. Do not start "
@@ -236,7 +295,7 @@ class Finder {
 
   // A committed entry is in the logs of a majority. If a majority lacks it, they can elect a leader that overwrites it.
   void find_rolled_back() {
-    Which current = everyone(members_);
+    Which current = peers_;
     std::erase_if(current, [&](std::size_t member) {
       return std::ranges::any_of(suspects_, [&](const Suspect& one) {
         return one.member == member && (one.was_removed || one.has_divergent_store);
@@ -266,32 +325,84 @@ class Finder {
     }
   }
 
-  void compare() {
-    std::vector<DirectoryScan> readable;
-    Which places;
-    for (std::size_t i = 0; i < members_.size(); ++i) {
-      if (!members_[i].store.is_readable || is_among(forced_out_, i)) continue;
-      readable.push_back(members_[i]);
-      places.push_back(i);
-    }
-    if (readable.size() < 2) return find_rolled_back();
-    const AgreementGroups agreement_groups = agreement_groups_of(readable);
-    if (agreement_groups.sides.size() > 1) report_divergence(readable, agreement_groups, places);
-    if (agreement_groups.sides.size() == 1) find_rolled_back();
-    for (std::size_t i = 0; i < readable.size(); ++i) {
-      if (!is_among(agreement_groups.behind, i) && !is_suspect(places[i]))
-        find_behind(readable, agreement_groups, i);
-    }
-    agreement_groups_ = agreement_groups;
-    for (const Which& side : agreement_groups.sides) {
-      std::vector<Which> groups = compare_records(readable, side);
-      if (groups.empty() || agreement_groups.sides.size() > 1) continue;
-      agreement_groups_ = {.sides = std::move(groups), .differ_in_keys = false};
-    }
-    for (auto& side : agreement_groups_.sides) {
+  static std::vector<DirectoryScan> select(std::span<const DirectoryScan> all,
+                                           const Which& places) {
+    std::vector<DirectoryScan> out;
+    out.reserve(places.size());
+    for (const std::size_t member : places) out.push_back(all[member]);
+    return out;
+  }
+
+  // Turns indexes into `places` into indexes into all members.
+  static AgreementGroups in_places(AgreementGroups groups, const Which& places) {
+    for (Which& side : groups.sides) {
       for (std::size_t& member : side) member = places[member];
     }
-    for (std::size_t& member : agreement_groups_.behind) member = places[member];
+    for (std::size_t& member : groups.behind) member = places[member];
+    return groups;
+  }
+
+  void replay(Which side) {
+    std::erase_if(side,
+                  [&](std::size_t i) { return is_suspect(i) || members_[i].log.segments.empty(); });
+    if (side.empty()) return;
+    const LogReplay logs(members_, side);
+    for (const std::size_t member : side) {
+      const DirectoryScan& one = members_[member];
+      auto store = logs.store_of(member);
+      if (!store) {
+        out_.unchecked.push_back(text("Could not compute {}'s state after startup: {}.", one.name,
+                                      store.error().detail));
+        continue;
+      }
+      if (logs.held_by(member) == logs.target() || store->revision == one.store.revision) {
+        up_to_date_.push_back(member);
+      }
+      replayed_[member].store = std::move(*store);
+      // The leader overwrites what the member has beyond that, so it must not count as committed now.
+      replayed_[member].log.last = logs.held_by(member);
+    }
+  }
+
+  bool was_replayed(std::size_t member) const {
+    return replayed_[member].store.applied != members_[member].store.applied;
+  }
+
+  // Groups the members by their logs and keys: first as they are, and then after each group has replayed its log.
+  void compare_keys(const Which& places) {
+    std::vector<DirectoryScan> scans = select(members_, places);
+    const AgreementGroups found = agreement_groups_of(scans);
+    agreement_groups_ = in_places(found, places);
+    if (found.sides.size() > 1) report_divergence(scans, found, places);
+    for (const Which& side : agreement_groups_.sides) replay(side);
+    if (std::ranges::none_of(places, [&](std::size_t i) { return was_replayed(i); })) return;
+    scans = select(replayed_, places);
+    const AgreementGroups after = agreement_groups_of(scans);
+    if (after.sides.size() <= found.sides.size()) return;
+    agreement_groups_ = in_places(after, places);
+    DivergenceReport story = story_of(scans, after, std::nullopt);
+    say(Weight::Diverged, std::move(story.summary),
+        "The difference appears when they replay their logs. " + story.why);
+    out_.keys = key_table(scans, after);
+    out_.logs = strips_of(scans, after);
+  }
+
+  void compare() {
+    Which places = without(peers_, forced_out_);
+    std::erase_if(places, [&](std::size_t member) { return !members_[member].store.is_readable; });
+    compare_keys(places);
+    const std::vector<Which> sides = agreement_groups_.sides;
+    if (sides.size() <= 1) find_rolled_back();
+    for (const std::size_t member : without(places, up_to_date_)) {
+      for (const Which& side : sides) {
+        if (is_among(side, member) && !is_suspect(member)) find_behind(member, side);
+      }
+    }
+    for (const Which& side : sides) {
+      std::vector<Which> groups = compare_records(side);
+      if (groups.empty() || sides.size() > 1) continue;
+      agreement_groups_ = {.sides = std::move(groups), .differ_in_keys = false};
+    }
   }
 
   void report_divergence(std::span<const DirectoryScan> readable,
@@ -316,14 +427,10 @@ class Finder {
                       : text("{} is missing revisions {} to {}", one.name, from, to);
   }
 
-  void find_behind(std::span<const DirectoryScan> readable, const AgreementGroups& agreement_groups,
-                   std::size_t member) {
-    std::size_t first = agreement_groups.sides.front().front();
-    for (const auto& side : agreement_groups.sides) {
-      if (is_among(side, member)) first = side.front();
-    }
-    const DirectoryScan& one = readable[member];
-    const DirectoryScan& foremost = readable[first];
+  void find_behind(std::size_t member, const Which& side) {
+    const DirectoryScan& one = members_[member];
+    const DirectoryScan& foremost =
+        members_[std::ranges::max(side, {}, [&](std::size_t i) { return committed(members_[i]); })];
     if (committed(one) >= committed(foremost)) return;
     const bool has_rest = one.log.last >= committed(foremost);
     say(Weight::Behind, describe_missing(one, foremost),
@@ -336,7 +443,7 @@ class Finder {
 
   void find_alarms() {
     std::set<std::pair<std::uint64_t, std::string>> reported;
-    for (const DirectoryScan& one : members_) {
+    for (const DirectoryScan& one : replayed_) {
       for (const AlarmRow& alarm : one.store.alarms) {
         if (!reported.emplace(alarm.member.value(), alarm.kind).second) continue;
         const bool is_full = alarm.kind == "NOSPACE";
@@ -360,16 +467,28 @@ class Finder {
     return text("member {:x}", id.value());
   }
 
-  // Groups the members that have applied as much as `like` by their records, the largest group first.
-  static std::vector<Which> record_groups(std::span<const DirectoryScan> all, const Which& side,
-                                          const DirectoryScan& like) {
+  std::vector<RecordDifference> differences(std::size_t one, std::size_t other) const {
+    return record_differences({&members_[one], &replayed_[one]},
+                              {&members_[other], &replayed_[other]});
+  }
+
+  // etcd gives a new store the auth revision 1 at startup.
+  std::uint64_t auth_revision_of(std::size_t member) const {
+    return std::max<std::uint64_t>(1, replayed_[member].store.auth_revision);
+  }
+
+  bool have_same_records(std::size_t one, std::size_t other) const {
+    return auth_revision_of(one) == auth_revision_of(other) && differences(one, other).empty();
+  }
+
+  // Groups the members with this applied index by their records, the largest group first.
+  std::vector<Which> record_groups(const Which& side, Index applied) const {
     std::vector<Which> out;
     for (const std::size_t member : side) {
-      if (all[member].store.applied != like.store.applied) continue;
-      const auto group = std::ranges::find_if(out, [&](const Which& other) {
-        const DirectoryScan& first = all[other.front()];
-        return all[member].store.auth_revision == first.store.auth_revision &&
-               record_differences(all[member], first).empty();
+      if (replayed_[member].store.applied != applied) continue;
+      const auto group = std::ranges::find_if(out, [&](const Which& others) {
+        return std::ranges::all_of(
+            others, [&](std::size_t other) { return have_same_records(member, other); });
       });
       if (group == out.end()) {
         out.push_back({member});
@@ -382,29 +501,34 @@ class Finder {
   }
 
   // Returns the first groups that differ, or none.
-  std::vector<Which> compare_records(std::span<const DirectoryScan> all, const Which& side) {
+  std::vector<Which> compare_records(const Which& side) {
     std::vector<Which> out;
     std::set<Index> compared;
     for (const std::size_t member : side) {
-      if (!compared.insert(all[member].store.applied).second) continue;
-      const std::vector<Which> groups = record_groups(all, side, all[member]);
+      if (!compared.insert(replayed_[member].store.applied).second) continue;
+      const std::vector<Which> groups = record_groups(side, replayed_[member].store.applied);
       for (std::size_t i = 1; i < groups.size(); ++i) {
-        for (const std::size_t odd : groups[i]) report_records(all[odd], all[groups[0].front()]);
+        for (const std::size_t odd : groups[i]) report_records(odd, groups[0]);
       }
       if (out.empty() && groups.size() > 1) out = groups;
     }
     return out;
   }
 
-  void report_records(const DirectoryScan& one, const DirectoryScan& first) {
-    if (one.store.auth_revision != first.store.auth_revision) {
+  void report_records(std::size_t odd, const Which& others) {
+    const auto other =
+        std::ranges::find_if(others, [&](std::size_t i) { return !have_same_records(odd, i); });
+    if (other == others.end()) return;
+    const DirectoryScan& one = replayed_[odd];
+    const DirectoryScan& first = replayed_[*other];
+    if (auth_revision_of(odd) != auth_revision_of(*other)) {
       say(Weight::Diverged,
           text("{} has auth revision {}, and {} has {}", one.name, one.store.auth_revision,
                first.name, first.store.auth_revision),
           "Members with different users and roles authorize requests differently, so their stores "
           "diverge.");
     }
-    for (const RecordDifference& found : record_differences(one, first)) {
+    for (const RecordDifference& found : differences(odd, *other)) {
       say(Weight::Diverged,
           text("{} has different {} than {} ({})", one.name, found.kind, first.name, found.names),
           text("Both applied entries up to {}. {}", one.store.applied.value(), found.details));
@@ -434,8 +558,12 @@ class Finder {
 
   std::span<const DirectoryScan> as_found_;
   std::vector<DirectoryScan> members_;  // without the files that belong elsewhere
+  std::vector<DirectoryScan>
+      replayed_;      // the same, with the stores after replay where it succeeded
+  Which up_to_date_;  // they need no revision from another member
   std::vector<StartCheck> starts_;
   bool is_one_cluster_ = true;
+  Which peers_;  // the members that are compared with each other
   AgreementGroups agreement_groups_;
   std::vector<Suspect> suspects_;
   std::vector<NodeId> zombies_;
@@ -444,45 +572,10 @@ class Finder {
   Diagnosis out_;
 };
 
-// Without a voter's directory, "sound" could be taken to mean that these can serve by themselves.
-std::string learner_note(std::span<const DirectoryScan> members) {
-  const Which all = everyone(members);
-  if (voters_among(members, all, member_list(members, all)) > 0) return "";
-  return text(" {} cannot elect a leader or accept writes without the voting members.",
-              members.size() == 1 ? "It is a learner, and" : "They are learners, and");
-}
-
-std::string headline(std::span<const DirectoryScan> members, std::span<const ScanFinding> found) {
-  constexpr std::size_t kMaxListed = 3;
-  if (members.empty()) return "No data directory was found.";
-  std::string out;
-  for (std::size_t i = 0; i < std::min(found.size(), kMaxListed); ++i) {
-    out += (i == 0 ? "" : "; ") + found[i].summary;
-  }
-  if (found.size() > kMaxListed) out += text("; and {} more", found.size() - kMaxListed);
-  if (!out.empty()) return out + ".";
-  const StoreScan& store = members.front().store;
-  const auto [lowest, highest] = std::ranges::minmax_element(
-      members, {}, [](const DirectoryScan& one) { return one.store.revision; });
-  if (lowest->store.revision != highest->store.revision) {
-    return text(
-        "{} are sound and have the same data up to revision {}. Not compared: the later revisions, "
-        "which {} has yet to apply from its log.",
-        names_of(members, everyone(members)), lowest->store.revision, lowest->name);
-  }
-  const bool is_one = members.size() == 1;
-  return text("{} {} sound{}: revision {}, entries applied up to {}.",
-              names_of(members, everyone(members)), is_one ? "is" : "are",
-              is_one ? "" : " and have the same data", store.revision, store.applied.value());
-}
-
 }  // namespace
 
 Diagnosis account_of(std::span<const DirectoryScan> members) {
-  Diagnosis out = Finder(members).find();
-  out.headline = headline(members, out.findings);
-  if (!members.empty()) out.headline += learner_note(members);
-  return out;
+  return Finder(members).find();
 }
 
 }  // namespace orrery::diagnose

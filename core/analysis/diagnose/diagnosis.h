@@ -34,6 +34,8 @@ struct Diagnosis {
   LogComparison logs = {};  // empty unless members have diverged
   Advice advice = {};
   std::optional<ScanFinding> refusal = {};  // why they must not run together, if so
+  // One sentence for each member whose state could not be computed. With any, the members are not called sound.
+  std::vector<std::string> unchecked = {};
 };
 
 Diagnosis account_of(std::span<const DirectoryScan> members);

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "mvcc/compaction_meta.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
@@ -47,6 +48,13 @@ bool compare_and_advance(std::vector<backend::TreeCursor>& at, const Bytes& here
 
 }  // namespace
 
+std::int64_t scheduled_compaction(const StoreScan& store) {
+  const auto row = backend::find_row(store.file, backend::Bucket::Meta, mvcc::kScheduledCompactRev);
+  if (!row) return store.compacted;
+  return std::max(store.compacted,
+                  mvcc::decode_bucket_key(*row).value_or(mvcc::BucketKey{}).revision.main);
+}
+
 DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std::int64_t up_to) {
   DifferingRecords out;
   std::vector<backend::TreeCursor> at;
@@ -54,9 +62,11 @@ DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std:
   bool is_one_compaction = true;
   for (const DirectoryScan* const one : members) {
     at.push_back(first_row(*one));
-    is_one_compaction =
-        is_one_compaction && one->store.compacted == members.front()->store.compacted;
-    compacted = std::max(compacted, one->store.compacted);
+    // An interrupted compaction has deleted some of its records.
+    const std::int64_t scheduled = scheduled_compaction(one->store);
+    is_one_compaction = is_one_compaction && scheduled == one->store.compacted &&
+                        scheduled == members.front()->store.compacted;
+    compacted = std::max(compacted, scheduled);
   }
   while (const auto name = next_row(at)) {
     const Bytes here(*name);

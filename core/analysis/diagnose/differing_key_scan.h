@@ -28,6 +28,9 @@ struct DifferingRecords {
   std::int64_t first = 0;  // ignores differences due to compaction; 0 = none
 };
 
+// Returns the revision of the last compaction that the store has begun, or 0.
+std::int64_t scheduled_compaction(const StoreScan& store);
+
 // Compares the records up to the revision `up_to`.
 DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std::int64_t up_to);
 KeyStates states_of(const DirectoryScan& member, const std::set<Bytes, std::less<>>& keys,

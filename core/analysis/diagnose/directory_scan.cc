@@ -260,6 +260,21 @@ void take_received_store(DirectoryScan& one) {
   if (one.disk.exists(path)) one.store = scan_store(one.disk, path);
 }
 
+// The log also has the `member add` requests that etcd rejected when it applied them.
+void drop_rejected_members(DirectoryScan& one) {
+  if (!is_among(one.store.members, one.identity.node) || one.log.entries.empty()) return;
+  bool has_pending_change = false;
+  for (Index at = std::max(one.log.first, one.store.applied + 1); at <= one.log.last; ++at) {
+    if (one.log.mark(at).type != raftpb::EntryType::Normal) has_pending_change = true;
+  }
+  const std::vector<datadir::MemberInfo> all = one.identity.members;
+  std::erase_if(one.identity.members, [&](const datadir::MemberInfo& info) {
+    if (!info.name.empty() || is_among(one.store.members, info.id)) return false;
+    return !has_pending_change ||
+           std::ranges::count(all, info.peer_urls, &datadir::MemberInfo::peer_urls) > 1;
+  });
+}
+
 void identify(DirectoryScan& one) {
   disk::Disk own = one.disk;
   for (const SnapScan& snap : one.snaps) {
@@ -271,6 +286,7 @@ void identify(DirectoryScan& one) {
     return;
   }
   one.identity = std::move(*identity);
+  drop_rejected_members(one);
   if (!one.log.removals.empty()) one.former = datadir::former_members(own);
 }
 

@@ -70,11 +70,15 @@ class Forecaster {
   }
 
   void decide_quorums() {
+    const std::size_t running = undecided().size();
     while (!undecided().empty()) {
       Which cluster = undecided();
       const std::uint64_t id = members_[cluster.front()].identity.cluster;
       std::erase_if(cluster, [&](std::size_t i) { return members_[i].identity.cluster != id; });
       decide_quorum(cluster);
+      if (cluster.size() == running) continue;
+      for (const std::size_t member : cluster)
+        outcomes_[member] += text(" (in the separate cluster {:x})", id);
     }
   }
 
@@ -113,10 +117,12 @@ class Forecaster {
     const MemberList list = member_list(members_, running);
     const std::size_t up = voters_among(members_, running, list);
     const std::size_t half = std::max(voter_count(members_, running), up) / 2;
-    const auto unopened =
-        static_cast<std::size_t>(std::ranges::count_if(list, [&](const datadir::MemberInfo& one) {
-          return !one.is_learner && !is_opened(one.id);
-        }));
+    const auto unopened = static_cast<std::size_t>(
+                              std::ranges::count_if(list,
+                                                    [&](const datadir::MemberInfo& one) {
+                                                      return !one.is_learner && !is_opened(one.id);
+                                                    })) -
+                          unstarted_voters(members_, list).size();
     Index newest;
     for (const std::size_t member : running) newest = std::max(newest, committed(members_[member]));
     for (const std::size_t member : running) {

@@ -1,7 +1,10 @@
 #include "analysis/diagnose/identity_check.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "analysis/diagnose/member_list.h"
+#include "analysis/diagnose/start_check.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "proto/rpc/rpc.h"
@@ -111,12 +114,40 @@ std::int64_t count_certain_puts(const DirectoryScan& one, Index from, Index to) 
 
 }  // namespace
 
+// A restore sets the consistent index to the number of members.
+bool has_restored_store_only(const DirectoryScan& one) {
+  const std::uint64_t applied = one.store.applied.value();
+  if (one.log.last_term <= Term(1) || began_with_restore(one.log)) return false;
+  if (applied == 0 || applied > one.store.members.size()) return false;
+  return std::cmp_greater(one.store.revision, applied) || has_more_than_its_log(one);
+}
+
 bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other) {
+  if (began_with_restore(one.log) && !began_with_restore(other.log) && has_more_than_its_log(one) &&
+      other.log.first == Index(1) && other.log.last_term > Term(1)) {
+    return true;
+  }
   if (!has_more_than_its_log(one) || other.store.applied <= one.store.applied) return false;
   const bool are_alike = other.log.first == Index(1) && other.log.last >= other.store.applied &&
                          other.log.mark(one.store.applied) == one.log.mark(one.store.applied);
   return are_alike && other.store.revision - one.store.revision <
                           count_certain_puts(other, one.store.applied + 1, other.store.applied);
+}
+
+Which largest_cluster(std::span<const DirectoryScan> members) {
+  const auto ids_of = [](const DirectoryScan& one) {
+    return std::pair(one.identity.cluster, one.identity.node);
+  };
+  Which out;
+  for (const DirectoryScan& one : members) {
+    Which peers = everyone(members);
+    std::erase_if(peers, [&](std::size_t i) {
+      return members[i].identity.cluster != one.identity.cluster ||
+             std::ranges::count(members, ids_of(members[i]), ids_of) > 1;
+    });
+    if (peers.size() > out.size()) out = std::move(peers);
+  }
+  return out;
 }
 
 std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members) {

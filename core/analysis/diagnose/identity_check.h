@@ -13,6 +13,9 @@
 
 namespace orrery::diagnose {
 
+// Reports whether its db file was written by `snapshot restore`, and its log was not.
+bool has_restored_store_only(const DirectoryScan& one);
+
 // Reports whether its store came from a snapshot instead of the entries that it shares with the other member. Running
 // together, it would apply those entries again.
 bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
@@ -24,6 +27,9 @@ struct IdentityMismatch {
   AgreementGroups agreement_groups = {};  // grouped by store content; one group = no difference
   Advice advice = {};
 };
+
+// Returns the directories of the cluster that has the most, without any that is one of several copies of a member.
+Which largest_cluster(std::span<const DirectoryScan> members);
 
 // Returns nothing if all directories are distinct members of one cluster.
 std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members);

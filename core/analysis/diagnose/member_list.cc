@@ -79,6 +79,20 @@ std::size_t voters_among(std::span<const DirectoryScan> all, const Which& which,
   }));
 }
 
+MemberList unstarted_voters(std::span<const DirectoryScan> all, MemberList list) {
+  std::erase_if(list, [&](const datadir::MemberInfo& info) {
+    return info.is_learner || !info.name.empty() ||
+           std::ranges::any_of(
+               all, [&](const DirectoryScan& one) { return one.identity.node == info.id; });
+  });
+  return list;
+}
+
+bool needs_unstarted_voters(std::span<const DirectoryScan> all, const Which& which) {
+  const std::size_t unstarted = unstarted_voters(all, member_list(all, which)).size();
+  return unstarted > 0 && 2 * unstarted >= voter_count(all, which);
+}
+
 bool has_removed(const DirectoryScan& by, NodeId member) {
   return is_among(by.store.removed, member) ||
          std::ranges::any_of(by.log.removals, [&](const MemberRemoval& one) {

@@ -26,6 +26,10 @@ std::size_t voter_count(std::span<const DirectoryScan> all, const Which& which);
 std::size_t voters_among(std::span<const DirectoryScan> all, const Which& which,
                          const MemberList& list);
 
+// Returns the voters that were added, but have neither published a name nor a directory here.
+MemberList unstarted_voters(std::span<const DirectoryScan> all, MemberList list);
+// Whether the other voters are too few for a quorum.
+bool needs_unstarted_voters(std::span<const DirectoryScan> all, const Which& which);
 // Whether `by` has committed the removal of this member.
 bool has_removed(const DirectoryScan& by, NodeId member);
 

@@ -7,9 +7,6 @@
 
 #include "analysis/diagnose/member_list.h"
 #include "base/text.h"
-#include "datadir/paths.h"
-#include "proto/codec.h"
-#include "wal/log_reader.h"
 
 namespace orrery::diagnose {
 namespace {
@@ -23,38 +20,26 @@ bool store_knows_any(const StoreScan& store, const MemberList& list) {
       list, [&](const datadir::MemberInfo& info) { return store_knows(store, info.id); });
 }
 
-// "infra1" is in "backup/infra1.etcd", but not in "backup/infra10.etcd" or "infra1/a".
-bool is_named_after(std::string_view path, const std::string& name) {
-  while (path.ends_with('/')) path.remove_suffix(1);
-  if (path.ends_with("/member")) path.remove_suffix(7);
-  path.remove_prefix(path.rfind('/') + 1);
-  const std::size_t at = name.empty() ? std::string_view::npos : path.find(name);
-  const auto is_in_word = [&](std::size_t i) {
-    return i < path.size() && std::isalnum(static_cast<unsigned char>(path[i])) != 0;
-  };
-  return at != std::string_view::npos && !is_in_word(at - 1) && !is_in_word(at + name.size());
-}
+constexpr std::string_view kV2BackupMember = "etcdctl-v2-backup";
 
-// A member publishes its --name at every start, so after a swap only the log's first entries have the original one.
-std::string original_name(std::span<const DirectoryScan> members, const DirectoryScan& one) {
-  wal::LogReader log(one.disk, datadir::kWalDir);
-  for (const auto* at = log.next_segment() ? log.next() : nullptr; at != nullptr; at = log.next()) {
-    if (at->record.type != walpb::RecordType::Entry) continue;
-    const auto entry = raftpb::decode<raftpb::Entry>(at->record.data);
-    if (!entry || entry->type != raftpb::EntryType::ConfChange) break;
-    const auto change = raftpb::decode<raftpb::ConfChange>(entry->data);
-    if (!change || change->node_id != one.identity.node) continue;
-    const auto info = datadir::parse_member(change->context);
-    if (info && !info->name.empty()) return info->name;
-  }
-  return member_info(members, one.identity.node).name;
+// `backup` drops the membership from the log. Up to 3.4 it draws two consecutive IDs, and 3.5 stores a placeholder.
+// from: etcd 3.5 etcdutl/etcdutl/backup_command.go
+bool is_v2_backup(const DirectoryScan& one) {
+  const datadir::Identity& own = one.identity;
+  if (std::ranges::count(own.members, own.node, &datadir::MemberInfo::id) > 0) return false;
+  const auto is_placeholder = [](const datadir::MemberInfo& info) {
+    return info.name == kV2BackupMember;
+  };
+  return own.cluster == own.node.value() + 1 || std::ranges::any_of(own.members, is_placeholder) ||
+         std::ranges::any_of(members_without_log(one), is_placeholder);
 }
 
 class MisplacementFinder {
  public:
   explicit MisplacementFinder(std::span<DirectoryScan> members) : members_(members) {
     for (const std::size_t member : everyone(members)) {
-      if (members[member].stranger.empty() && !mixes_clusters(members[member]))
+      const DirectoryScan& one = members[member];
+      if (one.stranger.empty() && !mixes_clusters(one) && !is_v2_backup(one))
         whole_.push_back(member);
     }
   }
@@ -79,6 +64,7 @@ class MisplacementFinder {
  private:
   void take_apart(std::size_t member) {
     DirectoryScan& one = members_[member];
+    if (is_v2_backup(one)) return report_v2_backup(member);
     if (!one.stranger.empty()) return drop_log(member);
     const auto shares_log = [&](std::size_t i) {
       return members_[i].identity.cluster == one.identity.cluster;
@@ -100,6 +86,25 @@ class MisplacementFinder {
         "The log belongs to member {:x} of cluster {:x}, but {}'s store has no record of that "
         "member or cluster.",
         one.identity.node.value(), one.identity.cluster, one.name);
+  }
+
+  void report_v2_backup(std::size_t member) {
+    DirectoryScan& one = members_[member];
+    const bool has_keys = one.store.revision > 1;
+    out_.push_back(
+        {.member = member,
+         .summary = text("{} was written by the v2 command `etcdctl backup`", one.name),
+         .why = text("That command drops the member list, so etcd serves from this directory only "
+                     "after --force-new-cluster. {}",
+                     has_keys ? "It has the v3 keys (--with-v3)."
+                              : "It has no v3 keys, which only --with-v3 copies."),
+         .evidence = "it is a v2 backup",
+         .caveat = "you need its v2 keys: then start a copy of it with --force-new-cluster.",
+         .may_be_simulated = true});
+    drop_log(member);
+    one.identity.members.clear();
+    one.store.members.clear();
+    if (!has_keys || !whole_.empty()) one.store = {};
   }
 
   void report_foreign_store(std::size_t member) {
@@ -144,6 +149,8 @@ class MisplacementFinder {
                                                      : NodeId(0);
     };
     NodeId out = only_in(list_);
+    // A copy that has run in another member's place has published that member's name.
+    if (out == NodeId(0)) out = only_in(without_directory());
     for (const DirectoryScan& other : members_) {
       if (out == NodeId(0)) out = only_in(other.former);
     }
@@ -153,6 +160,13 @@ class MisplacementFinder {
   Which directories_of(NodeId id) const {
     Which out = everyone(members_);
     std::erase_if(out, [&](std::size_t member) { return members_[member].identity.node != id; });
+    return out;
+  }
+
+  MemberList without_directory() const {
+    MemberList out = list_;
+    std::erase_if(
+        out, [&](const datadir::MemberInfo& info) { return !directories_of(info.id).empty(); });
     return out;
   }
 
@@ -193,9 +207,7 @@ class MisplacementFinder {
       NodeId& id = members_[member].identity.node;
       if (directories_of(id).size() > 1) id = NodeId(0);
     }
-    MemberList missing = list_;
-    std::erase_if(
-        missing, [&](const datadir::MemberInfo& info) { return !directories_of(info.id).empty(); });
+    const MemberList missing = without_directory();
     const Which unknown = directories_of(NodeId(0));
     if (unknown.size() != 1 || missing.size() != 1) return;
     // A directory that is named after a member that is here is only a copy of it.
@@ -225,24 +237,15 @@ std::vector<Misplacement> set_aside_misplaced(std::span<DirectoryScan> members) 
   return MisplacementFinder(members).find();
 }
 
-Which swapped_directories(std::span<const DirectoryScan> members) {
-  std::vector<std::string> names;
-  names.reserve(members.size());
-  for (const DirectoryScan& one : members) names.push_back(original_name(members, one));
-  Which misnamed;
-  Which owners;
-  for (const std::size_t member : everyone(members)) {
-    Which named = everyone(members);
-    std::erase_if(named, [&](std::size_t other) {
-      return !is_named_after(members[member].path, names[other]);
-    });
-    if (named.size() != 1 || named.front() == member) continue;
-    misnamed.push_back(member);
-    owners.push_back(named.front());
-  }
-  // Copies may simply be numbered from 1 where the members are numbered from 0.
-  std::ranges::sort(owners);
-  return misnamed == owners ? misnamed : Which();
+bool is_named_after(std::string_view path, const std::string& name) {
+  while (path.ends_with('/')) path.remove_suffix(1);
+  if (path.ends_with("/member")) path.remove_suffix(7);
+  path.remove_prefix(path.rfind('/') + 1);
+  const std::size_t at = name.empty() ? std::string_view::npos : path.find(name);
+  const auto is_in_word = [&](std::size_t i) {
+    return i < path.size() && std::isalnum(static_cast<unsigned char>(path[i])) != 0;
+  };
+  return at != std::string_view::npos && !is_in_word(at - 1) && !is_in_word(at + name.size());
 }
 
 Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t member) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "analysis/diagnose/directory_scan.h"
@@ -21,14 +22,15 @@ struct Misplacement {
   std::string why = {};
   std::string evidence = {};  // for the advice; empty if nothing shows which file is the wrong one
   std::string caveat = {};    // as in Suspect
+  bool may_be_simulated = false;
 };
 
 // Removes the misplaced logs and stores from the scans, and gives each directory without a log the identity of its
 // member. The member ID stays 0 if several members could be it.
 std::vector<Misplacement> set_aside_misplaced(std::span<DirectoryScan> members);
 
-// Returns the directories that are named after each other's members, as when their volumes were swapped.
-Which swapped_directories(std::span<const DirectoryScan> members);
+// "infra1" is in "backup/infra1.etcd", but not in "backup/infra10.etcd" or "infra1/a".
+bool is_named_after(std::string_view path, const std::string& name);
 
 // The advice for a directory whose Misplacement has no evidence.
 Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t member);

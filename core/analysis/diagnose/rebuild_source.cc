@@ -36,7 +36,8 @@ std::optional<RebuildSource> replay_from_first_entry(DirectoryScan one) {
   return out;
 }
 
-std::optional<RebuildSource> source_in(const DirectoryScan& one, bool trusts_store, bool is_alone) {
+std::optional<RebuildSource> source_in(const DirectoryScan& one, bool trusts_store, bool is_alone,
+                                       bool is_learner) {
   const StoreScan& store = one.store;
   const bool has_store =
       trusts_store && store.is_readable && store.danger.empty() && store.applied != Index(0);
@@ -45,7 +46,8 @@ std::optional<RebuildSource> source_in(const DirectoryScan& one, bool trusts_sto
   // A log that ends among the bootstrap entries has no data, and may lack the member itself.
   const bool has_log = !one.log.segments.empty() && one.log.last_term > Term(1);
   std::optional<RebuildSource> out;
-  if (has_log && (!has_store || reach > store.applied)) {
+  // --force-new-cluster would leave a learner without any voter.
+  if (has_log && !is_learner && (!has_store || reach > store.applied)) {
     if (has_store) out = replay_onto_store(one);
     if (!out) out = replay_from_first_entry(one);
   }
@@ -71,11 +73,9 @@ std::optional<RebuildSource> rebuild_source(std::span<const DirectoryScan> membe
     const bool trusts_store = std::ranges::none_of(suspects, [&](const Suspect& one) {
       return one.member == member && one.has_divergent_store;
     });
-    auto next = source_in(members[member], trusts_store, is_alone);
-    // --force-new-cluster would leave a learner without any voter.
-    if (!next ||
-        (next->replays_log && member_info(members, members[member].identity.node).is_learner))
-      continue;
+    const bool is_learner = member_info(members, members[member].identity.node).is_learner;
+    auto next = source_in(members[member], trusts_store, is_alone, is_learner);
+    if (!next) continue;
     next->member = member;
     if (!out || rank(*next) > rank(*out)) out = std::move(next);
   }

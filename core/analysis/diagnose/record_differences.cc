@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "analysis/diagnose/differing_key_scan.h"
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "proto/codec.h"
@@ -105,33 +106,68 @@ std::set<Bytes> differing_names(const BucketRecords& a, const BucketRecords& b) 
   return out;
 }
 
+RecordDifference describe_records(const ComparedBucket& row, const DirectoryScan& one,
+                                  const DirectoryScan& other, bool compares_values) {
+  constexpr std::size_t kMaxNamed = 5;
+  const BucketRecords own = records_in(one, row.bucket);
+  const BucketRecords others = records_in(other, row.bucket);
+  std::set<Bytes> keys = differing_names(own, others);
+  if (!compares_values) {
+    std::erase_if(keys,
+                  [&](const Bytes& key) { return own.contains(key) && others.contains(key); });
+  }
+  std::vector<std::string> names;
+  std::vector<std::string> details;
+  for (const Bytes& key : keys) {
+    if (names.size() == kMaxNamed) break;
+    const auto held_by = [&](const BucketRecords& records) {
+      const auto found = records.find(key);
+      return found == records.end() ? "no record" : row.describe(found->second);
+    };
+    names.push_back(record_name(row.bucket, key));
+    details.push_back(text("For {} {}, {} has {}, and {} has {}.", row.kind, names.back(), one.name,
+                           held_by(own), other.name, held_by(others)));
+  }
+  if (keys.size() > kMaxNamed) names.push_back(text("and {} more", keys.size() - kMaxNamed));
+  return {
+      .kind = text("{}s", row.kind), .names = joined(names, ", "), .details = joined(details, " ")};
+}
+
+std::string settings_text(const StoreScan& store) {
+  const auto flag = backend::find_row(store.file, backend::Bucket::Auth, "authEnabled");
+  return text("authentication {} and the compact revision {}",
+              flag && Bytes(*flag) == "\1" ? "enabled" : "disabled", scheduled_compaction(store));
+}
+
+// 3.4 does not save its applied index with a membership change, so there the logs must agree too.
+bool were_found_level(const DirectoryScan& one, const DirectoryScan& other) {
+  return one.store.applied == other.store.applied &&
+         (!one.store.version.starts_with("3.4") || one.log.last == other.log.last);
+}
+
 }  // namespace
 
-std::vector<RecordDifference> record_differences(const DirectoryScan& one,
-                                                 const DirectoryScan& other) {
-  constexpr std::size_t kMaxNamed = 5;
+std::vector<RecordDifference> record_differences(const ReplayedMember& one,
+                                                 const ReplayedMember& other) {
+  const bool are_level = were_found_level(*one.found, *other.found);
   std::vector<RecordDifference> out;
   for (const ComparedBucket& row : kComparedBuckets) {
-    const BucketRecords own = records_in(one, row.bucket);
-    const BucketRecords others = records_in(other, row.bucket);
-    const std::set<Bytes> keys = differing_names(own, others);
-    if (keys.empty()) continue;
-    std::vector<std::string> names;
-    std::vector<std::string> details;
-    for (const Bytes& key : keys) {
-      if (names.size() == kMaxNamed) break;
-      const auto held_by = [&](const BucketRecords& records) {
-        const auto found = records.find(key);
-        return found == records.end() ? "no record" : row.describe(found->second);
-      };
-      names.push_back(record_name(row.bucket, key));
-      details.push_back(text("For {} {}, {} has {}, and {} has {}.", row.kind, names.back(),
-                             one.name, held_by(own), other.name, held_by(others)));
+    if (row.bucket != backend::Bucket::Members) {
+      // The TTL that a grant or a checkpoint stores depends on flags, which a replay does not know.
+      const bool compares_values = are_level || row.bucket != backend::Bucket::Lease;
+      out.push_back(describe_records(row, *one.replayed, *other.replayed, compares_values));
+    } else if (are_level) {
+      out.push_back(describe_records(row, *one.found, *other.found, true));
     }
-    if (keys.size() > kMaxNamed) names.push_back(text("and {} more", keys.size() - kMaxNamed));
-    out.push_back({.kind = text("{}s", row.kind),
-                   .names = joined(names, ", "),
-                   .details = joined(details, " ")});
+  }
+  std::erase_if(out, [](const RecordDifference& found) { return found.details.empty(); });
+  const std::string own = settings_text(one.replayed->store);
+  const std::string others = settings_text(other.replayed->store);
+  if (own != others) {
+    out.push_back({.kind = "metadata",
+                   .names = "authentication or compaction",
+                   .details = text("{} has {}, and {} has {}.", one.found->name, own,
+                                   other.found->name, others)});
   }
   return out;
 }

@@ -15,8 +15,15 @@ struct RecordDifference {
   std::string details = {};  // sentences on what each store has for them
 };
 
-// Returns one difference for each bucket that differs. requires: both stores are readable
-std::vector<RecordDifference> record_differences(const DirectoryScan& one,
-                                                 const DirectoryScan& other);
+// A member as it was found, and after the replay of its log. The two are equal if nothing was replayed.
+struct ReplayedMember {
+  const DirectoryScan* found = nullptr;
+  const DirectoryScan* replayed = nullptr;
+};
+
+// Returns one difference for each kind of record that differs.
+// requires: both replayed stores are readable, and have the same applied index
+std::vector<RecordDifference> record_differences(const ReplayedMember& one,
+                                                 const ReplayedMember& other);
 
 }  // namespace orrery::diagnose

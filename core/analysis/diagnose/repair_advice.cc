@@ -34,7 +34,9 @@ class Adviser {
   }
 
   Advice advise() const {
-    if (suspects_.empty() && sides_.size() < 2) return {};
+    if (suspects_.empty() && sides_.size() < 2) {
+      return needs_unstarted_voters(members_, current_) ? start_added() : Advice();
+    }
     if (current_.empty()) return leave_out_all();
     if (!unidentified().empty() && members_.size() > 1) return identify();
     if (sides_.size() > 1) return choose_side();
@@ -63,7 +65,9 @@ class Adviser {
   }
 
   bool are_all_here() const {
-    return voters_among(members_, current_, member_list(members_, current_)) >= voters(current_);
+    const MemberList list = member_list(members_, current_);
+    return voters_among(members_, current_, list) + unstarted_voters(members_, list).size() >=
+           voters(current_);
   }
 
   // Every piece of advice begins with keeping the directories.
@@ -180,6 +184,18 @@ class Adviser {
                         list.size() == 1 ? "The cluster has only this member."
                                          : "The intact members are not a majority.");
     out.caveat = disproof();
+    return out;
+  }
+
+  Advice start_added() const {
+    Advice out = are_all_here() ? rebuild() : look_further();
+    out.what =
+        "Start the added member at its peer URL, with --initial-cluster-state=existing. If you "
+        "cannot: " +
+        out.what;
+    out.rests_on =
+        "a member publishes its name when it first joins, and no directory here has that name.";
+    out.caveat = "the added member has started since: then open its directory too.";
     return out;
   }
 

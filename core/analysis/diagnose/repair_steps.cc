@@ -92,6 +92,12 @@ void RepairSteps::replace(const Which& which) {
 }
 
 void RepairSteps::add(const Which& which) {
+  if (which.empty()) return;
+  for (const datadir::MemberInfo& absent : unstarted_voters(members_, list_)) {
+    comment("etcd adds no member while this one, which has never started, is listed");
+    lines_.push_back(text("{} member remove {:x}", etcdctl(), absent.id.value()));
+    std::erase(list_, absent);
+  }
   for (const std::size_t member : which) {
     const datadir::MemberInfo info = info_of(member);
     move_aside(member);
@@ -108,8 +114,10 @@ void RepairSteps::add(const Which& which) {
 
 bool RepairSteps::has_successor(std::size_t member) const {
   const datadir::MemberInfo former = info_of(member);
+  const MemberList unstarted = unstarted_voters(members_, list_);  // add() removes these
   return std::ranges::any_of(list_, [&](const datadir::MemberInfo& info) {
-    return info.id != former.id && (info.name == former.name || info.peer_urls == former.peer_urls);
+    return !is_among(unstarted, info) && info.id != former.id &&
+           (info.name == former.name || info.peer_urls == former.peer_urls);
   });
 }
 

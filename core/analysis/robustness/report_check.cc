@@ -124,6 +124,8 @@ ReportCheck check_directories(std::span<const diagnose::DirectoryScan> members,
   if (serious != diagnosis.findings.end()) {
     out.outcome = CheckOutcome::Violated;
     out.failure = out.detail = serious->summary;
+  } else if (diagnosis.findings.empty() && !diagnosis.unchecked.empty()) {
+    out.detail = "a member's state after startup could not be computed";
   } else if (members.empty()) {
     out.detail = "the report has none";
   } else if (const std::size_t all = members.front().identity.members.size();

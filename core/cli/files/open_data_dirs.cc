@@ -37,7 +37,10 @@ int open_members(const std::vector<std::string>& paths) {
   if (!found) return stopped(found.error());
   out(importer::to_text(*found));
   if (!found->refusal.empty()) return stopped({Errc::InvalidArgument, found->refusal});
-  return found->account.findings.empty() ? kHolds : kDoesNotHold;
+  if (!found->account.findings.empty()) return kDoesNotHold;
+  out("Not checked: flags, addresses, certificates and file permissions, which host has which "
+      "directory, and whether newer data exists.\n");
+  return found->account.unchecked.empty() ? kHolds : kInconclusive;
 }
 
 }  // namespace orrery::cli

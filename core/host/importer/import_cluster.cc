@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/diagnose/log_replay.h"
 #include "analysis/robustness/report_text.h"
 #include "base/text.h"
 #include "datadir/paths.h"
@@ -62,11 +63,6 @@ std::string own_name(const FoundMember& member) {
   return self == nullptr ? std::string() : self->name;
 }
 
-server::Version version_of(std::string_view version) {
-  if (version.starts_with("3.4")) return server::Version::V3_4;
-  return version.starts_with("3.5") ? server::Version::V3_5 : server::Version::V3_6;
-}
-
 // Orders members by their etcd names, so that infra0, infra1 and infra2 become n1, n2 and n3. Those without a usable
 // log come last, because the simulated cluster leaves them out.
 void put_in_order(std::vector<FoundMember>& members) {
@@ -82,7 +78,7 @@ sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
   out.members = static_cast<std::uint32_t>(members.size());
   for (const FoundMember& one : members) {
     if (one.directory_scan.store.version.empty()) continue;
-    out.version = version_of(one.directory_scan.store.version);
+    out.version = diagnose::version_of(one.directory_scan.store.version);
     break;
   }
   if (members.size() == 1) return out;
@@ -147,15 +143,15 @@ Result<FoundMember> read_member(const MemberPlace& place,
                                 : platform::read_dir(place.path, platform::DataDirStorage::InCopies,
                                                      progress_callback, place.log);
   if (!disk) return fail(disk.error());
+  // Only `member` is read, but etcd also looks at the names beside it.
+  if (!place.is_database && platform::file_exists(place.path + "/member") &&
+      platform::file_exists(place.path + "/proxy")) {
+    (void)disk->create("proxy");
+  }
   FoundMember out{.path = place.shown, .disk = std::move(*disk), .directory_scan = {}};
   out.directory_scan = diagnose::directory_scan("", out.disk);
   out.directory_scan.path = place.shown;
   out.directory_scan.log_path = place.log;
-  // Only `member` is read, but etcd also looks at the names beside it.
-  if (!place.is_database && platform::file_exists(place.path + "/member") &&
-      platform::file_exists(place.path + "/proxy")) {
-    (void)out.directory_scan.disk.create("proxy");
-  }
   if (original.faults > 0) {
     out.directory_scan.store.faults = original.faults;
     out.directory_scan.store.fault = original.fault;
@@ -346,6 +342,7 @@ std::string to_text(const FoundCluster& found) {
     const bool is_only = account.findings.size() == 1;
     out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.summary, one.why);
   }
+  for (const std::string& one : account.unchecked) out += text("  {}\n", one);
   out += keys_text(account.keys);
   // A test's members are never started again.
   if (!account.forecast.empty() && !found.report) {

@@ -10,6 +10,7 @@
 #include "analysis/diagnose/start_check.h"
 #include "backend/backend.h"
 #include "base/text.h"
+#include "mvcc/compaction_meta.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
@@ -86,7 +87,9 @@ TEST(Differences, AMemberThatAppliedLessIsBehind) {
 }
 
 TEST(Differences, ACompactionHidesNeitherMissingRevisionsNorDivergence) {
-  std::vector<DirectoryScan> members{member(1, {{8, "g"}}), member(2, kAll),
+  backend::Backend begun = store_of(kAll);
+  mvcc::write_meta_revision(begun, mvcc::kScheduledCompactRev, 8);
+  std::vector<DirectoryScan> members{member(1, {{8, "g"}}), member(2, std::move(begun), 8, 9),
                                      member(3, {{2, "a"}}, 3)};
   members[0].store.compacted = 8;
 
@@ -95,6 +98,86 @@ TEST(Differences, ACompactionHidesNeitherMissingRevisionsNorDivergence) {
   members.push_back(member(4, {{2, "x"}, {8, "h"}}));
   EXPECT_TRUE(describe_findings(members).front().starts_with("n4 has diverged from "))
       << describe_findings(members)[0];
+}
+
+TEST(Differences, AStoreWithoutAnAuthRevisionHasTheFirst) {
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll)};
+  members[1].store.auth_revision = 1;
+
+  EXPECT_EQ(describe_findings(members), Arguments{});
+}
+
+TEST(Differences, AnInterruptedCompactionIsNoDivergence) {
+  std::vector<DirectoryScan> members;
+  for (const History& left : {kAll, History{{7, "f"}, {8, "g"}}}) {
+    backend::Backend store = store_of(left);
+    mvcc::write_meta_revision(store, mvcc::kScheduledCompactRev, 8);
+    members.push_back(member(members.size() + 1, std::move(store), 8, 9));
+  }
+
+  EXPECT_EQ(describe_findings(members), Arguments{});
+}
+
+// Member N has the peer URL of host 10.0.0.N, and last published the client URL of the Nth of these hosts.
+std::vector<DirectoryScan> published_from(const std::vector<int>& hosts) {
+  std::vector<DirectoryScan> out;
+  std::vector<datadir::MemberInfo> list;
+  for (std::uint64_t id = 1; id <= hosts.size(); ++id) {
+    out.push_back(member(id, kAll));
+    list.push_back({.id = NodeId(id),
+                    .name = "default",
+                    .peer_urls = {text("https://10.0.0.{}:2380", id)},
+                    .client_urls = {text("https://10.0.0.{}:2379", hosts[id - 1])}});
+  }
+  for (DirectoryScan& one : out) one.identity.members = list;
+  return out;
+}
+
+TEST(Differences, SwappedVolumesShowInWhatMembersPublishedOrInTheirHostsFolders) {
+  const Arguments swapped{"the directories of n1 and n2 appear to be swapped"};
+  EXPECT_EQ(describe_findings(published_from({2, 1, 3})), swapped);
+  EXPECT_EQ(describe_findings(published_from({2, 2, 3})), swapped);
+  EXPECT_EQ(describe_findings(published_from({1, 1, 1})), Arguments{});
+
+  std::vector<DirectoryScan> members = published_from({1, 2, 3});
+  EXPECT_EQ(describe_findings(members), Arguments{});
+  members[0].path = "backup/10.0.0.2/var/lib/etcd";
+  members[1].path = "backup/10.0.0.1/var/lib/etcd";
+  EXPECT_EQ(describe_findings(members), swapped);
+}
+
+TEST(Differences, AMemberOfAnotherClusterDoesNotHideWhatIsWrongWithTheRest) {
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  members[2].identity.cluster = 0xc;
+  EXPECT_EQ(account_of(members).forecast.back(),
+            "n3 will start and serve requests (in the separate cluster c).");
+
+  members[1] = member(2, {{2, "other"}});
+  EXPECT_EQ(account_of(members).forecast.front(), "n1 and n2 must not be started.");
+}
+
+TEST(Differences, ACopyThatHasPublishedItsHostsNameIsStillKnownAsTheCopy) {
+  std::vector<DirectoryScan> members = published_from({1, 2, 3});
+  for (DirectoryScan& one : members) {
+    one.identity.members[1].name = one.identity.members[2].name = "infra2";
+  }
+  members[2].identity.node = NodeId(2);
+  members[2].path = "infra2";
+
+  EXPECT_TRUE(account_of(members).advice.what.starts_with("Replace n3"));
+}
+
+TEST(Differences, AV2BackupIsNamedAsOneAndItsV3KeysAreUsed) {
+  DirectoryScan of_3_4 = member(70, kAll);
+  of_3_4.identity.cluster = 71;
+  DirectoryScan of_3_5 = member(1, kAll);
+  of_3_5.identity.members.emplace_back().name = "etcdctl-v2-backup";
+  for (DirectoryScan one : {of_3_4, of_3_5}) {
+    one.store.members = {NodeId(5)};
+    const Diagnosis account = account_of(std::vector{one});
+    EXPECT_EQ(account.headline, one.name + " was written by the v2 command `etcdctl backup`.");
+    EXPECT_NE(account.advice.what.find("Rebuild the cluster from"), std::string::npos);
+  }
 }
 
 TEST(Differences, AMemberThatLacksMoreRevisionsThanEntriesHasDiverged) {

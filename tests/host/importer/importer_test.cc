@@ -36,6 +36,18 @@ TEST_F(ImportedClusterTest, DataDirsOfOneClusterAreImportedWithTheirMemberNamesA
   EXPECT_EQ(found->config.places[1].peer_url, "http://127.0.0.1:22380");
 }
 
+// The debugger diagnoses the disks that the run holds.
+TEST_F(ImportedClusterTest, AProxyFolderIsPartOfTheImportedDisk) {
+  course::played({"cluster 1", "settle election", "eject n1 " + in("a")});
+  std::filesystem::create_directory(in("a/proxy"));
+  const auto found = find_members({in("a")});
+  ASSERT_TRUE(found) << found.error().detail;
+
+  const datadir::Archive held(found->members.front().disk);
+  EXPECT_EQ(diagnose::account_of(std::vector{diagnose::directory_scan("n1", held.disk())}).headline,
+            "n1 has both a member and a proxy folder.");
+}
+
 TEST_F(ImportedClusterTest, AMemberInTheStoreButNotInTheRaftConfigurationIsReportedAsAZombie) {
   course::played({"cluster 3", "until leader != none within 5s", "run 6s",
                   "member remove b71f75320dc06a6c", "run 1s", "eject n3 " + in("a")});

@@ -46,6 +46,7 @@ class Base:
     moments: dict[str, dict[str, Directory]] = field(default_factory=dict)
     keys: dict[str, list[Any]] = field(default_factory=dict)  # at each moment
     backup: bytes = b""  # `etcdctl snapshot save` at "old"
+    absent: Member = field(default_factory=lambda: Member("absent"))  # is added, but never started
 
 
 class Life:
@@ -71,6 +72,10 @@ class Life:
         self.base.keys[moment] = [self.cluster.keys(name) or [] for name in running][0]
         time.sleep(0.5)  # etcd commits its backend every 100 ms
         self.cluster.stop(list(self.cluster.processes), how)
+        self.keep_stopped(moment, moment)
+
+    def keep_stopped(self, moment: str, keys_of: str) -> None:
+        self.base.keys[moment] = self.base.keys[keys_of]
         self.base.moments[moment] = {name: directory.read(self.cluster.folder / name) for name in self.names}
 
     def go_back(self, moment: str | None) -> None:
@@ -84,6 +89,13 @@ class Life:
 
     def save_backup(self) -> None:
         self.run(f"etcdctl --endpoints=127.0.0.1:{self.base.members[0].client} snapshot save {BACKUP}")
+
+    def restore(self, flags: str = "", is_alone: bool = False) -> None:
+        self.go_back(None)
+        for one in self.base.members:
+            self.run(f"etcdutl snapshot restore {BACKUP} --name={one.name} --data-dir={one.name} {flags} "
+                     f"{initial_cluster([one] if is_alone else self.base.members)} "
+                     f"--initial-advertise-peer-urls={one.peer_url}")
 
     def found(self) -> None:
         members, origin = self.base.members, self.base.shape.origin
@@ -102,10 +114,7 @@ class Life:
             self.write(30)
             self.save_backup()
             self.cluster.stop(self.names, signal.SIGKILL)
-            self.go_back(None)
-            for one in members:
-                self.run(f"etcdutl snapshot restore {BACKUP} --name={one.name} --data-dir={one.name} "
-                         f"{initial_cluster(members)} --initial-advertise-peer-urls={one.peer_url}")
+            self.restore()
             self.start(self.names)
 
     def live(self) -> None:
@@ -128,7 +137,10 @@ class Life:
         self.keep("recent")
         self.start(self.names)
         self.write(4)
+        self.save_backup()
         self.keep("now", signal.SIGTERM)
+        self.keep_restores()
+        self.add_absent_member()
         if first != last:
             self.remove_last("removed-running", self.names)
             self.remove_last("removed-stopped", self.names[:-1])
@@ -142,6 +154,28 @@ class Life:
                    "--initial-cluster-token=another")
         self.write(25)
         self.keep("foreign")
+
+    def keep_restores(self) -> None:
+        for moment, flags in (("restored", ""), ("restored-token", "--initial-cluster-token=second"),
+                              ("restored-bumped", "--bump-revision=1000 --mark-compacted"), ("restored-alone", "")):
+            self.restore(flags, is_alone=moment == "restored-alone")
+            self.keep_stopped(moment, "now")
+        (self.cluster.folder / BACKUP).write_bytes(self.base.backup)
+        self.restore()
+        self.keep_stopped("restored-old", "old")
+        self.go_back("restored")
+        self.start(self.names)
+        self.write(5)
+        self.keep("restored-ran")
+
+    def add_absent_member(self) -> None:
+        first = self.names[0]
+        self.go_back("now")
+        self.start(self.names, "--strict-reconfig-check=false")
+        self.cluster.call(first, "cluster/member/add", peerURLs=[self.base.absent.peer_url])
+        time.sleep(1)
+        self.cluster.stop(self.names, signal.SIGKILL)
+        self.keep_stopped("added-unstarted", "now")
 
     def remove_last(self, moment: str, running: list[str]) -> None:
         self.go_back("now")

@@ -21,6 +21,9 @@ class Case:
     # Whether a member may have forgotten what it acknowledged, or taken on another identity. Only then may `open`
     # answer that starting is unsafe.
     is_risky: bool = False
+    # After a restore of only some members, or from several snapshots, the owner decides which keys are the right ones.
+    has_one_history: bool = True
+    is_healthy: bool = False  # `open` must call it sound
 
     def write(self, folder: Path) -> None:
         for name, content in self.directories.items():
@@ -32,6 +35,8 @@ class Case:
 
     def has_all_keys(self) -> bool:
         """Whether some member still has the latest store, so that a repair must lose no key."""
+        if not self.has_one_history:
+            return False
         names = list(self.directories)
         is_last_behind = self.moment not in ("now", "recent") and len(names) > 1
         return any(self.directories[name].get(DB) == self.base.moments[self.moment][name][DB]
@@ -77,7 +82,7 @@ def _donor(case: Case, victim: str, how: str, draw: random.Random) -> tuple[str,
     return f"from the {age} backup", moments[age][victim]
 
 
-def _strike(case: Case, victim: str, draw: random.Random) -> None:
+def strike(case: Case, victim: str, draw: random.Random) -> None:
     own = case.directories[victim]
     kinds = {"missing": 5, "empty": 4, "cut": 5, "zeroed at its end": 1, "with a flipped bit": 1, "from a backup": 8,
              "from another member": 3, "from another cluster": 1}
@@ -127,5 +132,5 @@ def derive(bases: list[Base], seed: int) -> Case:
         for victim in draw.sample(names, 2 if len(names) > 1 and draw.random() < 0.25 else 1):
             for _ in range(2 if draw.random() < 0.15 else 1):
                 if directory.named(case.directories[victim], ".wal"):
-                    _strike(case, victim, draw)
+                    strike(case, victim, draw)
     return case

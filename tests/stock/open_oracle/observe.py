@@ -107,6 +107,8 @@ def repair(case: Case, steps: list[str], programs: Path, folder: Path) -> tuple[
                 started = time.monotonic()
                 continue
             if step.startswith("etcdctl"):
+                # A restored member that has never run has published no client URL.
+                step = step.replace("ENDPOINT", f"127.0.0.1:{cluster.members[next(iter(cluster.processes))].client}")
                 _outcomes(cluster, TIME_LIMIT)  # waits until the members serve requests
             if " member add " in step and len(cluster.processes) > 1:
                 time.sleep(max(0, started + HEALTH_INTERVAL + 1 - time.monotonic()))

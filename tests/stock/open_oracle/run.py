@@ -27,6 +27,7 @@ from typing import TypeVar
 import bases
 import harm
 import mishaps
+import mistakes
 import observe
 from cluster import reserve
 from mishaps import Case
@@ -39,6 +40,8 @@ FORECASTS = {"will start and": "works", "won't start": "fails", "will exit as a 
              "will start, but without a quorum": "stuck", "must not be started": "unsafe", "will start;": "starts"}
 # Advice without steps: the directories do not show which copy to keep, so only their owner can decide.
 CHOICES = re.compile("What to do: (Start only one|Keep all copies|Keep both)|directories belong to different clusters")
+# Advice to undo a mistake, after which the directories are opened again.
+CORRECTIONS = re.compile("What to do: (Move each proxy folder|Give each member its own directory back)")
 # "Must not be started" says that harm can follow, which depends on timing and on later faults. So one harmless start is
 # no disagreement, but more than this share of them is.
 MOST_HARMLESS = 0.25
@@ -51,19 +54,21 @@ class Report:
     forecast: dict[str, str]  # by directory
     errors: dict[str, str]  # the error with which etcd is said to exit, by directory
     steps: list[str]
+    clusters: dict[str, str]  # the ID, by directory, if the members are said to form separate clusters
 
 
 def read_report(text: str, status: int) -> Report:
     directories = dict(re.findall(r"^\| +(n\d) \| +(\S+) \|", text, re.MULTILINE))
     forecast = dict.fromkeys(directories.values(), "works") if status == 0 else {}
-    errors = {}
+    errors, clusters = {}, {}
     section = re.search(r"^If started as they are:\n((  n\d.*\n)+)", text, re.MULTILINE)
     for line in section[1].splitlines() if section else []:
         kind = next(kind for words, kind in FORECASTS.items() if words in line)
         for name in re.findall(r"\bn\d\b", line):
             forecast[directories[name]] = kind
             errors[directories[name]] = "".join(re.findall(r'etcd exits with "(.*)"', line))
-    return Report(text, forecast, errors, re.findall(r"^    (\S.*)$", text, re.MULTILINE))
+            clusters[directories[name]] = "".join(re.findall(r"separate cluster (\w+)", line))
+    return Report(text, forecast, errors, re.findall(r"^    (\S.*)$", text, re.MULTILINE), clusters)
 
 
 class Oracle:
@@ -83,7 +88,7 @@ class Oracle:
     def base(self, release: str, shape: bases.Shape) -> bases.Base:
         out = self.remembered(f"{release}-{shape.name}.base",
                               lambda folder: bases.make(release, self.programs / release, shape, folder))
-        for member in out.members:
+        for member in [*out.members, out.absent]:
             reserve(member.client)
             reserve(member.peer)
         return out
@@ -112,7 +117,9 @@ class Oracle:
         start = partial(observe.start, expects_quorum="works" in report.forecast.values())
         outcomes = self.observed(case, names, start)
         self.counts += [f"members: {kind}" for kind in report.forecast.values()]
-        wrong = _differences(outcomes)
+        wrong = []
+        for cluster in {report.clusters.get(name) for name in names}:
+            wrong += _differences({name: one for name, one in outcomes.items() if report.clusters.get(name) == cluster})
         for name, outcome in outcomes.items():
             # Without all of a cluster's directories, `open` predicts only that a member starts.
             is_open_ended = report.forecast[name] == "starts" and outcome.kind in ("works", "stuck") and case.is_risky
@@ -151,6 +158,9 @@ class Oracle:
         if choice := LOG_OR_STORE.search(report.text):
             self.counts.append("repair: the user chooses, and each choice was followed")
             return self.check_choices(case, choice[1])
+        if CORRECTIONS.search(report.text) and re.search("proxy|swapped", "".join(case.mishaps)):
+            self.counts.append("repair: the user undoes the mistake, not followed")
+            return []
         if not any(observe.START.fullmatch(step) for step in report.steps):
             is_fine = set(report.forecast.values()) == {"works"}
             is_choice = CHOICES.search(report.text) and case.is_risky
@@ -174,6 +184,8 @@ class Oracle:
     def judge(self, seed: int, case: Case) -> bool:
         report = self.ask(case, list(case.directories))
         wrong = self.check_forecast(case, report) + self.check_repair(case, report)
+        if case.is_healthy and not re.match(r".* (is|are) sound", report.text):
+            wrong.append("a healthy cluster is not called sound")
         self.look_for_harm(case, report)
         if wrong:
             title = f"seed {seed}: {_title(case)}"
@@ -209,7 +221,7 @@ def main() -> int:
         oracle = Oracle(options.orrery.resolve(), options.programs.resolve(), options.keep or Path(scratch))
         oracle.kept.mkdir(parents=True, exist_ok=True)
         made = list(pool.map(lambda one: oracle.base(*one), [(r, shape) for r in RELEASES for shape in bases.SHAPES]))
-        cases = {seed: mishaps.derive(made, seed) for seed in range(*options.seeds)}
+        cases = {seed: (mistakes.derive if seed % 2 else mishaps.derive)(made, seed) for seed in range(*options.seeds)}
 
         # The cases of one base cluster share its ports, so they take turns.
         def judge_all(base: bases.Base) -> list[bool]:

@@ -56,7 +56,11 @@ CallReply call_like_etcdctl(MirroredCluster& cluster, std::uint32_t member,
            !reply.message.starts_with("etcdserver: ");
   });
   const bool is_late = reply.code != 0 && steady_time() + kDeadlineSlack.value() >= deadline;
-  return !has_ended || is_late ? deadline_reply() : as_etcdctl_sees(std::move(reply));
+  reply = as_etcdctl_sees(std::move(reply));
+  // The simulated client dials again if such a call loses its connection.
+  const bool dials_again =
+      (step.command.each || may_repeat) && reply.message == wire_text(Errc::Unavailable);
+  return !has_ended || is_late || dials_again ? deadline_reply() : reply;
 }
 
 template <class Request, class Response>

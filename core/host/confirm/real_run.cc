@@ -5,6 +5,7 @@
 #include <deque>
 #include <ranges>
 #include <set>
+#include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -252,6 +253,10 @@ class RealRun {
   // -- faults
 
   Result<void> perform(const real::SetLinks& step) {
+    // On a fast disk, a partition could end before etcd has noticed it, or has compacted the log behind it.
+    const bool heals = step.faults.cut.size() < std::exchange(cut_links_, step.faults.cut.size());
+    if (heals && !holds_alternative<real::SetLinks>(std::prev(step_)->what))
+      wait_for(kShortestWait);
     links_.set(step.faults);
     stale_ = step.faults.stale;
     // The streams of a link that begins to lose messages are dialed again, which etcd does every 100 ms.
@@ -640,6 +645,7 @@ class RealRun {
   Nanos
       head_start_;  // spent on a background request in the last step, which takes no simulated time
   PeerLinks links_;
+  std::size_t cut_links_ = 0;
   std::set<std::uint32_t> stale_;
   std::set<std::string> failpoints_;  // that the binary has
   RealMembers members_;

@@ -53,7 +53,8 @@ CallReply call_like_etcdctl(MirroredCluster& cluster, std::uint32_t member,
     cluster.set_time_limit(Nanos(deadline - steady_time()));
     reply = cluster.exchange(member, step.command.login, request, model);
     return !may_repeat || reply.code != kGrpcUnavailable ||
-           !reply.message.starts_with("etcdserver: ");
+           !reply.message.starts_with("etcdserver: ") ||
+           reply.message == wire_text(Errc::NotForLearner);
   });
   const bool is_late = reply.code != 0 && steady_time() + kDeadlineSlack.value() >= deadline;
   reply = as_etcdctl_sees(std::move(reply));

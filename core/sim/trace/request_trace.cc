@@ -43,6 +43,16 @@ const Milestone* rejection_on(const RpcAttempt& attempt, const Milestone& checke
   return nullptr;
 }
 
+// A member that crashes in the middle of an entry checks it again, and may reject it then.
+bool is_applied_as_checked(const RpcAttempt& attempt, const Milestone& checked,
+                           std::size_t position) {
+  const auto next = std::ranges::find_if(attempt.milestones, [&](const Milestone& one) {
+    return one.member == checked.member && one.step > checked.step && one.step <= position &&
+           (one.stage == TraceStage::Applied || one.stage == TraceStage::Checked);
+  });
+  return next != attempt.milestones.end() && next->stage == TraceStage::Applied;
+}
+
 WriteEffect effect_of(const TracedRequest& request, const RpcAttempt& attempt,
                       const sim::World& world, std::size_t position) {
   bool is_rejected = false;
@@ -50,7 +60,7 @@ WriteEffect effect_of(const TracedRequest& request, const RpcAttempt& attempt,
     if (one.stage != TraceStage::Checked || one.step > position) continue;
     if (rejection_on(attempt, one, position) != nullptr) {
       is_rejected = true;
-    } else if (attempt.find(TraceStage::Applied, position, one.member) != nullptr) {
+    } else if (is_applied_as_checked(attempt, one, position)) {
       return WriteEffect::Taken;
     }
   }

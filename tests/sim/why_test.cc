@@ -246,6 +246,9 @@ TEST(Why, ExplainsThatAReadIsRejectedBecauseItsRevisionIsCompacted) {
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
   ASSERT_TRUE(world.perform(compact(3)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
+  // The read would wait for the compaction's commit.
+  ASSERT_TRUE(
+      run_until(world, [](const World& w) { return w.member(1).running().compact.jobs.empty(); }));
   Submit old = get("a", 1, 1, true);
   get<rpc::RangeRequest>(get<client::BeginCall>(old.command).request).revision = 2;
   ASSERT_TRUE(world.perform(old));

@@ -305,7 +305,14 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
   });
   if (panic) panicked(action.member, *panic);
   flush(member_effects);
-  refresh_member(action.member);
+  // With many watchers nearly every step is a send loop's, and no fixed lane waits for one.
+  if (action.lane.kind == server::LaneKind::StreamSend && !panic &&
+      !config_.settings.hashes_prose()) {
+    for (const server::LaneId& lane : member.take_touched())
+      refresh_lane(action.member, member, lane);
+  } else {
+    refresh_member(action.member);
+  }
   return {};
 }
 

@@ -96,8 +96,10 @@ void run_lane(Context& context, const LaneId& lane) {
 }  // namespace
 
 void Member::touch_stream(std::uint64_t stream) {
+  const std::uint8_t cases = stream_cases(running(), stream);
+  touched_.reserve(1 + kSendCases);
   touch({.kind = LaneKind::StreamRecv, .no = stream, .choice = 0});
-  for (std::uint8_t choice = 0; choice < stream_cases(running(), stream); ++choice) {
+  for (std::uint8_t choice = 0; choice < cases; ++choice) {
     touch({.kind = LaneKind::StreamSend, .no = stream, .choice = choice});
   }
 }

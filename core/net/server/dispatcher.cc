@@ -12,21 +12,6 @@ namespace orrery::net {
 
 namespace {
 
-RpcResponse response_to(const client::ExternalClientResponse& client_response) {
-  RpcResponse out{.call_id = client_response.ticket,
-                  .message = {},
-                  .error = client_response.error,
-                  .is_last = client_response.is_last};
-  if (client_response.error) return out;
-  if (const auto* response = get_if<rpc::WatchResponse>(&client_response.what)) {
-    out.message = rpc::encode(*response);
-    out.may_wait = !response->events.empty();
-  } else {
-    out.message = rpc::encode_response(get<rpc::Response>(client_response.what));
-  }
-  return out;
-}
-
 // Returns the event's caller and token, or null if it has none.
 Caller* caller_in(RpcEvent& event) {
   if (auto* request = get_if<RpcRequest>(&event)) return &request->caller;
@@ -104,6 +89,25 @@ void Dispatcher::serve_page(const HttpRequest& request, const sim::World& world,
   } else {
     endpoints_->respond(request, not_found_page());
   }
+}
+
+RpcResponse Dispatcher::response_to(const client::ExternalClientResponse& client_response) {
+  RpcResponse out{.call_id = client_response.ticket,
+                  .message = {},
+                  .error = client_response.error,
+                  .is_last = client_response.is_last};
+  if (client_response.error) return out;
+  if (const auto* response = get_if<rpc::WatchResponse>(&client_response.what)) {
+    if (*response != last_watch_response_) {
+      last_watch_response_ = *response;
+      last_watch_message_ = rpc::encode(*response);
+    }
+    out.message = last_watch_message_;
+    out.may_wait = !response->events.empty();
+  } else {
+    out.message = rpc::encode_response(get<rpc::Response>(client_response.what));
+  }
+  return out;
 }
 
 // A recipe's next calls go out with the next dispatch().

@@ -54,6 +54,7 @@ class Dispatcher {
   bool has_more() const { return !follow_ups_.empty(); }
 
  private:
+  RpcResponse response_to(const client::ExternalClientResponse& client_response);
   // The leader changes observed for one member.
   struct LeaderChanges {
     NodeId by;
@@ -80,6 +81,9 @@ class Dispatcher {
   std::map<std::uint32_t, LeaderChanges> leaders_;
   OperationCount operations_;
   std::map<std::uint32_t, Nanos> ends_;  // members without a leader: when their streams end
+  // The watchers of a key get equal responses one after another, so these are encoded once.
+  std::optional<rpc::WatchResponse> last_watch_response_;
+  Bytes last_watch_message_;
 };
 
 }  // namespace orrery::net

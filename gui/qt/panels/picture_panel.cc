@@ -106,7 +106,6 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
     if (!fresh_) viewport()->update();
   });
   on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
-  on_events(this, {QEvent::Hide}, [this] { raster_ = {}; });
 }
 
 void PicturePanel::change_view(std::string_view action) {
@@ -298,6 +297,10 @@ bool PicturePanel::is_marked_as_chosen() const {
 void PicturePanel::resizeEvent(QResizeEvent*) {
   if (editor_ != nullptr && editor_->hasFocus()) setFocus();
   stale();
+}
+
+void PicturePanel::hideEvent(QHideEvent*) {
+  raster_ = {};
 }
 
 void PicturePanel::scrollContentsBy(int, int) {

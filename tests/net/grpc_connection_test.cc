@@ -321,37 +321,40 @@ TEST(ServerConnection, ACertificatesNameIsTheUserAndCannotBeForgedWithAToken) {
   EXPECT_EQ(fixture.events<RpcRequest>().at(1).caller.token, "nobody");
 }
 
-TEST(ServerConnection, WatchEventsAreSentInBatchesAndDoNotDelayResponses) {
-  constexpr std::size_t kWatchers = 100;
-  ServerFixture fixture;
-  std::vector<std::unique_ptr<Http2Client>> watchers;
-  std::vector<std::int32_t> streams;
-  for (std::size_t i = 0; i < kWatchers; ++i) {
-    watchers.push_back(std::make_unique<Http2Client>(fixture.connect()));
-    streams.push_back(watchers.back()->ask(std::string(kWatch), watch_bytes(), true));
-    fixture.exchange(*watchers.back());
+class ManyWatchers : public ::testing::Test {
+ protected:
+  static constexpr std::size_t kWatchers = 24;
+
+  ManyWatchers() {
+    for (std::size_t i = 0; i < kWatchers; ++i) {
+      watchers.push_back(std::make_unique<Http2Client>(fixture.connect()));
+      streams.push_back(watchers.back()->ask(std::string(kWatch), watch_bytes(), true));
+      fixture.exchange(*watchers.back());
+    }
   }
-  Http2Client putter(fixture.connect());
-  const auto put = putter.ask(std::string(kPut), put_bytes());
-  fixture.exchange(putter);
-  const auto opened = fixture.events<RpcWatchRequest>();
-  ASSERT_EQ(opened.size(), kWatchers);
-  const auto broadcast = [&](const Bytes& event) {
-    for (const RpcWatchRequest& watch : opened) {
+
+  void broadcast(const Bytes& event) {
+    for (const RpcWatchRequest& watch : fixture.events<RpcWatchRequest>()) {
       RpcResponse response{
           .call_id = watch.call_id, .message = event, .error = {}, .is_last = false};
       response.may_wait = true;
       fixture.server().deliver(response);
     }
-  };
-  const auto receivers_of = [&](const Bytes& all) {
-    std::size_t count = 0;
-    for (std::size_t i = 0; i < kWatchers; ++i) {
-      (void)watchers[i]->read(milliseconds(0));
-      if (watchers[i]->received(streams[i]).bytes == all) ++count;
-    }
-    return count;
-  };
+    sent += message(event);
+  }
+
+  const std::string& received_by(std::size_t i) { return watchers[i]->received(streams[i]).bytes; }
+
+  ServerFixture fixture;
+  std::vector<std::unique_ptr<Http2Client>> watchers;
+  std::vector<std::int32_t> streams;
+  std::string sent;
+};
+
+TEST_F(ManyWatchers, GetTheirEventsWithoutFurtherPollsAndDoNotDelayAResponse) {
+  Http2Client putter(fixture.connect());
+  const auto put = putter.ask(std::string(kPut), put_bytes());
+  fixture.exchange(putter);
 
   broadcast("1");
   fixture.server().deliver({.call_id = fixture.events<RpcRequest>().at(0).call_id,
@@ -359,14 +362,33 @@ TEST(ServerConnection, WatchEventsAreSentInBatchesAndDoNotDelayResponses) {
                             .error = {}});
   fixture.server().flush_answers();
 
-  (void)putter.read(milliseconds(100));
+  (void)putter.read(milliseconds(0));
   EXPECT_TRUE(putter.received(put).is_over);
-  EXPECT_EQ(receivers_of(message("1")), 0U);
-  fixture.server().poll(seconds(60));
-  EXPECT_EQ(receivers_of(message("1")), kWatchers / 8);
-  broadcast("2");
-  fixture.server().flush();
-  EXPECT_EQ(receivers_of(message("1") + message("2")), kWatchers);
+  for (std::size_t i = 0; i < kWatchers; ++i) {
+    for (int tries = 0; tries < 1'000 && received_by(i).empty(); ++tries) {
+      (void)watchers[i]->read(milliseconds(10));
+    }
+    ASSERT_EQ(received_by(i), sent) << i;
+  }
+}
+
+// The events exceed the flow-control window, so both threads write to each connection.
+TEST_F(ManyWatchers, GetEveryEventInOrderWhileOthersHangUp) {
+  constexpr std::size_t kLeaving = 8;
+  for (std::size_t event = 0; event < 200; ++event) {
+    broadcast(std::to_string(event) + std::string(event % 50 == 49 ? 100'000 : 10, 'v'));
+    fixture.server().flush_answers();
+    if (event % 5 == 0 && event / 5 < kLeaving) watchers[event / 5]->hang_up();
+    fixture.server().poll(Nanos(0));
+  }
+
+  for (std::size_t i = kLeaving; i < kWatchers; ++i) {
+    for (int tries = 0; tries < 10'000 && received_by(i).size() < sent.size(); ++tries) {
+      fixture.server().poll(Nanos(0));
+      (void)watchers[i]->read(milliseconds(1));
+    }
+    ASSERT_TRUE(received_by(i) == sent) << i << " has " << received_by(i).size() << " bytes";
+  }
 }
 
 // For the thread sanitizer: one thread reads, one answers, one opens and closes connections, and callers vanish.

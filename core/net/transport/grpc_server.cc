@@ -4,6 +4,7 @@
 #include <array>
 #include <atomic>
 #include <cerrno>
+#include <condition_variable>
 #include <deque>
 #include <mutex>
 #include <sys/socket.h>
@@ -24,9 +25,10 @@ using Clock = std::chrono::steady_clock;
 constexpr std::size_t kReadSize = 65'536;             // bytes at a time of one connection
 constexpr std::size_t kWriteSize = 65'536;            // bytes that are gathered for one write
 constexpr auto kLookEvery = std::chrono::seconds(1);  // how often idle connections are checked
-// Between two polls for input, this many connections with only watch events are served, or an eighth of them.
-constexpr std::size_t kEventSockets = 8;
-constexpr std::size_t kEventParts = 8;
+// The polling thread sends watch events to this many connections itself, which is quicker than waking the event thread.
+constexpr std::size_t kFewSockets = 8;
+constexpr std::size_t kSocketsPerBatch =
+    16;  // that the event thread takes each time it has the lock
 
 }  // namespace
 
@@ -38,7 +40,16 @@ struct GrpcServer::Impl {
         : poller(watcher), descriptor(number), member(whose), connection(std::move(protocol)) {}
     Socket(const Socket&) = delete;
     Socket& operator=(const Socket&) = delete;
-    ~Socket() { poller.close(descriptor); }
+    ~Socket() {
+      await_event_thread();
+      poller.close(descriptor);
+    }
+
+    void await_event_thread() const {
+      if (lent_under != nullptr) const std::scoped_lock lock(*lent_under);
+    }
+    // Sends as much of `out` as the system takes at once. Returns false and sets errno if that is nothing.
+    bool send_some();
 
     platform::Poller& poller;
     int descriptor;
@@ -49,6 +60,8 @@ struct GrpcServer::Impl {
     bool has_answers = false;  // is listed in `answering`
     bool has_events = false;   // is listed in `telling`
     bool is_stuck = false;     // the socket takes no more
+    // While the event thread holds this lock, `out` and the descriptor are its own. Null if it is not sending here.
+    std::mutex* lent_under = nullptr;
   };
 
   enum class SocketState : std::uint8_t { Lives, Ends };
@@ -72,11 +85,16 @@ struct GrpcServer::Impl {
   void end_silent(HostTime now);
   void write_one(std::uint64_t id);
   void write_answers();
-  void write_events(std::size_t max_events);
+  void write_events();
+  void hand_over_many_events();
+  void send_events_until(const std::stop_token& stop);
+  void send_batch(std::unique_lock<std::mutex>& lock);
 
   platform::Poller poller;
   std::atomic<std::thread::id> polling;
   std::array<char, kReadSize> buffer{};  // used by the polling thread
+  std::mutex
+      sending;  // the event thread takes it while it has `mutex`, and releases it before it takes that again
   // Guards all below.
   std::mutex mutex;
   GrpcServerState state;
@@ -85,7 +103,17 @@ struct GrpcServer::Impl {
   std::deque<std::uint64_t> telling;     // with events that may wait
   std::uint64_t next_id = 1;
   HostTime next_look;
+  bool is_handed_over = false;  // the event thread serves `telling` until it is empty
+  std::condition_variable_any handed_over;
+  std::jthread event_thread;  // starts when first needed, and ends before the other members
 };
+
+bool GrpcServer::Impl::Socket::send_some() {
+  const ssize_t sent =
+      ::send(descriptor, out.data() + out_at, out.size() - out_at, MSG_DONTWAIT | MSG_NOSIGNAL);
+  if (sent > 0) out_at += static_cast<std::size_t>(sent);
+  return sent >= 0;
+}
 
 // False = nothing more to be sent now.
 bool GrpcServer::Impl::gather(Socket& socket) {
@@ -123,17 +151,12 @@ GrpcServer::Impl::SocketState GrpcServer::Impl::read(Socket& socket, HostTime no
 }
 
 GrpcServer::Impl::SocketState GrpcServer::Impl::write(Socket& socket, std::uint64_t id) {
+  socket.await_event_thread();
   const bool was_stuck = std::exchange(socket.is_stuck, false);
   while (!socket.is_stuck && gather(socket)) {
-    const ssize_t sent = ::send(socket.descriptor, socket.out.data() + socket.out_at,
-                                socket.out.size() - socket.out_at, MSG_DONTWAIT | MSG_NOSIGNAL);
-    if (sent < 0 && errno == EINTR) continue;
-    if (sent < 0 && errno != EAGAIN) return SocketState::Ends;
-    if (sent < 0) {
-      socket.is_stuck = true;
-    } else {
-      socket.out_at += static_cast<std::size_t>(sent);
-    }
+    if (socket.send_some() || errno == EINTR) continue;
+    if (errno != EAGAIN) return SocketState::Ends;
+    socket.is_stuck = true;
   }
   if (socket.is_stuck != was_stuck) poller.watch_output(socket.descriptor, id, socket.is_stuck);
   return !socket.is_stuck && socket.connection->is_over() ? SocketState::Ends : SocketState::Lives;
@@ -150,13 +173,50 @@ void GrpcServer::Impl::write_answers() {
   for (const std::uint64_t id : std::exchange(answering, {})) write_one(id);
 }
 
-// Events that went out with an answer do not count.
-void GrpcServer::Impl::write_events(std::size_t max_events) {
-  for (std::size_t written = 0; written < max_events && !telling.empty(); telling.pop_front()) {
+void GrpcServer::Impl::write_events() {
+  for (; !telling.empty(); telling.pop_front()) write_one(telling.front());
+}
+
+// Sending an event costs more than simulating it, so another thread sends while the world goes on.
+void GrpcServer::Impl::hand_over_many_events() {
+  if (is_handed_over || telling.size() <= kFewSockets) return;
+  is_handed_over = true;
+  if (!event_thread.joinable()) {
+    event_thread = std::jthread([this](const std::stop_token& stop) { send_events_until(stop); });
+  }
+  handed_over.notify_one();
+}
+
+void GrpcServer::Impl::send_events_until(const std::stop_token& stop) {
+  std::unique_lock lock(mutex);
+  while (handed_over.wait(lock, stop, [this] { return is_handed_over; })) {
+    send_batch(lock);
+    is_handed_over = !telling.empty();
+  }
+}
+
+// Releases `lock` for the system calls. Events that arrive meanwhile share their connection's next write.
+void GrpcServer::Impl::send_batch(std::unique_lock<std::mutex>& lock) {
+  std::vector<std::pair<std::uint64_t, Socket*>> batch;
+  for (; batch.size() < kSocketsPerBatch && !telling.empty(); telling.pop_front()) {
     const auto found = sockets.find(telling.front());
-    if (found == sockets.end() || !found->second->has_events) continue;
-    write_one(telling.front());
-    ++written;
+    if (found == sockets.end()) continue;
+    Socket& socket = *found->second;
+    if (!std::exchange(socket.has_events, false) || !gather(socket)) continue;
+    socket.lent_under = &sending;
+    batch.emplace_back(found->first, &socket);
+  }
+  {
+    const std::scoped_lock lent(sending);
+    lock.unlock();
+    for (const auto& [id, socket] : batch) (void)socket->send_some();
+  }
+  lock.lock();
+  for (const auto& [id, socket] : batch) {
+    if (!sockets.contains(id)) continue;
+    socket->lent_under = nullptr;
+    // The rest of a long message, a full socket and an error take the usual path.
+    if (!socket->has_events || socket->out_at < socket->out.size()) write_one(id);
   }
 }
 
@@ -186,7 +246,7 @@ std::span<const platform::Poller::Ready> GrpcServer::Impl::wait(Nanos timeout) {
     const auto now = Clock::now();
     const auto until =
         state.deadlines.empty() ? next_look : std::min(next_look, state.deadlines.begin()->first);
-    if (!telling.empty()) {
+    if (!telling.empty() && !is_handed_over) {
       longest = std::chrono::nanoseconds(0);
     } else if (!sockets.empty() || !state.deadlines.empty()) {
       longest =
@@ -247,7 +307,8 @@ void GrpcServer::poll(Nanos timeout) {
   impl_->end_late_calls(now);
   impl_->end_silent(now);
   impl_->write_answers();
-  impl_->write_events(std::max(kEventSockets, impl_->telling.size() / kEventParts));
+  impl_->hand_over_many_events();
+  if (!impl_->is_handed_over) impl_->write_events();
 }
 
 void GrpcServer::wake() {
@@ -268,12 +329,13 @@ bool GrpcServer::deliver(const RpcResponse& response) {
 void GrpcServer::flush() {
   const std::scoped_lock lock(impl_->mutex);
   impl_->write_answers();
-  impl_->write_events(impl_->telling.size());
+  impl_->write_events();
 }
 
 void GrpcServer::flush_answers() {
   const std::scoped_lock lock(impl_->mutex);
   impl_->write_answers();
+  impl_->hand_over_many_events();
 }
 
 void GrpcServer::end_leaderless(std::uint32_t member) {

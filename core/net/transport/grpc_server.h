@@ -1,8 +1,7 @@
 // GrpcServer serves gRPC and the JSON gateway for all members' endpoints, on connections that an Acceptor hands over.
-// It has no thread of its own: poll() does the I/O, and a live server calls it on the world's thread, so a call needs
-// no thread switch. The other methods may be called from any thread.
-// Under load, watch events are flushed for a subset of the watchers at a time, which batches several into one write.
-// Responses to calls are never delayed.
+// poll() does the I/O, and a live server calls it on the world's thread, so a call needs no thread switch. The other
+// methods may be called from any thread.
+// Watch events for many connections are sent by a thread of its own, and responses to calls do not queue behind them.
 // limits: request size, concurrent streams and keepalive, as in etcd.
 //   from: etcd server/etcdserver/api/v3rpc/grpc.go
 #pragma once
@@ -35,8 +34,8 @@ class GrpcServer {
   void adopt_json(int descriptor, std::uint32_t member, bool is_secure = false);
   void adopt_socket(int descriptor, std::uint32_t member, bool is_secure = false);
 
-  // Waits up to `timeout` for input (not at all while events are pending), reads it, and writes the responses and
-  // some of the events. Only one thread may call it at a time.
+  // Waits up to `timeout` for input, reads it, writes the responses and starts sending the events. Only one thread may
+  // call it at a time.
   void poll(Nanos timeout);
   // Makes poll() return.
   void wake();

@@ -83,6 +83,7 @@ std::optional<EntrySpan> lost_by_member(const StepScene& scene) {
 
 bool has_synced(const StepScene& scene) {
   if (!scene.runs_on(server::LaneKind::Raft)) return false;
+  if (scene.after.member(scene.member).faults().sleeping.contains(*scene.lane)) return false;
   const server::RaftLane& lane = scene.was->raft_lane;
   return lane.phase == RaftPhase::WalSync ||
          (lane.phase == RaftPhase::WalCut && lane.cut == wal::CutPhase::SyncTail);

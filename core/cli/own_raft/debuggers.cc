@@ -97,6 +97,12 @@ DebuggerCall debugger_call(RealDebugger debugger, const DebuggerPlan& plan,
           "driver.cjs", kNodeScript, "Node.js"};
 }
 
+// Delve 1.26 writes a Starlark string to a file with its quotes and escapes.
+std::string without_quoting(const std::string& rows) {
+  const Json parsed = parse_json(rows);
+  return parsed.is_string() ? parsed.get<std::string>() : rows;
+}
+
 // `folder` ends in a slash.
 Result<void> run_debugger(RealDebugger debugger, const DebuggerPlan& plan,
                           const std::string& folder) {
@@ -168,7 +174,7 @@ Result<ProbeOutput> probe_under(RealDebugger debugger, const DebuggerPlan& plan)
     return fail(Errc::InvalidState, "no temporary folder could be made");
   const std::string folder = temporary.folder() + "/";
   return run_debugger(debugger, plan, folder).map([&] {
-    return ProbeOutput{platform::read_file(folder + "lines").value_or(""),
+    return ProbeOutput{without_quoting(platform::read_file(folder + "lines").value_or("")),
                        platform::read_file(folder + "printed").value_or("")};
   });
 }

@@ -1,5 +1,7 @@
 """Runs inside gdb: starts the program on recorded events, and probes its lines or stops it (debuggers.h)."""
 
+from __future__ import annotations  # GDB 11 may embed Python 3.8
+
 import contextlib
 import json
 import re
@@ -36,7 +38,10 @@ def is_running() -> bool:
 
 
 def run_until(event: int) -> None:
-    quietly("catch syscall write writev")
+    try:
+        quietly("catch syscall write writev")
+    except gdb.error:  # a GDB without its XML tables knows no system call by name
+        quietly("catch syscall")
     while is_running() and current_event() < event:
         quietly("continue")
     quietly("delete $bpnum")
@@ -92,7 +97,7 @@ def main() -> None:
             probe()
         finally:
             (FOLDER / "lines").write_text("".join(ROWS))
-            gdb.execute("quit")
+        gdb.execute("quit")  # after an error, GDB prints it and quits at the end of its input
     run_until(PLAN["event"])
     suppress_notifications("off")
     gdb.Breakpoint(source=PLAN["file"], line=PLAN["line"], temporary=True)

@@ -37,7 +37,8 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
   // One long name would widen the first column of every row.
   if (lane.size() <= kShortLaneName) return out;
   out.brief_actor = member;
-  if (at.isEmpty()) out.brief_what = lane;
+  // A phase without a gloss says little without its lane.
+  if (out.brief_what == at) out.brief_what = at.isEmpty() ? lane : QString(lane + u": "_s + at);
   if (run.lane.kind == server::LaneKind::StreamSend ||
       run.lane.kind == server::LaneKind::StreamRecv)
     out.brief_what += phrase(" (stream %1)").arg(run.lane.no);

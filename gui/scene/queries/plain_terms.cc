@@ -115,6 +115,7 @@ constexpr auto kPhaseMeanings = std::to_array<PhaseMeaning>({
     {"stream-send", "event", "takes events"},
     {"stream-send", "control", "takes a reply"},
     {"stream-send", "response", "sends a response"},
+    {"timer", "over", "timer fires"},
 });
 
 template <class Link>

@@ -461,10 +461,13 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
     const std::string counterpart = model.shown.file->counterpart(model.shown.line);
     text = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
   }
-  // Where the directories do not fit, the file's name is enough to search for.
-  const bool fits = !model.lookup_error.empty() || !text.starts_with("in etcd") ||
-                    wrapped(*scene.metrics.measurer, text, Face::Small, line.width()).size() <= 2;
-  canvas.write_compactly(line, fits ? text : "in etcd: " + std::string(behind_last(text, "/")),
+  // Where the whole reference does not fit, the name of its first file is enough to search for.
+  const bool is_whole =
+      !text.starts_with("in etcd") ||
+      wrapped(*scene.metrics.measurer, text, Face::Small, line.width()).size() <= 2;
+  const std::string first = text.substr(0, text.find_first_of("(,;"));
+  const std::string brief = "in etcd: " + std::string(behind_last(behind_last(first, ": "), "/"));
+  canvas.write_compactly(line, is_whole ? text : brief,
                          model.lookup_error.empty() ? Color::Muted : Color::Bad);
   if (!text.empty()) canvas.picture().item({.area = line, .name = text});
   canvas.rule(canvas.px(kCodeHeading) - 1);

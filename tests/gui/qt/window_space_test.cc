@@ -41,8 +41,11 @@ TEST_F(WindowSpace, NoTextIsCutInAnyLayoutAt1280By800) {
 TEST_F(WindowSpace, NoTextIsCutBesideALabsGuide) {
   window().resize(1280, 800);
   ASSERT_TRUE(window().open(u"9"_s));
-  run({"cluster 5", "until leader != none", "watch hello &", "settle", "partition n4,n5", "run 3s",
-       "break n1.consistent_index > 1000", "pin n1.consistent_index", "put hello world &",
+  user_.settle();
+  expect_no_cut_text();
+  session().set_detail(StepGranularity::Engineer);
+  run({"cluster 5", "until leader != none", "watch hello &", "settle", "partition n1 n2 n3 | n4 n5",
+       "run 3s", "break n1.consistent_index > 1000", "pin n1.consistent_index", "put hello world &",
        "until n1.rev == 2"});
   expect_no_cut_text();
 }

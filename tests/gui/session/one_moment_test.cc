@@ -219,7 +219,7 @@ TEST(TimelineFlags, AnAlwaysIsViolatedOnlyOnBranchesThatContainTheStep) {
   HeadlessController on;
   on.type("until leader != none|settle|always young: all m: rev(m) < 2|mark fork");
   EXPECT_FALSE(on.execute("put a 1"));
-  on.type("jump fork|crash n3|run 2s|expect violations == 0");
+  on.type("jump fork|partition n3|run 2s|expect violations == 0");
   EXPECT_EQ(on.checks().back().state, scene::CheckStatus::State::Holds);
   EXPECT_THAT(violation_flags(on), ::testing::IsEmpty());
   on.type("switch main|expect violations == 1");

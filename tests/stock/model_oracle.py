@@ -39,6 +39,8 @@ def differences(orrery: str, script: Path, binaries: list[Path], seed: int) -> s
     command += [f"--with={binary}" for binary in binaries]
     ran = subprocess.run(command, capture_output=True, text=True, check=False, env=os.environ | ETCD_ENVIRONMENT)
     found = set(re.findall(r"^- in 1 of the runs, (.*)", ran.stdout, re.MULTILINE))
+    # A late line says that the machine is busy. If it changes a response, that response is a difference.
+    found = {one for one in found if ": the wait overran by " not in one}
     return found if ran.returncode == 0 else found | {ran.stderr.strip()}
 
 

@@ -5,7 +5,6 @@
 #include <deque>
 #include <ranges>
 #include <set>
-#include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -15,6 +14,7 @@
 #include "host/confirm/real_terms.h"
 #include "host/confirm/response_lines.h"
 #include "host/mirror/nested_message.h"
+#include "platform/files.h"
 #include "platform/interrupt.h"
 #include "script/language/expression/evaluate.h"
 #include "server/membership.h"
@@ -163,6 +163,16 @@ class RealRun {
     }
   }
 
+  // With a small --snapshot-count, a member that starts late gets a snapshot. Its sender then does not compact its log
+  // for 30 s (etcd's releaseDelayAfterSnapshot), so a member that the script leaves behind would need no snapshot.
+  void outwait_first_snapshot() {
+    const bool was_sent = std::ranges::any_of(members_, [&](const auto& one) {
+      const auto log = platform::read_file(text("{}/n{}.log", folder_, one.first));
+      return log && log->find("sending merged snapshot") != std::string::npos;
+    });
+    if (was_sent) wait_for(seconds(31));
+  }
+
   Result<void> perform(const real::StartCluster& step) {
     const auto count = static_cast<std::uint32_t>(step.model_ids.size());
     for (std::uint32_t no = 1; no <= count; ++no) {
@@ -183,6 +193,7 @@ class RealRun {
       client_.pair_member(step.model_ids[no - 1], status->header.member_id);
     }
     if (done) check_failpoints();
+    if (done) outwait_first_snapshot();
     return done;
   }
 
@@ -253,10 +264,6 @@ class RealRun {
   // -- faults
 
   Result<void> perform(const real::SetLinks& step) {
-    // On a fast disk, a partition could end before etcd has noticed it, or has compacted the log behind it.
-    const bool heals = step.faults.cut.size() < std::exchange(cut_links_, step.faults.cut.size());
-    if (heals && !holds_alternative<real::SetLinks>(std::prev(step_)->what))
-      wait_for(kShortestWait);
     links_.set(step.faults);
     stale_ = step.faults.stale;
     // The streams of a link that begins to lose messages are dialed again, which etcd does every 100 ms.
@@ -645,7 +652,6 @@ class RealRun {
   Nanos
       head_start_;  // spent on a background request in the last step, which takes no simulated time
   PeerLinks links_;
-  std::size_t cut_links_ = 0;
   std::set<std::uint32_t> stale_;
   std::set<std::string> failpoints_;  // that the binary has
   RealMembers members_;

@@ -106,6 +106,7 @@ try {
   assert.equal(new URL(`../../${link}`, teacher).href, anna.seat);
   await page.go(anna.seat);
   await page.until('!document.querySelector("#run").hidden');
+  await page.settle();
   assert.equal(await told(page), before);
   assert.ok(await page.ask('Boolean(document.querySelector(".task.done"))'));
   console.log('ok: a link leads back to the same step');
@@ -123,6 +124,7 @@ try {
   // The teacher looks, and disturbs nobody.
   const desk = await visit(`${teacher}1/`);
   await desk.until('!document.querySelector("#run").hidden');
+  await desk.settle();
   assert.equal(await told(desk), after);
   await look(desk, '2-looking');
   await page.type('put hello world3');

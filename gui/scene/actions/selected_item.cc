@@ -313,8 +313,11 @@ bool is_watching(const SelectedItem& chosen) {
 }
 
 bool can_become_victim(const SelectedItem& chosen) {
-  return is_watching(chosen) && chosen.watcher != nullptr &&
-         chosen.watcher->place != watch::Place::Victim;
+  if (!is_watching(chosen) || chosen.watcher == nullptr) return false;
+  const watch::Watcher& watcher = *chosen.watcher;
+  if (watcher.place == watch::Place::Synced) return true;
+  return watcher.place != watch::Place::Victim &&
+         watcher.min_revision >= chosen.member->running().store.compact_revision();
 }
 
 bool can_stall(const SelectedItem& chosen) {

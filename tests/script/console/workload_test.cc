@@ -69,6 +69,15 @@ TEST(Stall, TheStallCommandMakesAWatcherAVictimThatCatchesUpWhenResumed) {
   EXPECT_TRUE(has(TestConsole().error("stall w1"), "there is no open watch w1"));
 }
 
+TEST(Stall, StopsWhenACompactionEndsTheWatch) {
+  TestConsole console;
+  console.run(
+      "cluster 1\nsettle\nrepeat 4 put a %\ncompact 4\nhold n1 sync-watchers\nwatch a --rev 2\n"
+      "pause w1\nrelease");
+  EXPECT_TRUE(has(console.error("stall w1"), "needs a compacted revision"));
+  console.run("expect n1.rev < 200");
+}
+
 TEST(SlowWatches, ReadNothingUntilResumed) {
   TestConsole console = elected();
   console.run(

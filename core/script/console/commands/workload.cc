@@ -215,6 +215,12 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
                                            "never became a victim (a blocked watcher)",
                                            name));
     }
+    if (pool == watch::to_text(watch::Place::Compacted)) {
+      return fail(Errc::InvalidState,
+                  text("the watch {} needs a compacted revision and gets no more "
+                       "events, so its channel cannot fill up",
+                       name));
+    }
     if (pool == watch::to_text(watch::Place::Victim) ||
         pool == watch::to_text(watch::Place::Moving)) {
       on.note(text("{} is a victim after {} puts; `resume {}` lets it catch up", name, puts, name));

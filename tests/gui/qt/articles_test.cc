@@ -119,10 +119,11 @@ TEST(BugWalkthroughs, DivergenceInImportedDataDirectoriesIsReportedExplainedAndS
   driver.press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
   driver.type(left);
 
-  EXPECT_TRUE(driver.window().notices().text().startsWith(u"n3 is missing revisions 4 to 5"_s))
+  EXPECT_TRUE(driver.window().notices().text().startsWith(
+      u"n3 has diverged from n1 and n2 at revision 4"_s))
       << driver.window().notices().text().toStdString();
   driver.click(driver.window().notices().act_button());
-  EXPECT_TRUE(driver.window().shell().panel(u"metrics"_s)->isVisible());
+  EXPECT_EQ(driver.window().view(), WindowView::Diverged);
   driver.press(Qt::Key_Escape);
   driver.press(Qt::Key_F5, Qt::ControlModifier);
   driver.choose(u"an invariant violation"_s);

@@ -205,24 +205,25 @@ std::string finding_of(const TestAttempt& attempt) {
   const bool is_full = got.max_points > 0 && got.points == got.max_points;
   const std::string why = got.lost.empty() ? "" : got.lost.front().why;
   const std::string score = text("gets {} of {} points", got.points, got.max_points);
+  const auto when = [](bool is_wrong, const std::string& finding) {
+    return is_wrong ? finding : "";
+  };
   switch (attempt.kind) {
-    case Solution: return why.empty() ? "" : "the reference solution loses a point: " + why;
-    case Hint: return why.empty() ? "" : "the commands in the last hint lose a point: " + why;
-    case Alternative: return why.empty() ? "" : "this right attempt loses a point: " + why;
+    case Solution: return when(!why.empty(), "the reference solution loses a point: " + why);
+    case Hint: return when(!why.empty(), "the commands in the last hint lose a point: " + why);
+    case Alternative: return when(!why.empty(), "this right attempt loses a point: " + why);
     case Idle:
-      return got.points == 0 ? "" : "a student who answers wrongly and takes one step " + score;
+      return when(got.points != 0, "a student who answers wrongly and takes one step " + score);
     case Waiting:
-      return got.points == 0 ? ""
-                             : "a student who answers wrongly and only lets time pass " + score;
-    case Stepping: return is_full ? "a student who only clicks Step solves the task" : "";
-    case Incorrect: return is_full ? "this wrong attempt gets all points" : "";
+      return when(got.points != 0,
+                  "a student who answers wrongly and only lets time pass " + score);
+    case Stepping: return when(is_full, "a student who only clicks Step solves the task");
+    case Incorrect: return when(is_full, "this wrong attempt gets all points");
     case Rewound:
-      return is_full ? text(
-                           "this wrong attempt meets the goal on its way, and gets all points "
-                           "after `{}`",
-                           attempt.lines.back())
-                     : "";
-    case Omission: return is_full ? "a student who omits this line still gets all points" : "";
+      if (!is_full) return {};
+      return text("this wrong attempt meets the goal on its way, and gets all points after `{}`",
+                  attempt.lines.back());
+    case Omission: return when(is_full, "a student who omits this line still gets all points");
   }
   return {};
 }

@@ -54,7 +54,7 @@ TEST_F(WindowSpace, NoTextIsCutBesideWhyOnAStudentsProgram) {
   if (!platform::why_not_sandboxed().empty()) GTEST_SKIP() << platform::why_not_sandboxed();
   window().resize(1280, 800);
   session().set_program_prompt([](const QString& /*program*/) { return true; });
-  run({"cluster 3 --program \"python3 " ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py\"",
+  run({("cluster 3 --program \"python3 " ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py\""),
        "until leader != none", "partition leader", "run 1s", "break node.py:101", "continue"});
   session().explainer().open();
   for (const char* layout : {"source", "debugger"})

@@ -22,3 +22,4 @@ installed/bin/orrery lab starter 21 installed/mine --for python && test -f insta
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
 add_test(NAME go_raft_command COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/go_raft_command.py $<TARGET_FILE:orrery>)
 set_tests_properties(go_raft_command PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
+add_test(NAME bash_completion COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/completion $<TARGET_FILE_DIR:orrery>)

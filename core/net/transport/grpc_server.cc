@@ -29,6 +29,8 @@ constexpr auto kLookEvery = std::chrono::seconds(1);  // how often idle connecti
 constexpr std::size_t kFewSockets = 8;
 constexpr std::size_t kSocketsPerBatch =
     16;  // that the event thread takes each time it has the lock
+// The event thread writes to one connection at most this often, so that a burst of events shares its system calls.
+constexpr auto kEventInterval = std::chrono::milliseconds(2);
 
 }  // namespace
 
@@ -62,6 +64,7 @@ struct GrpcServer::Impl {
     bool is_stuck = false;     // the socket takes no more
     // While the event thread holds this lock, `out` and the descriptor are its own. Null if it is not sending here.
     std::mutex* lent_under = nullptr;
+    HostTime next_events;  // the event thread does not write before then
   };
 
   enum class SocketState : std::uint8_t { Lives, Ends };
@@ -190,6 +193,9 @@ void GrpcServer::Impl::hand_over_many_events() {
 void GrpcServer::Impl::send_events_until(const std::stop_token& stop) {
   std::unique_lock lock(mutex);
   while (handed_over.wait(lock, stop, [this] { return is_handed_over; })) {
+    const auto first = telling.empty() ? sockets.end() : sockets.find(telling.front());
+    const HostTime due = first == sockets.end() ? HostTime() : first->second->next_events;
+    if (due > Clock::now()) handed_over.wait_until(lock, due);
     send_batch(lock);
     is_handed_over = !telling.empty();
   }
@@ -204,6 +210,7 @@ void GrpcServer::Impl::send_batch(std::unique_lock<std::mutex>& lock) {
     Socket& socket = *found->second;
     if (!std::exchange(socket.has_events, false) || !gather(socket)) continue;
     socket.lent_under = &sending;
+    socket.next_events = Clock::now() + kEventInterval;
     batch.emplace_back(found->first, &socket);
   }
   {

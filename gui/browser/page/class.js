@@ -90,6 +90,8 @@ const Class = {
     const lab = name && (await core.ask('labs')).labs.find((one) => one.name === name);
     page.showRun(true);
     await page.host.showLayout(page.host.layout?.name ?? 'overview', '');
+    // The start page's figure would wait forever for an answer from the old core.
+    await page.start.figure?.queue;
     page.documents.forget();
     core.worker.terminate();
     core.waiting.clear();

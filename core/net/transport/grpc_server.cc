@@ -29,7 +29,7 @@ constexpr auto kLookEvery = std::chrono::seconds(1);  // how often idle connecti
 constexpr std::size_t kFewSockets = 8;
 constexpr std::size_t kSocketsPerBatch =
     16;  // that the event thread takes each time it has the lock
-// The event thread writes to one connection at most this often, so that a burst of events shares its system calls.
+// The event thread returns to a connection after about this long, so that a burst of events shares its system calls.
 constexpr auto kEventInterval = std::chrono::milliseconds(2);
 
 }  // namespace
@@ -64,7 +64,7 @@ struct GrpcServer::Impl {
     bool is_stuck = false;     // the socket takes no more
     // While the event thread holds this lock, `out` and the descriptor are its own. Null if it is not sending here.
     std::mutex* lent_under = nullptr;
-    HostTime next_events;  // the event thread does not write before then
+    HostTime next_events;  // a batch that begins with it waits until then
   };
 
   enum class SocketState : std::uint8_t { Lives, Ends };

@@ -1,6 +1,6 @@
 // Wraps the JSON library for reading external input (tokens, member lists, records, discovery responses), with
 // accessors that tolerate missing or wrongly typed members.
-//   note: output is built with json_string.h instead, because it must match etcd's or a file format's exact bytes.
+//   note: output that must match etcd's or a file format's exact bytes is built with json_string.h instead.
 //            Calling the library's parse() or dump() directly adds seconds of compile time to the calling file.
 #pragma once
 

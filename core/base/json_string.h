@@ -1,4 +1,4 @@
-// Quotes and escapes text as a JSON string. All JSON output goes through this one function.
+// Quotes and escapes text as a JSON string, for output whose exact bytes matter.
 //   from: RFC 8259; Go encoding/json
 #pragma once
 

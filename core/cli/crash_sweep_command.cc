@@ -1,7 +1,7 @@
 // Implements `orrery sweep`, which simulates a crash after each step of a script's run.
-#include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/trust.h"
 #include "course/crash_sweep.h"
@@ -14,9 +14,10 @@ namespace {
 
 void show(const course::SweepFinding& finding, bool json) {
   if (json) {
-    out(text("{{\"step\":{},\"action\":{},\"survivors\":{},\"what\":{}}}\n", finding.step,
-             json_string(finding.action), json_string(finding.survivors),
-             json_string(finding.what)));
+    print_json({{"step", finding.step},
+                {"action", finding.action},
+                {"survivors", finding.survivors},
+                {"what", finding.what}});
     return;
   }
   out(text("after step {} ({}), keep {}: {}\n", finding.step, finding.action, finding.survivors,
@@ -43,12 +44,14 @@ int sweep(const SweepCommand& options) {
   if (progress) err("\r");
   if (!report) return stopped(report.error());
   for (const course::SweepFinding& finding : report->findings) show(finding, options.json);
-  const std::string totals = options.json
-                                 ? text("{{\"steps\":{},\"crashes\":{},\"findings\":{}}}\n",
-                                        report->steps, report->crashes, report->findings.size())
-                                 : text("{} steps, {} crashes, {} without full recovery\n",
-                                        report->steps, report->crashes, report->findings.size());
-  out(totals);
+  if (options.json) {
+    print_json({{"steps", report->steps},
+                {"crashes", report->crashes},
+                {"findings", report->findings.size()}});
+  } else {
+    out(text("{} steps, {} crashes, {} without full recovery\n", report->steps, report->crashes,
+             report->findings.size()));
+  }
   if (report->crashes == 0) {
     return stopped({Errc::Budget, text("{}: nothing was checked, because the run has no step at "
                                        "which to test a power failure",

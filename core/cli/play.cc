@@ -1,8 +1,8 @@
 // Implements `orrery play`, which runs a script or a lab and prints narration, plain output or JSON lines.
-#include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
@@ -66,13 +66,6 @@ void print_violations(const std::vector<course::ViolatedInvariant>& broken,
   }
 }
 
-std::string json_of(const std::vector<course::ViolatedInvariant>& broken) {
-  std::vector<std::string> names;
-  names.reserve(broken.size());
-  for (const course::ViolatedInvariant& one : broken) names.push_back(one.what.invariant);
-  return names.empty() ? "" : ",\"broken\":" + json_list(names);
-}
-
 int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOptions& options) {
   const sim::World& world = play.session().interpreter().world();
   for (const script::TextPlace& place : play.session().prose_differences()) {
@@ -91,8 +84,13 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
   if (options.quiet || !play.done()) return status;
   const std::vector<course::ViolatedInvariant> broken = play.violated_invariants();
   if (options.json) {
-    out(text("{{\"holds\":{},\"claims_held\":{},\"steps\":{},\"clock_ns\":{}{}}}\n",
-             status == kHolds, play.held(), world.steps(), world.now().value(), json_of(broken)));
+    OrderedJson summary = {{"holds", status == kHolds},
+                           {"claims_held", play.held()},
+                           {"steps", world.steps()},
+                           {"clock_ns", world.now().value()}};
+    for (const course::ViolatedInvariant& one : broken)
+      summary["broken"].push_back(one.what.invariant);
+    print_json(summary);
     return status;
   }
   if (status == kHolds) {

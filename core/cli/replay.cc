@@ -1,9 +1,9 @@
 // Implements `orrery replay`, which replays saved runs, and `orrery raft-script`, which runs etcd-io/raft's test
 // scripts.
 #include "analysis/raft_script/script.h"
-#include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/replay_checks.h"
 #include "course/script_output_format.h"
@@ -43,17 +43,16 @@ int status_of_checks(const CheckedReplay& checked) {
   return checked.unchecked.empty() ? kHolds : kInconclusive;
 }
 
-std::string replay_json(const std::string& file, const Result<ReplayedRun>& run) {
-  if (!run) {
-    return text("{{\"file\":{},\"holds\":false,\"error\":{}}}\n", json_string(file),
-                json_string(run.error().detail));
-  }
+OrderedJson replay_json(const std::string& file, const Result<ReplayedRun>& run) {
+  if (!run) return {{"file", file}, {"holds", false}, {"error", run.error().detail}};
   const CheckedReplay& checked = run->checked;
-  return text("{{\"file\":{},\"holds\":{},\"steps\":{},\"digest\":\"{:016x}\"{}{}}}\n",
-              json_string(file), status_of_checks(checked) == kHolds, run->timeline.position(),
-              run->timeline.world().digest(),
-              checked.violation.empty() ? "" : ",\"broken\":" + json_string(checked.violation),
-              checked.unchecked.empty() ? "" : ",\"unchecked\":" + json_list(checked.unchecked));
+  OrderedJson object = {{"file", file},
+                        {"holds", status_of_checks(checked) == kHolds},
+                        {"steps", run->timeline.position()},
+                        {"digest", text("{:016x}", run->timeline.world().digest())}};
+  if (!checked.violation.empty()) object["broken"] = checked.violation;
+  if (!checked.unchecked.empty()) object["unchecked"] = checked.unchecked;
+  return object;
 }
 
 std::string replay_text(const std::string& file, const ReplayedRun& run) {
@@ -72,7 +71,7 @@ std::string replay_text(const std::string& file, const ReplayedRun& run) {
 
 int replay_one(const std::string& file, bool json, bool checks) {
   const auto run = replay_file(file, checks);
-  if (json) out(replay_json(file, run));
+  if (json) print_json(replay_json(file, run));
   if (!run) return stopped(run.error());
   if (!json) out(replay_text(file, *run));
   for (const std::string& one : run->checked.notes) err(text("{}: note: {}\n", file, one));

@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/json.h"
 #include "base/text.h"
 #include "platform/temp_directory.h"
 #include "tests/cli/program.h"
@@ -35,6 +36,18 @@ class OddFiles : public testing::Test {
  private:
   platform::TempDirectory scratch_;
 };
+
+TEST_F(OddFiles, JsonOutputIsValidForANameThatIsNotUtf8) {
+  const std::string run = in("caf\xe9.orrery");
+  const std::string script = file("a.crank", "cluster 1\nuntil leader != none\nput a 1\n");
+  ASSERT_EQ(orrery(text("play {} --save {}", script, run)).status, 0);
+
+  for (const std::string& name : {run, run + ".absent"}) {
+    const std::string output = orrery("replay --json " + name).out;
+    EXPECT_THAT(json_string_field(parse_json(output), "file"), HasSubstr("caf\uFFFD.orrery"))
+        << output;
+  }
+}
 
 TEST_F(OddFiles, ASnapshotIsReadWithOrWithoutItsHashGzippedOrNot) {
   ASSERT_EQ(orrery("console", text("cluster 1\nuntil leader != none\nput key treasure\nrun 300ms\n"

@@ -1,9 +1,9 @@
 // Implements `orrery bugs`, which lists the etcd bugs that can be switched on, as text or JSON, and searches them.
-#include "base/json.h"
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "compat/bug_switches.h"
 #include "course/faq.h"
@@ -15,13 +15,6 @@ namespace orrery::cli {
 namespace {
 
 using server::BugRow;
-
-// The keys keep the order in which they are written.
-using JsonObject = nlohmann::ordered_json;
-
-void print_json(const JsonObject& object) {
-  out(object.dump(-1, ' ', false, JsonObject::error_handler_t::replace) + "\n");
-}
 
 std::vector<std::string> versions_of(const BugRow& row) {
   std::vector<std::string> names;
@@ -35,7 +28,7 @@ std::vector<std::string> names_of(const server::BugSet& bugs) {
   return names;
 }
 
-JsonObject json_of(const BugRow& row) {
+OrderedJson json_of(const BugRow& row) {
   return {{"name", row.name},
           {"card", row.card},
           {"issue", row.issue},
@@ -120,7 +113,7 @@ int search_catalog(const std::string& query, bool json) {
   }
   for (const bug_catalog::SearchHit& hit : found.hits) {
     const bug_catalog::CatalogEntry& entry = *hit.entry;
-    print_json(entry.row == nullptr ? JsonObject{{"script", entry.script}} : json_of(*entry.row));
+    print_json(entry.row == nullptr ? OrderedJson{{"script", entry.script}} : json_of(*entry.row));
   }
   return kHolds;
 }

@@ -1,7 +1,7 @@
 // Implements `orrery rules`, which lists the safety rules that can be switched off, as text or JSON.
-#include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "script/rule_catalog/rule_catalog.h"
 
@@ -11,20 +11,23 @@ namespace {
 using server::SafetyRuleRow;
 
 std::string rule_as_json(const SafetyRuleRow& row) {
-  std::vector<std::string> source;
+  OrderedJson source = OrderedJson::array();
   for (const rule_catalog::RuleLocation& one : rule_catalog::source_lines_of(row.rule)) {
-    source.push_back(text(R"({{"file":{},"line":{}}})", json_string(one.file), one.line));
+    source.push_back({{"file", one.file}, {"line", one.line}});
   }
   std::vector<std::string> story;
   for (const rule_catalog::StoryStep& step : rule_catalog::story_of(row.rule))
     story.push_back(step.sentence);
-  return text(R"({{"name":{},"area":{},"title":{},"consequence":{},"reference":{},"invariant":{},)"
-              R"("source":[{}],"story":{},"counterexample":{}}})"
-              "\n",
-              json_string(row.name), json_string(row.area), json_string(row.title),
-              json_string(row.consequence), json_string(row.reference), json_string(row.invariant),
-              joined(source, ","), json_list(story),
-              json_string(rule_catalog::counterexample_of(row.rule)));
+  return serialize({{"name", row.name},
+                    {"area", row.area},
+                    {"title", row.title},
+                    {"consequence", row.consequence},
+                    {"reference", row.reference},
+                    {"invariant", row.invariant},
+                    {"source", source},
+                    {"story", story},
+                    {"counterexample", rule_catalog::counterexample_of(row.rule)}}) +
+         "\n";
 }
 
 std::string rule_as_text(const SafetyRuleRow& row) {

@@ -5,11 +5,11 @@
 #include <optional>
 #include <vector>
 
-#include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "host/bug_catalog/catalog.h"
 #include "platform/files.h"
@@ -154,12 +154,12 @@ void show(const std::vector<SuspectedBug>& suspects) {
 
 void show_json(const std::vector<SuspectedBug>& suspects) {
   for (const SuspectedBug& one : suspects) {
-    out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}{}{}}})",
-             json_string(one.row->card), json_string(one.row->name), json_string(one.row->issue),
-             json_string(one.row->affected), json_string(one.row->sentence),
-             json_string(one.script), one.is_in_log ? R"(,"in_log":true)" : "",
-             one.is_inherited ? R"(,"inherited":true)" : "") +
-        "\n");
+    OrderedJson object = {{"card", one.row->card},         {"quirk", one.row->name},
+                          {"issue", one.row->issue},       {"affected", one.row->affected},
+                          {"sentence", one.row->sentence}, {"script", one.script}};
+    if (one.is_in_log) object["in_log"] = true;
+    if (one.is_inherited) object["inherited"] = true;
+    print_json(object);
   }
 }
 

@@ -7,10 +7,10 @@
 #include <unistd.h>
 #include <utility>
 
-#include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/control/control_script.h"
+#include "cli/json/json_output.h"
 #include "net/etcd/serving/server_process.h"
 #include "net/transport/sockets.h"
 #include "script/console/show/world_terms.h"
@@ -35,28 +35,26 @@ bool is_same_secret(std::string_view given, std::string_view secret) {
   return difference == 0;
 }
 
-net::HttpResponse control_reply(int status, const std::string& members) {
+net::HttpResponse control_reply(int status, const OrderedJson& members) {
+  OrderedJson body = {{"ok", status == 200}};
+  body.update(members);
   return {.status = status,
           .type = "application/json",
-          .body = text("{{\"ok\":{},{}}}\n", status == 200, members),
+          .body = serialize(body) + "\n",
           .allowed = status == 405 ? "POST" : ""};
-}
-
-std::string json_member_text(std::string_view name, std::string_view value) {
-  return text("\"{}\":{}", name, json_string(valid_utf8(value), JsonEscapes::Go));
 }
 
 net::HttpResponse control_reply(const script::Outcome& outcome, const sim::World& world) {
   const std::uint32_t leader = script::leader_number(world);
-  const std::string members =
-      text(R"({},"leader":{},"time_ms":{})", json_member_text("output", script::output_of(outcome)),
-           leader == 0 ? "null" : json_string(script::member_text(leader)),
-           world.now().value() / millis(1).value());
+  OrderedJson members;
+  if (outcome.error) members["error"] = outcome.error->detail;
+  members["output"] = script::output_of(outcome);
+  members["leader"] = leader == 0 ? OrderedJson() : OrderedJson(script::member_text(leader));
+  members["time_ms"] = world.now().value() / millis(1).value();
   if (!outcome.error) return control_reply(200, members);
   const bool is_mistake =
       outcome.error->code == Errc::Syntax || is_usage_error(outcome.error->code);
-  return control_reply(is_mistake ? 400 : 409,
-                       json_member_text("error", outcome.error->detail) + "," + members);
+  return control_reply(is_mistake ? 400 : 409, members);
 }
 
 // Linux can signal a parent's death, but it does so when the parent's thread ends, which in Go is at any time.
@@ -120,17 +118,16 @@ ControlServer::ControlServer(net::LiveServer& server, std::unique_ptr<net::Accep
 }
 
 std::string ControlServer::announcement() const {
-  std::vector<std::string> endpoints;
+  OrderedJson endpoints = OrderedJson::object();
   for (const std::string& address : server_->endpoints()) {
-    endpoints.push_back(json_member_text(text("n{}", endpoints.size() + 1), address));
+    endpoints[text("n{}", endpoints.size() + 1)] = address;
   }
-  return text(R"({{{},{},"endpoints":{{{}}}}})", json_member_text("control", url_),
-              json_member_text("token", token_), joined(endpoints, ","));
+  return serialize({{"control", url_}, {"token", token_}, {"endpoints", endpoints}});
 }
 
 void ControlServer::route(const net::HttpRequest& request) {
   const auto refuse = [&](int status, std::string_view why) {
-    http_.deliver(request.call_id, control_reply(status, json_member_text("error", why)));
+    http_.deliver(request.call_id, control_reply(status, {{"error", why}}));
   };
   if (!is_same_secret(request.authorization, "Bearer " + token_)) {
     return refuse(401,

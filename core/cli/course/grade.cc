@@ -6,12 +6,12 @@
 #include <filesystem>
 #include <utility>
 
-#include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/course/grade_modes.h"
 #include "cli/course/raft_submission.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
 #include "course/lab_catalog.h"
@@ -49,21 +49,25 @@ std::string describe_grade(const course::Grade& grade, const std::string& lab,
   return out + text("{} of {} points\n", grade.points(), grade.max_points());
 }
 
-std::string json_of(const course::Grade& grade, const std::string& lab, const std::string& record) {
-  std::string parts;
+OrderedJson json_of(const course::Grade& grade, const std::string& lab, const std::string& record) {
+  OrderedJson parts = OrderedJson::array();
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const course::PartGrade& part = grade.parts[i];
-    std::string lost;
+    OrderedJson lost = OrderedJson::array();
     for (const course::LostPoint& one : part.lost) {
-      lost += text(R"({}{{"why":{},"see":{}}})", lost.empty() ? "" : ",", json_string(one.why),
-                   json_string(how_to_see(one, lab, i, part.attempt, record)));
+      lost.push_back({{"why", one.why}, {"see", how_to_see(one, lab, i, part.attempt, record)}});
     }
-    parts += text(R"({}{{"part":{},"name":{},"points":{},"of":{},"lost":[{}]}})",
-                  parts.empty() ? "" : ",", i + 1, json_string(part.name), part.points,
-                  part.max_points, lost);
+    parts.push_back({{"part", i + 1},
+                     {"name", part.name},
+                     {"points", part.points},
+                     {"of", part.max_points},
+                     {"lost", lost}});
   }
-  return text("{{\"lab\":{},\"record\":{},\"points\":{},\"of\":{},\"parts\":[{}]}}\n",
-              json_string(lab), json_string(record), grade.points(), grade.max_points(), parts);
+  return {{"lab", lab},
+          {"record", record},
+          {"points", grade.points()},
+          {"of", grade.max_points()},
+          {"parts", parts}};
 }
 
 // `file`: empty = the usual one
@@ -88,7 +92,7 @@ int grade_one(const GradeOptions& options, const course::Lab& lab, const std::st
     }
   }
   if (options.json) {
-    out(json_of(*grade, lab.name, file));
+    print_json(json_of(*grade, lab.name, file));
   } else {
     out(text("{}{}\n", title, file.empty() ? "" : ", " + file));
     out(course::fitted(describe_grade(*grade, lab.name, file), terminal_style()));

@@ -4,11 +4,11 @@
 #include <filesystem>
 #include <string_view>
 
-#include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/course/grade_modes.h"
 #include "cli/course/raft_submission.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
@@ -171,20 +171,22 @@ Result<const Task*> task_of(const course::Lab& lab, const std::string& file) {
            lab.name, names));
 }
 
-std::string json_of_function(const GradeOptions& options, const course::Lab& lab,
+OrderedJson json_of_function(const GradeOptions& options, const course::Lab& lab,
                              const LostRuns& runs, const CodeGrade& grade) {
-  std::string lost;
+  OrderedJson lost = OrderedJson::array();
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
     const bool has_run = runs.has_place() && !one.run.empty();
-    lost += text(R"({}{{"rule":{},"why":{},"see":{},"steps":{},"run":{},"says":{}}})",
-                 lost.empty() ? "" : ",", json_string(one.rule), json_string(one.why),
-                 json_string(how_to_see(options, one, i + 1)), one.presses,
-                 json_string(has_run ? runs.file(i + 1) : ""), json_string(one.title()));
+    lost.push_back({{"rule", one.rule},
+                    {"why", one.why},
+                    {"see", how_to_see(options, one, i + 1)},
+                    {"steps", one.presses},
+                    {"run", has_run ? runs.file(i + 1) : ""},
+                    {"says", one.title()}});
   }
-  return text("{{\"lab\":{},\"file\":{},\"points\":{},\"of\":{},\"lost\":[{}],\"printed\":{}}}\n",
-              json_string(lab.name), json_string(options.files.front()), grade.points,
-              grade.max_points, lost, json_string(harmless(grade.printed)));
+  return {{"lab", lab.name},        {"file", options.files.front()},
+          {"points", grade.points}, {"of", grade.max_points},
+          {"lost", lost},           {"printed", harmless(grade.printed)}};
 }
 
 // Saves the WebAssembly module with which a browser replays the lost points.
@@ -204,20 +206,24 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
 
 // -- a member
 
-std::string json_of_program(const GradeOptions& options, const course::Lab& lab,
+OrderedJson json_of_program(const GradeOptions& options, const course::Lab& lab,
                             const LostRuns& runs, const CodeGrade& grade) {
-  std::string lost;
+  OrderedJson lost = OrderedJson::array();
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
-    lost += text(R"({}{{"rule":{},"says":{},"points":{},"why":{},"see":{},"steps":{},"open":{}}})",
-                 lost.empty() ? "" : ",", json_string(one.name), json_string(one.rule), one.points,
-                 json_string(one.why), json_string(how_to_see(options, one, i + 1)), one.presses,
-                 json_string(how_to_open(runs, one, i + 1)));
+    lost.push_back({{"rule", one.name},
+                    {"says", one.rule},
+                    {"points", one.points},
+                    {"why", one.why},
+                    {"see", how_to_see(options, one, i + 1)},
+                    {"steps", one.presses},
+                    {"open", how_to_open(runs, one, i + 1)}});
   }
-  return text("{{\"lab\":{},\"program\":{},\"points\":{},\"of\":{},\"lost\":[{}]}}\n",
-              json_string(lab.name),
-              json_string(options.program.empty() ? options.files.front() : options.program),
-              grade.points, grade.max_points, lost);
+  return {{"lab", lab.name},
+          {"program", options.program.empty() ? options.files.front() : options.program},
+          {"points", grade.points},
+          {"of", grade.max_points},
+          {"lost", lost}};
 }
 
 // Opens the console after the deciding step, with the student's program as the members from there on.
@@ -281,7 +287,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
     const auto made = save_page_core(options, **task, scratch.folder());
     if (!made) err(made.error().detail + "\n");
   }
-  out(options.json ? json_of_function(options, lab, runs, grade)
+  out(options.json ? serialize(json_of_function(options, lab, runs, grade)) + "\n"
                    : describe_grade(options, runs, grade));
   return grade.points == grade.max_points ? kHolds : kDoesNotHold;
 }
@@ -305,7 +311,7 @@ int grade_program(const GradeOptions& options, const course::Lab& lab, const std
   if (!grade) return stopped(grade.error());
   if (options.program.empty()) print_origin(course::origin_of_program({"start", folder}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
-  out(options.json ? json_of_program(options, lab, runs, *grade)
+  out(options.json ? serialize(json_of_program(options, lab, runs, *grade)) + "\n"
                    : describe_grade(options, runs, *grade));
   return grade->points == grade->max_points ? kHolds : kDoesNotHold;
 }

@@ -6,6 +6,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "course/file_session.h"
 #include "host/importer/import_cluster.h"
@@ -68,25 +69,29 @@ std::string_view order_text(Order order) {
   return order == Order::None ? "not linearizable" : "not known";
 }
 
-std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
-  std::string keys;
-  for (const KeyVerdict& one : verdict.keys) {
-    std::string order_violations;
-    for (const linearizability::OrderViolation& order_violation : one.order_violations) {
-      order_violations +=
-          text(R"({}{{"process":{},"invoked":{},"returned":{},"why":{}}})",
-               order_violations.empty() ? "" : ",", order_violation.operation.process,
-               order_violation.operation.invoked, order_violation.operation.returned,
-               json_string(valid_utf8(linearizability::to_text(order_violation))));
-    }
-    keys += text(R"({}{{"key":{},"verdict":"{}","operations":{},"ordered":{},"misfits":[{}]{}}})",
-                 keys.empty() ? "" : ",", json_string(valid_utf8(one.key)), order_text(one.order),
-                 one.operations, one.ordered, order_violations,
-                 one.begins_with_zero ? R"(,"begins_with":"0")" : "");
+OrderedJson json_of(const KeyVerdict& key) {
+  OrderedJson violations = OrderedJson::array();
+  for (const linearizability::OrderViolation& one : key.order_violations) {
+    violations.push_back({{"process", one.operation.process},
+                          {"invoked", one.operation.invoked},
+                          {"returned", one.operation.returned},
+                          {"why", linearizability::to_text(one)}});
   }
-  return text("{{\"file\":{},\"verdict\":\"{}\",\"keys\":[{}]{}}}\n", json_string(valid_utf8(file)),
-              order_text(verdict.order), keys,
-              verdict.doubt.empty() ? "" : ",\"detail\":" + json_string(valid_utf8(verdict.doubt)));
+  OrderedJson object = {{"key", valid_utf8(key.key)},
+                        {"verdict", order_text(key.order)},
+                        {"operations", key.operations},
+                        {"ordered", key.ordered},
+                        {"misfits", violations}};
+  if (key.begins_with_zero) object["begins_with"] = "0";
+  return object;
+}
+
+std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
+  OrderedJson keys = OrderedJson::array();
+  for (const KeyVerdict& one : verdict.keys) keys.push_back(json_of(one));
+  OrderedJson object = {{"file", file}, {"verdict", order_text(verdict.order)}, {"keys", keys}};
+  if (!verdict.doubt.empty()) object["detail"] = verdict.doubt;
+  return serialize(object) + "\n";
 }
 
 // Accepts a recorded run, or a history written by another tool.
@@ -141,19 +146,24 @@ robustness::LinearizationLimits report_limits(const CheckHistoryOptions& options
 // etcd's model spans all keys, so the JSON form has a single entry, with an empty key.
 std::string report_json(const robustness::CheckedReport& report, Order order) {
   const robustness::ReportCheck& check = report.linearizability();
-  std::string first_violation;
-  for (const robustness::ReportViolation& one : check.violations) {
+  OrderedJson violations = OrderedJson::array();
+  if (!check.violations.empty()) {
+    const robustness::ReportViolation& one = check.violations.back();
     const auto& operation = report.history.operations[one.operation.value_or(0)];
-    first_violation = text(R"({{"process":{},"invoked":{},"returned":{},"why":{}}})", one.client,
-                           operation.called, operation.returned,
-                           json_string(valid_utf8(text("{}: {}", one.subject, one.reason))));
+    violations.push_back({{"process", one.client},
+                          {"invoked", operation.called},
+                          {"returned", operation.returned},
+                          {"why", text("{}: {}", one.subject, one.reason)}});
   }
-  return text(R"({{"file":{0},"verdict":"{1}","detail":{2},)"
-              R"("keys":[{{"key":"","verdict":"{1}","operations":{3},"misfits":[{4}]}}]}})"
-              "\n",
-              json_string(valid_utf8(report.name)), order_text(order),
-              json_string(valid_utf8(check.detail)), report.history.operations.size(),
-              first_violation);
+  const OrderedJson key = {{"key", ""},
+                           {"verdict", order_text(order)},
+                           {"operations", report.history.operations.size()},
+                           {"misfits", violations}};
+  return serialize({{"file", report.name},
+                    {"verdict", order_text(order)},
+                    {"detail", check.detail},
+                    {"keys", OrderedJson::array({key})}}) +
+         "\n";
 }
 
 Order print_report(const robustness::CheckedReport& report, const CheckHistoryOptions& options) {

@@ -11,7 +11,6 @@
 namespace orrery::cli {
 namespace {
 
-using OrderedJson = nlohmann::ordered_json;
 using OutcomeCount = std::optional<std::uint64_t>;
 
 bool has_never_run(const ConditionCoverage& one) {
@@ -98,7 +97,7 @@ std::string coverage_text(const CoverageReport& report) {
                       totals.reached, totals.outcomes, totals.never_executed, report.size());
 }
 
-std::string coverage_json(const CoverageReport& report) {
+OrderedJson coverage_json(const CoverageReport& report) {
   OrderedJson conditions = OrderedJson::array();
   for (const ConditionCoverage& one : report) {
     conditions.push_back({{"file", one.file},
@@ -109,11 +108,10 @@ std::string coverage_json(const CoverageReport& report) {
                           {"missing", missing_outcomes(one)}});
   }
   const CoverageTotals totals = coverage_totals(report);
-  const OrderedJson object = {{"outcomes", totals.outcomes},
-                              {"reached", totals.reached},
-                              {"never_ran", totals.never_executed},
-                              {"conditions", std::move(conditions)}};
-  return object.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+  return {{"outcomes", totals.outcomes},
+          {"reached", totals.reached},
+          {"never_ran", totals.never_executed},
+          {"conditions", std::move(conditions)}};
 }
 
 std::optional<CoverageReport> coverage_from(const Json& object) {

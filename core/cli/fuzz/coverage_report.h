@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/json.h"
+#include "cli/json/json_output.h"
 #include "script/console/debugger/line_counts.h"
 
 namespace orrery::cli {
@@ -33,7 +34,7 @@ CoverageReport coverage_of(const script::LineCounts& counts);
 std::string coverage_text(const CoverageReport& report);
 
 // Returns one JSON object, which lists every condition so that reports can be added up.
-std::string coverage_json(const CoverageReport& report);
+OrderedJson coverage_json(const CoverageReport& report);
 // Returns nothing unless coverage_json() could have written the object.
 std::optional<CoverageReport> coverage_from(const Json& object);
 

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -75,18 +74,15 @@ std::string groups_text(const std::vector<FindGroup>& groups) {
   return lines;
 }
 
-std::string groups_json(const std::vector<FindGroup>& groups) {
-  std::vector<std::string> objects;
-  objects.reserve(groups.size());
+OrderedJson groups_json(const std::vector<FindGroup>& groups) {
+  OrderedJson objects = OrderedJson::array();
   for (const FindGroup& group : groups) {
-    std::vector<std::string> commands = group.commands;
-    for (std::string& name : commands) name = json_string(name);
-    objects.push_back(text(R"({{"claim":{},"commands":[{}],"seeds":[{}],"example":{}}})",
-                           json_string(group.example.invariant), joined(commands, ","),
-                           joined(first_seeds_of(group, group.seeds.size()), ","),
-                           group.example.seed));
+    objects.push_back({{"claim", group.example.invariant},
+                       {"commands", group.commands},
+                       {"seeds", group.seeds},
+                       {"example", group.example.seed}});
   }
-  return text("[{}]", joined(objects, ","));
+  return objects;
 }
 
 }  // namespace orrery::cli

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "cli/json/json_output.h"
+
 namespace orrery::cli {
 
 struct ReportedFind {
@@ -27,6 +29,6 @@ std::vector<FindGroup> group_finds(const std::vector<ReportedFind>& finds);
 // Each group's seeds and shortest script.
 std::string groups_text(const std::vector<FindGroup>& groups);
 // Returns the groups as one JSON array.
-std::string groups_json(const std::vector<FindGroup>& groups);
+OrderedJson groups_json(const std::vector<FindGroup>& groups);
 
 }  // namespace orrery::cli

@@ -9,7 +9,6 @@
 
 #include "base/assert.h"
 #include "base/invariant_catalog.h"
-#include "base/json_string.h"
 #include "base/orrery_version.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -18,6 +17,7 @@
 #include "cli/fuzz/go_raft_campaign.h"
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/fuzz/seed_batch.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "course/program_gate.h"
 #include "host/node_runner/node_process_pool.h"
@@ -80,10 +80,6 @@ std::string world_of(const FuzzCommand& command) {
   return out;
 }
 
-std::string coverage_member(const CoverageReport& coverage) {
-  return coverage.empty() ? "" : R"(,"coverage":)" + coverage_json(coverage);
-}
-
 // Tracks the results and progress of a fuzzing campaign.
 //   invariant: seeds are reported in order, and none after the first find unless --all is given. The output therefore
 //              does not depend on the number of workers or on which of them is faster.
@@ -140,11 +136,18 @@ class Fuzz {
 
   std::vector<std::string> unevaluated() const { return unevaluated_invariants(command_, tally_); }
 
-  // The members of the JSON summary that make a merged report incomplete.
-  std::string gaps_json() const {
-    const std::vector<std::string> all = unevaluated();
-    return (all.empty() || done_ == 0 ? "" : R"(,"unevaluated":)" + json_list(all)) +
-           (platform::Interrupt::came() ? R"(,"interrupted":true)" : "");
+  OrderedJson summary_json() const {
+    OrderedJson summary = {
+        {"seeds", done_},          {"violations", times_.size()},
+        {"steps", steps_},         {"seconds", seconds_json(took())},
+        {"release", release()},    {"world", world_of(command_)},
+        {"range", command_.seeds}, {"shard", command_.shard.empty() ? "1/1" : command_.shard}};
+    // Either of these two makes a merged report incomplete.
+    if (done_ > 0 && !unevaluated().empty()) summary["unevaluated"] = unevaluated();
+    if (platform::Interrupt::came()) summary["interrupted"] = true;
+    if (!command_.go_raft.empty()) summary.update(go_raft_json(command_, go_raft_));
+    if (!coverage_.empty()) summary["coverage"] = coverage_json(coverage_);
+    return summary;
   }
 
   static void on_progress(void* fuzz, std::uint64_t steps) {
@@ -286,18 +289,8 @@ class Fuzz {
   }
 
   void sum_up() const {
+    if (command_.json) return print_json(summary_json());
     const double seconds = took();
-    if (command_.json) {
-      out(text(
-              R"({{"seeds":{},"violations":{},"steps":{},"seconds":{:.3f},"release":{},"world":{},)"
-              R"("range":{},"shard":{}{}}})",
-              done_, times_.size(), steps_, seconds, json_string(std::string(release())),
-              json_string(world_of(command_)), json_string(command_.seeds),
-              json_string(command_.shard.empty() ? "1/1" : command_.shard),
-              gaps_json() + go_raft_json(command_, go_raft_) + coverage_member(coverage_)) +
-          "\n");
-      return;
-    }
     if (command_.coverage) out(coverage_text(coverage_));
     std::string line =
         text("{} seeds, {} violations, {} steps in {:.1f} s, {:.0f} steps per second", done_,
@@ -343,10 +336,13 @@ int merge(const FuzzCommand& command) {
   for (const std::string& remark : merged->remarks) err(remark + "\n");
   const std::vector<FindGroup> groups = group_finds(merged->violations);
   if (command.json) {
-    out(text(R"({{"seeds":{},"violations":{},"steps":{},"seconds":{:.3f},"groups":{}{}}})",
-             merged->seeds, merged->violations.size(), merged->steps, merged->seconds,
-             groups_json(groups), coverage_member(merged->coverage)) +
-        "\n");
+    OrderedJson summary = {{"seeds", merged->seeds},
+                           {"violations", merged->violations.size()},
+                           {"steps", merged->steps},
+                           {"seconds", seconds_json(merged->seconds)},
+                           {"groups", groups_json(groups)}};
+    if (!merged->coverage.empty()) summary["coverage"] = coverage_json(merged->coverage);
+    print_json(summary);
   } else {
     out(groups_text(groups));
     if (!merged->coverage.empty()) out(coverage_text(merged->coverage));

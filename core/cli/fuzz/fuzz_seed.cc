@@ -8,10 +8,10 @@
 #include "analysis/fuzz/script_writer.h"
 #include "analysis/fuzz/shrink.h"
 #include "base/json.h"
-#include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/fuzz/go_raft_campaign.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
@@ -146,13 +146,16 @@ std::string report_violation(const FuzzCommand& command, const fuzz::FuzzFind& f
                              const std::optional<Shrunk>& shrunk) {
   const Violation& broken = find.violation;
   if (command.json) {
-    const std::string shorter = shrunk ? text(R"(,"shrunk":{},"lines":{},"script":{})", shrunk->to,
-                                              shrunk->lines, json_string(shrunk->script))
-                                       : "";
-    return text(R"({{"seed":{},"step":{},"seconds":{:.3f},"claim":{},"sentence":{},"saved":{}{}}})",
-                seed, find.steps, took, json_string(broken.invariant), json_string(broken.sentence),
-                json_string(file), shorter) +
-           "\n";
+    OrderedJson object = {{"seed", seed},
+                          {"step", find.steps},
+                          {"seconds", seconds_json(took)},
+                          {"claim", broken.invariant},
+                          {"sentence", broken.sentence},
+                          {"saved", file}};
+    if (shrunk) {
+      object.update({{"shrunk", shrunk->to}, {"lines", shrunk->lines}, {"script", shrunk->script}});
+    }
+    return serialize(object) + "\n";
   }
   if (!command.go_raft.empty() && shrunk)
     return go_raft_failed(command, shrunk->find, seed, shrunk->run);

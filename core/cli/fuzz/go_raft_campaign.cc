@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "base/digest.h"
-#include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/print.h"
@@ -141,11 +140,10 @@ std::string go_raft_reads(const fuzz::GoRaftTally& tally) {
   return out;
 }
 
-std::string go_raft_json(const FuzzCommand& command, const fuzz::GoRaftTally& tally) {
-  if (command.go_raft.empty()) return {};
-  return text(R"(,"untested":{},"read":{},"unreadable":{})",
-              json_list(untested_parts(command, tally)), json_list(listed_reads(tally, false)),
-              json_list(listed_reads(tally, true)));
+OrderedJson go_raft_json(const FuzzCommand& command, const fuzz::GoRaftTally& tally) {
+  return {{"untested", untested_parts(command, tally)},
+          {"read", listed_reads(tally, false)},
+          {"unreadable", listed_reads(tally, true)}};
 }
 
 }  // namespace orrery::cli

@@ -7,6 +7,7 @@
 
 #include "base/result.h"
 #include "cli/fuzz/fuzz.h"
+#include "cli/json/json_output.h"
 
 namespace orrery::cli {
 
@@ -22,7 +23,7 @@ std::string go_raft_passed(const FuzzCommand& command, const fuzz::GoRaftTally& 
                            std::uint64_t last_seed);
 // Names the variables and files that the Raft read, and those that it could not.
 std::string go_raft_reads(const fuzz::GoRaftTally& tally);
-// Returns more members for the JSON summary, each after a comma; none without --go-raft.
-std::string go_raft_json(const FuzzCommand& command, const fuzz::GoRaftTally& tally);
+// Returns more members for the JSON summary.
+OrderedJson go_raft_json(const FuzzCommand& command, const fuzz::GoRaftTally& tally);
 
 }  // namespace orrery::cli

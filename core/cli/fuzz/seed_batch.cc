@@ -45,7 +45,7 @@ std::string search_batch(FuzzCommand command, const std::vector<std::uint64_t>& 
   std::string bytes;
   for (const std::uint64_t seed : seeds) {
     const SeedOutcome outcome = search_one_seed(command, seed);
-    bytes += text("{}\n{}\n", to_bytes(outcome.report), coverage_json(outcome.coverage));
+    bytes += text("{}\n{}\n", to_bytes(outcome.report), serialize(coverage_json(outcome.coverage)));
     if ((outcome.report.seconds && !command.all) || platform::Interrupt::came()) break;
   }
   return bytes;

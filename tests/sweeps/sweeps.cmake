@@ -10,11 +10,20 @@ sweep(course "^Labs/StudentCopy\\." KEEP "/5$")
 sweep(course "^Pages/TeachersPage\\." KEEP "/agent$")
 sweep(course "^Grade\\.(OnlyWaitingEarnsNoPointsInAnyLab|AnUnsolvedTaskGetsNoPoints)" KEEP "AnUnsolvedTask")
 sweep(course "^Pool/MissingRule\\." KEEP "/one_vote_per_term$")
-sweep(function_grader "^Lab/Functions\\." KEEP "/vote$")
+sweep(function_grader "^Lab/Functions\\." KEEP "TheSolutionGetsEveryPoint.*/vote$")
 sweep(gui "^Labs/EveryLab\\." KEEP "/0$")
 sweep(window "^Labs/(LabTest|AnyLabTest)\\." KEEP "/0$")
 sweep(window "^Labs/OneSitting\\." KEEP "/1$")
 sweep(window "^Museum/LabPlaythrough\\." KEEP "/0$")
+
+# Every mistake in a student's code.
+sweep(function_grader "^Submission/BadOperation\\." KEEP "/WritesAFile$")
+sweep(raft_grader "^ProgramFuzzer\\." KEEP "FindsNothing")
+sweep(controller "^PlantedMistake\\.(.*Opens(At|Where)|Rerun)" KEEP "Figure8|RerunShowsProgress")
+
+# Every client library.
+sweep(net "^ClientsOverTls\\." KEEP "PythonsEtcd3")
+sweep(net "^NodeEtcd3Client\\." KEEP "PutsGets")
 
 # Every script. That each one prints its expected output is checked in every run.
 sweep(golden "^Scripts/Golden\\.RewritingChangesNothing" KEEP "/first_watch$")
@@ -24,13 +33,14 @@ sweep(net "^MirrorOnUpstreamEtcd\\." KEEP "ABugOfTheRealCluster")
 sweep(explain "^Museum/MuseumWhy\\." KEEP "/B4_")
 
 # Every screen of the debugger.
-sweep(window "^OfTheWindow/Screens\\." KEEP "/02_overview$")
-sweep(window "^Window/EveryControl\\." KEEP "/Fresh$")
+sweep(window "^OfTheWindow/Screens\\.|^WindowTest\\.RendersWindowAndEveryPanel" KEEP "/02_overview$")
+sweep(window "^Window/EveryControl\\.|^MenuEntries\\." KEEP "MenuItems.*/Fresh$")
 sweep(window "^Stands/MuseumPictures\\." KEEP "/0$")
 
 # Many seeds.
 sweep(raft "^Members/RaftStorm\\." KEEP "/0$")
 sweep(watch "^WatchSimulation\\.EveryWatchGuaranteeHolds" KEEP "WithFullChannels")
+sweep(trace "^(RandomTraces|RequestTrace)\\." KEEP "^RequestTrace")
 sweep(sim "^Jepsen\\." KEEP "SeedsThatOnceViolated")
 sweep(window "^Seeds/FastTypist\\." KEEP "/0$")
 sweep(window "^Seeds/RandomMenuActions\\." KEEP "/0$")

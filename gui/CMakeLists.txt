@@ -51,4 +51,7 @@ target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_session orrery_scene
 add_executable(orrery-gui qt/main.cc)
 orrery_unity(orrery-gui)
 target_link_libraries(orrery-gui PRIVATE orrery_gui orrery_warnings)
+if(ORRERY_UNITY)
+  target_precompile_headers(orrery-gui REUSE_FROM orrery_gui)
+endif()
 orrery_hot_first(orrery-gui)

@@ -3,8 +3,8 @@ set(folders
   base
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
-  sim/model sim/client sim/external_node sim sim/linearizability sim/invariants sim/narration sim/trace
-  sim/narration/why sim/question sim/explain
+  sim/model sim/client sim/external_node sim sim/linearizability sim/invariants
+  explain/narration explain/trace explain/narration/why explain/question explain
   script/rule_catalog script/plain_code script/language script/etcdctl script/console
   analysis/raft_script analysis/diagnose analysis/robustness analysis/exporter analysis/fuzz
   api

@@ -30,7 +30,7 @@ if(NOT ORRERY_TEST_PYTHON)
 endif()
 
 set(folders
-  sim/narration sim/trace sim/question sim/explain
+  explain/narration explain/trace explain/question explain
   script/etcdctl script/language script/console analysis/fuzz api
   platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
   golden stock fuzz tidy bench gui/scene gui/session gui/figure gui classroom sweeps)

@@ -9,10 +9,10 @@
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
 #include "course/script_player.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

@@ -7,8 +7,8 @@
 
 #include "course/script_output_format.h"
 #include "course/script_player.h"
+#include "explain/narration/recent_sentences.h"
 #include "platform/line_editor.h"
-#include "sim/narration/recent_sentences.h"
 
 namespace orrery::cli {
 

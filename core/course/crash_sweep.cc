@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "sim/explain/recovery.h"
+#include "explain/recovery.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::course {

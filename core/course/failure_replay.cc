@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
+#include "explain/narration/narration.h"
 #include "script/console/runs/run_file.h"
 #include "script/language/text/source_location.h"
-#include "sim/narration/narration.h"
 
 namespace orrery::course::function_grader {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "course/script_player.h"
-#include "sim/narration/recent_sentences.h"
+#include "explain/narration/recent_sentences.h"
 
 namespace orrery::course {
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "explain/narration/recent_sentences.h"
 #include "sim/fault_repairs.h"
-#include "sim/narration/recent_sentences.h"
 
 namespace orrery::course {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "course/file_session.h"
+#include "explain/narration/branch_summary.h"
 #include "script/console/syntax/script.h"
-#include "sim/narration/branch_summary.h"
 
 namespace orrery::course {
 

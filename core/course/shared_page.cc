@@ -7,16 +7,16 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
+#include "explain/narration/branch_summary.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/why_job.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 #include "script/console/violation_log.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/duration.h"
-#include "sim/explain/why_job.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/branch_summary.h"
-#include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::course {

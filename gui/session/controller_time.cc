@@ -3,12 +3,12 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/narration/step_granularity.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/main_event.h"
-#include "sim/narration/step_granularity.h"
 
 namespace orrery::gui {
 

@@ -21,9 +21,9 @@
 #include <string_view>
 #include <vector>
 
+#include "explain/why_job.h"
 #include "gui/scene/why/why_model.h"
 #include "gui/session/status_text.h"
-#include "sim/explain/why_job.h"
 
 namespace orrery::gui {
 

@@ -4,11 +4,11 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/program_failure.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/show/program_tracer.h"
-#include "sim/explain/program_failure.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {

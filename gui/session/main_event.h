@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "sim/narration/branch_summary.h"
+#include "explain/narration/branch_summary.h"
 
 namespace orrery::gui {
 

@@ -2,8 +2,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/narration.h"
 #include "script/console/runs/debugger_setup.h"
-#include "sim/narration/narration.h"
 
 namespace orrery::gui {
 

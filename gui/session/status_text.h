@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "explain/narration/branch_summary.h"
 #include "script/console/command_outcome.h"
-#include "sim/narration/branch_summary.h"
 
 namespace orrery::gui {
 

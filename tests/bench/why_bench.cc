@@ -6,9 +6,9 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
+#include "explain/why_job.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/script.h"
-#include "sim/explain/why_job.h"
 #include "source_dir.h"
 
 namespace orrery::explain {

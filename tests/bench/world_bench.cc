@@ -5,9 +5,9 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
+#include "explain/trace/event_filter.h"
+#include "explain/trace/request_trace.h"
 #include "sim/timeline.h"
-#include "sim/trace/event_filter.h"
-#include "sim/trace/request_trace.h"
 #include "sim/world.h"
 #include "tests/sim/cluster.h"
 

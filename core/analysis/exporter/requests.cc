@@ -6,8 +6,8 @@
 
 #include "analysis/exporter/csv.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "sim/client/external_clients.h"
-#include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::exporter {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "base/progress_callback.h"
+#include "explain/narration/narration.h"
 #include "server/packet.h"
-#include "sim/narration/narration.h"
 #include "sim/timeline.h"
 
 namespace orrery::exporter {

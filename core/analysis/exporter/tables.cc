@@ -6,11 +6,11 @@
 
 #include "analysis/exporter/csv.h"
 #include "base/text.h"
+#include "explain/narration/branch_summary.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/branch_summary.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::exporter {

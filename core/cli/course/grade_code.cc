@@ -18,12 +18,12 @@
 #include "course/gradebook/reference_solution.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/command.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

@@ -21,12 +21,12 @@
 #include "course/question_scores.h"
 #include "course/scoring/answer_form.h"
 #include "course/tracks.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "script/console/password_hashing.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

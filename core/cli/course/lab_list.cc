@@ -10,7 +10,7 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/tracks.h"
-#include "sim/narration/key_and_entry_format.h"
+#include "explain/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

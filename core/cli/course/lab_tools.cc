@@ -9,9 +9,9 @@
 #include "course/authoring/github_workflow.h"
 #include "course/authoring/new_lab.h"
 #include "course/authoring/starter_package.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "platform/destination.h"
 #include "platform/files.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

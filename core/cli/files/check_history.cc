@@ -9,6 +9,7 @@
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "course/file_session.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "host/importer/import_cluster.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
@@ -16,7 +17,6 @@
 #include "script/language/text/encoding.h"
 #include "sim/linearizability/checker.h"
 #include "sim/linearizability/run_history.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "sim/narration/key_and_entry_format.h"
+#include "explain/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 namespace {

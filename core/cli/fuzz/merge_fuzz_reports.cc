@@ -10,9 +10,9 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 namespace {

@@ -5,10 +5,10 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "course/lab_record.h"
+#include "explain/narration/step_granularity.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/command_tokens.h"
-#include "sim/narration/step_granularity.h"
 #include "sim/replay.h"
 
 namespace orrery::course {

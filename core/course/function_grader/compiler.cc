@@ -35,8 +35,8 @@ constexpr platform::Limits kCompiling{.cpu_ms = 40'000,
 constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
 
 // The checker is linked with the archives in these folders of core/, except for those in the subfolders below.
-constexpr std::array<std::string_view, 8> kLinkedLayers{"analysis", "base",     "cluster", "course",
-                                                        "host",     "platform", "script",  "sim"};
+constexpr std::array<std::string_view, 9> kLinkedLayers{
+    "analysis", "base", "cluster", "course", "explain", "host", "platform", "script", "sim"};
 constexpr std::array<std::string_view, 6> kUnlinkedFolders{
     "CMakeFiles", "authoring", "confirm", "gradebook", "mirror", "raft_grader"};
 

@@ -9,7 +9,7 @@
 #include "base/containers/interval_tree.h"
 #include "base/text.h"
 #include "course/function_grader/task.h"
-#include "sim/narration/list_format.h"
+#include "explain/narration/list_format.h"
 #include "watch/explain_match.h"
 
 namespace orrery::course::function_grader {

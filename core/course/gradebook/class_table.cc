@@ -8,8 +8,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/record_integrity.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "script/console/runs/run_in_html.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::course {
 

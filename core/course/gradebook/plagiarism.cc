@@ -9,8 +9,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/list_format.h"
 #include "script/console/runs/run_in_html.h"
-#include "sim/narration/list_format.h"
 
 namespace orrery::course {
 

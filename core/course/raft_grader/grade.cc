@@ -13,9 +13,9 @@
 #include "course/raft_grader/scoresheet.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/traffic_budget.h"
+#include "explain/program_failure.h"
+#include "explain/why_job.h"
 #include "script/console/runs/run_file.h"
-#include "sim/explain/program_failure.h"
-#include "sim/explain/why_job.h"
 #include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::course::raft_grader {

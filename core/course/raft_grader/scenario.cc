@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "sim/narration/list_format.h"
+#include "explain/narration/list_format.h"
 
 namespace orrery::course::raft_grader {
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "explain/narration/list_format.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/list_format.h"
 
 namespace orrery::course {
 

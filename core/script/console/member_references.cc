@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/lease_names.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/txn_text.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/placeholders.h"
-#include "sim/narration/key_and_entry_format.h"
-#include "sim/trace/lease_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

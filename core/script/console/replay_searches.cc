@@ -5,10 +5,10 @@
 #include <ranges>
 
 #include "base/text.h"
+#include "explain/recovery.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
-#include "sim/explain/recovery.h"
 
 namespace orrery::script {
 

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/narration/fault_summary.h"
 #include "script/console/fault_actions.h"
 #include "sim/fault_repairs.h"
-#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {

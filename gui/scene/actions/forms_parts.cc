@@ -5,6 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/trace/lease_names.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/member_status.h"
@@ -12,7 +13,6 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
-#include "sim/trace/lease_names.h"
 
 namespace orrery::scene {
 namespace {

@@ -4,9 +4,9 @@
 
 #include "base/text.h"
 #include "datadir/paths.h"
+#include "explain/narration/entry_durability.h"
 #include "gui/scene/base/memo.h"
 #include "server/member.h"
-#include "sim/narration/entry_durability.h"
 #include "wal/wal.h"
 
 namespace orrery::scene {

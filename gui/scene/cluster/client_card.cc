@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/watch_obstacles.h"
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "sim/narration/key_and_entry_format.h"
-#include "sim/trace/watch_obstacles.h"
 
 namespace orrery::scene {
 namespace {

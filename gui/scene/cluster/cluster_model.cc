@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "explain/narration/fault_summary.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -13,7 +14,6 @@
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {

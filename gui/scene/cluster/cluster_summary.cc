@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "explain/narration/list_format.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/cluster/cluster_model.h"
-#include "sim/narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

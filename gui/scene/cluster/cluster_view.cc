@@ -6,9 +6,9 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "explain/narration/fault_summary.h"
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/cluster/fault_lines.h"
-#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {

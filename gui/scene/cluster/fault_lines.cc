@@ -4,6 +4,7 @@
 #include <map>
 
 #include "base/text.h"
+#include "explain/narration/fault_summary.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -13,7 +14,6 @@
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {

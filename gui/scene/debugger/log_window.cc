@@ -5,11 +5,11 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/entry_durability.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/world_terms.h"
-#include "sim/narration/entry_durability.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

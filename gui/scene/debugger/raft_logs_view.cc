@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "explain/narration/entry_durability.h"
 #include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/canvas.h"
@@ -15,7 +16,6 @@
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/external_node/reported_state.h"
-#include "sim/narration/entry_durability.h"
 
 namespace orrery::scene {
 namespace {

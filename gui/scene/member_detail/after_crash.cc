@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "base/assert.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/list_format.h"
 #include "gui/scene/base/utf8_text.h"
-#include "sim/narration/key_and_entry_format.h"
-#include "sim/narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

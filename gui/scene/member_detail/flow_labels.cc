@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/utf8_text.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "datadir/entry_payload.h"
 #include "datadir/paths.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/utf8_text.h"
@@ -15,7 +16,6 @@
 #include "proto/mvccpb.h"
 #include "server/member.h"
 #include "sim/external_node/dispatch.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

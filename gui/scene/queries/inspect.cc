@@ -5,13 +5,13 @@
 
 #include "base/text.h"
 #include "datadir/entry_payload.h"
+#include "explain/narration/fault_summary.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
 #include "gui/scene/queries/member_status.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {

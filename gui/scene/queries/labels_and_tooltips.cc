@@ -7,6 +7,8 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
+#include "explain/narration/condition_text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
@@ -14,8 +16,6 @@
 #include "sim/external_node/value_text.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/condition_text.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "sim/trace/event_filter.h"
+#include "explain/trace/event_filter.h"
 
 namespace orrery::scene {
 

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "base/result.h"
+#include "explain/trace/event_fields.h"
+#include "explain/trace/event_index.h"
+#include "explain/trace/request_trace.h"
 #include "sim/timeline.h"
-#include "sim/trace/event_fields.h"
-#include "sim/trace/event_index.h"
-#include "sim/trace/request_trace.h"
 
 namespace orrery::scene {
 

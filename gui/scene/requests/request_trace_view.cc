@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "explain/trace/shown_result.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
-#include "sim/trace/shown_result.h"
 
 namespace orrery::scene {
 namespace {

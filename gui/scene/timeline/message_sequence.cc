@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "explain/narration/narration.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/describe.h"
 #include "sim/external_node/value_text.h"
-#include "sim/narration/narration.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
 

@@ -5,13 +5,13 @@
 #include <utility>
 #include <vector>
 
+#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/views/views.h"
 #include "sim/invariants/linearization.h"
-#include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

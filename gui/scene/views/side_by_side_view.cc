@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/state_names.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/view_registry.h"
-#include "sim/explain/state_names.h"
 
 namespace orrery::scene {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "explain/answer.h"
 #include "gui/scene/base/scene.h"
-#include "sim/explain/answer.h"
 
 namespace orrery::scene {
 

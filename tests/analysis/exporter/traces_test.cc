@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "analysis/exporter/formats.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "script/console/client_submission.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::exporter {
 namespace {

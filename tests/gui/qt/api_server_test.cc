@@ -10,9 +10,9 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "explain/narration/why/why.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/panels/picture_panel.h"
-#include "sim/narration/why/why.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

@@ -9,8 +9,8 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "tests/explain/narration/wild.h"
 #include "tests/gui/scene/glance.h"
-#include "tests/sim/narration/wild.h"
 
 namespace orrery::scene {
 namespace {

@@ -1,11 +1,11 @@
 // Tests that all that the controller shows is about one step of one run, and that unchecked invariants catch up.
 #include <algorithm>
 
+#include "explain/trace/event_filter.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/explainer.h"
 #include "gui/session/timeline_strip.h"
-#include "sim/trace/event_filter.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

@@ -9,11 +9,11 @@
 
 #include "base/text.h"
 #include "course/shared_page.h"
+#include "explain/narration/branch_summary.h"
 #include "host/anonymize/anonymize_run.h"
 #include "host/anonymize/leak_check.h"
 #include "host/anonymize/pseudonyms.h"
 #include "script/console/runs/run_file.h"
-#include "sim/narration/branch_summary.h"
 #include "tests/course/played.h"
 
 namespace orrery::anonymize {

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "course/script_player.h"
-#include "sim/explain/why_job.h"
+#include "explain/why_job.h"
 #include "tests/host/bug_catalog/bug_page.h"
 
 namespace orrery::bug_catalog {

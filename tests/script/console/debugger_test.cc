@@ -4,11 +4,11 @@
 
 #include <gtest/gtest.h>
 
+#include "explain/narration/branch_summary.h"
+#include "explain/narration/step_granularity.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
-#include "sim/narration/branch_summary.h"
-#include "sim/narration/step_granularity.h"
 #include "tests/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -5,6 +5,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/history_scan.h"
@@ -14,7 +15,6 @@
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::script {
 namespace {

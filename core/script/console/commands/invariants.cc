@@ -3,11 +3,11 @@
 #include <array>
 
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
 #include "script/console/interpreter.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::script {
 

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "compat/release.h"
 #include "compat/safety_rule_table.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/commands/server_flag_rows.h"
@@ -13,7 +14,6 @@
 #include "script/console/release_options.h"
 #include "script/console/syntax/help.h"
 #include "sim/external_node/go_raft.h"
-#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::script {
 

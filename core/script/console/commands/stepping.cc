@@ -3,6 +3,8 @@
 #include <array>
 
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/step_granularity.h"
 #include "script/console/client_submission.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
@@ -15,8 +17,6 @@
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
 #include "sim/invariants/quiescence_check.h"
-#include "sim/narration/key_and_entry_format.h"
-#include "sim/narration/step_granularity.h"
 
 namespace orrery::script {
 

@@ -5,16 +5,16 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
+#include "explain/answer_chain.h"
+#include "explain/narration/condition_text.h"
+#include "explain/narration/step_granularity.h"
+#include "explain/narration/why/why.h"
 #include "script/console/client_submission.h"
 #include "script/console/debugger/program_links.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/describe.h"
-#include "sim/explain/answer_chain.h"
-#include "sim/narration/condition_text.h"
-#include "sim/narration/step_granularity.h"
-#include "sim/narration/why/why.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

@@ -1,9 +1,9 @@
-// Implements `why` and `without` on the library in sim/explain.
+// Implements `why` and `without` on the library in core/explain.
 #pragma once
 
 #include "base/result.h"
+#include "explain/why_job.h"
 #include "script/language/arguments.h"
-#include "sim/explain/why_job.h"
 
 namespace orrery::script {
 

@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "base/text.h"
+#include "explain/narration/step_granularity.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/show/show_story.h"
 #include "script/language/expression/expression.h"
 #include "sim/branches.h"
-#include "sim/narration/step_granularity.h"
 #include "sim/replay.h"
 
 namespace orrery::script {

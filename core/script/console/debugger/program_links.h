@@ -1,8 +1,8 @@
-// Gives the links of Why? their lines in a student's own Raft. sim/explain knows only the steps, because the lines come
+// Gives the links of Why? their lines in a student's own Raft. WhyJob knows only the steps, because the lines come
 // from tracing the program.
 #pragma once
 
-#include "sim/explain/answer.h"
+#include "explain/answer.h"
 
 namespace orrery::script {
 

@@ -5,9 +5,9 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "explain/trace/step_event.h"
 #include "script/console/debugger/server_log.h"
 #include "script/language/text/ascii.h"
-#include "sim/trace/step_event.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

@@ -6,8 +6,8 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "explain/narration/condition_text.h"
 #include "script/console/show/describe.h"
-#include "sim/narration/condition_text.h"
 #include "sim/replay.h"
 
 namespace orrery::script {

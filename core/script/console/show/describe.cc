@@ -5,6 +5,8 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
+#include "explain/narration/fault_summary.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "script/console/show/show_log.h"
 #include "script/console/show/show_records.h"
 #include "script/console/show/world_terms.h"
@@ -14,8 +16,6 @@
 #include "sim/external_node/value_text.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_status.h"
-#include "sim/narration/fault_summary.h"
-#include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 #include "watch/explain_match.h"
 

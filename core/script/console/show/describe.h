@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/trace/step_event.h"
+#include "explain/trace/step_event.h"
 #include "sim/world.h"
 
 namespace orrery::script {

@@ -1,8 +1,8 @@
 #include "script/console/show/show_story.h"
 
 #include "base/text.h"
+#include "explain/narration/recent_sentences.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/recent_sentences.h"
 
 namespace orrery::script {
 

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "sim/narration/branch_summary.h"
+#include "explain/narration/branch_summary.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {

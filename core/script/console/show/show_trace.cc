@@ -4,10 +4,10 @@
 #include <array>
 
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/request_text.h"
+#include "explain/trace/shown_result.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/key_and_entry_format.h"
-#include "sim/trace/request_text.h"
-#include "sim/trace/shown_result.h"
 
 namespace orrery::script {
 

@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <string>
 
-#include "sim/trace/event_index.h"
-#include "sim/trace/request_trace.h"
+#include "explain/trace/event_index.h"
+#include "explain/trace/request_trace.h"
 
 namespace orrery::script {
 

@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/narration/list_format.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/expression/expression_terms.h"
-#include "sim/narration/list_format.h"
 
 namespace orrery::course {
 

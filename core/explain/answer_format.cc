@@ -1,0 +1,148 @@
+// Formats an answer for the console, for programs and for a report.
+#include <algorithm>
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "compat/bug_lookup.h"
+#include "explain/answer.h"
+#include "explain/step_link.h"
+
+namespace orrery::explain {
+namespace {
+
+constexpr std::string_view kNotFinished = "The tests of the causes did not finish.";
+
+// "bug auth_ops_skip_ci_save, etcd #11651"
+std::string flaw_text(const WhyAnswer& answer) {
+  if (answer.bug.empty()) return "rule " + answer.rule;
+  const auto rows = server::find_bugs(answer.bug);
+  const bool has_issue = rows && rows->front()->issue.starts_with('#');
+  return text("bug {}{}", answer.bug, has_issue ? text(", etcd {}", rows->front()->issue) : "");
+}
+
+std::string json_quoted(std::string_view value) {
+  return json_string(valid_utf8(value));
+}
+
+template <class Item, class Format>
+std::string json_array_of(const std::vector<Item>& items, const Format& format) {
+  std::vector<std::string> parts;
+  parts.reserve(items.size());
+  for (const Item& item : items) parts.push_back(format(item));
+  return "[" + joined(parts, ",") + "]";
+}
+
+std::string link_json(const WhyLink& link) {
+  return text(R"({{"role":{},"step":{},"sentence":{},"file":{},"line":{},"values":{},"panel":{},)"
+              R"("tested":{},"test":{}}})",
+              json_quoted(to_text(link.role)), link.step, json_quoted(link.sentence),
+              json_quoted(link.file), link.line, json_quoted(link.values), json_quoted(link.panel),
+              link.is_tested(), json_quoted(link.test));
+}
+
+std::string difference_json(const std::optional<StateDifference>& one) {
+  if (!one) return "null";
+  return text(R"({{"step":{},"member":{},"path":{},"here":{},"with_fix":{}}})", one->step,
+              one->member, json_quoted(one->path), json_quoted(one->here),
+              json_quoted(one->with_fix));
+}
+
+// Keys and values are the users' text, and must not become markup. That includes the backquotes around a command,
+// which a key could close.
+std::string markdown_text(std::string_view plain) {
+  constexpr std::string_view kMarkup = "\\`*_[]<>&|~#!@$";
+  std::string out;
+  for (const char letter : valid_utf8(plain)) {
+    if (kMarkup.find(letter) != std::string_view::npos) out += '\\';
+    out += letter == '\n' || letter == '\r' ? ' ' : letter;
+  }
+  return out;
+}
+
+std::string fenced(std::string_view code) {
+  std::string fence = "```";
+  while (code.find(fence) != std::string_view::npos) fence += '`';
+  return text("{}\n{}{}{}\n", fence, code, code.ends_with('\n') ? "" : "\n", fence);
+}
+
+}  // namespace
+
+std::string_view to_text(LinkRole role) {
+  switch (role) {
+    case LinkRole::Setup: return "Setup";
+    case LinkRole::Trigger: return "Trigger";
+    case LinkRole::FaultyLine: return "Faulty line";
+    case LinkRole::Rule: return "Rule";
+    case LinkRole::Spread: return "Spread";
+    case LinkRole::Violation: return "Violation";
+    case LinkRole::Harm: return "Harm";
+    case LinkRole::Outcome: return "Outcome";
+    case LinkRole::Mistake: return "First mistake";
+  }
+  return {};
+}
+
+std::string to_text(const WhyAnswer& answer) {
+  std::string out = text("{}\n  {}\n", answer.question.text, answer.sentence);
+  std::size_t number = 0;
+  for (const WhyLink& link : answer.links) {
+    const bool is_faulty = link.role == LinkRole::FaultyLine;
+    const std::string place =
+        link.file.empty() || is_faulty ? "" : text("  [{}]", place_text(link));
+    out += text("  {}. {}, step {}: {}{}\n", ++number, to_text(link.role), link.step, link.sentence,
+                place);
+    if (is_faulty) {
+      out += text("     {}:{} ({}){}{}\n", link.file, link.line, flaw_text(answer),
+                  link.values.empty() ? "" : ": ", link.values);
+    }
+    if (link.is_tested()) out += text("     Tested. {}\n", link.test);
+  }
+  for (const std::string& note : answer.notes) out += text("  {}\n", note);
+  if (!answer.is_complete) out += text("  {}\n", kNotFinished);
+  for (const WhatIfOffer& one : answer.what_if) out += text("  {} {}\n", one.question, one.command);
+  if (answer.with_fix)
+    out += text("  {} {}\n", answer.with_fix->question, answer.with_fix->command);
+  return out;
+}
+
+std::string to_json(const WhyAnswer& answer) {
+  const auto non_cause = [](const NonCause& one) {
+    return text(R"({{"step":{},"name":{}}})", one.step, json_quoted(one.name));
+  };
+  const auto offer = [](const WhatIfOffer& one) {
+    return text(R"({{"question":{},"command":{}}})", json_quoted(one.question),
+                json_quoted(one.command));
+  };
+  return text(R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
+              R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
+              R"("complete":{},"replays":{}}})",
+              json_quoted(answer.question.text), answer.question.position,
+              json_quoted(answer.sentence), json_array_of(answer.links, link_json),
+              json_array_of(answer.non_causes, non_cause), json_array_of(answer.notes, json_quoted),
+              json_quoted(answer.bug), json_quoted(answer.rule),
+              difference_json(answer.first_difference), json_array_of(answer.what_if, offer),
+              json_quoted(answer.with_fix ? answer.with_fix->command : ""), answer.is_complete,
+              answer.replays);
+}
+
+std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
+  std::string out =
+      text("## {}\n\n{}\n\n", markdown_text(answer.question.text), markdown_text(answer.sentence));
+  std::size_t number = 0;
+  for (const WhyLink& link : answer.links) {
+    out += text("{}. **{}** (step {}). {}\n", ++number, to_text(link.role), link.step,
+                markdown_text(link.sentence));
+    if (link.role == LinkRole::FaultyLine) {
+      out += text("   - `{}:{}` ({}){}{}\n", link.file, link.line, markdown_text(flaw_text(answer)),
+                  link.values.empty() ? "" : ": ", markdown_text(link.values));
+    }
+    if (link.is_tested()) out += text("   - Tested. {}\n", markdown_text(link.test));
+  }
+  for (const std::string& note : answer.notes) out += text("\n{}\n", markdown_text(note));
+  if (!answer.is_complete) out += text("\n{}\n", kNotFinished);
+  if (script.empty()) return out;
+  return out + "\nTo reproduce it, save this as `run.crank` and run `orrery play run.crank`:\n\n" +
+         fenced(script);
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,156 @@
+// Decides whether a topic is a violation or a panic, which this library asks about itself.
+#include <algorithm>
+#include <optional>
+#include <ranges>
+#include <utility>
+
+#include "base/invariant_catalog.h"
+#include "base/strings/excerpt.h"
+#include "base/text.h"
+#include "explain/answer_chain.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/program_failure.h"
+#include "explain/why_job.h"
+
+namespace orrery::explain {
+namespace {
+
+struct ViolationsSoFar {
+  std::vector<FoundViolation> first_of_each = {};
+  std::vector<std::string> at_the_end = {};  // the invariants that the last position violates
+};
+
+// As `show violations` at `end` has them. Without `with_state`, only those that a step caused.
+ViolationsSoFar violations_until(const sim::Timeline& timeline, std::size_t end, bool with_state) {
+  CheckedWorld walker(sim::Timeline(timeline).world_at(0), true);
+  for (std::size_t step = 1; step <= end; ++step) walker.perform(timeline.action_before(step));
+  ViolationsSoFar out{.first_of_each = walker.found()};
+  for (const Violation& one : walker.latest()) out.at_the_end.push_back(one.invariant);
+  if (!timeline.config().program.empty() && end == branch_length(timeline)) {
+    const auto failure = program_failure_at_end(timeline);
+    if (failure && !walker.has_violated(failure->what.invariant)) {
+      out.at_the_end.push_back(failure->what.invariant);
+      out.first_of_each.push_back(*failure);
+    }
+  }
+  for (Violation& one : with_state ? walker.state_violations() : Violations{}) {
+    out.at_the_end.push_back(one.invariant);
+    if (walker.has_violated(one.invariant)) continue;
+    out.first_of_each.push_back({.step = end, .what = std::move(one), .is_of_state = true});
+  }
+  return out;
+}
+
+std::optional<FoundViolation> named(const ViolationsSoFar& all, std::string_view invariant) {
+  for (const FoundViolation& one : all.first_of_each) {
+    if (invariant.empty() || one.what.invariant == invariant) return one;
+  }
+  return std::nullopt;
+}
+
+// The links that lead to the step at which it happened, without that step.
+std::vector<WhyLink> links_before(sim::Timeline timeline, const WhyQuestion& question) {
+  std::vector<WhyLink> out;
+  if (question.topic.name == kPanicInvariant && timeline.jump(question.position)) {
+    const auto panic = question_about(timeline, {.kind = WhyTopic::Kind::Panic});
+    if (panic) out = panic->found.links;
+  }
+  if (out.empty()) out = untested_answer(timeline, question).links;
+  if (!out.empty()) out.pop_back();
+  return out;
+}
+
+WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation) {
+  const std::string& name = violation.what.invariant;
+  const bool is_panic = name == kPanicInvariant;
+  const std::string member = violation.what.sentence.substr(0, violation.what.sentence.find(':'));
+  WhyQuestion out{
+      .topic = {.kind = WhyTopic::Kind::Violation, .step = violation.step, .name = name},
+      .outcome = {.kind = WhyOutcome::Kind::Violation,
+                  .number = violation.is_of_state ? 1 : 0,
+                  .text = violation.what.sentence},
+      .text = violation_question(violation.what),
+      .about = is_panic ? text("the panic of {}", member)
+                        : text("the invariant {}", narration::invariant_text(name)),
+      .position = violation.step};
+  std::vector<WhyLink> links;
+  const bool runs_etcd = timeline.config().program.empty();
+  if (runs_etcd && !violation.is_of_state) links = links_before(timeline, out);
+  links.push_back(violation_link(timeline, violation));
+  out.found = {.sentence = links.back().sentence, .links = std::move(links)};
+  return runs_etcd ? out : with_handlers(timeline, violation, std::move(out));
+}
+
+Result<WhyQuestion> ask_about_violation(const sim::Timeline& timeline, const std::string& name) {
+  if (!name.empty() && find_invariant(name) == nullptr) {
+    return fail(Errc::NotFound,
+                text("no invariant is named {}; docs/invariants.md lists them", excerpt(name)));
+  }
+  auto found = named(violations_until(timeline, branch_length(timeline), true), name);
+  if (!found && !timeline.at_tip()) {
+    found = named(violations_until(timeline, timeline.position(), true), name);
+  }
+  if (found) return question_of(timeline, *found);
+  return fail(Errc::NotFound, name.empty() ? "no invariant is violated in this run"
+                                           : text("{} is not violated in this run",
+                                                  narration::invariant_text(name)));
+}
+
+std::optional<FoundViolation> violation_of_step(const sim::Timeline& timeline, std::size_t step) {
+  if (step == 0 || step > branch_length(timeline)) return std::nullopt;
+  // A violation of an idle cluster belongs to no step. `orrery play` reports it at the last one.
+  const ViolationsSoFar all = violations_until(timeline, step, step == branch_length(timeline));
+  return all.at_the_end.empty() ? std::nullopt : named(all, all.at_the_end.front());
+}
+
+// A timeline that continues a world lacks the steps that the checks need.
+bool has_every_step(const sim::Timeline& timeline) {
+  return sim::Timeline(timeline).world_at(0).steps() == 0;
+}
+
+}  // namespace
+
+Result<WhyQuestion> ask_why(const sim::Timeline& timeline, const WhyTopic& topic) {
+  using Kind = WhyTopic::Kind;
+  if (!has_every_step(timeline)) return question_about(timeline, topic);
+  if (topic.kind == Kind::Violation) return ask_about_violation(timeline, topic.name);
+  if (topic.kind == Kind::Step) {
+    if (const auto found = violation_of_step(timeline, topic.step)) {
+      return question_of(timeline, *found);
+    }
+  }
+  auto question = question_about(timeline, topic);
+  if (topic.kind != Kind::Panic || !question) return question;
+  // Only the run's first panic violates the invariant.
+  auto first = ask_about_violation(timeline, std::string(kPanicInvariant));
+  const std::vector<WhyLink>& links = question->found.links;
+  return first && !links.empty() && first->position == links.back().step ? first : question;
+}
+
+WhyQuestion ask_about_known_violation(const sim::Timeline& timeline, std::size_t step,
+                                      const Violation& what) {
+  return question_of(timeline, {.step = step, .what = what});
+}
+
+Result<WhyAnswer> explain_run(const sim::Timeline& timeline, const WhyOptions& options,
+                              const ProgressCallback& progress_callback) {
+  const auto question = ask_why(timeline, {.kind = WhyTopic::Kind::Violation});
+  if (!question) return fail(question.error());
+  WhyAnswer first = answer_why(timeline, *question, options, progress_callback);
+  std::vector<Flaw> others = flaws_of(timeline);
+  std::erase_if(others, [&](Flaw flaw) { return flaw.name() == first.bug; });
+  if (first.bug.empty() || others.empty()) return first;
+  const ViolationsSoFar all = violations_until(timeline, branch_length(timeline), true);
+  for (const FoundViolation& one : all.first_of_each | std::views::drop(1) | std::views::reverse) {
+    if (std::ranges::count(others, one.what.invariant, &Flaw::invariant) == 0) continue;
+    WhyAnswer later = answer_why(timeline, question_of(timeline, one), options, progress_callback);
+    if (later.bug.empty() || later.bug == first.bug) continue;
+    later.notes.push_back(text("Another bug violates {} at step {}; `why {}` explains that.",
+                               narration::invariant_text(question->topic.name), question->position,
+                               question->position));
+    return later;
+  }
+  return first;
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,261 @@
+#include "explain/changed_replay.h"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "explain/narration/narration.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+// Without some safety rules, members answer each other forever.
+constexpr std::size_t kMaxExtraSteps = 200'000;
+constexpr std::size_t kMaxExtraProgramSteps = 10'000;
+
+// requires: the event queue can hold the action
+sim::Subject subject_of_event(const sim::Action& action) {
+  using Kind = sim::Subject::Kind;
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
+    const sim::MessageId& id = deliver->message;
+    return {.kind = Kind::Message, .channel = {id.from, id.to, id.channel}};
+  }
+  if (const auto* run = get_if<sim::RunLane>(&action)) {
+    return {.kind = Kind::Lane, .owner = run->member, .lane = run->lane};
+  }
+  if (const auto* late = get_if<sim::ClientTimeout>(&action)) {
+    return {.kind = Kind::ClientTimer, .owner = late->client, .number = late->call};
+  }
+  const auto& wake = get<sim::ClientWake>(action);
+  return {.kind = Kind::ClientWake, .owner = wake.client, .timer = wake.timer};
+}
+
+// Handlers, streams and calls are numbered as they begin, so leaving out one renumbers the later ones.
+sim::Subject unnumbered(sim::Subject subject) {
+  subject.lane.no = 0;
+  subject.number = 0;
+  subject.timer.no = 0;
+  return subject;
+}
+
+const sim::Subject* find_event(const sim::World& world, const sim::Subject& wanted, Nanos latest,
+                               bool may_be_held) {
+  const sim::Subject* similar = nullptr;
+  for (const auto& [key, present] : world.event_queue()) {
+    if (key.due > latest) break;
+    if (key.subject.kind != wanted.kind || key.subject.owner != wanted.owner) continue;
+    if (!may_be_held && world.held().contains(key.subject)) continue;
+    if (key.subject == wanted) return &key.subject;
+    if (similar == nullptr && unnumbered(key.subject) == unnumbered(wanted)) similar = &key.subject;
+  }
+  return similar;
+}
+
+// The message of the same kind and rank on the channel, or else the last one of that kind.
+template <class OnMessage>
+std::optional<sim::Action> on_like_message(const sim::World& world, OnMessage action,
+                                           const StepObject& object) {
+  sim::MessageId& id = action.message;
+  const sim::ChannelState* channel =
+      world.network().channels().find(sim::ChannelId{id.from, id.to, id.channel});
+  if (channel == nullptr) return std::nullopt;
+  std::size_t seen = 0;
+  for (const sim::InFlight& one : channel->queue) {
+    if (message_kind_of(one.payload) != object.message_kind) continue;
+    id.number = one.number;
+    if (seen++ == object.message_rank) break;
+  }
+  return seen == 0 ? std::nullopt : std::optional<sim::Action>(action);
+}
+
+}  // namespace
+
+std::size_t RunChange::first_step() const {
+  if (fixed.empty()) return omitted.front();
+  return omitted.empty() ? fixed_from : std::min(fixed_from, omitted.front());
+}
+
+ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::size_t end,
+                             sim::ExternalNodeInterface programs)
+    : source_(&source),
+      change_(std::move(change)),
+      end_(end),
+      programs_(programs),
+      state_(source.checkpoint_before(change_.first_step() - 1).second),
+      first_changed_(change_.first_step()),
+      next_(source.checkpoint_before(first_changed_ - 1).first + 1),
+      steps_left_(4 * end +
+                  (world().config().program.empty() ? kMaxExtraSteps : kMaxExtraProgramSteps)) {}
+
+bool ChangedReplay::has_caught_up() const {
+  return next_ > end_ + 1;
+}
+
+bool ChangedReplay::perform(const sim::Action& action) {
+  has_failed_ = has_failed_ || steps_left_ == 0;
+  if (has_failed_) return false;
+  try {
+    if (!state_.perform(action)) return false;
+  } catch (const ContractViolation&) {
+    has_failed_ = true;
+    return false;
+  }
+  --steps_left_;
+  if (keeps_actions_ && next_ >= first_changed_) actions_.push_back(action);
+  return true;
+}
+
+void ChangedReplay::follow() {
+  if (next_ < first_changed_) {
+    perform(source_->timeline().action_before(next_));
+    ++next_;
+    return;
+  }
+  if (lets_program_reply()) return;
+  if (fixes_done_ < change_.fixed.size() && next_ >= change_.fixed_from) {
+    perform(fix_of(change_.fixed[fixes_done_++]));
+    return;
+  }
+  if (next_ > end_) {
+    if (is_in_step_ || catches_up(source_->timing(end_).time)) ++next_;
+    return;
+  }
+  const sim::Action action = source_->timeline().action_before(next_);
+  const bool is_followed =
+      holds_alternative<sim::Reply>(action) ||
+      (narration::is_act_of_people(action) ? follow_intervention(action)
+                                           : follow_event(action, source_->timing(next_)));
+  if (is_followed) ++next_;
+}
+
+bool ChangedReplay::lets_program_reply() {
+  const std::uint32_t member = world().awaited_program();
+  if (member == 0) return false;
+  const sim::Reply* known = source_->reply_in(conversation_of(world(), member));
+  const Result<sim::Reply> reply = known != nullptr ? *known : programs_.ask(world(), member);
+  if (!reply || !perform(*reply)) has_failed_ = true;
+  return true;
+}
+
+void ChangedReplay::perform_first_event() {
+  if (!perform(sim::action_of(world(), first_event(world())->subject))) has_failed_ = true;
+}
+
+bool ChangedReplay::follow_event(const sim::Action& action, const StepTiming& timing) {
+  // A message's latency is drawn by its number, so the same step can be due this much earlier or later.
+  const std::int64_t slack = 3 * world().config().settings.network.link_jitter.value() + 1;
+  const Nanos earliest = timing.due + std::min<std::int64_t>(drift_, 0);
+  const Nanos latest = timing.due + std::max<std::int64_t>(drift_, 0) + slack;
+  const sim::Subject* event = find_event(world(), subject_of_event(action), latest,
+                                         /*may_be_held=*/!timing.is_default);
+  const sim::EventQueueKey* first = first_event(world());
+  // Where the recording chose its own order, it has left earlier events waiting too.
+  const bool is_overdue = timing.is_default && first != nullptr && &first->subject != event &&
+                          first->due < (event == nullptr ? earliest : earliest - slack);
+  if (is_overdue) {
+    perform_first_event();
+    return false;
+  }
+  is_in_step_ = event != nullptr && perform(sim::action_of(world(), *event));
+  if (is_in_step_) drift_ = world().now() - timing.time;
+  return true;
+}
+
+bool ChangedReplay::catches_up(Nanos time) {
+  const sim::EventQueueKey* first = first_event(world());
+  if (first != nullptr && first->due < time) {
+    perform_first_event();
+    return false;
+  }
+  if (world().now() < time) perform(sim::Wait{.until = time});
+  drift_ = world().now() - time;
+  is_in_step_ = true;
+  return true;
+}
+
+bool ChangedReplay::follow_intervention(const sim::Action& action) {
+  const Nanos time = source_->timing(next_).time;
+  if (holds_alternative<sim::Wait>(action)) return catches_up(time);
+  const bool is_omitted = std::ranges::binary_search(change_.omitted, next_);
+  if (!is_omitted && !is_in_step_ && !catches_up(time)) return false;
+  if (const auto* submit = get_if<sim::Submit>(&action)) {
+    renumberings_.push_back({.client = submit->client,
+                             .recorded = source_->object(next_).next_call,
+                             .replayed = is_omitted ? 0 : object_of(world(), action).next_call});
+  }
+  if (is_omitted) return true;
+  // It may have become impossible, such as the restart of a member that has not crashed.
+  if (const auto counterpart = counterpart_of(action)) perform(*counterpart);
+  return true;
+}
+
+std::optional<sim::Action> ChangedReplay::counterpart_of(const sim::Action& action) const {
+  const StepObject object = source_->object(next_);
+  if (const auto* one = get_if<sim::Drop>(&action)) return on_like_message(world(), *one, object);
+  if (const auto* one = get_if<sim::Delay>(&action)) return on_like_message(world(), *one, object);
+  if (const auto* one = get_if<sim::Duplicate>(&action)) {
+    return on_like_message(world(), *one, object);
+  }
+  if (const auto* submit = get_if<sim::Submit>(&action)) return with_recorded_lease(*submit);
+  if (next_ < change_.fixed_from) return action;
+  const auto* set = get_if<sim::SetRule>(&action);
+  const auto is_set = [&](Flaw flaw) { return flaw.is_rule && flaw.rule() == set->rule; };
+  if (set != nullptr && std::ranges::any_of(change_.fixed, is_set)) return std::nullopt;
+  return without_flaws(action, change_.fixed);
+}
+
+// A member derives a lease's ID from its request counter, and the later commands name the recorded one.
+sim::Action ChangedReplay::with_recorded_lease(sim::Submit submit) const {
+  auto* call = get_if<client::BeginCall>(&submit.command);
+  auto* lease = call == nullptr ? nullptr : get_if<rpc::LeaseRequest>(&call->request);
+  auto* grant = lease == nullptr ? nullptr : get_if<rpc::LeaseGrantRequest>(lease);
+  const client::Client* caller = sim::find_client(source_->at_end().world(), submit.client);
+  if (grant == nullptr || grant->id != LeaseId(0) || caller == nullptr) return submit;
+  const client::Call* recorded = caller->calls().find(source_->object(next_).next_call);
+  if (recorded == nullptr || !recorded->answer || recorded->answer->error) return submit;
+  const auto* granted =
+      get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&recorded->answer->response));
+  if (granted == nullptr) return submit;
+  grant->id = granted->id;
+  call->line += text(" --id={:x}", granted->id.value());
+  return submit;
+}
+
+bool ChangedReplay::run_on(Nanos until) {
+  if (has_failed_) return false;
+  if (lets_program_reply()) return !has_failed_;
+  const sim::EventQueueKey* first = first_event(world());
+  if (first == nullptr || first->due > until) return false;
+  perform_first_event();
+  return !has_failed_;
+}
+
+std::uint64_t ChangedReplay::call_number(std::uint32_t client, std::uint64_t recorded) const {
+  for (const Renumbering& one : std::views::reverse(renumberings_)) {
+    if (one.client != client || one.recorded > recorded) continue;
+    return one.replayed == 0 ? 0 : recorded - one.recorded + one.replayed;
+  }
+  return recorded;
+}
+
+// A watch that resumes uses up a number, so watches are matched by name. Those of programs have none, and go by order.
+std::uint64_t ChangedReplay::watch_number(std::uint32_t client, std::uint64_t recorded) const {
+  const client::Client* before = sim::find_client(source_->at_end().world(), client);
+  const client::Client* now = sim::find_client(world(), client);
+  const client::Watch* watch = before == nullptr ? nullptr : before->watches().find(recorded);
+  if (watch == nullptr) return recorded;  // a real client's
+  if (now == nullptr) return 0;
+  std::size_t earlier = 0;
+  for (const auto& [number, one] : before->watches()) {
+    if (number < recorded && one.name == watch->name) ++earlier;
+  }
+  for (const auto& [number, one] : now->watches()) {
+    if (one.name == watch->name && earlier-- == 0) return number;
+  }
+  return 0;
+}
+
+}  // namespace orrery::explain

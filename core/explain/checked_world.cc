@@ -1,0 +1,67 @@
+#include "explain/checked_world.h"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include "base/text.h"
+#include "sim/invariants/quiescence_check.h"
+#include "sim/invariants/run_invariants.h"
+
+namespace orrery::explain {
+namespace {
+
+std::uint64_t panicked_members(const sim::World& world) {
+  std::uint64_t out = 0;
+  for (std::uint32_t no = 1; no <= std::min(world.member_count(), 63U); ++no) {
+    if (invariants::has_panicked(world.member(no))) out |= std::uint64_t{1} << no;
+  }
+  return out;
+}
+
+}  // namespace
+
+CheckedWorld::CheckedWorld(sim::World start, bool is_checking) : world_(std::move(start)) {
+  if (is_checking) checks_.emplace();
+}
+
+bool CheckedWorld::perform(const sim::Action& action, const Guards& guards) {
+  latest_.clear();
+  const std::uint64_t panicked = panicked_members(world_);
+  std::optional<invariants::PreviousState> before;
+  if (checks_) before.emplace(world_, action);
+  if (!world_.perform_guarded(action, guards, nullptr)) return false;
+  if (checks_ && before) latest_ = checks_->observe(*before, world_);
+  if (const std::uint64_t fresh = panicked_members(world_) & ~panicked; fresh != 0) {
+    const auto no = static_cast<std::uint32_t>(std::countr_zero(fresh));
+    latest_.push_back(
+        {std::string(kPanicInvariant), text("n{}: {}", no, world_.member(no).panic_text())});
+  }
+  for (const Violation& one : latest_) {
+    if (has_violated(one.invariant)) continue;
+    found_.push_back({.step = static_cast<std::size_t>(world_.steps()), .what = one});
+  }
+  return true;
+}
+
+bool CheckedWorld::has_violated(std::string_view invariant) const {
+  return std::ranges::any_of(
+      found_, [&](const FoundViolation& one) { return one.what.invariant == invariant; });
+}
+
+bool CheckedWorld::is_idle() const {
+  return invariants::are_all_up(world_) && invariants::is_settled(world_);
+}
+
+Violations CheckedWorld::state_violations() const {
+  Violations out;
+  const auto add = [&](const Violations& more) { out.insert(out.end(), more.begin(), more.end()); };
+  if (checks_ && is_idle()) {
+    add(invariants::state_violations(world_));
+    add(checks_->run_violations(world_, invariants::judged_from(world_)));
+  }
+  add(invariants::progress_violations(world_));
+  return out;
+}
+
+}  // namespace orrery::explain

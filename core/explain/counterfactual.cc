@@ -1,0 +1,262 @@
+#include "explain/counterfactual.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "explain/client_difference.h"
+#include "explain/counterfactual_of_replay.h"
+#include "explain/intervention.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/trace/step_event.h"
+
+namespace orrery::explain {
+namespace {
+
+// Runs a change to its end, unless the caller cancels it.
+class WhatIfRun {
+ public:
+  WhatIfRun(const sim::Timeline& timeline, const RunChange& change, const WhatIfOptions& options)
+      : source_(timeline,
+                std::max(options.end.value_or(branch_length(timeline)), last_step(change)),
+                sim::Timeline(timeline).world_at(0).steps() == 0),
+        trials_(source_, options.programs),
+        progress_callback_(options.progress_callback) {
+    while (!source_.is_done() && goes_on()) source_.advance(kSlice);
+    if (is_canceled_) return;
+    trials_.whole_replay(change);
+    finish_trial();
+    replay_ = trials_.whole_replay(change);
+  }
+
+  Result<const ChangedReplay*> replay() const {
+    if (is_canceled_) return fail(Errc::Budget, "the replay was canceled");
+    if (!replay_->has_failed()) return replay_;
+    return fail(Errc::InvalidState,
+                source_.timeline().config().program.empty()
+                    ? "the changed run could not be replayed to its end"
+                    : "the changed run could not be replayed, because your program did not reply");
+  }
+
+  // What ends differently, as a clause.
+  std::string changed_outcome(const RunChange& change, const WhyQuestion* question) {
+    if (auto clause = answer_to(change, question)) return *std::move(clause);
+    const auto seen = first_client_difference(source_.at_end().world(), replay_->world());
+    if (seen && seen->client != 0) return seen->there;
+    if (auto clause = changed_violation()) return *std::move(clause);
+    return seen ? seen->there : "the clients get the same results";
+  }
+
+ private:
+  static constexpr std::size_t kSlice = 100;  // steps
+
+  bool goes_on() {
+    is_canceled_ = is_canceled_ || !progress_callback_.lasts(0, 0);
+    return !is_canceled_;
+  }
+
+  void finish_trial() {
+    while (trials_.is_pending() && goes_on()) trials_.advance(kSlice);
+  }
+
+  static std::size_t last_step(const RunChange& change) {
+    return change.omitted.empty() ? change.fixed_from : change.omitted.back();
+  }
+
+  std::optional<std::string> answer_to(const RunChange& change, const WhyQuestion* question) {
+    if (question == nullptr || question->position < change.first_step() ||
+        question->position > source_.end() || question->outcome.kind == WhyOutcome::Kind::None ||
+        question->outcome.kind == WhyOutcome::Kind::Violation) {
+      return std::nullopt;
+    }
+    trials_.set_goal(goal_of(*question));
+    trials_.result_of(change);
+    finish_trial();
+    OutcomeCheck check = trials_.result_of(change);
+    return is_different(check) ? std::optional(std::move(check.clause)) : std::nullopt;
+  }
+
+  std::optional<std::string> changed_violation() const {
+    const auto only_in = [](const CheckedWorld& one, const CheckedWorld& other) -> std::string {
+      for (const FoundViolation& found : one.found()) {
+        if (!other.has_violated(found.what.invariant)) return found.what.invariant;
+      }
+      return {};
+    };
+    if (const std::string gone = only_in(source_.at_end(), replay_->state()); !gone.empty()) {
+      return gone == kPanicInvariant ? "no member panics"
+                                     : text("{} is not violated", narration::invariant_text(gone));
+    }
+    const std::string fresh = only_in(replay_->state(), source_.at_end());
+    if (fresh.empty()) return std::nullopt;
+    return fresh == kPanicInvariant ? "a member panics"
+                                    : text("{} is violated", narration::invariant_text(fresh));
+  }
+
+  ReplaySource source_;
+  Trials trials_;
+  ProgressCallback progress_callback_;
+  bool is_canceled_ = false;
+  const ChangedReplay* replay_ = nullptr;  // not state
+};
+
+Result<void> check_step(const sim::Timeline& timeline, std::size_t step) {
+  if (step >= 1 && step <= branch_length(timeline)) return {};
+  return fail(Errc::InvalidArgument,
+              text("expected a step number from 1 to {}, the last step of this timeline branch",
+                   branch_length(timeline)));
+}
+
+std::string names_of(const std::vector<Flaw>& flaws) {
+  std::vector<std::string> names;
+  names.reserve(flaws.size());
+  for (const Flaw flaw : flaws) names.emplace_back(flaw.name());
+  return joined(names, ",");
+}
+
+Result<std::vector<Flaw>> flaws_named(const sim::Timeline& timeline, std::string_view names) {
+  const std::vector<Flaw> all = flaws_of(timeline);
+  if (all.empty()) {
+    return fail(Errc::InvalidState,
+                "there is nothing to fix: no bug is on and no safety rule is off");
+  }
+  if (names == "all") return all;
+  std::vector<Flaw> out;
+  for (const std::string_view name : split_fields(names, ",")) {
+    const auto found = std::ranges::find(all, name, &Flaw::name);
+    if (found == all.end()) break;
+    out.push_back(*found);
+  }
+  if (!out.empty() && out.size() == split_fields(names, ",").size()) return out;
+  return fail(Errc::InvalidArgument,
+              text("expected `all` or some of this run's bugs and missing rules ({}), found {}",
+                   names_of(all), excerpt(names)));
+}
+
+// "without-213", or "fixed-214"; empty if that is taken.
+std::string free_branch_name(const sim::Timeline& timeline, const Counterfactual& other) {
+  const bool is_taken =
+      std::ranges::count(timeline.branches(), other.branch, &sim::Branch::name) > 0;
+  return is_taken ? std::string() : other.branch;
+}
+
+// The first position of the current branch whose time is later than this, or one past its end.
+std::size_t first_position_after(sim::Timeline& timeline, Nanos time) {
+  std::size_t begin = 0;
+  std::size_t end = branch_length(timeline) + 1;
+  while (begin < end) {
+    const std::size_t middle = begin + (end - begin) / 2;
+    if (timeline.world_at(middle).now() > time) {
+      end = middle;
+    } else {
+      begin = middle + 1;
+    }
+  }
+  return begin;
+}
+
+sim::World world_at_tip(sim::Timeline timeline) {
+  return timeline.world_at(branch_length(timeline));
+}
+
+}  // namespace
+
+Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& replay,
+                                     std::string_view clause) {
+  return {.title = "With the fix",
+          .question = "What if it had been fixed?",
+          .sentence = text("With the fix, {}.", clause),
+          .command = text("without {} --fix={} --to-end", fix.fixed_from, names_of(fix.fixed)),
+          .branch = text("fixed-{}", fix.fixed_from),
+          .fork = fix.fixed_from - 1,
+          .actions = replay.actions()};
+}
+
+Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_t step,
+                                       const WhyQuestion* question, const WhatIfOptions& options) {
+  if (const auto valid = check_step(timeline, step); !valid) return fail(valid.error());
+  const std::vector<Intervention> all = interventions_of(timeline, branch_length(timeline));
+  const auto left_out =
+      std::ranges::find_if(all, [&](const auto& one) { return one.has_step(step); });
+  if (left_out == all.end()) {
+    return fail(
+        Errc::InvalidArgument,
+        text("step {} ({}) is not an injected fault or a client's command; `without` replays "
+             "the run with one of those left out, so give the step number of one, such as a "
+             "crash",
+             step,
+             trace::describe(sim::Timeline(timeline).world_at(step - 1),
+                             timeline.action_before(step))));
+  }
+  const RunChange change{.omitted = left_out->steps};
+  WhatIfRun run(timeline, change, options);
+  const std::string outcome = run.replay() ? run.changed_outcome(change, question) : "";
+  const auto replay = run.replay();
+  if (!replay) return fail(replay.error());
+  const std::size_t first = left_out->steps.front();
+  return Counterfactual{.title = "Without " + left_out->name,
+                        .question = left_out->question,
+                        .sentence = text("Without {}, {}.", left_out->name, outcome),
+                        .command = text("without {} --to-end", step),
+                        .branch = text("without-{}", step),
+                        .fork = first - 1,
+                        .actions = (*replay)->actions()};
+}
+
+Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t step,
+                                     std::string_view names, const WhatIfOptions& options) {
+  if (const auto valid = check_step(timeline, step); !valid) return fail(valid.error());
+  auto flaws = flaws_named(timeline, names);
+  if (!flaws) return fail(flaws.error());
+  const RunChange change{.fixed = *std::move(flaws), .fixed_from = step};
+  WhatIfRun run(timeline, change, options);
+  const auto replay = run.replay();
+  if (!replay) return fail(replay.error());
+  return counterfactual_of_fix(change, **replay, run.changed_outcome(change, nullptr));
+}
+
+sim::Timeline with_branch(sim::Timeline timeline, const Counterfactual& other,
+                          const ProgressCallback& progress_callback) {
+  check(timeline.jump(other.fork) && timeline.start_branch(free_branch_name(timeline, other)),
+        "a counterfactual begins at a position of its run");
+  timeline.begin_command(other.command);
+  for (const sim::Action& action : other.actions) {
+    if (timeline.position() % 100 == 0 && !progress_callback.lasts(0, 0)) break;
+    check(timeline.perform(action).has_value(), "a replayed action can be performed again");
+  }
+  return timeline;
+}
+
+std::size_t matching_position(const sim::Timeline& run, std::size_t position,
+                              const sim::Timeline& other) {
+  if (position == 0) return 0;
+  sim::Timeline own = run;
+  sim::Timeline twin = other;
+  const Nanos time = own.world_at(position).now();
+  const std::size_t begin = std::max<std::size_t>(first_position_after(twin, time - 1), 1);
+  const std::size_t end = first_position_after(twin, time);
+  // A lane can run several times at one instant.
+  const sim::Action action = run.action_before(position);
+  std::size_t earlier = 0;
+  for (std::size_t at = std::max<std::size_t>(first_position_after(own, time - 1), 1);
+       at < position; ++at) {
+    if (run.action_before(at) == action) ++earlier;
+  }
+  for (std::size_t at = begin; at < end; ++at) {
+    if (other.action_before(at) == action && earlier-- == 0) return at;
+  }
+  return std::max<std::size_t>(end, 1) - 1;
+}
+
+std::string compare_outcomes(const sim::Timeline& run, const sim::Timeline& other) {
+  const auto found = first_client_difference(world_at_tip(run), world_at_tip(other));
+  if (!found) return {};
+  return text("In {}, {}. In {}, {}.", other.branches()[other.branch()].name, found->there,
+              run.branches()[run.branch()].name, found->here);
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,18 @@
+// Declares what the job of Why? and What if? share.
+//   in: counterfactual.cc, why_job.cc
+#pragma once
+
+#include <string_view>
+
+#include "explain/counterfactual.h"
+#include "explain/trials.h"
+
+namespace orrery::explain {
+
+TrialGoal goal_of(const WhyQuestion& question);
+
+// `clause` says what happens with the fix. requires: the replay has kept its actions
+Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& replay,
+                                     std::string_view clause);
+
+}  // namespace orrery::explain

@@ -1,0 +1,230 @@
+#include "explain/intervention.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "base/overloaded.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/backward_search.h"
+#include "sim/branches.h"
+#include "sim/fault_repairs.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+struct FaultWording {
+  std::string name;
+  std::string question;
+};
+
+FaultWording wording_by_name(std::string name) {
+  std::string question = text("What if {} had not happened?", name);
+  return {std::move(name), std::move(question)};
+}
+
+std::string link_text(const server::Address& from, const server::Address& to) {
+  return text("{}->{}", server::to_text(from), server::to_text(to));
+}
+
+std::string held_text(const sim::Hold& hold) {
+  const auto* lane = get_if<sim::RunLane>(&hold.what);
+  return lane == nullptr ? sim::to_text(get<sim::ChannelId>(hold.what))
+                         : text("n{} {}", lane->member, server::to_text(lane->lane));
+}
+
+std::string member_fault_name(const sim::MemberFault& fault) {
+  const std::string_view what =
+      visit(Overloaded{[](const sim::LimitDisk&) { return "full disk"; },
+                       [](const sim::FailDisk&) { return "disk errors"; },
+                       [](const sim::SlowDisk&) { return "slow disk"; },
+                       [](const sim::FlipBit&) { return "flipped bit"; },
+                       [](const sim::WipeDisk&) { return "wiped disk"; },
+                       [](const sim::PauseProcess&) { return "pause"; },
+                       [](const sim::SetWallClock&) { return "clock jump"; },
+                       [](const sim::SetFailpoint&) { return "failpoint"; },
+                       [](const sim::TruncateFile&) { return "truncated file"; },
+                       [](const sim::StopProcess&) { return "shutdown"; }},
+            fault.what);
+  return text("the {} of n{}", what, fault.member);
+}
+
+// These happen once, so no value of theirs means a repair.
+bool is_single_event(const sim::MemberFault& fault) {
+  return holds_alternative<sim::WipeDisk>(fault.what) ||
+         holds_alternative<sim::StopProcess>(fault.what) ||
+         holds_alternative<sim::FlipBit>(fault.what);
+}
+
+// `count` is the number of actions in the fault.
+FaultWording fault_wording(const sim::Action& first, std::size_t count) {
+  const auto on_link = [](const sim::MessageId& id) { return link_text(id.from, id.to); };
+  return visit(
+      Overloaded{[&](const sim::Crash& a) {
+                   if (count > 1) return wording_by_name(text("the crash of {} members", count));
+                   return FaultWording{text("the crash of n{}", a.member),
+                                       text("What if n{} hadn't crashed?", a.member)};
+                 },
+                 [&](const sim::Cut& a) {
+                   return FaultWording{
+                       count > 1 ? "the partition" : "the cut " + link_text(a.from, a.to),
+                       "What if the network had not been partitioned?"};
+                 },
+                 [](const sim::Hold& a) {
+                   return FaultWording{"the hold of " + held_text(a),
+                                       text("What if {} had not been held?", held_text(a))};
+                 },
+                 [&](const sim::Drop& a) {
+                   return FaultWording{"the dropped message " + on_link(a.message),
+                                       "What if the message had not been dropped?"};
+                 },
+                 [&](const sim::Delay& a) {
+                   return FaultWording{"the delayed message " + on_link(a.message),
+                                       "What if the message had not been delayed?"};
+                 },
+                 [&](const sim::Duplicate& a) {
+                   return FaultWording{"the duplicated message " + on_link(a.message),
+                                       "What if the message had not been duplicated?"};
+                 },
+                 [](const sim::SetClock& a) {
+                   return FaultWording{text("the {} clock of n{}",
+                                            a.pace < sim::kRightPace ? "slow" : "fast", a.member),
+                                       text("What if n{}'s clock had run normally?", a.member)};
+                 },
+                 [](const sim::Submit& a) {
+                   return FaultWording{"the pause of " + get<client::PauseWatch>(a.command).name,
+                                       text("What if c{} had kept reading?", a.client)};
+                 },
+                 [](const sim::SetLink& a) {
+                   return wording_by_name("the degraded link " + link_text(a.from, a.to));
+                 },
+                 [](const sim::MemberFault& a) { return wording_by_name(member_fault_name(a)); },
+                 [](const sim::Install& a) {
+                   return wording_by_name(text("the replaced disk of n{}", a.member));
+                 },
+                 [](const sim::SetSelect& a) {
+                   return wording_by_name(text("the forced select case of n{}", a.member));
+                 },
+                 [&](const auto&) { return wording_by_name(text("`{}`", sim::to_text(first))); }},
+      first);
+}
+
+std::string command_name(const sim::Action& action) {
+  const auto* submit = get_if<sim::Submit>(&action);
+  return text("`{}`", short_line(submit == nullptr ? sim::to_text(action)
+                                                   : client::line_of(submit->command)));
+}
+
+bool is_command_action(const sim::Action& action) {
+  if (sim::submitted<client::PauseWatch>(action) != nullptr) return false;
+  if (sim::external_client_submitted<client::ExternalClientLeft>(action) != nullptr) return false;
+  return holds_alternative<sim::Submit>(action) || holds_alternative<sim::Join>(action);
+}
+
+// One command can inject several like actions. Cuts in a row can be a partition even if they were typed one by one.
+bool continues_fault(const sim::Timeline& timeline, const Intervention& last, std::size_t step) {
+  if (!last.is_fault || last.steps.back() + 1 != step) return false;
+  const sim::Action previous = timeline.action_before(step - 1);
+  const sim::Action action = timeline.action_before(step);
+  if (previous.index() != action.index()) return false;
+  if (holds_alternative<sim::Cut>(action)) return trace::continues_partition(timeline, step);
+  return !sim::begins_line(timeline, step) && !timeline.branches()[0].commands.empty();
+}
+
+// "put" for `put k1 v1`
+std::string_view verb_of(const Intervention& command) {
+  const std::string_view name = std::string_view(command.name).substr(1);
+  return name.substr(0, name.find_first_of(" `"));
+}
+
+bool is_call_at(const sim::Timeline& timeline, const Intervention& one) {
+  const sim::Action action = timeline.action_before(one.steps.front());
+  return holds_alternative<sim::Submit>(action) && !one.is_fault;
+}
+
+}  // namespace
+
+bool Intervention::has_step(std::size_t step) const {
+  return std::ranges::binary_search(steps, step);
+}
+
+std::string short_line(std::string_view line) {
+  constexpr std::size_t kMaxLength = 60;
+  std::vector<std::string> words;
+  for (const std::string_view word : split_fields(line.substr(0, line.find('\n')), " ")) {
+    const bool is_flag = word.starts_with("--");
+    if (word.starts_with("--id=") || (is_flag && word.find("password=") != std::string_view::npos))
+      continue;
+    words.emplace_back(word.starts_with("--user=") ? word.substr(0, word.find(':')) : word);
+  }
+  return narration::cut(joined(words, " "), kMaxLength);
+}
+
+bool is_injected_fault(const sim::Action& action) {
+  if (const auto* pause = sim::submitted<client::PauseWatch>(action)) return pause->paused;
+  if (const auto* clock = get_if<sim::SetClock>(&action)) return clock->pace != sim::kRightPace;
+  if (const auto* select = get_if<sim::SetSelect>(&action)) return select->choice != 0;
+  if (const auto* link = get_if<sim::SetLink>(&action)) return link->quality != sim::LinkQuality{};
+  if (const auto* fault = get_if<sim::MemberFault>(&action)) {
+    return is_single_event(*fault) || holds_alternative<sim::TruncateFile>(fault->what) ||
+           !(sim::repair_of(action) == action);
+  }
+  return holds_alternative<sim::Crash>(action) || holds_alternative<sim::Cut>(action) ||
+         holds_alternative<sim::Hold>(action) || holds_alternative<sim::Drop>(action) ||
+         holds_alternative<sim::Delay>(action) || holds_alternative<sim::Duplicate>(action) ||
+         holds_alternative<sim::Install>(action);
+}
+
+std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position) {
+  std::vector<Intervention> out;
+  for (std::size_t step = 1; step <= position; ++step) {
+    const sim::Action action = timeline.action_before(step);
+    if (holds_alternative<sim::Deliver>(action) || holds_alternative<sim::RunLane>(action))
+      continue;
+    const bool is_fault = is_injected_fault(action);
+    if (is_fault && !out.empty() && continues_fault(timeline, out.back(), step)) {
+      out.back().steps.push_back(step);
+    } else if (is_fault || is_command_action(action)) {
+      out.push_back({.is_fault = is_fault, .steps = {step}});
+    }
+  }
+  for (Intervention& one : out) {
+    const sim::Action first = timeline.action_before(one.steps.front());
+    FaultWording wording = one.is_fault ? fault_wording(first, one.steps.size())
+                                        : wording_by_name(command_name(first));
+    one.name = std::move(wording.name);
+    one.question = std::move(wording.question);
+  }
+  return out;
+}
+
+std::vector<Intervention> with_series_merged(const sim::Timeline& timeline,
+                                             const std::vector<Intervention>& all,
+                                             const std::vector<std::size_t>& kept_apart) {
+  constexpr std::size_t kShortestSeries = 5;
+  const auto may_merge = [&](const Intervention& one) {
+    return is_call_at(timeline, one) && std::ranges::count(kept_apart, one.steps.front()) == 0;
+  };
+  std::vector<Intervention> out;
+  for (std::size_t begin = 0; begin < all.size();) {
+    std::size_t end = begin;
+    while (end < all.size() && may_merge(all[end]) && verb_of(all[end]) == verb_of(all[begin])) {
+      ++end;
+    }
+    if (end - begin < kShortestSeries) {
+      out.push_back(all[begin++]);
+      continue;
+    }
+    FaultWording wording =
+        wording_by_name(text("the {} `{}` commands", end - begin, verb_of(all[begin])));
+    Intervention series{.name = std::move(wording.name), .question = std::move(wording.question)};
+    for (; begin < end; ++begin) series.steps.push_back(all[begin].steps.front());
+    out.push_back(std::move(series));
+  }
+  return out;
+}
+
+}  // namespace orrery::explain

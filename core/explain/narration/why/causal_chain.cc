@@ -1,0 +1,176 @@
+#include "explain/narration/why/causal_chain.h"
+
+#include <algorithm>
+
+#include "explain/narration/entry_durability.h"
+#include "sim/replay.h"
+
+namespace orrery::narration {
+namespace {
+
+using server::VolatileState;
+
+constexpr std::size_t kNeighbours = 128;  // worlds that one replay caches
+constexpr std::size_t kMaxScanned = 20'000;
+
+std::uint32_t member_number(const server::Address& address) {
+  return address.kind == server::Address::Kind::Member ? address.no : 0;
+}
+
+}  // namespace
+
+const sim::World& CausalChain::at(std::size_t position) {
+  const auto found = at_.find(position);
+  if (found != at_.end()) return found->second;
+  const std::size_t length = run_.branches()[run_.branch()].length();
+  std::size_t here = position - position % kNeighbours;
+  const std::size_t end = std::min(here + kNeighbours, length + 1);
+  sim::World world = run_.world_at(here);
+  at_.insert_or_assign(here, world);
+  for (; here + 1 < end; ++here) {
+    sim::walk_on(run_, here, world);
+    at_.insert_or_assign(here + 1, world);
+  }
+  return at_.at(position);
+}
+
+void CausalChain::append(Steps& steps, const Steps& more) {
+  steps.insert(steps.end(), more.begin(), more.end());
+}
+
+const VolatileState* CausalChain::memory(std::size_t position, std::uint32_t member) {
+  return sim::find_running(at(position), member);
+}
+
+std::size_t CausalChain::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
+  return earlier(position, member,
+                 [&](const VolatileState& memory) { return memory.raft.log().has(entry); });
+}
+
+std::size_t CausalChain::committed(std::size_t position, std::uint32_t member, Index entry) {
+  return earlier(position, member, [&](const VolatileState& memory) {
+    return memory.raft.log().committed() >= entry;
+  });
+}
+
+std::size_t CausalChain::compacted(std::size_t position, std::uint32_t member,
+                                   std::int64_t revision) {
+  return earlier(position, member, [&](const VolatileState& memory) {
+    return memory.store.compact_revision() >= revision;
+  });
+}
+
+std::size_t CausalChain::watched(std::size_t position, std::uint32_t member,
+                                 watch::WatcherKey watcher_key) {
+  return earlier(position, member, [&](const VolatileState& memory) {
+    return memory.watches.find(watcher_key) != nullptr;
+  });
+}
+
+CausalChain::Steps CausalChain::faults_behind(const trace::Obstacle& obstacle,
+                                              std::size_t position) {
+  Steps out;
+  for (const trace::Blocker& blocker : obstacle.blockers)
+    out.push_back(trace::step_behind(blocker, run_, position));
+  return out;
+}
+
+std::size_t CausalChain::of_message(std::size_t position, const sim::MessageId& message) {
+  const sim::ChannelId id{message.from, message.to, message.channel};
+  return since(position - 1, [&](const sim::World& world) {
+    const sim::ChannelState* channel = world.network().channels().find(id);
+    return channel != nullptr && channel->sent >= message.number;
+  });
+}
+
+std::size_t CausalChain::last_message(std::size_t position, const server::Address& from,
+                                      const server::Address& to) const {
+  const std::size_t first = position - std::min(position, kMaxScanned);
+  for (std::size_t i = position - 1; i > first; --i) {
+    const sim::Action taken = action(i);
+    const auto* deliver = get_if<sim::Deliver>(&taken);
+    if (deliver != nullptr && deliver->message.from == from && deliver->message.to == to) return i;
+  }
+  return 0;
+}
+
+std::size_t CausalChain::of_act(std::size_t position) {
+  const std::size_t before = position - 1;
+  const sim::Action taken = action(position);
+  const StepScene s(at(before), taken, at(position));
+  if (s.act<sim::Crash>() != nullptr) {
+    if (s.was == nullptr || end_on_disk(*s.was) == s.was->raft.log().last_index()) return 0;
+    return logged(position, s.member, s.was->raft.log().last_entry());
+  }
+  const auto cut = [&](const server::Address& from, const server::Address& to) {
+    return since(before, [&](const sim::World& world) { return world.network().is_cut(from, to); });
+  };
+  if (const auto* heal_link = s.act<sim::HealLink>()) return cut(heal_link->from, heal_link->to);
+  if (s.act<sim::Submit>() != nullptr) {
+    const auto* call = s.client_is == nullptr ? nullptr : s.client_is->calls().last();
+    if (call == nullptr || call->second.via == 0) return 0;
+    return cut(server::client_address(s.client), server::member_address(call->second.via));
+  }
+  if (s.act<sim::Join>() != nullptr) {
+    const NodeId id = s.after.member(s.member).id();
+    return since(before, [&](const sim::World& world) {
+      return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* memory) {
+        return memory->membership.find(id) != nullptr;
+      });
+    });
+  }
+  if (s.act<sim::Restart>() != nullptr) {
+    return since(before, [&](const sim::World& world) {
+      return s.member <= world.member_count() && !world.member(s.member).up();
+    });
+  }
+  // A message is dropped, duplicated or delayed.
+  return s.payload == nullptr ? 0 : of_message(position, *s.message);
+}
+
+CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::MessageId& message) {
+  const std::uint32_t no = member_number(message.to);
+  const sim::InFlight* in_flight = at(position - 1).network().find(message);
+  if (in_flight != nullptr && holds_alternative<server::RemovedNotice>(in_flight->payload)) {
+    const NodeId removed = get<server::RemovedNotice>(in_flight->payload).member;
+    return {earlier(position, message.from.no, [&](const VolatileState& memory) {
+      return !memory.raft.cluster().is_voter(removed) && !memory.raft.cluster().is_learner(removed);
+    })};
+  }
+  const std::size_t sent = of_message(position, message);
+  if (no == 0 && in_flight != nullptr) {
+    return {sent, of_client_notification(position, in_flight->payload, message.to.no)};
+  }
+  Steps out{sent};
+  const bool is_down = no != 0 && memory(position - 1, no) == nullptr;
+  append(out, is_down ? faults_behind(trace::process_obstacle(at(position - 1), no), position - 1)
+                      : of_lost_entries(position));
+  return out;
+}
+
+CausalChain::Steps CausalChain::of_step(std::size_t position) {
+  const sim::Action& act = action(position);
+  if (const auto* deliver = get_if<sim::Deliver>(&act))
+    return of_arrival(position, deliver->message);
+  if (const auto* reply = get_if<sim::Reply>(&act)) return of_reply(position, reply->member);
+  if (const auto* run = get_if<sim::RunLane>(&act)) {
+    const bool is_program = !at(position).config().program.empty();
+    return is_program ? Steps{of_program_lane(position, *run)} : of_lane(position, *run);
+  }
+  if (const auto* late = get_if<sim::ClientTimeout>(&act)) return of_client(position, *late);
+  if (const auto* wake = get_if<sim::ClientWake>(&act)) {
+    return {since(position - 1, [&](const sim::World& world) {
+      const client::Client* client = sim::find_client(world, wake->client);
+      return client != nullptr && client->timers().contains(wake->timer);
+    })};
+  }
+  return {of_act(position)};
+}
+
+std::vector<std::size_t> CausalChain::causes_of(std::size_t position) {
+  Steps out = position == 0 ? Steps{} : of_step(position);
+  std::erase(out, 0U);
+  return out;
+}
+
+}  // namespace orrery::narration

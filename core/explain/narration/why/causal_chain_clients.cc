@@ -1,0 +1,101 @@
+// Finds the causes of client responses, timeouts and lost writes.
+#include <algorithm>
+
+#include "explain/narration/entry_durability.h"
+#include "explain/narration/why/causal_chain.h"
+#include "explain/narration/why/failure_reasons.h"
+
+namespace orrery::narration {
+
+std::size_t CausalChain::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
+  return since(position - 1, [&](const sim::World& world) {
+    const client::Client* then = sim::find_client(world, client);
+    return then != nullptr && then->open_calls().contains(call);
+  });
+}
+
+CausalChain::Steps CausalChain::of_client(std::size_t position, const sim::ClientTimeout& late) {
+  const client::Client* client = sim::find_client(at(position - 1), late.client);
+  if (client == nullptr || !client->open_calls().contains(late.call)) return {};
+  Steps out{called(position, late.client, late.call)};
+  const client::Call* call = client->calls().find(late.call);
+  if (call == nullptr || call->via == 0) return out;
+  const trace::Obstacle link = trace::link_obstacle(
+      at(position - 1), server::member_address(call->via), server::client_address(late.client));
+  append(out,
+         link.empty() ? hindrances(position - 1, call->via) : faults_behind(link, position - 1));
+  out.push_back(since(position - 1, [&](const sim::World& world) {
+    return is_request_lost(world, late.client, late.call);
+  }));
+  return out;
+}
+
+// Finds a second cause of a delivery to a client, in addition to the step that sent the message.
+std::size_t CausalChain::of_client_notification(std::size_t position,
+                                                const server::Payload& payload,
+                                                std::uint32_t client) {
+  if (holds_alternative<server::WatchAnswer>(payload)) return stopped_reading(position - 1, client);
+  if (!holds_alternative<server::ConnectionReset>(payload)) return 0;
+  // A connection reset also points at the request that it aborted.
+  const client::Client* was = sim::find_client(at(position - 1), client);
+  const client::Client* is = sim::find_client(at(position), client);
+  if (was == nullptr || is == nullptr) return 0;
+  for (const auto& [call, open] : was->open_calls()) {
+    if (!is->open_calls().contains(call)) return called(position, client, call);
+  }
+  return 0;
+}
+
+// Finds the step since which the member returns this error. Returns 0 if the request alone is the cause.
+std::size_t CausalChain::of_refusal(std::size_t position, std::uint32_t member, Errc why) {
+  using server::VolatileState;
+  if (why == Errc::NoSpace || why == Errc::CorruptCluster) {
+    const auto alarm = why == Errc::NoSpace ? rpc::AlarmType::NoSpace : rpc::AlarmType::Corrupt;
+    return earlier(position, member,
+                   [=](const VolatileState& memory) { return memory.alarms.any(alarm); });
+  }
+  if (why == Errc::Compacted) {
+    return compacted(position, member, memory(position - 1, member)->store.compact_revision());
+  }
+  if (why != Errc::PermissionDenied && why != Errc::UserEmpty && why != Errc::AuthFailed) return 0;
+  return earlier(position, member,
+                 [](const VolatileState& memory) { return memory.auth.enabled(); });
+}
+
+// Finds the step that paused the client's watch. Returns 0 if it is reading.
+std::size_t CausalChain::stopped_reading(std::size_t position, std::uint32_t client) {
+  return since(position, [&](const sim::World& world) {
+    const client::Client* found = sim::find_client(world, client);
+    return found != nullptr &&
+           std::ranges::any_of(found->watches(), [](const auto& row) { return row.second.paused; });
+  });
+}
+
+// When a leader overwrites a follower's entries, the causes are their append, the election of that leader and the
+// faults that kept them from committing.
+CausalChain::Steps CausalChain::of_lost_entries(std::size_t position) {
+  const sim::Action taken = action(position);
+  const StepScene scene(at(position - 1), taken, at(position));
+  const raftpb::Message* append_message = scene.arrived(raftpb::MessageType::App);
+  if (append_message == nullptr) return {};
+  const auto lost = taken_from(scene, *append_message).thrown_away;
+  if (!lost) return {};
+  const std::uint32_t member = scene.member;
+  const raft::Log& log = scene.was->raft.log();
+  const raft::EntryId entry{log.term_or_zero(lost->last), lost->last};
+  const std::size_t put = logged(position, member, entry);
+  const std::size_t given_up = earlier(position, member, [&](const server::VolatileState& memory) {
+    return memory.raft.term() > entry.term || !memory.raft.is_leader();
+  });
+  const sim::MessageId& message = *scene.message;
+  const std::size_t elected =
+      since(of_message(position, message),
+            of_member(message.from.no, [&](const server::VolatileState& memory) {
+              return memory.raft.is_leader() && memory.raft.term() == append_message->term;
+            }));
+  Steps out{put, elected};
+  if (given_up > put) append(out, hindrances(given_up - 1, member));
+  return out;
+}
+
+}  // namespace orrery::narration

@@ -1,0 +1,190 @@
+#include "explain/program_failure.h"
+
+#include <algorithm>
+#include <initializer_list>
+#include <iterator>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "explain/handler_rules.h"
+#include "explain/replay_source.h"
+#include "explain/step_link.h"
+#include "sim/external_node/go_raft.h"
+#include "sim/invariants/external_node_invariants.h"
+#include "sim/invariants/program_diagnostics.h"
+
+namespace orrery::explain {
+namespace {
+
+// The broken rule that became evident first. `member` 0 means any.
+HandlerLinks first_broken_rule(const HandlerHistory& history,
+                               std::initializer_list<std::span<const HandlerRule>> groups,
+                               std::uint32_t member = 0) {
+  std::vector<HandlerRule> rules;
+  for (const auto group : groups) std::ranges::copy(group, std::back_inserter(rules));
+  for (const HandlerRun& now : history.handlers) {
+    const HandlerRun* before = history.previous(now);
+    if (before == nullptr || (member != 0 && now.member != member)) continue;
+    for (const HandlerRule rule : rules) {
+      if (HandlerLinks found = rule(history, *before, now); !found.empty()) return found;
+    }
+  }
+  return {};
+}
+
+// The grader writes "Expected ..., but n3 has ...". Returns 0 if the sentence names no member.
+std::uint32_t member_at_fault(std::string_view sentence) {
+  for (const std::size_t from :
+       {std::min(sentence.find(", but"), sentence.size()), std::size_t{0}}) {
+    for (const std::string_view word : split_fields(sentence.substr(from), " ,.:'")) {
+      const auto no = whole_number<std::uint32_t>(word.substr(1));
+      if (word.starts_with('n') && no) return *no;
+    }
+  }
+  return 0;
+}
+
+class FailureSearch {
+ public:
+  FailureSearch(sim::Timeline& timeline, const FoundViolation& failure)
+      : timeline_(timeline), failure_(failure), history_(handler_history(timeline, failure.step)) {}
+
+  HandlerLinks links() const {
+    if (history_.handlers.empty()) return {};
+    HandlerLinks out = is(kPanicInvariant) ? mistake_behind_crash() : broken_rule();
+    if (out.empty()) return is("LinearizableReads") ? last_response() : last_exchange();
+    out.front().role = LinkRole::Mistake;
+    for (WhyLink& link : out) {
+      if (link.step < out.front().step) link.role = LinkRole::Setup;
+    }
+    return out;
+  }
+
+ private:
+  bool is(std::string_view invariant) const { return failure_.what.invariant == invariant; }
+  const HandlerRun& end() const { return history_.handlers.back(); }
+
+  WhyLink summary_link(const HandlerRun& run, std::string_view subject = "handler") const {
+    const sim::Action action = timeline_.action_before(run.step);
+    const std::string effects = external_node::describe_answer(get<sim::Reply>(action).said);
+    return handler_link(run, subject,
+                        text("n{} handles {}{}.", run.member, run.event_text(),
+                             effects.empty() || effects == "nothing" ? "" : ": " + effects));
+  }
+
+  HandlerLinks broken_rule() const {
+    if (is("Election Safety")) return first_broken_rule(history_, {election_rules()});
+    HandlerLinks out = first_broken_rule(history_, {election_rules(), log_rules(), client_rules()});
+    if (!out.empty() || !(is("Progress") || is(kLabRequirement))) return out;
+    const sim::World world = timeline_.world_at(failure_.step);
+    for (std::uint32_t no = 1; no <= history_.members && out.empty(); ++no) {
+      const HandlerRun* last = history_.last_of(no, end());
+      if (last != nullptr && world.member(no).up()) out = missing_timer(history_, *last);
+    }
+    return out.empty() ? first_broken_rule(history_, {liveness_rules()}) : out;
+  }
+
+  // A damaged log can crash correct code later, but it does not make it hang.
+  HandlerLinks mistake_behind_crash() const {
+    if (end().step != failure_.step) return {};
+    const std::string kind = invariants::failure_kind(failure_.what);
+    const bool hangs = kind == "deadlock" || kind == "endless loop";
+    HandlerLinks out =
+        hangs ? HandlerLinks() : first_broken_rule(history_, {log_rules()}, end().member);
+    if (!out.empty()) return out;
+    if (!hangs && failure_.what.sentence.find("applied") != std::string::npos)
+      out = state_machine_origins(history_, end());
+    std::string sentence = text("n{} fails while it handles {}.", end().member, end().event_text());
+    // A Go Raft's timers are the bridge's, and mean nothing to its author.
+    if (history_.is_go) sentence = text("n{} runs the line that fails.", end().member);
+    if (hangs) sentence = text("n{} runs the line that leads to the {}.", end().member, kind);
+    out.insert(out.begin(), handler_link(end(), hangs ? "hang" : "failure", std::move(sentence)));
+    return out;
+  }
+
+  HandlerLinks last_response() const {
+    const HandlerRun* response = history_.last(end(), [](const HandlerRun& one) {
+      return one.has_effect(server::ProgramOperation::Kind::Answer) && one.has_output();
+    });
+    if (response == nullptr) return last_exchange();
+    HandlerLinks out = state_machine_origins(history_, *response);
+    out.push_back(summary_link(*response, "answer"));
+    return out;
+  }
+
+  // A cluster that is stuck repeats one exchange: a message, its handler, and the handler of the reply.
+  HandlerLinks last_exchange() const {
+    const std::uint32_t member = member_at_fault(failure_.what.sentence);
+    const HandlerRun* run = history_.last(end(), [&](const HandlerRun& one) {
+      if (is(kPanicInvariant))
+        return one.member == member && one.has_effect(server::ProgramOperation::Kind::Save);
+      return !failure_.is_of_state ||
+             ((member == 0 || one.member == member) && one.event.on != "timer");
+    });
+    if (run == nullptr) run = &end();
+    HandlerLinks out{summary_link(*run)};
+    const HandlerRun* sender = history_.sender(*run);
+    if (sender == nullptr) return out;
+    out.push_back(summary_link(*sender));
+    const HandlerRun* reply = history_.last(end(), [&](const HandlerRun& one) {
+      const HandlerRun* from = history_.sender(one);
+      return one.member == sender->member && from != nullptr && from->member == run->member;
+    });
+    if (reply != nullptr && failure_.is_of_state) out.push_back(summary_link(*reply));
+    return out;
+  }
+
+  sim::Timeline& timeline_;        // not state
+  const FoundViolation& failure_;  // not state
+  HandlerHistory history_;
+};
+
+}  // namespace
+
+std::optional<FoundViolation> program_failure_at_end(const sim::Timeline& timeline) {
+  const std::size_t end = branch_length(timeline);
+  const Violations order = invariants::order_of_answers(sim::Timeline(timeline).world_at(end));
+  if (!order.empty()) return FoundViolation{.step = end, .what = order.front()};
+  const auto recorded = invariants::recorded_failure(timeline);
+  if (!recorded) return std::nullopt;
+  return FoundViolation{.step = end, .what = *recorded, .is_of_state = true};
+}
+
+WhyQuestion with_handlers(sim::Timeline& timeline, const FoundViolation& failure,
+                          WhyQuestion question) {
+  WhyLink ending = question.found.links.back();
+  if (failure.what.invariant == kPanicInvariant) {
+    question.text = "Why did your program fail?";
+    ending.sentence = as_sentence(invariants::failure_sentence(failure.what));
+  } else if (failure.what.invariant == kLabRequirement) {
+    question.text = "Why did your program miss the lab's requirement?";
+    question.about = "the lab's requirement";
+    ending.sentence = failure.what.sentence;
+  }
+  // Only the grader or the fuzzer can judge such a failure, so a replay could not tell whether it is gone.
+  if (failure.is_of_state) question.outcome = {};
+
+  HandlerLinks links = FailureSearch(timeline, failure).links();
+  std::ranges::stable_sort(links, {}, &WhyLink::step);
+  links.erase(std::ranges::unique(links, {}, &WhyLink::step).begin(), links.end());
+  const WhyLink* mistake = first_mistake(links);
+  question.found.sentence =
+      mistake != nullptr ? mistake->sentence
+                         : "Orrery found no earlier mistake. These handlers led up to the failure.";
+  const bool is_about_log =
+      mistake != nullptr && (mistake->label == "log" || mistake->label == "commit");
+  if (is_about_log && external_node::is_go_raft(timeline.config().program)) {
+    question.found.sentence +=
+        " Orrery guessed which of your fields are the log and the commit index.";
+  }
+  links.push_back(std::move(ending));
+  question.found.links = std::move(links);
+  return question;
+}
+
+const WhyLink* first_mistake(const std::vector<WhyLink>& links) {
+  const auto found = std::ranges::find(links, LinkRole::Mistake, &WhyLink::role);
+  return found == links.end() ? nullptr : &*found;
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,333 @@
+// Answers Why? about a lease: why it expired, why it still exists, or why it has a longer TTL than was asked for.
+#include <algorithm>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/question/topics.h"
+#include "explain/question/write_origin.h"
+#include "explain/trace/lease_names.h"
+#include "explain/trace/request_text.h"
+#include "sim/replay.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+using narration::time_text;
+
+bool any_has_lease(const sim::World& world, LeaseId id) {
+  return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
+    return memory->lessor.find(id) != nullptr;
+  });
+}
+
+bool renews(const client::Call& call, LeaseId id) {
+  const auto* renewal =
+      trace::message_in<rpc::LeaseKeepAliveRequest, rpc::LeaseRequest>(call.request);
+  return renewal != nullptr && renewal->id == id;
+}
+
+bool keeps_alive(const client::Program& program, LeaseId id) {
+  const auto* renewer = get_if<client::KeepAlive>(&program.work);
+  const auto* holder = get_if<client::LockHold>(&program.work);
+  return (renewer != nullptr && renewer->lease == id) || (holder != nullptr && holder->lease == id);
+}
+
+// The lease's time, which only a primary lessor keeps.
+struct LeaseTimer {
+  enum class Start : std::uint8_t { Grant, Renewal, Election };
+  std::uint32_t member = 0;  // 0 = no member keeps it
+  Nanos expiry;              // by that member's clock
+  std::size_t started = 0;   // the step that last set it
+  Start start = Start::Grant;
+};
+
+class LeaseInquiry {
+ public:
+  LeaseInquiry(Inquiry& inquiry, LeaseId id)
+      : inquiry_(inquiry), id_(id), name_(trace::LeaseNames(inquiry.world()).name_of(id)) {
+    const server::VolatileState* memory = sim::find_furthest(inquiry.world());
+    exists_ = memory != nullptr && memory->lessor.find(id) != nullptr;
+    if (!exists_ && memory != nullptr) end_ = origin_of_step(inquiry, find_end());
+  }
+
+  const std::string& name() const { return name_; }
+  bool exists() const { return exists_; }
+  const WriteOrigin& end() const { return end_; }
+  // Whether it has outlived its TTL without a client's renewal. Set by explain().
+  bool is_overdue() const { return is_overdue_; }
+
+  std::string explain() {
+    if (!exists_ && end_.step == 0) return {};
+    add_grant();
+    if (exists_) return explain_survival();
+    add_request_link(inquiry_, end_);
+    inquiry_.add_narrated(LinkRole::Spread, end_.step);
+    if (end_.is_internal) return explain_expiry();
+    if (end_.request)
+      return text("Lease {} was revoked by {}.", name_, origin_text(inquiry_, end_));
+    return text("Lease {} has been missing since step {}, which applied no revocation.", name_,
+                end_.step);
+  }
+
+ private:
+  // A position at which some member has the lease, or 0.
+  std::size_t find_life() {
+    if (const FoundCall grant = grant_of(inquiry_.world(), id_)) {
+      const std::size_t position = inquiry_.position_at(*grant.call->returned);
+      if (any_has_lease(inquiry_.world_at(position), id_)) return position;
+    }
+    sim::World world = inquiry_.world_at(0);
+    for (std::size_t position = 0; position < inquiry_.position();) {
+      sim::walk_on(inquiry_.run(), position++, world);
+      if (any_has_lease(world, id_)) return position;
+    }
+    return 0;
+  }
+
+  // The first step after which a member that has applied the grant lacks the lease.
+  std::size_t find_end() {
+    const std::size_t alive = find_life();
+    if (alive == 0) return 0;
+    Index granted;
+    for (const server::VolatileState* memory : sim::all_running(inquiry_.world_at(alive))) {
+      if (memory->lessor.find(id_) != nullptr)
+        granted = std::max(memory->applied, memory->applying);
+    }
+    return inquiry_.since(inquiry_.position(), [&](const sim::World& world) {
+      return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
+        return std::max(memory->applied, memory->applying) > granted &&
+               memory->lessor.find(id_) == nullptr;
+      });
+    });
+  }
+
+  void add_grant() {
+    const FoundCall grant = grant_of(inquiry_.world(), id_);
+    if (!grant) return;
+    const auto* request =
+        trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(grant.call->request);
+    inquiry_.add(
+        LinkRole::Setup, step_of_call(inquiry_, grant.client, grant.number, inquiry_.position()),
+        text("c{} asks for lease {}, with a TTL of {} s.", grant.client, name_, request->ttl),
+        {"leases"});
+  }
+
+  const lease::Lease* lease_on(const sim::World& world, std::uint32_t member) const {
+    const server::VolatileState* memory = sim::find_running(world, member);
+    return memory == nullptr ? nullptr : memory->lessor.find(id_);
+  }
+
+  LeaseTimer timer_at(std::size_t position) {
+    const sim::World& world = inquiry_.world_at(position);
+    LeaseTimer out;
+    // A replaced leader may still keep the time, and then the earliest expiry is the one that counts.
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      const lease::Lease* lease = lease_on(world, no);
+      const bool counts = !exists_ || newest_leader(world) == no;
+      if (lease == nullptr || !lease->expiry || !counts) continue;
+      if (out.member == 0 || *lease->expiry < out.expiry)
+        out = {.member = no, .expiry = *lease->expiry};
+    }
+    if (out.member == 0) return out;
+    out.started = inquiry_.since(position, [&](const sim::World& then) {
+      const lease::Lease* lease = lease_on(then, out.member);
+      return lease != nullptr && lease->expiry == out.expiry;
+    });
+    if (out.started == 0 || lease_on(inquiry_.world_at(out.started - 1), out.member) == nullptr)
+      return out;
+    const sim::Action action = inquiry_.run().action_before(out.started);
+    const auto* run = get_if<sim::RunLane>(&action);
+    const bool is_renewal = run != nullptr && run->lane.kind == server::LaneKind::Handler;
+    out.start = is_renewal ? LeaseTimer::Start::Renewal : LeaseTimer::Start::Election;
+    return out;
+  }
+
+  void add_start(const LeaseTimer& timer) {
+    if (timer.start == LeaseTimer::Start::Grant) return;
+    inquiry_.add(
+        LinkRole::Spread, timer.started,
+        timer.start == LeaseTimer::Start::Renewal
+            ? text("n{} receives the last keep-alive for {}.", timer.member, name_)
+            : text("n{} becomes the leader, and restarts the TTL of {}.", timer.member, name_),
+        {"leases", timer.member});
+  }
+
+  // Why the program that renews the lease did not. Empty if there is none, or if it was running.
+  std::string explain_idle_program(std::size_t position) {
+    for (const auto& [no, client] : inquiry_.world_at(position).clients()) {
+      for (const auto& [number, program] : client->programs()) {
+        if (!keeps_alive(program, id_) || !(program.paused || program.over)) continue;
+        const std::string& name = program.name;
+        inquiry_.add_narrated(
+            LinkRole::Trigger,
+            trace::last_action(inquiry_.run(), position, [&](const sim::Action& action) {
+              const auto* pause = sim::submitted<client::PauseWatch>(action);
+              const auto* cancel = sim::submitted<client::CancelWatch>(action);
+              return (pause != nullptr && pause->name == name) ||
+                     (cancel != nullptr && cancel->name == name);
+            }));
+        return text("c{}'s program {}, which renews it, {}.", no, name,
+                    program.paused ? "was paused" : "had ended");
+      }
+    }
+    return {};
+  }
+
+  std::string explain_missing_renewal(const LeaseTimer& timer, std::size_t expired) {
+    if (std::string idle = explain_idle_program(expired); !idle.empty()) return idle;
+    const Nanos started = inquiry_.world_at(timer.started).now();
+    const FoundCall lost = last_call(inquiry_.world_at(expired), [&](const client::Call& call) {
+      return renews(call, id_) && (!call.returned || *call.returned > started);
+    });
+    if (lost && !is_unanswered(*lost.call) && !lost.call->answer->error) {
+      if (lost.call->invoked <= started) return "No client sent another keep-alive.";
+      return text("c{}'s keep-alive was answered, but n{} did not see it.", lost.client,
+                  timer.member);
+    }
+    if (!lost) return "No client sent a keep-alive in that time.";
+    const WhyTopic call{.kind = WhyTopic::Kind::Request,
+                        .client = lost.client,
+                        .number = static_cast<std::int64_t>(lost.number)};
+    const auto followed = follow_request(inquiry_, call, expired);
+    if (!followed) return {};
+    explain_failure(inquiry_, *followed);
+    return text("c{}'s keep-alive did not arrive. {}", lost.client, followed->trace.cause);
+  }
+
+  std::string explain_expiry() {
+    const std::size_t proposed = inquiry_.since(end_.step - 1, [&](const sim::World& world) {
+      return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
+        const lease::Lease* lease = memory->lessor.find(id_);
+        return lease != nullptr && lease->expiry && lease->queued != lease->expiry;
+      });
+    });
+    const std::size_t expired = (proposed != 0 ? proposed : end_.step) - 1;
+    const LeaseTimer timer = timer_at(expired);
+    if (timer.member == 0) return text("Lease {} expired under an earlier leader.", name_);
+    const std::int64_t ttl = lease_on(inquiry_.world_at(expired), timer.member)->ttl;
+    add_start(timer);
+    inquiry_.add_rule(
+        proposed,
+        text("n{} finds that {} has expired, and proposes to revoke it.", timer.member, name_),
+        {"leases", timer.member}, "expir");
+    return text("n{} saw no keep-alive for {} within its TTL of {} s. {}", timer.member, name_, ttl,
+                explain_missing_renewal(timer, expired));
+  }
+
+  std::string explain_without_timer() {
+    const std::uint32_t member = furthest_member(inquiry_.world());
+    const trace::Obstacle obstacle = trace::leader_obstacle(inquiry_.world(), member);
+    inquiry_.add_faults(obstacle.blockers, inquiry_.position());
+    is_overdue_ = true;
+    return trace::with_obstacle("Only a leader expires leases, and none keeps this lease's time",
+                                obstacle)
+        .text;
+  }
+
+  std::string explain_unrevoked(const LeaseTimer& timer) {
+    const sim::World& world = inquiry_.world();
+    const std::uint32_t no = timer.member;
+    trace::Obstacle obstacle = trace::leader_obstacle(world, no);
+    if (obstacle.empty())
+      obstacle = trace::lane_obstacle(world, no, {.kind = server::LaneKind::Lease});
+    if (obstacle.empty())
+      obstacle = trace::lane_obstacle(world, no, {.kind = server::LaneKind::Apply});
+    inquiry_.add_faults(obstacle.blockers, inquiry_.position());
+    is_overdue_ = !obstacle.empty();
+    const lease::Lease& lease = *lease_on(world, no);
+    if (obstacle.empty() && lease.queued == lease.expiry)
+      obstacle.text = text("n{} looks for expired leases only every 500 ms", no);
+    return trace::with_obstacle(text("Lease {} expired {} ago, but exists until its revocation is "
+                                     "committed and applied",
+                                     name_, time_text(Nanos(world.clock_of(no) - timer.expiry))),
+                                obstacle)
+        .text;
+  }
+
+  std::string explain_survival() {
+    const LeaseTimer timer = timer_at(inquiry_.position());
+    if (timer.member == 0) return explain_without_timer();
+    add_start(timer);
+    const Nanos left(timer.expiry - inquiry_.world().clock_of(timer.member));
+    if (left <= Nanos(0)) return explain_unrevoked(timer);
+    std::string out = text("Lease {} has {} left of its {} s", name_, time_text(left),
+                           lease_on(inquiry_.world(), timer.member)->ttl);
+    if (left < seconds(1)) out += ", which etcd rounds down to a TTL of 0";
+    if (timer.start == LeaseTimer::Start::Grant) return out + ".";
+    if (timer.start == LeaseTimer::Start::Renewal)
+      return out + ". Its last keep-alive restarted the TTL.";
+    is_overdue_ = true;
+    return text(
+        "{}. The new leader n{} restarted the TTL, because it cannot know how much was left.", out,
+        timer.member);
+  }
+
+  Inquiry& inquiry_;
+  LeaseId id_;
+  std::string name_;
+  bool exists_ = false;
+  bool is_overdue_ = false;
+  WriteOrigin end_;
+};
+
+}  // namespace
+
+std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
+  const FoundCall grant = grant_of(inquiry.world(), id);
+  if (!grant) return {};
+  const std::int64_t asked =
+      trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(grant.call->request)->ttl;
+  const std::int64_t granted =
+      get<rpc::LeaseGrantResponse>(get<rpc::LeaseResponse>(grant.call->answer->response)).ttl;
+  if (granted <= asked) return {};
+  const std::size_t step =
+      inquiry.since(inquiry.position_at(*grant.call->returned),
+                    [&](const sim::World& world) { return any_has_lease(world, id); });
+  inquiry.add_rule(
+      step, text("The lessor raises the TTL from {} s to its minimum of {} s.", asked, granted),
+      {"leases", origin_of_step(inquiry, step).member}, "");
+  return text(
+      "etcd raised the TTL from {} s to its minimum of {} s, which is 1.5 election timeouts, "
+      "rounded up. A shorter lease could expire during one election.",
+      asked, granted);
+}
+
+std::string explain_lease(Inquiry& inquiry, LeaseId id) {
+  return LeaseInquiry(inquiry, id).explain();
+}
+
+Result<void> ask_about_lease(Inquiry& inquiry) {
+  if (const auto member = member_to_ask(inquiry.world(), 0); !member) return fail(member.error());
+  const LeaseId id(inquiry.topic().number);
+  LeaseInquiry lease(inquiry, id);
+  std::string sentence = lease.explain();
+  if (sentence.empty()) {
+    return fail(
+        Errc::NotFound,
+        text("there is no lease {:x} up to this step; `lease list` prints the IDs", id.value()));
+  }
+  const std::string about = "lease " + lease.name();
+  WhyOutcome outcome{.kind = WhyOutcome::Kind::LeaseGone,
+                     .number = id.value(),
+                     .text = grant_of(inquiry.world(), id) ? lease.name() : ""};
+  if (!lease.exists()) {
+    const bool has_expired = lease.end().is_internal;
+    inquiry.ask(text("Why did {} {}?", about, has_expired ? "expire" : "end"), about);
+    inquiry.expect(outcome, has_expired ? Nanos(0) : millis(100));
+    inquiry.conclude(sentence, has_expired ? LinkRole::Harm : LinkRole::Outcome, lease.end().step,
+                     text("Lease {} is revoked, and its keys are deleted.", lease.name()),
+                     {"leases", lease.end().member});
+    return {};
+  }
+  inquiry.ask(text("Why does {} still exist?", about), about);
+  if (const std::string raised = explain_raised_ttl(inquiry, id); !raised.empty())
+    sentence += " " + raised;
+  outcome.kind = WhyOutcome::Kind::LeaseAlive;
+  if (lease.is_overdue()) inquiry.expect(outcome, millis(600));
+  inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
+                   text("Lease {} still exists.", lease.name()), {"leases"});
+  return {};
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,296 @@
+// Answers Why? about a call: why it waits, why it failed, or why it returned what it did. The short answer about a
+// failure is the cause that `trace` prints.
+#include <algorithm>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/question/topics.h"
+#include "explain/question/write_origin.h"
+#include "explain/trace/decision.h"
+#include "explain/trace/obstacles.h"
+#include "explain/trace/request_log.h"
+#include "explain/trace/request_text.h"
+#include "sim/replay.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+using trace::RequestOutcome;
+using trace::TracedRequest;
+using trace::TraceStage;
+
+std::size_t first_step_of(Inquiry& inquiry, const WhyTopic& topic, std::size_t until) {
+  if (topic.kind == WhyTopic::Kind::Request)
+    return step_of_call(inquiry, topic.client, static_cast<std::uint64_t>(topic.number), until);
+  if (find_watch(inquiry.world_at(until), topic.client, topic.number) == nullptr)
+    return topic.step <= until ? topic.step : 0;
+  return inquiry.since(until, [&](const sim::World& world) {
+    return find_watch(world, topic.client, topic.number) != nullptr;
+  });
+}
+
+// Whether later steps can add nothing to the request's trace.
+bool is_settled(const TracedRequest& request, const sim::World& world, std::size_t step) {
+  constexpr std::size_t kStepsPerCheck = 256;
+  if (!request.has_ended(step)) return false;
+  if (request.outcome != RequestOutcome::TimedOut || !narration::is_write(request.request))
+    return true;
+  if ((step - request.last_step) % kStepsPerCheck != 0) return false;
+  return std::ranges::all_of(request.attempts, [&](const trace::RpcAttempt& attempt) {
+    return attempt.find(TraceStage::Applied, step) != nullptr ||
+           !trace::may_still_apply(request, attempt, world, step);
+  });
+}
+
+// A message is lost in a fault that may have ended since, so this looks at each point that the request passed.
+void add_earlier_obstacle(Inquiry& inquiry, const TracedRequest& request, std::size_t until) {
+  const trace::RpcAttempt* attempt = request.attempt_at(until);
+  if (attempt == nullptr) return;
+  if (const trace::Milestone* crashed = attempt->find(TraceStage::Crashed, until))
+    return inquiry.add_narrated(LinkRole::Trigger, crashed->step);
+  std::size_t last = attempt->step;
+  for (const trace::Milestone& one : attempt->milestones) {
+    const bool ends_it = one.stage == TraceStage::Refused || one.stage == TraceStage::Delivered;
+    if (ends_it || one.step >= until) break;
+    last = one.step;
+  }
+  const Nanos soon = inquiry.world_at(last).now() + millis(10).value();
+  const std::size_t then = std::clamp(inquiry.position_at(soon), last, std::max(last, until - 1));
+  const trace::Obstacle obstacle =
+      trace::waits_for(request, *attempt, inquiry.world_at(then), then);
+  if (obstacle.blockers.empty()) return;
+  inquiry.add_faults(obstacle.blockers, then);
+  inquiry.add(LinkRole::Spread, then, obstacle.text, {"request-trace", attempt->member});
+}
+
+// The furthest point that a write reached.
+void add_progress(Inquiry& inquiry, const TracedRequest& request, std::size_t until) {
+  const trace::RpcAttempt* attempt = request.attempt_at(until);
+  if (attempt == nullptr) return;
+  for (const TraceStage stage :
+       {TraceStage::Overwritten, TraceStage::Committed, TraceStage::Appended}) {
+    if (const trace::Milestone* reached = attempt->find(stage, until))
+      return inquiry.add_narrated(LinkRole::Spread, reached->step);
+  }
+}
+
+LeaseId lease_named_by(const rpc::Request& request) {
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) return put->lease;
+  LeaseId out;
+  if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
+    visit(
+        [&](const auto& message) {
+          if constexpr (requires { message.id; }) out = message.id;
+        },
+        *lease);
+  }
+  return out;
+}
+
+std::string explain_refusal(Inquiry& inquiry, const FollowedRequest& followed) {
+  const std::size_t step = followed.trace.deciding_step;
+  const auto decision = step == 0 ? std::nullopt : trace::decision_at(inquiry.run(), step);
+  if (!decision) return {};
+  const GuardRecord* guard = decision->failed_guard();
+  inquiry.add_rule(step, followed.trace.cause, {"request-trace", decision->member},
+                   guard == nullptr ? "" : guard->description);
+  const LeaseId lease = lease_named_by(followed.request.request);
+  if (followed.request.error->code == Errc::LeaseNotFound && lease != LeaseId(0))
+    return explain_lease(inquiry, lease);
+  inquiry.add_causes_of(step);
+  return {};
+}
+
+// -- successes
+
+// Adds the write that gave the key the state that the request saw.
+void add_last_write(Inquiry& inquiry, std::uint32_t member, const Blob& key, std::size_t step) {
+  const server::VolatileState* memory = sim::find_running(inquiry.world_at(step), member);
+  const mvcc::KeyIndex* index = memory == nullptr ? nullptr : memory->store.index().find_key(key);
+  if (index == nullptr) return;
+  const WriteOrigin origin = origin_of_revision(inquiry, index->modified().main);
+  add_request_link(inquiry, origin);
+  inquiry.add_narrated(LinkRole::Spread, origin.step);
+}
+
+std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
+                         const FoundCall& missed) {
+  const TracedRequest& request = followed.request;
+  const trace::RpcAttempt& attempt = *request.attempt_at(request.last_step);
+  const trace::Milestone* served = attempt.find(TraceStage::Checked, request.last_step);
+  if (served == nullptr) return followed.trace.cause;
+  inquiry.add_rule(served->step, followed.trace.cause, {"revisions", served->member}, "");
+  const auto& range = get<rpc::RangeRequest>(request.request);
+  if (!missed) {
+    if (range.revision <= 0) add_last_write(inquiry, served->member, range.key, served->step - 1);
+    return followed.trace.cause;
+  }
+  add_request_link(inquiry, origin_of_revision(inquiry, acknowledged_revision(*missed.call)));
+  const std::string lag = explain_lag(inquiry, served->member, served->step - 1);
+  return lag.empty() ? followed.trace.cause
+                     : text("{} n{} was behind: {}.", followed.trace.cause, served->member, lag);
+}
+
+// The reason for a result that surprises, or nothing.
+std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
+                             const client::Call* call) {
+  const rpc::Request& request = followed.request.request;
+  const std::uint32_t member = followed.request.attempt_at(inquiry.position())->member;
+  if (const auto* put = get_if<rpc::PutRequest>(&request))
+    return explain_detachment(inquiry, put->key, followed.trace.revision);
+  if (trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(request) != nullptr) {
+    if (call == nullptr) return {};
+    const auto* grant =
+        get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call->answer->response));
+    return grant == nullptr ? "" : explain_raised_ttl(inquiry, grant->id);
+  }
+  if (trace::message_in<rpc::LeaseTimeToLiveRequest, rpc::LeaseRequest>(request) != nullptr ||
+      (call != nullptr && result_summary(*call) == "lease gone")) {
+    return explain_lease(inquiry, lease_named_by(request));
+  }
+  const bool is_about_size =
+      trace::message_in<rpc::StatusRequest, rpc::MaintenanceRequest>(request) != nullptr;
+  if (is_about_size && member_to_ask(inquiry.world(), member))
+    return explain_file_size(inquiry, member);
+  if (holds_alternative<rpc::DeleteRangeRequest>(request) && followed.trace.revision != 0) {
+    return followed.trace.cause +
+           " A deletion adds tombstones, and frees no space until a compaction.";
+  }
+  if (!holds_alternative<rpc::CompactionRequest>(request)) return {};
+  return followed.trace.cause +
+         " The members now delete the old records; that frees pages, but never shrinks a file.";
+}
+
+void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
+  const TracedRequest& request = followed.request;
+  const client::Call* call = find_call(inquiry.world(), request.client, inquiry.topic().number);
+  const FoundCall missed = call == nullptr ? FoundCall() : write_missed_by(inquiry.world(), *call);
+  const std::string about = "request " + request.text;
+  inquiry.ask(text(R"(Why did "{}" answer "{}"?)", request.text, request.result), about);
+  if (missed) inquiry.ask(text("Why did \"{}\" return a stale value?", request.text), about);
+  const bool has_failed = request.outcome == RequestOutcome::CompareFailed;
+  std::string sentence;
+  if (holds_alternative<rpc::RangeRequest>(request.request)) {
+    sentence = explain_read(inquiry, followed, missed);
+  } else if (has_failed && followed.trace.deciding_step != 0) {
+    inquiry.ask(text("Why did the compare of \"{}\" fail?", request.text), about);
+    const WriteOrigin applied = origin_of_step(inquiry, followed.trace.deciding_step);
+    inquiry.add_rule(applied.step, followed.trace.cause, {"transaction", applied.member}, "");
+    for (const rpc::Compare& compare : get<rpc::TxnRequest>(request.request).compare)
+      add_last_write(inquiry, applied.member, compare.key, applied.step - 1);
+  } else {
+    sentence = explain_surprise(inquiry, followed, call);
+    add_progress(inquiry, request, request.last_step);
+  }
+  if (call != nullptr && result_summary(*call) != "ok" && result_summary(*call) != "succeeded") {
+    inquiry.expect({.kind = missed ? WhyOutcome::Kind::StaleRead : WhyOutcome::Kind::CallResult,
+                    .text = result_summary(*call),
+                    .key = std::string(server::name_of(request.request))},
+                   seconds(1));
+  }
+  inquiry.conclude(sentence.empty() ? followed.trace.cause : sentence,
+                   missed ? LinkRole::Harm : LinkRole::Outcome, request.last_step,
+                   text("c{} receives: {}.", request.client, request.result), {"request-trace"});
+}
+
+void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
+  const TracedRequest& request = followed.request;
+  const bool is_waiting = followed.trace.outcome == RequestOutcome::Waiting;
+  const bool is_error = followed.trace.outcome == RequestOutcome::Error;
+  std::string question = text("Why is \"{}\" still waiting?", request.text);
+  if (!is_waiting) {
+    const bool timed_out = request.result.find("timed out") != std::string::npos ||
+                           request.error->code == Errc::Timeout;
+    question = timed_out ? text("Why did \"{}\" time out?", request.text)
+                         : text(R"(Why did "{}" fail with "{}"?)", request.text, request.result);
+  }
+  inquiry.ask(question, "request " + request.text);
+  const std::string sentence = explain_failure(inquiry, followed);
+  const client::Call* call = find_call(inquiry.world(), request.client, inquiry.topic().number);
+  // A request that has only just been sent waits for no reason that a replay could find.
+  const bool is_new = is_waiting && followed.trace.blockers.empty() &&
+                      inquiry.world().now() - request.began < millis(100).value();
+  if (call != nullptr && !is_new) {
+    inquiry.expect(
+        {.kind = is_error ? WhyOutcome::Kind::CallResult : WhyOutcome::Kind::CallUnanswered,
+         .text = result_summary(*call),
+         .key = std::string(server::name_of(request.request))},
+        is_error ? seconds(1) : millis(100));
+  }
+  inquiry.conclude(sentence, is_waiting ? LinkRole::Outcome : LinkRole::Harm,
+                   is_waiting ? inquiry.position() : request.last_step,
+                   is_waiting ? text("c{} has no response yet.", request.client)
+                              : text("c{}'s request fails: {}.", request.client, request.result),
+                   {"request-trace"});
+}
+
+}  // namespace
+
+std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const WhyTopic& topic,
+                                              std::size_t until) {
+  std::size_t step = first_step_of(inquiry, topic, until);
+  if (step == 0) return std::nullopt;
+  sim::World world = inquiry.world_at(step - 1);
+  trace::RequestLog log(world);
+  trace::RequestNumber no = 0;
+  for (;; ++step) {
+    const sim::World before = world;
+    sim::walk_on(inquiry.run(), step - 1, world);
+    log.observe(narration::StepScene(before, inquiry.run().action_before(step), world), step);
+    for (std::size_t i = 0; no == 0 && i < log.all().size(); ++i) {
+      const TracedRequest& one = log.all()[i];
+      if (one.client == topic.client && one.call == static_cast<std::uint64_t>(topic.number) &&
+          one.is_watch == (topic.kind == WhyTopic::Kind::Watch))
+        no = one.no;
+    }
+    if (no == 0) return std::nullopt;
+    if (step == until || is_settled(log.at(no), world, step)) break;
+  }
+  return FollowedRequest{log.at(no), trace::trace_request(log.at(no), inquiry.run(), step)};
+}
+
+std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed) {
+  const TracedRequest& request = followed.request;
+  const trace::RequestTrace& trace = followed.trace;
+  const bool has_ended = trace.outcome != RequestOutcome::Waiting;
+  const std::size_t until =
+      has_ended ? request.last_step : std::max(trace.blocked_at, request.first_step);
+  inquiry.add(LinkRole::Setup, request.first_step,
+              text("c{} sends \"{}\".", request.client, request.text), {"request-trace"});
+  inquiry.add_faults(trace.blockers, trace.blocked_at);
+  std::string more = trace.note;
+  if (trace.outcome == RequestOutcome::Error && trace.blockers.empty()) {
+    if (const std::string origin = explain_refusal(inquiry, followed); !origin.empty())
+      more = origin;
+  } else {
+    add_progress(inquiry, request, until);
+    if (trace.blockers.empty()) add_earlier_obstacle(inquiry, request, until);
+    const trace::RpcAttempt* attempt = request.attempt_at(until);
+    inquiry.add_rule(trace.deciding_step != 0 ? trace.deciding_step : trace.blocked_at, trace.cause,
+                     {"request-trace", attempt == nullptr ? 0 : attempt->member}, "");
+  }
+  return more.empty() ? trace.cause : trace.cause + " " + more;
+}
+
+Result<void> ask_about_request(Inquiry& inquiry) {
+  const WhyTopic topic = inquiry.topic();
+  const auto followed = follow_request(inquiry, topic, inquiry.position());
+  if (!followed) {
+    return fail(Errc::NotFound,
+                text("c{} has made no call {} up to this step; `events request` lists the requests",
+                     topic.client, topic.number));
+  }
+  const RequestOutcome outcome = followed->trace.outcome;
+  if (outcome != RequestOutcome::Waiting) inquiry.move_to(followed->request.last_step);
+  if (outcome == RequestOutcome::Ok || outcome == RequestOutcome::CompareFailed) {
+    inquiry.add(LinkRole::Setup, followed->request.first_step,
+                text("c{} sends \"{}\".", topic.client, followed->request.text), {"request-trace"});
+    conclude_success(inquiry, *followed);
+  } else {
+    conclude_failure(inquiry, *followed);
+  }
+  return {};
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,282 @@
+#include "explain/question/world_facts.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/request.h"
+#include "explain/trace/request_text.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+bool range_covers(const Blob& key, const Blob& range_end, const Blob& candidate) {
+  return watch::Watcher{.key = key, .range_end = range_end}.covers(candidate.view());
+}
+
+bool watch_wants(const client::Watch& watch, const mvccpb::Event& event) {
+  const bool is_put = event.type == mvccpb::EventType::Put;
+  const auto filter = is_put ? rpc::WatchFilter::NoPut : rpc::WatchFilter::NoDelete;
+  return range_covers(watch.request.key, watch.request.range_end, event.kv.key) &&
+         std::ranges::find(watch.request.filters, filter) == watch.request.filters.end();
+}
+
+// 0 while the member has not confirmed a watch that starts now.
+std::int64_t first_wanted_revision(const client::Watch& watch) {
+  if (watch.request.start_revision != 0) return watch.request.start_revision;
+  const auto& received = watch.responses.empty() ? watch.unread : watch.responses;
+  return received.empty() ? 0 : received.front().header.revision + 1;
+}
+
+// A store may have compacted or lost a change, but the client that made it remembers.
+void add_acknowledged_events(std::vector<mvccpb::Event>& out, const sim::World& world,
+                             std::int64_t from) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      mvccpb::Event event;
+      event.kv.mod_revision = acknowledged_revision(call);
+      if (event.kv.mod_revision < from) continue;
+      const auto* erase = get_if<rpc::DeleteRangeRequest>(&call.request);
+      if (const auto* put = get_if<rpc::PutRequest>(&call.request)) {
+        event.kv.key = put->key;
+        event.kv.value = put->value;
+      } else if (erase != nullptr && erase->range_end.empty()) {
+        event.type = mvccpb::EventType::Delete;
+        event.kv.key = erase->key;
+      }
+      if (!event.kv.key.empty()) out.push_back(std::move(event));
+    }
+  }
+}
+
+std::vector<mvccpb::Event> changes_for(const sim::World& world, const client::Watch& watch) {
+  std::int64_t from = first_wanted_revision(watch);
+  if (from <= 0) return {};
+  std::vector<mvccpb::Event> out;
+  const server::VolatileState* memory = sim::find_furthest(world);
+  const std::int64_t newest = memory == nullptr ? 0 : memory->store.current_revision();
+  // A store that is behind a resumed watch has started again, so all of its changes are new to the client.
+  if (memory != nullptr && watch.resumed > 0 && watch.next_revision > newest + 1 &&
+      world.has_damaged_data()) {
+    from = 1;
+  } else {
+    add_acknowledged_events(out, world, from);
+  }
+  if (from > newest) return out;
+  if (const auto stored = memory->store.events_in(memory->backend, from, newest + 1))
+    out.insert(out.begin(), stored->begin(), stored->end());
+  return out;
+}
+
+bool follows(const sim::World& world, std::uint32_t no, const raft::Raft& leader) {
+  const server::VolatileState* memory = sim::find_running(world, no);
+  if (memory == nullptr || world.member(no).faults().paused) return false;
+  const raft::State& state = memory->raft.state();
+  const bool has_heard = state.id() == leader.id() || world.member(no).program() != nullptr ||
+                         2 * state.election_elapsed < state.config.election_ticks;
+  return state.term == leader.term() && has_heard;
+}
+
+}  // namespace
+
+std::uint32_t newest_leader(const sim::World& world) {
+  std::uint32_t out = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory == nullptr || !memory->raft.is_leader()) continue;
+    if (out == 0 || memory->raft.term() > world.member(out).running().raft.term()) out = no;
+  }
+  return out;
+}
+
+std::uint32_t steady_leader(const sim::World& world) {
+  const std::uint32_t leader = newest_leader(world);
+  if (leader == 0) return 0;
+  const raft::Raft& raft = world.member(leader).running().raft;
+  const auto voters = raft.cluster().voters.ids();
+  const auto count = std::ranges::count_if(
+      voters, [&](NodeId id) { return follows(world, world.number_of(id), raft); });
+  return static_cast<std::size_t>(count) >= raft::majority_of(voters.size()) ? leader : 0;
+}
+
+std::uint32_t furthest_member(const sim::World& world) {
+  const server::VolatileState* memory = sim::find_furthest(world);
+  for (std::uint32_t no = 1; memory != nullptr && no <= world.member_count(); ++no) {
+    if (sim::find_running(world, no) == memory) return no;
+  }
+  return 0;
+}
+
+Result<std::uint32_t> member_to_ask(const sim::World& world, std::uint32_t named) {
+  const std::uint32_t no = named != 0 ? named : furthest_member(world);
+  if (no == 0) return fail(Errc::NotFound, "every member is down; ask about one, as in `why n1`");
+  if (sim::find_running(world, no) == nullptr)
+    return fail(Errc::NotFound, text("n{0} is down; `why n{0}` says why", no));
+  if (world.member(no).program() != nullptr) {
+    return fail(Errc::NotFound,
+                text("n{} runs your program, which has no etcd store; ask about a member, a "
+                     "request, an entry or the leader",
+                     no));
+  }
+  return no;
+}
+
+std::int64_t snapshots_sent_to(const sim::World& world, std::uint32_t member) {
+  std::uint64_t out = 0;
+  for (const auto& [id, channel] : world.network().channels()) {
+    const std::uint32_t from = id.from.no;
+    // The receiver's reply travels on the same kind of channel.
+    const server::VolatileState* sender = sim::find_running(world, from);
+    const bool sends = sender == nullptr || sender->snap_send.next > 1;
+    if (id.channel == server::Channel::Snapshot && id.to.no == member && sends) out += channel.sent;
+  }
+  return static_cast<std::int64_t>(out);
+}
+
+std::int64_t count_committed(const sim::World& world, Index index, const std::string& description) {
+  constexpr std::uint64_t kNear = 16;  // each election that a replay gains or loses shifts the log
+  std::int64_t out = 0;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const raft::Log& log = memory->raft.log();
+    const Index first(std::max(index.value(), kNear) - kNear);
+    const Index last = std::min({log.committed(), log.last_index(), index + kNear});
+    std::int64_t count = 0;
+    for (Index at = std::max(first, log.first_index()); at <= last; ++at) {
+      if (narration::describe_entry(world, log.at(at)) == description) ++count;
+    }
+    out = std::max(out, count);
+  }
+  return out;
+}
+
+const client::Call* find_call(const sim::World& world, std::uint32_t client, std::int64_t number) {
+  const client::Client* owner = sim::find_client(world, client);
+  return owner == nullptr ? nullptr : owner->calls().find(static_cast<std::uint64_t>(number));
+}
+
+std::int64_t acknowledged_revision(const client::Call& call) {
+  if (!call.answer || call.answer->error) return 0;
+  const rpc::Response& response = call.answer->response;
+  if (const auto* put = get_if<rpc::PutResponse>(&response)) return put->header.revision;
+  if (const auto* erased = get_if<rpc::DeleteRangeResponse>(&response))
+    return erased->deleted > 0 ? erased->header.revision : 0;
+  const auto* txn = get_if<rpc::TxnResponse>(&response);
+  const auto puts = [](const rpc::ResponseOp& op) {
+    return holds_alternative<rpc::PutResponse>(op.response);
+  };
+  return txn != nullptr && std::ranges::any_of(txn->responses, puts) ? txn->header.revision : 0;
+}
+
+bool writes_into(const rpc::Request& request, const Blob& key, const Blob& range_end) {
+  if (!narration::is_write(request) || holds_alternative<rpc::AuthRequest>(request)) return false;
+  return std::ranges::any_of(trace::keys_in(request), [&](const trace::KeyRange& one) {
+    return range_covers(key, range_end, one.key) || range_covers(one.key, one.range_end, key);
+  });
+}
+
+bool is_unanswered(const client::Call& call) {
+  return !call.answer ||
+         (call.answer->error && trace::leaves_outcome_open(call.answer->error->code));
+}
+
+std::string result_summary(const client::Call& call) {
+  if (is_unanswered(call)) return "unanswered";
+  if (call.answer->error) return text("error {}", static_cast<int>(call.answer->error->code));
+  const rpc::Response& response = call.answer->response;
+  if (const auto* txn = get_if<rpc::TxnResponse>(&response))
+    return txn->succeeded ? "succeeded" : "compare failed";
+  if (const auto* range = get_if<rpc::RangeResponse>(&response)) {
+    std::string out = text("{} keys", range->count);
+    for (const mvccpb::KeyValue& kv : range->kvs)
+      out += text(" {:x}={:x}", kv.key.digest(), kv.value.digest());
+    return out;
+  }
+  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+  if (const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(lease))
+    return left->ttl == -1 && left->granted_ttl == 0 ? "lease gone" : "lease alive";
+  const auto* renewed = get_if<rpc::LeaseKeepAliveResponse>(lease);
+  return renewed != nullptr && renewed->ttl <= 0 ? "lease gone" : "ok";
+}
+
+FoundCall write_missed_by(const sim::World& world, const client::Call& read) {
+  const auto* get = get_if<rpc::RangeRequest>(&read.request);
+  if (get == nullptr || get->revision > 0 || !read.answer || read.answer->error) return {};
+  const rpc::ResponseHeader* header = rpc::header_of(read.answer->response);
+  return last_call(world, [&](const client::Call& write) {
+    return header != nullptr && acknowledged_revision(write) > header->revision &&
+           *write.returned <= read.invoked && writes_into(write.request, get->key, get->range_end);
+  });
+}
+
+FoundCall grant_of(const sim::World& world, LeaseId id) {
+  return last_call(world, [&](const client::Call& call) {
+    if (!call.answer || call.answer->error) return false;
+    const auto* grant =
+        get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call.answer->response));
+    return grant != nullptr && grant->id == id;
+  });
+}
+
+std::optional<mvccpb::KeyValue> key_on(const server::VolatileState& memory, const Blob& key,
+                                       std::int64_t revision) {
+  const auto found = memory.store.find(memory.backend, backend::View::Read, key.view(), revision);
+  return found ? *found : std::nullopt;
+}
+
+std::string key_state_text(const server::VolatileState& memory, const Blob& key) {
+  const auto kv = key_on(memory, key, memory.store.current_revision());
+  if (!kv) return narration::shown_key(key) + " is absent";
+  return text("{} = {}{}", narration::shown_key(key), narration::shown(kv->value),
+              kv->lease == LeaseId(0) ? "" : " with a lease");
+}
+
+const client::Watch* find_watch(const sim::World& world, std::uint32_t client,
+                                std::int64_t number) {
+  const client::Client* owner = sim::find_client(world, client);
+  return owner == nullptr ? nullptr : owner->watches().find(static_cast<std::uint64_t>(number));
+}
+
+std::optional<mvccpb::Event> first_missing_event(const sim::World& world,
+                                                 const client::Watch& watch) {
+  std::set<std::pair<std::int64_t, Digest>> received;
+  const auto identity = [](const mvccpb::Event& event) {
+    return std::pair(event.kv.mod_revision, event.kv.key.digest());
+  };
+  const bool was_reset = watch.resumed > 0 && world.has_damaged_data();
+  for (const rpc::WatchResponse& response : watch.responses) {
+    for (const mvccpb::Event& event : response.events) received.insert(identity(event));
+  }
+  std::optional<mvccpb::Event> out;
+  for (const mvccpb::Event& event : changes_for(world, watch)) {
+    if (!watch_wants(watch, event) || (out && out->kv.mod_revision <= event.kv.mod_revision))
+      continue;
+    // A store that has started again uses its revisions a second time.
+    const bool has_it =
+        received.contains(identity(event)) &&
+        (!was_reset || count_received(watch, event.kv.key, event_summary(event)) > 0);
+    if (!has_it) out = event;
+  }
+  return out;
+}
+
+std::string event_summary(const mvccpb::Event& event) {
+  return event.type == mvccpb::EventType::Delete ? "DELETE"
+                                                 : text("PUT {:x}", event.kv.value.digest());
+}
+
+std::int64_t count_received(const client::Watch& watch, const Blob& key,
+                            const std::string& summary) {
+  std::int64_t out = 0;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    out += std::ranges::count_if(response.events, [&](const mvccpb::Event& event) {
+      return event.kv.key == key && event_summary(event) == summary;
+    });
+  }
+  return out;
+}
+
+}  // namespace orrery::explain

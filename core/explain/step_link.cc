@@ -1,0 +1,107 @@
+#include "explain/step_link.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+#include <utility>
+
+#include "base/text.h"
+#include "explain/intervention.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "sim/replay.h"
+
+namespace orrery::explain {
+namespace {
+
+struct PanelRule {
+  std::string_view word;
+  std::string_view panel;
+};
+
+// The first match wins.
+constexpr auto kPanelRules = std::to_array<PanelRule>({
+    {"watch", "watchers"},    {"stream", "watchers"},   {"lease", "leases"},
+    {"lessor", "leases"},     {"auth", "auth"},         {"mvcc", "revisions"},
+    {"store", "revisions"},   {"compact", "revisions"}, {"rev", "revisions"},
+    {"stateeq", "revisions"}, {"message", "messages"},  {"member", "cluster"},
+    {"vote", "cluster"},      {"elect", "cluster"},     {"consistent", "storage"},
+    {"cicoupled", "storage"}, {"backend", "storage"},   {"wal", "storage"},
+    {"disk", "disk"},         {"snap", "storage"},      {"apply", "storage"},
+    {"raft", "raft-logs"},    {"log", "raft-logs"},     {"commit", "raft-logs"},
+});
+
+// In the last function that the step entered: its last false condition, or else its last one, or else its entry.
+void set_work_line(const sim::Explanation& trace, WhyLink& link) {
+  if (trace.calls.empty()) return;
+  const CallRecord& call = trace.calls.back();
+  std::string file(path_from_core(call.where.file_name()));
+  if (!file.starts_with("core/cluster/")) return;
+  link.file = std::move(file);
+  link.line = call.where.line();
+  bool has_false = false;
+  for (const GuardRecord& guard : std::span(trace.guards).subspan(call.guards_before)) {
+    if (guard.function != call.where.function_name() || guard.ignored) continue;
+    if (has_false && guard.held) continue;
+    has_false = !guard.held;
+    link.line = guard.line;
+  }
+}
+
+std::string panel_of_step(const WhyLink& link, const sim::Action& action) {
+  if (is_injected_fault(action) || holds_alternative<sim::Restart>(action)) return "cluster";
+  if (link.about.client != 0 && link.file.empty()) return "clients";
+  std::string panel = panel_for(link.file);
+  return panel.empty() ? "cluster" : panel;
+}
+
+}  // namespace
+
+std::string panel_for(std::string_view name) {
+  std::string lower(name);
+  for (char& letter : lower) {
+    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+  }
+  for (const PanelRule& rule : kPanelRules) {
+    if (lower.find(rule.word) != std::string::npos) return std::string(rule.panel);
+  }
+  return {};
+}
+
+WhyLink link_of_step(sim::Timeline& timeline, std::size_t step, LinkRole role) {
+  WhyLink out{.role = role, .step = step};
+  complete_link(timeline, out);
+  return out;
+}
+
+void complete_link(sim::Timeline& timeline, WhyLink& link) {
+  if (link.step == 0) return;
+  const sim::World before = timeline.world_at(link.step - 1);
+  const sim::Action action = timeline.action_before(link.step);
+  narration::Sentence told =
+      narration::narrate(before, action, timeline.world_at(link.step)).sentence;
+  if (link.sentence.empty()) link.sentence = told.text;
+  if (link.label.empty()) link.label = told.label.empty() ? narration::cut(told.text) : told.label;
+  if (link.about == narration::About{}) link.about = std::move(told.about);
+  const bool runs_etcd = before.config().program.empty();
+  // A heartbeat or tick can only be the step at which the question happened to be asked.
+  if (link.file.empty() && runs_etcd && told.rank != narration::Rank::Quiet &&
+      !sim::reads_large_store(before, action)) {
+    set_work_line(before.explain(action), link);
+  }
+  if (link.panel.empty()) link.panel = runs_etcd ? panel_of_step(link, action) : "cluster";
+}
+
+std::string place_text(const WhyLink& link) {
+  if (link.file.empty()) return {};
+  return text("{}:{}", link.file.substr(link.file.rfind('/') + 1), link.line);
+}
+
+std::string as_sentence(std::string clause) {
+  // Members and clients keep their names: n1, c2.
+  const bool is_word = clause.size() > 1 && clause[0] >= 'a' && clause[0] <= 'z' &&
+                       (clause[1] < '0' || clause[1] > '9');
+  if (is_word) clause[0] = static_cast<char>(clause[0] - 'a' + 'A');
+  return clause.ends_with('.') || clause.ends_with('?') ? clause : clause + ".";
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,129 @@
+#include "explain/trace/decision.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "datadir/entry_payload.h"
+#include "explain/narration/sentence_conditions.h"
+#include "proto/codec.h"
+#include "server/membership.h"
+
+namespace orrery::trace {
+namespace {
+
+// The log holds a membership change in Raft's form, not as the request that the client sent.
+rpc::Request request_of_change(const raftpb::ConfChange& change) {
+  using Type = raftpb::ConfChangeType;
+  const auto context = server::parse_change_context(change.context.view());
+  if (!context) return rpc::ClusterRequest(rpc::MemberRemoveRequest{change.node_id});
+  if (context->is_promote) return rpc::ClusterRequest(rpc::MemberPromoteRequest{change.node_id});
+  const std::vector<std::string>& urls = context->member.peer_urls;
+  if (change.type == Type::UpdateNode) {
+    return rpc::ClusterRequest(rpc::MemberUpdateRequest{change.node_id, urls});
+  }
+  return rpc::ClusterRequest(rpc::MemberAddRequest{urls, change.type == Type::AddLearnerNode});
+}
+
+void read_entry(Decision& out, const raftpb::Entry& entry) {
+  if (entry.type != raftpb::EntryType::Normal) {
+    const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
+    if (change) out.request = request_of_change(*change);
+  } else if (const auto logged = datadir::decode_payload(entry.data.view())) {
+    out.request = logged->request;
+    out.user = {.username = logged->username, .revision = logged->auth_revision};
+  }
+}
+
+void read_stream(Decision& out, const server::StreamLane& stream) {
+  const auto* create =
+      stream.inbox.empty() ? nullptr : get_if<rpc::WatchCreateRequest>(&stream.inbox.front());
+  if (create == nullptr) return;
+  rpc::RangeRequest keys;
+  keys.key = create->key;
+  keys.range_end = create->range_end;
+  out.request = keys;
+  out.token = stream.token;
+  auth::AuthStore auth = out.run().auth;  // a copy, because looking up a token extends it
+  const Nanos offset =
+      auth.rules().jwt ? out.world.member(out.member).faults().wall_offset : Nanos(0);
+  const auto user = auth.info_of(stream.token, out.world.clock_of(out.member) + offset.value());
+  if (user) out.user = *user;
+}
+
+void read_lane(Decision& out, const narration::StepScene& scene) {
+  using server::LaneKind;
+  if (scene.on_lane(LaneKind::Handler)) {
+    const server::HandlerLane* handler = scene.is->handlers.find(scene.lane->no);
+    if (handler == nullptr) handler = scene.was->handlers.find(scene.lane->no);
+    out.request = handler->request;
+    out.user = handler->user;
+    out.token = handler->token;
+    out.error = handler->error;
+  } else if (scene.on_lane(LaneKind::Apply)) {
+    if (const raftpb::Entry* entry = narration::current_entry(scene.was->apply))
+      read_entry(out, *entry);
+    out.error = scene.is->apply.error;
+  } else if (scene.on_lane(LaneKind::StreamRecv)) {
+    read_stream(out, *scene.was->streams.find(scene.lane->no));
+  } else {
+    out.error = scene.is->read.error;
+  }
+}
+
+// Old releases let some auth errors out without their gRPC code.
+void restore_code(Error& error) {
+  if (error.code != Errc::Unmapped || !error.detail.starts_with("auth: ")) return;
+  const std::string_view message = std::string_view(error.detail).substr(error.detail.find(' '));
+  for (const Errc code : {Errc::UserEmpty, Errc::PermissionDenied, Errc::InvalidAuthToken}) {
+    if (wire_text(code).ends_with(message)) error.code = code;
+  }
+}
+
+}  // namespace
+
+const GuardRecord* Decision::failed_guard(std::string_view fact) const {
+  for (const GuardRecord& guard : guards | std::views::reverse) {
+    const auto matches = [&](const auto& one) { return one.first == fact; };
+    if (!guard.held && (fact.empty() || std::ranges::any_of(guard.facts, matches))) return &guard;
+  }
+  return nullptr;
+}
+
+std::int64_t Decision::failed_fact(std::string_view fact) const {
+  const GuardRecord* guard = failed_guard(fact);
+  if (guard == nullptr) return 0;
+  return std::ranges::find_if(guard->facts, [&](const auto& one) { return one.first == fact; })
+      ->second;
+}
+
+std::optional<Decision> decision_at(sim::Timeline& timeline, std::size_t step) {
+  Decision out;
+  out.world = timeline.world_at(step - 1);
+  out.step = step;
+  const sim::Action action = timeline.action_before(step);
+  sim::World after = out.world;
+  if (!after.perform_guarded(action, Guards(&out.guards), nullptr)) return std::nullopt;
+  const narration::StepScene scene(out.world, action, after);
+  if (!scene.runs()) return std::nullopt;
+  out.member = scene.member;
+  out.leases = LeaseNames(out.world);
+  read_lane(out, scene);
+  if (out.error) restore_code(*out.error);
+  return out;
+}
+
+std::uint64_t request_id_of(const raftpb::Entry& entry) {
+  if (entry.data.empty()) return 0;
+  if (entry.type == raftpb::EntryType::Normal) {
+    const auto request = datadir::decode_payload(entry.data.view());
+    return request ? request->id : 0;
+  }
+  const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
+  return change && entry.type == raftpb::EntryType::ConfChange ? change->id : 0;
+}
+
+std::int64_t auth_revision_of(const server::VolatileState& memory) {
+  return memory.auth.enabled() ? static_cast<std::int64_t>(memory.auth.revision()) : 0;
+}
+
+}  // namespace orrery::trace

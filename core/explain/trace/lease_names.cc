@@ -1,0 +1,79 @@
+#include "explain/trace/lease_names.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::trace {
+namespace {
+
+constexpr std::int64_t kLargestShortId = 0xff'ffff;
+constexpr std::string_view kByIdPrefix = "L-";
+
+// A generated ID begins with the ID of the member that chose it, and ends with that member's counter.
+std::string name_by_id(LeaseId id) {
+  const auto bits = static_cast<std::uint64_t>(id.value());
+  return text("{}{:02x}{:04x}", kByIdPrefix, bits >> 56U, bits & 0xffffU);
+}
+
+}  // namespace
+
+LeaseNames::LeaseNames(const sim::World& world) {
+  std::vector<std::tuple<Nanos, std::uint32_t, std::uint64_t, LeaseId>> grants;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      if (!call.answer || call.answer->error) continue;
+      const auto* grant =
+          get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call.answer->response));
+      if (grant != nullptr) grants.emplace_back(*call.returned, no, number, grant->id);
+    }
+  }
+  std::ranges::sort(grants);
+  for (const auto& [returned, no, number, id] : grants) add(id);
+}
+
+void LeaseNames::add(LeaseId id) {
+  ids_.push_back(id);
+  numbers_[id] = ids_.size();
+}
+
+std::string LeaseNames::name_of(LeaseId id) const {
+  if (const auto known = numbers_.find(id); known != numbers_.end()) {
+    return text("L{}", known->second);
+  }
+  return id.value() >= 0 && id.value() <= kLargestShortId ? text("{:x}", id.value())
+                                                          : name_by_id(id);
+}
+
+std::string LeaseNames::next_name() const {
+  return text("L{}", ids_.size() + 1);
+}
+
+Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world) const {
+  if (!name.starts_with(kByIdPrefix)) {
+    const std::size_t number = whole_number<std::size_t>(name.substr(1)).value_or(0);
+    if (number >= 1 && number <= ids_.size()) return ids_[number - 1];
+    if (ids_.empty()) {
+      return fail(Errc::NotFound,
+                  text("there is no lease {}: none has been granted; use `lease grant TTL`", name));
+    }
+    return fail(Errc::NotFound,
+                text("there is no lease {}: the last one granted is L{}", name, ids_.size()));
+  }
+  std::set<LeaseId> found;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    for (const auto& [id, lease] : memory->lessor.leases()) {
+      if (name_by_id(id) == name) found.insert(id);
+    }
+  }
+  if (found.size() == 1) return *found.begin();
+  return fail(Errc::NotFound,
+              text("{} {}; give an ID that `lease list` prints",
+                   found.empty() ? "there is no lease" : "several leases have the name", name));
+}
+
+}  // namespace orrery::trace

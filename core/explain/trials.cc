@@ -1,0 +1,159 @@
+#include "explain/trials.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/recovery.h"
+#include "sim/invariants/external_node_invariants.h"
+
+namespace orrery::explain {
+namespace {
+
+// A violation that comes this much later than in the run still counts as the same one.
+constexpr Nanos kViolationGrace = seconds(2);
+constexpr Nanos kTimeToSettle = seconds(5);
+constexpr std::size_t kStepsBetweenChecks = 32;
+
+OutcomeCheck unknown_outcome() {
+  return {.kind = OutcomeCheck::Kind::Unknown, .clause = {}};
+}
+
+OutcomeCheck same_outcome() {
+  return {.kind = OutcomeCheck::Kind::Same, .clause = {}};
+}
+
+}  // namespace
+
+Trial::Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
+             sim::ExternalNodeInterface programs)
+    : replay_(source, std::move(change), goal.question.position, programs),
+      goal_(std::move(goal)),
+      question_time_(source.timing(goal_.question.position).time) {}
+
+std::optional<OutcomeCheck> Trial::advance() {
+  const bool is_violation = goal_.question.outcome.kind == WhyOutcome::Kind::Violation;
+  if (is_violation && replay_.state().has_violated(goal_.question.topic.name)) {
+    return same_outcome();
+  }
+  if (replay_.has_failed()) return unknown_outcome();
+  if (!replay_.has_caught_up()) {
+    replay_.follow();
+    return std::nullopt;
+  }
+  auto result = !is_violation       ? look_for_outcome()
+                : goal_.is_of_state ? look_for_state_violation()
+                                    : look_for_step_violation();
+  ++steps_after_;
+  return replay_.has_failed() ? unknown_outcome() : result;
+}
+
+OutcomeCheck Trial::no_violation() const {
+  const std::string& name = goal_.question.topic.name;
+  return {.kind = OutcomeCheck::Kind::Different,
+          .clause = name == kPanicInvariant
+                        ? "no member panics"
+                        : text("{} is not violated", narration::invariant_text(name))};
+}
+
+std::optional<OutcomeCheck> Trial::look_for_step_violation() {
+  if (replay_.run_on(question_time_ + kViolationGrace.value())) return std::nullopt;
+  // No step checks the history of a program's clients.
+  const bool is_about_history =
+      goal_.question.topic.name == "LinearizableReads" && !replay_.world().config().program.empty();
+  if (is_about_history && !invariants::order_of_answers(replay_.world()).empty())
+    return same_outcome();
+  return no_violation();
+}
+
+// Such an invariant has a meaning only in an idle cluster. One that does not become idle is repaired first.
+std::optional<OutcomeCheck> Trial::look_for_state_violation() {
+  const std::string& name = goal_.question.topic.name;
+  if (name == "Progress" || replay_.state().is_idle()) {
+    const Violations found = replay_.state().state_violations();
+    return std::ranges::count(found, name, &Violation::invariant) > 0 ? same_outcome()
+                                                                      : no_violation();
+  }
+  const std::int64_t wait = kTimeToSettle.value() * (is_repaired_ ? 3 : 1);
+  if (replay_.run_on(question_time_ + wait)) return std::nullopt;
+  if (std::exchange(is_repaired_, true)) return unknown_outcome();
+  for (const sim::Action& repair : all_repairs(replay_.world())) replay_.perform(repair);
+  return std::nullopt;
+}
+
+OutcomeCheck Trial::check_now() const {
+  WhyQuestion question = goal_.question;
+  WhyTopic& topic = question.topic;
+  const bool is_watch = topic.kind == WhyTopic::Kind::Watch;
+  if ((is_watch || topic.kind == WhyTopic::Kind::Request) && topic.number > 0) {
+    const auto recorded = static_cast<std::uint64_t>(topic.number);
+    topic.number =
+        static_cast<std::int64_t>(is_watch ? replay_.watch_number(topic.client, recorded)
+                                           : replay_.call_number(topic.client, recorded));
+    if (topic.number == 0) return unknown_outcome();
+  }
+  return check_outcome(question, replay_.world());
+}
+
+std::optional<OutcomeCheck> Trial::look_for_outcome() {
+  // The replay can be a few steps short of where the run was asked about, so it always gets a moment.
+  constexpr Nanos kLeastGrace = millis(2);
+  if (steps_after_ % kStepsBetweenChecks == kStepsBetweenChecks - 1) {
+    if (OutcomeCheck check = check_now(); is_different(check)) return check;
+  }
+  if (replay_.run_on(question_time_ + std::max(goal_.question.grace, kLeastGrace).value())) {
+    return std::nullopt;
+  }
+  return check_now();
+}
+
+void Trials::set_goal(TrialGoal goal) {
+  goal.question.found = {};
+  if (goal.question != goal_.question) results_.clear();
+  goal_ = std::move(goal);
+}
+
+OutcomeCheck Trials::result_of(const RunChange& change) {
+  if (change.omitted.empty() && change.fixed.empty()) return same_outcome();
+  if (const auto known = results_.find(change); known != results_.end()) return known->second;
+  if (!is_pending() && steps_ < limit_) {
+    pending_ = change;
+    trial_.emplace(*source_, change, goal_, programs_);
+  }
+  return unknown_outcome();
+}
+
+const ChangedReplay* Trials::whole_replay(const RunChange& change) {
+  if (const auto known = wholes_.find(change); known != wholes_.end()) return &known->second;
+  if (!is_pending()) {
+    pending_ = change;
+    unfinished_.emplace(*source_, change, source_->end(), programs_).keep_actions();
+  }
+  return nullptr;
+}
+
+std::size_t Trials::advance(std::size_t steps) {
+  std::size_t done = 0;
+  for (; done < steps && is_pending(); ++done) advance_once();
+  steps_ += done;
+  return done;
+}
+
+void Trials::advance_once() {
+  if (trial_) {
+    auto result = trial_->advance();
+    if (!result) return;
+    results_.emplace(pending_, *std::move(result));
+    trial_.reset();
+    ++count_;
+  } else if (unfinished_ && (unfinished_->has_caught_up() || unfinished_->has_failed())) {
+    wholes_.emplace(pending_, *std::move(unfinished_));
+    unfinished_.reset();
+    ++count_;
+  } else if (unfinished_) {
+    unfinished_->follow();
+  }
+}
+
+}  // namespace orrery::explain

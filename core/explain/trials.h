@@ -1,0 +1,93 @@
+// A trial replays the run with a change, and says whether the outcome in question is still there.
+//
+// Trials makes the search for causes resumable without turning it into a state machine. The search asks for results as
+// if they were all known. The first one that is not becomes the pending trial, and the search's conclusions are thrown
+// away. Once that trial has run, in as many slices as the caller likes, the search starts over and gets further.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "explain/changed_replay.h"
+#include "explain/question/question.h"
+
+namespace orrery::explain {
+
+// What a trial looks for.
+struct TrialGoal {
+  WhyQuestion question = {};
+  bool is_of_state = false;  // of a violation; see FoundViolation
+};
+
+class Trial {
+ public:
+  Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
+        sim::ExternalNodeInterface programs);
+
+  // Does a small piece of the work, and returns the result once it is known.
+  std::optional<OutcomeCheck> advance();
+
+ private:
+  std::optional<OutcomeCheck> look_for_step_violation();
+  std::optional<OutcomeCheck> look_for_state_violation();
+  std::optional<OutcomeCheck> look_for_outcome();
+  OutcomeCheck check_now() const;
+  OutcomeCheck no_violation() const;
+
+  ChangedReplay replay_;
+  TrialGoal goal_;
+  Nanos question_time_;
+  std::size_t steps_after_ = 0;  // since the end of the recording
+  bool is_repaired_ = false;
+};
+
+class Trials {
+ public:
+  // The source must outlive this object.
+  Trials(const ReplaySource& source, sim::ExternalNodeInterface programs)
+      : source_(&source), programs_(programs) {}
+
+  // Forgets the results, unless the goal is the same.
+  void set_goal(TrialGoal goal);
+  const TrialGoal& goal() const { return goal_; }
+  // No further trial starts once this many more steps have been simulated.
+  void allow_steps(std::size_t steps) { limit_ = steps_ + steps; }
+
+  // The result is Unknown if the trial is yet to run, or will not because the steps are used up.
+  OutcomeCheck result_of(const RunChange& change);
+  // The replay of the whole source with this change, or null if it is yet to run.
+  const ChangedReplay* whole_replay(const RunChange& change);
+
+  bool is_pending() const { return trial_ || unfinished_; }
+  // Works on what is pending for at most this many steps, and returns how many it took.
+  std::size_t advance(std::size_t steps);
+  std::size_t count() const { return count_; }
+
+ private:
+  void advance_once();
+
+  const ReplaySource* source_;  // not state
+  sim::ExternalNodeInterface programs_;
+  TrialGoal goal_;
+  std::map<RunChange, OutcomeCheck> results_;
+  std::map<RunChange, ChangedReplay> wholes_;
+  RunChange pending_;
+  std::optional<Trial> trial_;
+  std::optional<ChangedReplay> unfinished_;
+  std::size_t steps_ = 0;
+  std::size_t limit_ = SIZE_MAX;
+  std::size_t count_ = 0;
+};
+
+inline bool is_same(const OutcomeCheck& check) {
+  return check.kind == OutcomeCheck::Kind::Same;
+}
+
+inline bool is_different(const OutcomeCheck& check) {
+  return check.kind == OutcomeCheck::Kind::Different;
+}
+
+}  // namespace orrery::explain

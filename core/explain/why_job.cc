@@ -1,0 +1,355 @@
+#include "explain/why_job.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <ranges>
+#include <utility>
+
+#include "base/text.h"
+#include "explain/answer_chain.h"
+#include "explain/counterfactual_of_replay.h"
+#include "explain/step_link.h"
+#include "explain/visible_effect.h"
+#include "sim/invariants/quiescence_check.h"
+
+namespace orrery::explain {
+
+enum class JobStage : std::uint8_t { Walk, Fix, Spread, Line, Faults, Commands, Done };
+
+namespace {
+
+struct JobStageRow {
+  unsigned percent;   // at its beginning
+  std::size_t steps;  // no further replay starts after so many
+};
+
+constexpr auto kJobStages = std::to_array<JobStageRow>({
+    {0, 0},
+    {10, 1'000'000},
+    {20, 1'000'000},
+    {25, 1'000'000},
+    {40, 4'000'000},
+    {80, 300'000},
+    {100, 0},
+});
+
+const JobStageRow& stage_row(JobStage stage) {
+  return kJobStages.at(static_cast<std::size_t>(stage));
+}
+
+bool is_about_violation(const WhyQuestion& question) {
+  return question.outcome.kind == WhyOutcome::Kind::Violation;
+}
+
+// ask_why() keeps the violation's sentence and kind in the outcome.
+FoundViolation violation_in(const WhyQuestion& question) {
+  return {.step = question.position,
+          .what = {question.topic.name, question.outcome.text},
+          .is_of_state = question.outcome.number != 0};
+}
+
+// Why the causes cannot be tested, or nothing if they can.
+std::optional<std::string> replay_obstacle(const sim::WorldConfig& config,
+                                           const WhyOptions& options) {
+  if (!config.program.empty() && options.programs.answer == nullptr) {
+    return "The causes were not tested, because a replay has to run your program.";
+  }
+  if (!config.worlds.empty() || config.settings.members.others_outside) {
+    return "The causes were not tested, because members of this run were separate processes.";
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+TrialGoal goal_of(const WhyQuestion& question) {
+  return {.question = question,
+          .is_of_state = is_about_violation(question) && violation_in(question).is_of_state};
+}
+
+struct WhyJob::Work {
+  Work(sim::Timeline run, WhyQuestion question, const WhyOptions& given)
+      : timeline(std::move(run)),
+        options(given),
+        answer(untested_chain(timeline, std::move(question))) {}
+
+  void begin();
+  void advance(std::size_t steps);
+  // Each stage is tried again whenever a trial has ended, and keeps its results once it leaves no trial pending.
+  void try_stage();
+  void find_fix();
+  void follow_spread(const RunChange& helpful);
+  void find_line(const RunChange& helpful);
+  void move_first_violation(const FaultyExecution& faulty);
+  void find_effect();
+  void test_faults();
+  void test_commands();
+  void enter(JobStage next);
+  std::vector<std::size_t> suspects() const;
+  void compare_clients(const ChangedReplay& fixed);
+
+  sim::Timeline timeline;
+  WhyOptions options;
+  WhyAnswer answer;
+  JobStage stage = JobStage::Walk;
+  std::size_t steps_in_stage = 0;
+  std::optional<ReplaySource> source = {};
+  std::unique_ptr<Trials> trials = {};
+  std::optional<RunChange> fix = {};
+  std::optional<Counterfactual> with_fix = {};
+  std::vector<Intervention> faults = {};
+  std::vector<Intervention> commands = {};
+  CauseFindings findings = {};
+};
+
+void WhyJob::Work::begin() {
+  const WhyQuestion& question = answer.question;
+  const bool is_testable = question.outcome.kind != WhyOutcome::Kind::None && !answer.links.empty();
+  const auto obstacle = replay_obstacle(timeline.config(), options);
+  if (is_testable && obstacle) answer.notes.push_back(*obstacle);
+  if (is_testable && !obstacle) return;
+  answer.is_complete = true;
+  stage = JobStage::Done;
+}
+
+void WhyJob::Work::advance(std::size_t steps) {
+  if (!source) {
+    const bool has_flaws = options.finds_faulty_line && !flaws_of(timeline).empty();
+    // The harm of a flaw can come after the step in question.
+    source.emplace(timeline, has_flaws ? branch_length(timeline) : answer.question.position,
+                   is_about_violation(answer.question));
+    trials = std::make_unique<Trials>(*source, options.programs);
+    trials->set_goal(goal_of(answer.question));
+  }
+  while (steps > 0 && stage != JobStage::Done) {
+    const std::size_t done =
+        stage == JobStage::Walk ? source->advance(steps) : trials->advance(steps);
+    steps -= done;
+    steps_in_stage += done;
+    if (source->is_done() && !trials->is_pending()) try_stage();
+  }
+}
+
+void WhyJob::Work::try_stage() {
+  switch (stage) {
+    case JobStage::Walk: break;
+    case JobStage::Fix: find_fix(); break;
+    case JobStage::Spread:
+      if (fix) follow_spread(*fix);
+      break;
+    case JobStage::Line:
+      if (fix) find_line(*fix);
+      break;
+    case JobStage::Faults: test_faults(); break;
+    case JobStage::Commands: test_commands(); break;
+    case JobStage::Done: return;
+  }
+  if (!trials->is_pending()) enter(static_cast<JobStage>(static_cast<int>(stage) + 1));
+}
+
+void WhyJob::Work::enter(JobStage next) {
+  stage = next;
+  steps_in_stage = 0;
+  // A step of a student's program is a round trip to another process.
+  constexpr std::size_t kProgramStepCost = 200;
+  trials->allow_steps(stage_row(stage).steps /
+                      (timeline.config().program.empty() ? 1 : kProgramStepCost));
+  if (stage == JobStage::Fix && is_about_violation(answer.question)) {
+    findings.violations = {violation_in(answer.question)};
+  }
+  if (stage == JobStage::Faults) {
+    const std::vector<Intervention> all =
+        interventions_of(timeline, trials->goal().question.position);
+    for (Intervention& one : with_series_merged(timeline, all, suspects())) {
+      (one.is_fault ? faults : commands).push_back(std::move(one));
+    }
+  }
+  if (stage != JobStage::Done) return;
+  answer = tested_chain(timeline, std::move(answer), findings);
+  answer.with_fix = std::move(with_fix);
+  answer.replays = trials->count();
+  answer.is_complete = true;
+}
+
+std::vector<std::size_t> WhyJob::Work::suspects() const {
+  std::vector<std::size_t> out;
+  out.reserve(answer.links.size());
+  for (const WhyLink& link : answer.links) out.push_back(link.step);
+  return out;
+}
+
+void WhyJob::Work::find_fix() {
+  if (!options.finds_faulty_line) return;
+  fix = find_helpful_fix(*trials, *source);
+  if (fix || trials->is_pending() || findings.violations.empty() ||
+      answer.question.topic.name != "Progress")
+    return;
+  findings.faulty = find_coming_execution(timeline, answer.question.position);
+  findings.with_fix = "Progress is not violated";
+}
+
+void WhyJob::Work::compare_clients(const ChangedReplay& fixed) {
+  if (fixed.has_failed()) return;
+  auto harm = first_client_difference(source->at_end().world(), fixed.world());
+  if (!harm || (harm->client == 0 && findings.harm)) return;
+  // That another member leads is no harm.
+  const bool has_leader = invariants::leader_number(source->at_end().world()) != 0;
+  if (harm->client == 0 && harm->member == 0 && has_leader) return;
+  findings.harm_step = step_of(*harm, timeline, source->end());
+  findings.harm = std::move(harm);
+}
+
+// An invariant about a member's internals can fail long before anyone is harmed, and without the fault that the harm
+// needs. So the remaining tests are about the last invariant that the same flaw violates on the way to the harm.
+void WhyJob::Work::follow_spread(const RunChange& helpful) {
+  if (findings.violations.empty()) return;
+  const ChangedReplay* fixed = trials->whole_replay(helpful);
+  if (fixed == nullptr || fixed->has_failed()) return;
+  compare_clients(*fixed);
+  if (findings.violations.front().is_of_state) return;
+  const std::size_t until = findings.harm ? findings.harm_step : source->end();
+  const FoundViolation* last = nullptr;
+  for (const FoundViolation& one : source->at_end().found()) {
+    const bool is_later = one.step > answer.question.position && one.step <= until;
+    if (!fixed->state().has_violated(one.what.invariant)) {
+      if (is_later) last = &one;
+    } else if (one.step > answer.question.position) {
+      findings.other_violations.push_back(one);
+    }
+  }
+  if (last == nullptr) return;
+  findings.violations.push_back(*last);
+  WhyQuestion later = answer.question;
+  later.topic.name = last->what.invariant;
+  later.position = last->step;
+  trials->set_goal(goal_of(later));
+}
+
+void WhyJob::Work::find_line(const RunChange& helpful) {
+  const RunChange latest = latest_helpful_fix(*trials, *source, helpful);
+  const OutcomeCheck check = trials->result_of(latest);
+  if (trials->is_pending() || !is_different(check)) return;
+  const ChangedReplay* fixed = trials->whole_replay(latest);
+  if (fixed == nullptr) return;
+  findings.faulty = describe_execution(*source, latest);
+  findings.with_fix = check.clause;
+  const bool is_violation = !findings.violations.empty();
+  // The fix from the first execution on can change earlier responses, merely by their timing.
+  if (findings.harm && findings.harm->call != 0 && findings.harm_step < latest.fixed_from)
+    findings.harm.reset();
+  if (is_violation) compare_clients(*fixed);
+  if (findings.violations.size() > 1) move_first_violation(*findings.faulty);
+  if (fixed->has_failed()) return;
+  with_fix =
+      counterfactual_of_fix(latest, *fixed, findings.harm ? findings.harm->there : check.clause);
+  if (is_violation) find_effect();
+}
+
+void WhyJob::Work::find_effect() {
+  const WhyLink& faulty = findings.faulty->link;
+  // A step can both reject an entry and violate the invariant. A panic needs no second link.
+  const FoundViolation& last = findings.violations.back();
+  const std::size_t end = last.what.invariant == kPanicInvariant ? last.step : last.step + 1;
+  findings.effect = first_visible_effect(timeline, faulty, *with_fix, end);
+  if (!findings.effect && end > last.step && !last.is_of_state && last.step > faulty.step + 1)
+    findings.effect = rejection_at(timeline, last.step);
+  if (!findings.effect) return;
+  // A violation on the way has no link of its own, but often gives the reason.
+  for (const FoundViolation& one : std::views::reverse(source->at_end().found())) {
+    const auto is_it = [&](const FoundViolation& other) {
+      return other.what.invariant == one.what.invariant;
+    };
+    if (one.step <= faulty.step || one.step >= findings.effect->step) continue;
+    if (std::ranges::any_of(findings.violations, is_it) ||
+        std::ranges::any_of(findings.other_violations, is_it))
+      continue;
+    findings.effect->sentence +=
+        text(" Before that, at step {}: {}", one.step, as_sentence(one.what.sentence));
+    return;
+  }
+}
+
+// The violation that was asked about may come from an earlier, harmless execution, or from another member's. The chain
+// then shows the one that follows from the damage.
+void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
+  FoundViolation& first = findings.violations.front();
+  if (first.step >= faulty.link.step) return;
+  findings.first_violation = first;
+  const std::vector<std::uint32_t>& members = faulty.link.about.members;
+  const std::string member = members.empty() ? "" : text("n{}", members.front());
+  const auto again = std::ranges::find_if(source->violations(), [&](const FoundViolation& one) {
+    return one.step >= faulty.link.step && one.step <= findings.violations.back().step &&
+           one.what.invariant == first.what.invariant && one.what.sentence.starts_with(member);
+  });
+  if (again == source->violations().end()) {
+    findings.violations.erase(findings.violations.begin());
+  } else {
+    first = *again;
+  }
+}
+
+void WhyJob::Work::test_faults() {
+  findings.faults = search_triggers(*trials, faults, suspects());
+}
+
+void WhyJob::Work::test_commands() {
+  constexpr std::size_t kMaxCommands = 40;
+  std::vector<Intervention> tested = commands;
+  if (!findings.violations.empty() && commands.size() <= kMaxCommands) {
+    findings.commands = search_triggers(*trials, tested, suspects());
+    return;
+  }
+  // In a correct cluster, the mechanics show which commands matter. Leaving out any other one only shifts revisions.
+  if (!findings.faulty || commands.size() > kMaxCommands) {
+    const std::vector<std::size_t> steps = suspects();
+    std::erase_if(tested, [&](const Intervention& one) {
+      return std::ranges::none_of(steps, [&](std::size_t step) { return one.has_step(step); });
+    });
+  }
+  findings.commands = test_each(*trials, tested);
+}
+
+WhyJob::WhyJob(const sim::Timeline& timeline, WhyQuestion question, const WhyOptions& options)
+    : work_(std::make_unique<Work>(timeline, std::move(question), options)) {
+  work_->begin();
+}
+
+WhyJob::WhyJob(WhyJob&& other) noexcept = default;
+WhyJob& WhyJob::operator=(WhyJob&& other) noexcept = default;
+WhyJob::~WhyJob() = default;
+
+void WhyJob::advance(std::size_t steps) {
+  if (!is_done()) work_->advance(steps);
+}
+
+bool WhyJob::is_done() const {
+  return work_->stage == JobStage::Done;
+}
+
+unsigned WhyJob::percent_done() const {
+  if (is_done()) return stage_row(JobStage::Done).percent;
+  const unsigned begin = stage_row(work_->stage).percent;
+  const unsigned end = stage_row(static_cast<JobStage>(static_cast<int>(work_->stage) + 1)).percent;
+  // The number of replays is not known in advance. A stage is taken to be half done after four.
+  const std::uint64_t done = work_->steps_in_stage;
+  const std::uint64_t half = 4 * std::uint64_t{work_->answer.question.position} + 1;
+  return begin + static_cast<unsigned>((end - begin) * done / (done + half));
+}
+
+const WhyAnswer& WhyJob::answer() const {
+  return work_->answer;
+}
+
+WhyAnswer answer_why(const sim::Timeline& timeline, WhyQuestion question, const WhyOptions& options,
+                     const ProgressCallback& progress_callback) {
+  constexpr std::size_t kStepsPerSlice = 2'000;
+  constexpr std::uint64_t kAll = 100;
+  WhyJob job(timeline, std::move(question), options);
+  while (!job.is_done() && progress_callback.lasts(job.percent_done(), kAll)) {
+    job.advance(kStepsPerSlice);
+  }
+  return job.answer();
+}
+
+}  // namespace orrery::explain

@@ -40,15 +40,19 @@ std::size_t requested_stop(const gui::Figure& figure, const Json& question) {
   return stops[std::min(question.at("stop").get<std::size_t>(), stops.size() - 1)];
 }
 
-Json figure_controls_json(const gui::Figure& figure) {
+const char* figure_control_kind(gui::FigureBlock::Kind kind) {
   using enum gui::FigureBlock::Kind;
+  if (kind == Slider) return "slider";
+  if (kind == Step) return "step";
+  return "button";
+}
+
+Json figure_controls_json(const gui::Figure& figure) {
   Json out = Json::array();
   for (const gui::FigureControl& control : figure.controls()) {
     const gui::FigureBlock& block = figure.definition().controls[control.index];
     out.push_back({{"index", control.index},
-                   {"kind", block.kind == Slider ? "slider"
-                            : block.kind == Step ? "step"
-                                                 : "button"},
+                   {"kind", figure_control_kind(block.kind)},
                    {"label", control.label},
                    {"offered", control.is_offered},
                    {"current", control.is_current},

@@ -66,6 +66,13 @@ QRect on_a_screen(QRect place) {
   return place;
 }
 
+Side side_at_distance(double nearest, double x, double y) {
+  if (nearest == x) return Side::Left;
+  if (nearest == 1 - x) return Side::Right;
+  if (nearest == y) return Side::Above;
+  return Side::Below;
+}
+
 // Returns where a panel lands if it is dropped at `inside`, in the card's coordinates.
 Spot spot_in_card(const PanelStack& card, QPoint inside) {
   const QString tab = card.tab_at(inside);
@@ -78,10 +85,7 @@ Spot spot_in_card(const PanelStack& card, QPoint inside) {
   const double y = static_cast<double>(inside.y()) / card.height();
   const double nearest = std::min({x, 1 - x, y, 1 - y});
   if (nearest > kEdge) return Spot{.panel = card.front()};
-  const Side side = nearest == x       ? Side::Left
-                    : nearest == 1 - x ? Side::Right
-                    : nearest == y     ? Side::Above
-                                       : Side::Below;
+  const Side side = side_at_distance(nearest, x, y);
   return Spot{.panel = card.front(), .side = side};
 }
 

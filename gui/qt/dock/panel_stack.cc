@@ -26,6 +26,12 @@ constexpr double kBesideWord = 11;
 constexpr double kSignSide = 24;
 constexpr double kMenuButtonFrom = 320;  // narrower cards offer their menu by right click only
 
+QString maximize_button_name(bool is_window, bool is_maximized) {
+  if (is_window) return phrase("Dock");
+  if (is_maximized) return phrase("Restore");
+  return phrase("Maximize");
+}
+
 }  // namespace
 
 // -- CardSign
@@ -177,9 +183,7 @@ void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace
   header_link_ = front.link;
   is_sidebar_ = front.is_sidebar;
   setWindowTitle(front.title);
-  const QString action = isWindow()     ? phrase("Dock")
-                         : is_maximized ? phrase("Restore")
-                                        : phrase("Maximize");
+  const QString action = maximize_button_name(isWindow(), is_maximized);
   maximize_->setAccessibleName(action);
   maximize_->setToolTip(action);
   lay_out();

@@ -253,7 +253,8 @@ void Guide::show_continue(const OpenLab& lab) {
                            ? phrase("Skip it: costs 1 point")
                            : phrase("Skip it: costs %1 points").arg(lab.task->worth);
   const QString on = part || !lab.has_points ? phrase("Continue") : phrase("See your points");
-  show(is_done ? Kind::Primary : Kind::Plain, is_done ? on : costs ? skip : next);
+  if (is_done) return show(Kind::Primary, on);
+  show(Kind::Plain, costs ? skip : next);
 }
 
 // Shows the lab's text at its own position and during its task, and a cluster summary elsewhere.

@@ -45,6 +45,12 @@ QString part_name(const OpenLab& lab, std::size_t part) {
   return part < lab.done.size() && lab.done[part] ? phrase("%1, done").arg(name) : name;
 }
 
+Color part_mark_color(bool is_now, bool is_done) {
+  if (is_now) return Color::Accent;
+  if (is_done) return Color::Good;
+  return Color::Line;
+}
+
 }  // namespace
 
 PartsBar::PartsBar(Session* session, const Theme* theme, QWidget* parent)
@@ -68,9 +74,7 @@ void PartsBar::refresh() {
   for (std::size_t i = 0; i < count; ++i) {
     const bool is_done = i < lab.done.size() && lab.done[i];
     const bool is_now = i == lab.part() && !lab.is_over();
-    static_cast<PartMark*>(parts_[i])->set_color(is_now    ? Color::Accent
-                                                 : is_done ? Color::Good
-                                                           : Color::Line);
+    static_cast<PartMark*>(parts_[i])->set_color(part_mark_color(is_now, is_done));
     parts_[i]->setAccessibleName(part_name(lab, i));
     parts_[i]->setToolTip(phrase("%1. Click to start it.").arg(part_name(lab, i)));
   }

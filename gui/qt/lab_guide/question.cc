@@ -42,6 +42,24 @@ Choosable::Mark choice_mark(bool is_taken, bool is_right, bool is_revealing) {
   return is_taken ? Mark::Incorrect : Mark::Other;
 }
 
+QString skip_question_label(std::size_t worth) {
+  if (worth == 0) return phrase("Skip the prediction");
+  if (worth == 1) return phrase("Skip the question (costs 1 point)");
+  return phrase("Skip the question (costs %1 points)").arg(worth);
+}
+
+QString question_heading(bool is_open, bool is_revealing) {
+  if (is_open) return phrase("What do you expect?");
+  if (is_revealing) return phrase("Watch what happens");
+  return phrase("Answer");
+}
+
+QString how_to_answer(const std::string& malformed, bool is_typed) {
+  if (!malformed.empty()) return with_capital(q(malformed)) + u'.';
+  if (is_typed) return phrase("Type your prediction and press Enter.");
+  return phrase("Click a choice or use Down and Enter.");
+}
+
 }  // namespace
 
 // -- Choosable
@@ -121,10 +139,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
 // The student may skip the question, and is told what that costs.
 void QuestionCard::show_skip(bool is_open) {
   const std::size_t worth = session_->lab().question_worth();
-  skip_->set_label(Icon::None, worth == 0 ? phrase("Skip the prediction")
-                               : worth == 1
-                                   ? phrase("Skip the question (costs 1 point)")
-                                   : phrase("Skip the question (costs %1 points)").arg(worth));
+  skip_->set_label(Icon::None, skip_question_label(worth));
   skip_->setVisible(is_open);
 }
 
@@ -172,19 +187,19 @@ void QuestionCard::refresh(const AnswerReveal& proof) {
 }
 
 void QuestionCard::show_prompts(const script::Ask& ask, bool is_open, bool is_revealing) {
-  head_->setText(is_open        ? phrase("What do you expect?")
-                 : is_revealing ? phrase("Watch what happens")
-                                : phrase("Answer"));
+  head_->setText(question_heading(is_open, is_revealing));
   typed_->setEnabled(is_open);
   show_skip(is_open);
   const std::string& malformed = session_->lab().malformed;
   below_->set_color(is_open && !malformed.empty() ? Color::Bad : Color::Muted);
-  const QString how = !malformed.empty() ? with_capital(q(malformed)) + u'.'
-                      : choices_.empty() ? phrase("Type your prediction and press Enter.")
-                                         : phrase("Click a choice or use Down and Enter.");
-  below_->say(is_open        ? how
-              : is_revealing ? phrase("Press any key to skip ahead.")
-                             : q(ask.explanation));
+  const QString how = how_to_answer(malformed, choices_.empty());
+  if (is_open) {
+    below_->say(how);
+  } else if (is_revealing) {
+    below_->say(phrase("Press any key to skip ahead."));
+  } else {
+    below_->say(q(ask.explanation));
+  }
   below_->set_face(is_open || is_revealing ? Face::Label : Face::Body);
 }
 
@@ -226,13 +241,17 @@ void VerdictCard::show_verdict(const AnsweredQuestion& answered) {
   is_right_ = !was_skipped_ && answered.is_right();
   const QString right = answered.correct_answer_text();
   const bool is_typed = answered.ask.choices.empty();
-  text_label_->say(
-      was_skipped_ ? phrase("The answer is: %1").arg(right)
-      : is_right_  ? phrase("Correct: %1").arg(right)
-      : is_typed
-          ? phrase("Incorrect. You answered %1, but the answer is %2").arg(answered.text(), right)
-          : phrase("Incorrect. You chose %1, but the answer is %2: %3")
-                .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
+  if (was_skipped_) {
+    text_label_->say(phrase("The answer is: %1").arg(right));
+  } else if (is_right_) {
+    text_label_->say(phrase("Correct: %1").arg(right));
+  } else if (is_typed) {
+    text_label_->say(
+        phrase("Incorrect. You answered %1, but the answer is %2").arg(answered.text(), right));
+  } else {
+    text_label_->say(phrase("Incorrect. You chose %1, but the answer is %2: %3")
+                         .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
+  }
   why_->say(q(answered.ask.explanation));
   why_->setVisible(!why_->source_text().isEmpty());
   update();

@@ -28,6 +28,12 @@ QString goal_state(const OpenLab& lab) {
              : QString();
 }
 
+QString goal_heading(bool shows_way, std::size_t worth) {
+  if (shows_way) return phrase("Reference solution");
+  if (worth > 1) return phrase("Goal, %1 points").arg(worth);
+  return phrase("Goal");
+}
+
 }  // namespace
 
 GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
@@ -54,9 +60,7 @@ void GoalCard::refresh() {
   setVisible(lab.task || ((lab.shows_way || lab.waits_for_answer()) && !lab.given.isEmpty()));
   is_done_ = lab.task && lab.task->state == TaskState::State::Done;
   const std::size_t worth = lab.task ? lab.task->worth : 0;
-  head_->setText(lab.shows_way ? phrase("Reference solution")
-                 : worth > 1   ? phrase("Goal, %1 points").arg(worth)
-                               : phrase("Goal"));
+  head_->setText(goal_heading(lab.shows_way, worth));
   conditions_->show_conditions(lab.task ? lab.task->conditions
                                         : std::vector<course::GoalCondition>());
   text_label_->say(lab.given);

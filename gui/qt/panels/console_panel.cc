@@ -277,9 +277,13 @@ void ConsolePanel::show_summary() {
   const bool failed = last.kind == ConsoleLine::Kind::Error;
   const QString result = last.text.section(u'\n', failed ? 0 : -1, failed ? 0 : -1).simplified();
   summary_->set_color(failed ? Color::Bad : Color::Muted);
-  summary_->setText(command == lines.rbegin() ? command->text
-                    : failed                  ? result
-                                              : QString(command->text + u"  \u2192  "_s + result));
+  if (command == lines.rbegin()) {
+    summary_->setText(command->text);
+  } else if (failed) {
+    summary_->setText(result);
+  } else {
+    summary_->setText(QString(command->text + u" \u2192 "_s + result));
+  }
   summary_->setToolTip(u"<pre>"_s + last.text.left(2'000).toHtmlEscaped() + u"</pre>"_s);
 }
 

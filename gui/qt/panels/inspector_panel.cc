@@ -69,6 +69,12 @@ QString sentence(const Why& why) {
   return why.exact + u"\n"_s + phrase("decided by: ") + q(describe_guard(guard));
 }
 
+QString changed_fields_suffix(int changes) {
+  if (changes == 0) return phrase(": unchanged");
+  if (changes == 1) return phrase(": 1 field changed");
+  return phrase(": %1 fields changed").arg(changes);
+}
+
 }  // namespace
 
 InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* parent)
@@ -202,9 +208,7 @@ void InspectorPanel::refresh_thing() {
   InspectorNode now = inspect(session_->world(), ref);
   mark_changes(now, inspect(session_->base(), ref));
   const int changes = changes_in(now);
-  QString summary = q(now.name) + (changes == 0   ? phrase(": unchanged")
-                                   : changes == 1 ? phrase(": 1 field changed")
-                                                  : phrase(": %1 fields changed").arg(changes));
+  QString summary = q(now.name) + changed_fields_suffix(changes);
   if (!keep_matches(now, filter_->text())) summary = q(now.name) + phrase(": no field matches");
   if (std::exchange(shown_, ref) != ref) folds_.clear();
   const int scrolled = tree_->verticalScrollBar()->value();

@@ -114,9 +114,13 @@ void NextStepsPanel::fit_columns() {
   view_->setColumnHidden(NextStepsModel::Due, is_narrow);
   view_->setIndentation(whole(*theme_, is_narrow ? 6 : 14));
   using Width = NextStepsModel::Width;
-  model_->set_width(is_narrow                              ? Width::Narrow
-                    : width() < scaled(*theme_, kWideList) ? Width::Medium
-                                                           : Width::Wide);
+  if (is_narrow) {
+    model_->set_width(Width::Narrow);
+  } else if (width() < scaled(*theme_, kWideList)) {
+    model_->set_width(Width::Medium);
+  } else {
+    model_->set_width(Width::Wide);
+  }
   const QFont strong = theme_->font(model_->face_of(NextStepsModel::Actor));
   const QFont plain = theme_->font(Face::Label);
   const auto width_of = [](const QFont& font, const QString& text) {

@@ -213,9 +213,9 @@ void PicturePanel::find_focus() {
   // Several items can refer to one object, such as a member and its vote, and their names change between steps.
   const auto distance = [&](const Item& one) {
     const Point way = one.area.centre() - focus_.area.centre();
-    return one.ref != focus_.ref     ? std::numeric_limits<double>::infinity()
-           : one.name == focus_.name ? 0
-                                     : 1 + way.x() * way.x() + way.y() * way.y();
+    if (one.ref != focus_.ref) return std::numeric_limits<double>::infinity();
+    if (one.name == focus_.name) return 0.0;
+    return 1 + way.x() * way.x() + way.y() * way.y();
   };
   const auto found = std::ranges::min_element(items, {}, distance);
   const bool is_there = found != items.end() && found->ref == focus_.ref;

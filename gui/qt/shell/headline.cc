@@ -34,6 +34,12 @@ class HeadlineLabel : public WrappedLabel {
   static constexpr int kUsualWidth = 800;
 };
 
+Color headline_bar_color(narration::Tone tone) {
+  if (tone == narration::Tone::Lost) return Color::Bad;
+  if (tone == narration::Tone::Safe) return Color::Good;
+  return Color::Accent;
+}
+
 }  // namespace
 
 Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
@@ -119,9 +125,7 @@ void Headline::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::Card));
   painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));
-  const Color bar = tone_ == narration::Tone::Lost   ? Color::Bad
-                    : tone_ == narration::Tone::Safe ? Color::Good
-                                                     : Color::Accent;
+  const Color bar = headline_bar_color(tone_);
   painter.fillRect(QRect(0, 0, 5, height()), theme_->color(bar));
 }
 

@@ -38,10 +38,10 @@ bool shows_one_member(const QString& panel) {
 
 QString member_label(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
-  const QString state = !member.up()                        ? phrase(" (down)")
-                        : member.running().raft.is_leader() ? phrase(" (leader)")
-                                                            : QString();
-  return u"n"_s + q(no) + state;
+  const QString name = u"n"_s + q(no);
+  if (!member.up()) return name + phrase(" (down)");
+  if (member.running().raft.is_leader()) return name + phrase(" (leader)");
+  return name;
 }
 
 }  // namespace

@@ -44,6 +44,12 @@ std::ptrdiff_t place_on_shelf(const LabCardText& card) {
   return lab - std::ranges::find(labs, lab->track, &LabSummary::track) + 1;
 }
 
+Color card_frame_color(Color fill, bool is_marked) {
+  const bool is_filled = fill != Color::Card;
+  if (is_marked) return is_filled ? Color::Text : Color::Accent;
+  return is_filled ? fill : Color::Line;
+}
+
 }  // namespace
 
 void Card::focusInEvent(QFocusEvent* event) {
@@ -66,12 +72,8 @@ bool Card::is_marked() const {
 
 void Card::paint_frame(QPainter& painter, Color fill) {
   const bool marked = is_marked();
-  const bool filled = fill != Color::Card;
   paint_box(painter, inside_of(this, 1), 10, theme_->color(fill),
-            QPen(theme_->color(marked   ? (filled ? Color::Text : Color::Accent)
-                               : filled ? fill
-                                        : Color::Line),
-                 marked ? 2 : 1));
+            QPen(theme_->color(card_frame_color(fill, marked)), marked ? 2 : 1));
 }
 
 // -- StartCard

@@ -72,11 +72,15 @@ class AuthScript {
   FormLines lines_;
 };
 
+std::string range_end_argument(BytesView end) {
+  if (end.empty()) return "";
+  if (end == BytesView("\0", 1)) return " --from-key";
+  return " " + script::argument_word(end);
+}
+
 std::string revocation_of(const std::string& role, const rpc::Permission& permission) {
   const BytesView end = permission.range_end.view();
-  const std::string rest = end.empty()                 ? ""
-                           : end == BytesView("\0", 1) ? " --from-key"
-                                                       : " " + script::argument_word(end);
+  const std::string rest = range_end_argument(end);
   return text("role revoke-permission {} {}{}", script::argument_word(role),
               script::argument_word(permission.key.view()), rest);
 }

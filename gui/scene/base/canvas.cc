@@ -133,7 +133,8 @@ void Canvas::field(const TextField& field, const std::string& hint) {
   outline(at, Color::Page, is_set ? Color::Accent : Color::Line, 1, false);
   picture_.icon(Icon::Search, {at.left() + px(12), at.centre().y()}, px(11), Color::Muted, 1.4);
   const Rect inner = at.adjusted(px(23), 0, -px(4), 0);
-  const std::string shown = is_set ? field.text : hint.empty() ? field.placeholder : hint;
+  const std::string& prompt = hint.empty() ? field.placeholder : hint;
+  const std::string shown = is_set ? field.text : prompt;
   const Face face = is_set || !hint.empty() ? Face::MonoSmall : Face::Small;
   write(inner,
         face == Face::Small

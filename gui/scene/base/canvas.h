@@ -26,7 +26,10 @@ struct Highlight {
   bool touched = false;  // by the last step
   bool related = false;  // it is selected, or a counterpart of what is
 
-  Color tint() const { return related ? kRelatedTint : touched ? kTouchedTint : Color::None; }
+  Color tint() const {
+    if (related) return kRelatedTint;
+    return touched ? kTouchedTint : Color::None;
+  }
   std::string suffix() const {
     return std::string(related ? kRelatedSuffix : "") + (touched ? kTouchedSuffix : "");
   }

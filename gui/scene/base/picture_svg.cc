@@ -42,7 +42,8 @@ class TableMeasurer : public TextMeasurer {
       const auto byte = static_cast<unsigned char>(letter);
       if ((byte & 0xc0U) == 0x80U) continue;  // continues a UTF-8 character
       const bool is_listed = byte >= ' ' && byte <= '~';
-      hundredths += font.mono ? kMonoAdvance : is_listed ? advances[byte - 32U] : kOtherAdvance;
+      const int proportional = is_listed ? advances[byte - 32U] : kOtherAdvance;
+      hundredths += font.mono ? kMonoAdvance : proportional;
     }
     return static_cast<double>(hundredths * font.pixels) / 100;
   }
@@ -66,8 +67,12 @@ std::string svg_attribute(std::string_view name, double value) {
 std::string xml_text(std::string_view plain) {
   std::string out;
   for (const char letter : valid_utf8(plain)) {
-    if (letter == '&' || letter == '<' || letter == '>') {
-      out += letter == '&' ? "&amp;" : letter == '<' ? "&lt;" : "&gt;";
+    if (letter == '&') {
+      out += "&amp;";
+    } else if (letter == '<') {
+      out += "&lt;";
+    } else if (letter == '>') {
+      out += "&gt;";
     } else {
       out += static_cast<unsigned char>(letter) < ' ' ? ' ' : letter;
     }

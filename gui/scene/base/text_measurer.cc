@@ -9,7 +9,8 @@ class RoughMeasurer : public TextMeasurer {
  public:
   double width(std::string_view text, Face face) const override {
     const Font type = type_of(face);
-    const double share = type.mono ? 0.6 : type.weight >= 600 ? 0.58 : 0.54;
+    const double proportional = type.weight >= 600 ? 0.58 : 0.54;
+    const double share = type.mono ? 0.6 : proportional;
     return share * type.pixels * static_cast<double>(letters(text));
   }
 

@@ -19,7 +19,9 @@ bool has_ended(const client::Watch& watch) {
 }
 
 Icon icon_of_watch(const client::Watch& watch) {
-  return has_ended(watch) ? Icon::Cross : watch.is_read() ? Icon::Eye : Icon::Pause;
+  if (has_ended(watch)) return Icon::Cross;
+  if (watch.is_read()) return Icon::Eye;
+  return Icon::Pause;
 }
 
 // The command as typed, without the client and its flags.
@@ -136,6 +138,12 @@ const client::ListWatch* informer_cache(const client::Program& program) {
   return is_informer && !program.over && work->revision > 0 ? work : nullptr;
 }
 
+Icon icon_of_lock_hold(bool is_paused, bool has_it) {
+  if (is_paused) return Icon::Pause;
+  if (has_it) return Icon::Check;
+  return Icon::Clock;
+}
+
 // The state of a lock, an election or a cache, or the last output of any other program.
 CardLine work_of(const client::Program& program) {
   const Icon icon = program.over ? Icon::Check : Icon::Clock;
@@ -143,9 +151,7 @@ CardLine work_of(const client::Program& program) {
       hold != nullptr && !program.over) {
     const bool has_it = hold->phase == client::LockHold::Phase::Held;
     const std::string does(has_it ? "holds it" : to_text(hold->phase));
-    return {.icon = program.paused ? Icon::Pause
-                    : has_it       ? Icon::Check
-                                   : icon,
+    return {.icon = icon_of_lock_hold(program.paused, has_it),
             .text = does + (program.paused ? ", but is paused" : "")};
   }
   if (const client::ListWatch* cache = informer_cache(program)) {

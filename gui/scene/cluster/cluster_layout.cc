@@ -31,7 +31,8 @@ constexpr std::array kClusterStyles{
 
 // The ring's places on a unit circle, n1 at the top. Two members stand side by side.
 Point unit_place(std::size_t index, std::size_t count) {
-  if (count <= 2) return {count == 1 ? 0.0 : index == 0 ? -1.0 : 1.0, 0};
+  if (count == 1) return {0, 0};
+  if (count <= 2) return {index == 0 ? -1.0 : 1.0, 0};
   const double angle =
       2 * std::numbers::pi * static_cast<double>(index) / static_cast<double>(count);
   // Rounding keeps the last bit of sin and cos, which varies by system, out of the picture.
@@ -118,7 +119,8 @@ bool place_notes(ClusterLayout& layout, const Rect& area, Size size) {
 
 Size card_size(const ClusterLayout& layout) {
   const bool is_roomy = layout.zoom >= layout.scale;
-  const double width = layout.has_large_text ? 260 : is_roomy ? 196 : 160;
+  const double usual_width = is_roomy ? 196 : 160;
+  const double width = layout.has_large_text ? 260 : usual_width;
   return {width * layout.scale, layout.line() * 3 + 8 * layout.scale};
 }
 
@@ -141,6 +143,12 @@ void place_cards(ClusterLayout& layout, const Rect& area) {
   for (int row = 0; row < rows; ++row) {
     offer(area.right() - size.width() - 0.01, area.top() + pitch * row);
   }
+}
+
+double needed_link_share(std::size_t count) {
+  if (count > 5) return 0.3;
+  if (count > 3) return 0.55;
+  return 1;
 }
 
 // Tries margins that leave the notes room above, below or beside the ring, and keeps the largest ring.
@@ -167,7 +175,7 @@ std::optional<ClusterLayout> fit_ring(const ClusterLayout& blank, const ClusterS
     if (bounds.width() < 0 || bounds.height() < 0) continue;
     ClusterLayout layout = blank;
     layout.members = ring_in(bounds, count, 1.6);
-    const double needed = style.link * blank.scale * (count > 5 ? 0.3 : count > 3 ? 0.55 : 1);
+    const double needed = style.link * blank.scale * needed_link_share(count);
     const double link = shortest_link(layout);
     if (link < needed || (best && link <= shortest_link(*best))) continue;
     if (place_notes(layout, area, note)) best = std::move(layout);

@@ -173,7 +173,13 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
     const bool panicked = member.status() == server::Status::Panicked &&
                           !(member.faults().stopped_by_fault && invariants::has_exited(member));
     const char* stopped = member.program() == nullptr ? "panicked" : "failed";
-    out.text = panicked ? stopped : sim::is_wiped(member) ? "wiped" : "down";
+    if (panicked) {
+      out.text = stopped;
+    } else if (sim::is_wiped(member)) {
+      out.text = "wiped";
+    } else {
+      out.text = "down";
+    }
     return out;
   }
   const raft::Raft& raft = member.running().raft;

@@ -30,12 +30,14 @@ struct ClusterPainter {
   bool is_thumbnail() const { return layout.detail == NoteDetail::None; }
   bool is_compact() const { return layout.zoom < layout.scale; }
   Face face() const {
-    return layout.has_large_text ? Face::Body : is_compact() ? Face::Dense : Face::Label;
+    if (layout.has_large_text) return Face::Body;
+    if (is_compact()) return Face::Dense;
+    return Face::Label;
   }
   Face strong_face() const {
-    return layout.has_large_text ? Face::BodyStrong
-           : is_compact()        ? Face::DenseStrong
-                                 : Face::LabelStrong;
+    if (layout.has_large_text) return Face::BodyStrong;
+    if (is_compact()) return Face::DenseStrong;
+    return Face::LabelStrong;
   }
 
   // The center of a member or of a client's card; nothing if it is not shown.

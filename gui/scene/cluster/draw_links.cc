@@ -23,24 +23,39 @@ Ref link_ref(const ShownLink& link) {
   return {.kind = Ref::Kind::Link, .text = to_text(link.a) + "->" + to_text(link.b)};
 }
 
+double link_crowding(std::size_t members) {
+  if (members > 5) return 0.35;
+  if (members > 3) return 0.7;
+  return 1;
+}
+
+Color link_line_color(const ShownLink& link, bool is_selected) {
+  if (is_selected) return Color::Accent;
+  if (link.is_cut()) return Color::Bad;
+  if (link.faults.empty()) return Color::Wire;
+  return Color::Warn;
+}
+
 void draw_link_line(ClusterPainter& painter, const ShownLink& link, const Line& way) {
   const bool is_client = link.a.kind == server::Address::Kind::Client;
   const bool is_selected = painter.scene.selected == link_ref(link);
-  const double crowding = painter.members.size() > 5 ? 0.35 : painter.members.size() > 3 ? 0.7 : 1;
+  const double crowding = link_crowding(painter.members.size());
   const double width = std::max(1.0, painter.layout.radius / 8 * crowding);
-  const Color color = is_selected           ? Color::Accent
-                      : link.is_cut()       ? Color::Bad
-                      : link.faults.empty() ? Color::Wire
-                                            : Color::Warn;
+  const Color color = link_line_color(link, is_selected);
   painter.picture().begin({.name = "link " + to_text(link.a) + " " + to_text(link.b)});
+  const double intact_width = is_client ? 2 : width;
   painter.picture().add({.kind = Shape::Kind::Line,
                          .at = Rect(way.p1(), way.p2()),
                          .pen = color,
-                         .width = link.is_cut() ? std::max(1.2, width / 2)
-                                  : is_client   ? 2
-                                                : width,
+                         .width = link.is_cut() ? std::max(1.2, width / 2) : intact_width,
                          .dashed = link.is_cut(),
                          .dotted = is_client && !link.is_cut()});
+}
+
+Icon link_badge_icon(bool is_severed, bool is_one_way) {
+  if (is_severed) return Icon::Scissors;
+  if (is_one_way) return Icon::Hand;
+  return Icon::Warn;
 }
 
 // Scissors for a cut, an arrow for the one direction that still works, and a warning for a lossy or slow link.
@@ -56,15 +71,13 @@ Rect draw_link_badge(ClusterPainter& painter, const ShownLink& link, const Line&
   const bool is_one_way = link.is_cut() && !is_severed;
   painter.picture().begin({.name = "badge " + link_ref(link).text});
   painter.picture().circle(at.centre(), radius, Color::Card, color, 1.5);
-  painter.picture().add(
-      {.kind = Shape::Kind::Icon,
-       .at = Rect::around(at.centre(), radius * 0.6),
-       .pen = color,
-       .width = 1.6,
-       .icon = is_severed   ? Icon::Scissors
-               : is_one_way ? Icon::Hand
-                            : Icon::Warn,
-       .angle = is_one_way ? std::round(way.turn()) + (link.cut_there ? 180 : 0) : 0});
+  const double reversal = link.cut_there ? 180 : 0;
+  painter.picture().add({.kind = Shape::Kind::Icon,
+                         .at = Rect::around(at.centre(), radius * 0.6),
+                         .pen = color,
+                         .width = 1.6,
+                         .icon = link_badge_icon(is_severed, is_one_way),
+                         .angle = is_one_way ? std::round(way.turn()) + reversal : 0});
   return at;
 }
 

@@ -84,6 +84,12 @@ class MemberPainter {
                  .share = member_.timeout_left * kWholeArc});
   }
 
+  Face name_face(double radius) const {
+    if (radius >= px(25)) return Face::Name;
+    if (radius >= px(15)) return Face::DenseStrong;
+    return Face::SmallStrong;
+  }
+
   void draw_body() {
     const double radius = layout_.radius;
     begin("body");
@@ -99,9 +105,7 @@ class MemberPainter {
     begin("name");
     const Color ink = is_down() ? Color::Muted : Color::OnTerm;
     const bool has_term = painter_.is_thumbnail() && !is_down() && radius >= px(15);
-    const Face face = radius >= px(25)   ? Face::Name
-                      : radius >= px(15) ? Face::DenseStrong
-                                         : Face::SmallStrong;
+    const Face face = name_face(radius);
     const Rect line(place_.centre.x() - layout_.ring(), place_.centre.y() - px(has_term ? 12 : 10),
                     2 * layout_.ring(), px(has_term ? 12 : 20));
     canvas_.write(line, name_, ink, face, Align::Centre);
@@ -121,6 +125,18 @@ class MemberPainter {
                            Color::Warn);
   }
 
+  static Color vote_color(const Vote& vote) {
+    if (vote.mark == Vote::Mark::Yes) return Color::Good;
+    if (vote.mark == Vote::Mark::Waiting) return Color::Muted;
+    return Color::Bad;
+  }
+
+  static const char* vote_verb(const Vote& vote) {
+    if (vote.mark == Vote::Mark::Yes) return "votes for";
+    if (vote.mark == Vote::Mark::Waiting) return "hasn't voted for";
+    return "denies its vote to";
+  }
+
   // A vote is counted on the link that it came by, next to the candidate.
   void draw_vote(const Vote& vote) {
     const auto way =
@@ -133,7 +149,7 @@ class MemberPainter {
     if (!at) return;
     const bool is_granted = vote.mark == Vote::Mark::Yes;
     const bool waits = vote.mark == Vote::Mark::Waiting;
-    const Color color = is_granted ? Color::Good : waits ? Color::Muted : Color::Bad;
+    const Color color = vote_color(vote);
     begin(text("vote n{}", vote.member));
     canvas_.picture().add({.kind = Shape::Kind::Ellipse,
                            .at = *at,
@@ -146,7 +162,7 @@ class MemberPainter {
                              is_granted ? Color::Card : color);
     }
     painter_.votes[{member_.no, vote.member}] = at->centre();
-    const char* verb = is_granted ? "votes for" : waits ? "hasn't voted for" : "denies its vote to";
+    const char* verb = vote_verb(vote);
     canvas_.picture().item({.area = *at,
                             .name = text("n{} {} {}", vote.member, verb, name_),
                             .ref = {.kind = Ref::Kind::Member, .member = vote.member}});
@@ -222,14 +238,17 @@ class MemberPainter {
         Color::None, 1, 2);
   }
 
-  void draw_log_summary(double top) {
+  std::string log_summary() const {
+    if (member_.log.is_known) {
+      return member_.log.last == 0 ? "empty log" : text("snapshot at {}", member_.log.last);
+    }
     const sim::World& world = painter_.scene.now;
-    const char* unknown = "";
-    if (!member_.log.is_known && world.config().program.empty())
-      unknown = MemberLog(world.member(member_.no)).is_readable() ? "log on disk" : "no log";
-    const std::string message = !member_.log.is_known   ? unknown
-                                : member_.log.last == 0 ? "empty log"
-                                                        : text("snapshot at {}", member_.log.last);
+    if (!world.config().program.empty()) return "";
+    return MemberLog(world.member(member_.no)).is_readable() ? "log on disk" : "no log";
+  }
+
+  void draw_log_summary(double top) {
+    const std::string message = log_summary();
     const double left = aligned_left(canvas_.text_width(message, Face::Dense) + 1);
     begin("log");
     canvas_.write(Rect(left, top - px(13), place_.note.right() - left, px(16)), message,
@@ -262,9 +281,8 @@ class MemberPainter {
     const raftpb::Entry* entry = entry_at(scene.running(member_.no), cell.index);
     const bool is_committed = cell.index <= member_.log.committed && !scene.hides_commit;
     // Only a program knows which of its saved keys hold entries.
-    const char* place = !scene.now.config().program.empty() ? ""
-                        : cell.on_disk                      ? ", on disk"
-                                                            : ", in memory only";
+    const char* place = "";
+    if (scene.now.config().program.empty()) place = cell.on_disk ? ", on disk" : ", in memory only";
     canvas_.picture().item(
         {.area = at,
          .name = text("entry {} of {}, term {}{}{}{}", cell.index, name_, cell.term,

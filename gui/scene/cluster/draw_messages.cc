@@ -37,10 +37,10 @@ class FlightPainter {
 
   static Color color_of(const ShownMessage& message) {
     const Tone tone = message.carries.tone;
-    return tone == Tone::Yes    ? Color::Good
-           : tone == Tone::No   ? Color::Bad
-           : tone == Tone::Beat ? Color::Muted
-                                : Color::Text;
+    if (tone == Tone::Yes) return Color::Good;
+    if (tone == Tone::No) return Color::Bad;
+    if (tone == Tone::Beat) return Color::Muted;
+    return Color::Text;
   }
 
   // Tells the animation where a message went that the step delivered. A vote goes to the circle that counts it.
@@ -97,16 +97,19 @@ class FlightPainter {
                            .angle = message.is_held ? 0 : std::round(way.turn())});
   }
 
+  Color pill_fill(const ShownMessage& message) const {
+    if (is_selected(message)) return kRelatedTint;
+    if (message.carries.tone == Tone::Yes) return Color::AddedTint;
+    if (message.carries.tone == Tone::No) return Color::RemovedTint;
+    return Color::Card;
+  }
+
   bool draw_pill(const ShownMessage& message, const Line& way, double share) {
     const Face face = painter_.strong_face();
     const double text_width = canvas_.text_width(message.carries.text, face) + 1;
     const auto at = painter_.take_place(way, share, Size(text_width + height() + px(10), height()));
     if (!at) return false;
-    const Tone tone = message.carries.tone;
-    const Color fill = is_selected(message) ? kRelatedTint
-                       : tone == Tone::Yes  ? Color::AddedTint
-                       : tone == Tone::No   ? Color::RemovedTint
-                                            : Color::Card;
+    const Color fill = pill_fill(message);
     const bool leads_left = way.dx() < 0;
     const double head = leads_left ? at->left() + height() * 0.55 : at->right() - height() * 0.55;
     begin(message);
@@ -136,11 +139,14 @@ class FlightPainter {
     add_item(message, at.adjusted(-2, -2, 2, 2));
   }
 
+  std::string arrival_text(const ShownMessage& message) const {
+    if (message.is_held) return "held until you release it";
+    if (message.is_next) return "arrives " + due_text(scene_.now.now(), message.due);
+    return "waits";
+  }
+
   void add_item(const ShownMessage& message, const Rect& area) {
-    const std::string when = message.is_held ? "held until you release it"
-                             : message.is_next
-                                 ? "arrives " + due_text(scene_.now.now(), message.due)
-                                 : "waits";
+    const std::string when = arrival_text(message);
     const std::string deliver = "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}));
     canvas_.picture().item(
         {.area = area,

@@ -39,6 +39,11 @@ class TreePainter {
         links_(link_selection(scene)),
         owners_(scene.now, scene.member) {}
 
+  double axis_height() const {
+    if (canvas_.height() >= px(480)) return 92;
+    return canvas_.height() >= px(nodes_.empty() ? 160 : 230) ? 54 : 0;
+  }
+
   Picture draw() {
     const double footer = canvas_.height() - px(kTreeFooter);
     if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down(footer);
@@ -48,8 +53,7 @@ class TreePainter {
     }
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
-    const double high = canvas_.height();
-    const double axis = px(high >= px(480) ? 92 : high >= px(nodes_.empty() ? 160 : 230) ? 54 : 0);
+    const double axis = px(axis_height());
     const Rect area(px(6), 0, canvas_.width() - px(12), footer - axis);
     if (nodes_.empty()) {
       canvas_.empty_state(
@@ -342,12 +346,16 @@ class TreePainter {
            elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }
 
+  static const char* briefest_reason(const std::string& reason) {
+    if (reason.starts_with("start")) return "start > key";
+    if (reason.starts_with("max")) return "max \u2264 key";
+    return "skipped";
+  }
+
   std::string short_reason(const std::string& reason, double available_width) const {
     const std::string max =
         reason.substr(0, std::min(reason.rfind(" is "), reason.rfind(" equals ")));
-    const char* brief = reason.starts_with("start") ? "start > key"
-                        : reason.starts_with("max") ? "max \u2264 key"
-                                                    : "skipped";
+    const char* brief = briefest_reason(reason);
     return canvas_.fitting({reason, reason.starts_with("max") ? max + " \u2264 key" : brief, brief},
                            available_width - px(9), Face::Small);
   }
@@ -357,9 +365,17 @@ class TreePainter {
     const LookCounts looks = looks_below(node);
     const std::string count = counted(size_of(node), "node");
     const std::string visited = text("{} visited, {} match", looks.visited, looks.matches);
-    const std::string detail = !reason.empty()    ? short_reason(reason, at.width())
-                               : is_on_path(node) ? visited
-                                                  : max_label(node, at.width());
+    std::string detail;
+    std::string outcome;
+    if (!reason.empty()) {
+      detail = short_reason(reason, at.width());
+      outcome = "; " + reason;
+    } else if (is_on_path(node)) {
+      detail = visited;
+      outcome = "; " + visited;
+    } else {
+      detail = max_label(node, at.width());
+    }
     canvas_.outline(at, looks.matches > 0 ? Color::AddedTint : Color::Faint,
                     is_on_path(node) ? Color::Accent : Color::None, 1, true);
     const std::string title = reason.empty() ? count : count + " skipped";
@@ -369,12 +385,17 @@ class TreePainter {
               Face::SmallStrong, Color::Text, detail);
     canvas_.picture().item(
         {.area = at,
-         .name = text("Collapsed: {}, largest range end {}{}. Click to expand.", title,
-                      range_end_label(nodes_[node].place.largest_end, {}) + max_gloss(node),
-                      !reason.empty()    ? "; " + reason
-                      : is_on_path(node) ? "; " + visited
-                                         : ""),
+         .name =
+             text("Collapsed: {}, largest range end {}{}. Click to expand.", title,
+                  range_end_label(nodes_[node].place.largest_end, {}) + max_gloss(node), outcome),
          .view_action = text("row {}", node)});
+  }
+
+  std::string verdict_suffix(std::size_t node, const std::string& reason) const {
+    if (matches(node)) return "; it contains the key";
+    if (is_on_path(node)) return "; visited, no match";
+    if (reason.empty()) return "";
+    return "; skipped: " + reason;
   }
 
   Item node_item(std::size_t node) {
@@ -388,10 +409,7 @@ class TreePainter {
     if (watchers.size() > kNamedWatchers)
       names.push_back(text("{} more", watchers.size() - kNamedWatchers));
     const std::string reason = skip_reason(node);
-    const std::string verdict = matches(node)      ? "; it contains the key"
-                                : is_on_path(node) ? "; visited, no match"
-                                : reason.empty()   ? ""
-                                                   : "; skipped: " + reason;
+    const std::string verdict = verdict_suffix(node, reason);
     const Interval& range = range_of(node);
     return {.name = text("Range [{}, {}), max {}, {}, watched by {}{}{}", key_text(range.begin),
                          range_end_label(range.end, {}),
@@ -404,17 +422,25 @@ class TreePainter {
                     .text = watch::to_text(*first)}};
   }
 
+  Color node_fill(std::size_t node, const Highlight& highlight) const {
+    if (matches(node)) return Color::AddedTint;
+    if (highlight.tint() == Color::None) return Color::Card;
+    return highlight.tint();
+  }
+
+  Color node_pen(std::size_t node, const Highlight& highlight, bool is_chosen) const {
+    if (is_chosen) return Color::Warn;
+    if (matches(node)) return Color::Good;
+    if (is_visited(node) || highlight.touched) return Color::Accent;
+    return Color::Frame;
+  }
+
   void draw_node(std::size_t node, const std::string& label, const Rect& at) {
     const Highlight highlight = highlight_of(node);
     const bool is_skipped = has_lookup() && !is_visited(node);
-    const Color fill = matches(node)                     ? Color::AddedTint
-                       : highlight.tint() == Color::None ? Color::Card
-                                                         : highlight.tint();
+    const Color fill = node_fill(node, highlight);
     const bool is_chosen = highlight.related && links_.range;
-    const Color pen = is_chosen                               ? Color::Warn
-                      : matches(node)                         ? Color::Good
-                      : is_visited(node) || highlight.touched ? Color::Accent
-                                                              : Color::Frame;
+    const Color pen = node_pen(node, highlight, is_chosen);
     canvas_.outline(at, fill, pen, pen == Color::Frame ? 1 : 2, is_skipped && pen == Color::Frame);
     // A red node has a hollow dot and a black one a solid dot, so that color is not the only sign.
     const bool is_red = nodes_[node].place.red;
@@ -441,7 +467,9 @@ class TreePainter {
       area.set_right(map.left() - px(14));
     }
     const auto rank = [](const AxisRange& one) {
-      return one.matches ? 0 : one.highlight.tint() != Color::None ? 1 : 2;
+      if (one.matches) return 0;
+      if (one.highlight.tint() != Color::None) return 1;
+      return 2;
     };
     std::ranges::stable_sort(axis_, {}, rank);
     if (!lookup_.removed.empty()) {

@@ -15,6 +15,12 @@ constexpr double kAxisLane = 20;
 constexpr double kLeastBar = 64;  // the width that a bar should have on average
 constexpr double kGapShare = 0.12;
 
+double axis_stretch_share(bool is_whole, bool is_covered) {
+  if (is_whole) return 1;
+  if (is_covered) return 0.5;
+  return kGapShare;
+}
+
 // Keys have an order but no distance, so the bounds of the ranges are spaced by rank. Stretches that
 // lie in no range, or that only separate nested ones, get little room.
 class AxisScale {
@@ -32,7 +38,7 @@ class AxisScale {
       const bool is_whole = std::ranges::find(ranges, stretch, &AxisRange::range) != ranges.end();
       const bool is_covered = std::ranges::any_of(
           ranges, [&](const AxisRange& one) { return one.range.holds(stretch.begin); });
-      total_ += is_whole ? 1 : is_covered ? 0.5 : kGapShare;
+      total_ += axis_stretch_share(is_whole, is_covered);
     }
   }
 
@@ -77,16 +83,24 @@ std::vector<std::size_t> assign_lanes(std::vector<AxisRange>& ranges, std::size_
   return lanes;
 }
 
+Color axis_bar_fill(const AxisRange& one) {
+  if (one.is_removed) return Color::RemovedTint;
+  if (one.matches) return Color::AddedTint;
+  if (one.highlight.tint() == Color::None) return Color::Faint;
+  return one.highlight.tint();
+}
+
+Color axis_bar_pen(const AxisRange& one) {
+  if (one.is_removed) return Color::Bad;
+  if (one.highlight.related) return Color::Warn;
+  if (one.matches) return Color::Good;
+  if (one.highlight.touched) return Color::Accent;
+  return Color::None;
+}
+
 void draw_axis_bar(Canvas& canvas, const Rect& at, AxisRange& one) {
-  const Color fill = one.is_removed                        ? Color::RemovedTint
-                     : one.matches                         ? Color::AddedTint
-                     : one.highlight.tint() == Color::None ? Color::Faint
-                                                           : one.highlight.tint();
-  const Color pen = one.is_removed          ? Color::Bad
-                    : one.highlight.related ? Color::Warn
-                    : one.matches           ? Color::Good
-                    : one.highlight.touched ? Color::Accent
-                                            : Color::None;
+  const Color fill = axis_bar_fill(one);
+  const Color pen = axis_bar_pen(one);
   canvas.outline(at, fill, pen, 1, one.is_removed);
   one.item.area = at;
   canvas.picture().item(one.item);
@@ -98,7 +112,12 @@ struct SingleKey {
   bool matches = false;
   Highlight highlight = {};
 
-  int rank() const { return matches ? 0 : highlight.touched ? 1 : highlight.related ? 2 : 3; }
+  int rank() const {
+    if (matches) return 0;
+    if (highlight.touched) return 1;
+    if (highlight.related) return 2;
+    return 3;
+  }
 };
 
 // The first `max_count` single-key watchers of the group by rank.

@@ -61,6 +61,12 @@ class LogPainter {
   double x_of(std::size_t column) const { return left_ + step_ * static_cast<double>(column); }
   const std::vector<std::uint64_t>& columns() const { return window_.columns(); }
 
+  double room_below_cells() const {
+    if (pitch_ >= px(32)) return 13;
+    if (marker_fits()) return 10;
+    return 6;
+  }
+
   void lay_out_rows() {
     const auto members = static_cast<double>(window_.rows().size());
     top_ = px(kLogHeader);
@@ -72,7 +78,7 @@ class LogPainter {
     row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
     pitch_ =
         std::min(px(canvas_.width() > px(900) ? 60 : 48), high / static_cast<double>(row_count_));
-    cell_height_ = pitch_ - px(pitch_ >= px(32) ? 13 : marker_fits() ? 10 : 6);
+    cell_height_ = pitch_ - px(room_below_cells());
     const auto max_first = static_cast<std::int64_t>(window_.rows().size() - row_count_);
     const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
     const auto page = static_cast<std::int64_t>(row_count_);
@@ -82,15 +88,25 @@ class LogPainter {
     canvas_.scroll_rows({first, 0, max_first, page});
   }
 
+  double row_label_width() const {
+    if (has_paper_names()) return 204;
+    if (has_status_) return 168;
+    return 38;
+  }
+
+  double base_cell_width(double free, double roomy) const {
+    if (free >= px(760)) return std::max(roomy, px(124));
+    if (roomy >= px(kCellWithContent)) return roomy;
+    return px(kLogCell);
+  }
+
   void lay_out_columns() {
     has_status_ = canvas_.width() >= px(400);
-    left_ = px(has_paper_names() ? 204 : has_status_ ? 168 : 38);
+    left_ = px(row_label_width());
     const double free = canvas_.width() - left_ - px(8);
     // A short log or a wide panel leaves room to say what each entry contains.
     const double roomy = std::min(px(150), free / static_cast<double>(window_.last() + 1));
-    const double base = free >= px(760)                 ? std::max(roomy, px(124))
-                        : roomy >= px(kCellWithContent) ? roomy
-                                                        : px(kLogCell);
+    const double base = base_cell_width(free, roomy);
     const double digits =
         canvas_.text_width(std::to_string(window_.last()), Face::DenseStrong) + px(6);
     const double preferred_width = std::max(base, digits) * scene_.view.zoom_factor();
@@ -274,6 +290,12 @@ class LogPainter {
     canvas_.picture().icon(Icon::Pause, centre, px(12), Color::Bad);
   }
 
+  double marker_offset() const {
+    if (pitch_ >= px(32)) return 5;
+    if (marker_fits()) return 4.5;
+    return 1;
+  }
+
   void draw_row(const LogRow& row, double y) {
     draw_member(row, y);
     const auto count_up_to = [&](std::uint64_t index) {
@@ -303,7 +325,7 @@ class LogPainter {
         count > 0) {
       canvas_.picture().round(span(count, below, px(pitch_ >= px(32) ? 3 : 2)), Color::Good);
     }
-    draw_markers(row, below + px(pitch_ >= px(32) ? 5 : marker_fits() ? 4.5 : 1));
+    draw_markers(row, below + px(marker_offset()));
   }
 
   void draw_markers(const LogRow& row, double y) {
@@ -365,6 +387,12 @@ class LogPainter {
     return true;
   }
 
+  static Color cell_pen(Color plain, bool is_bad, bool is_touched) {
+    if (is_bad) return Color::Bad;
+    if (is_touched) return Color::Accent;
+    return plain;
+  }
+
   void draw_cell(const Rect& at, const EntryLook& look, bool is_touched) {
     canvas_.picture().add({.kind = Shape::Kind::Round,
                            .at = at,
@@ -373,15 +401,18 @@ class LogPainter {
                            .alpha = look.unsynced ? 0.35 : 1});
     const bool is_bad = look.conflicts || look.refused;
     const Color plain = look.unsynced ? Color::Text : Color::OnTerm;
-    canvas_.outline(at, Color::None,
-                    is_bad       ? Color::Bad
-                    : is_touched ? Color::Accent
-                                 : plain,
+    canvas_.outline(at, Color::None, cell_pen(plain, is_bad, is_touched),
                     is_bad || is_touched ? 2.2 : 1, look.unsynced);
   }
 
+  static Color cell_ink(const EntryLook& look) {
+    if (look.refused) return Color::Bad;
+    if (look.unsynced) return Color::Text;
+    return Color::OnTerm;
+  }
+
   void write_cell(const Rect& at, const raftpb::Entry& entry, const EntryLook& look) {
-    const Color ink = look.refused ? Color::Bad : look.unsynced ? Color::Text : Color::OnTerm;
+    const Color ink = cell_ink(look);
     const std::string term = text("t{}", look.term);
     const auto content = contents_.find({entry.index.value(), look.term});
     if (content == contents_.end()) {
@@ -608,11 +639,15 @@ class LogPainter {
     if (footer_lines_ == 2) draw_legend(second);
   }
 
+  const char* following_suffix() const {
+    if (scene_.view.column || !scene_.view.filter.empty()) return "";
+    if (window_.window_end() == window_.last()) return ", following the newest";
+    return ", following this step";
+  }
+
   std::string subtitle() const {
     if (columns().empty()) return "no entries";
-    const char* where = scene_.view.column || !scene_.view.filter.empty() ? ""
-                        : window_.window_end() == window_.last()          ? ", following the newest"
-                                                                          : ", following this step";
+    const char* where = following_suffix();
     const bool is_whole = columns().back() == window_.last();
     return text("entries {} to {}{}{}", columns().front(), columns().back(),
                 is_whole ? "" : text(" of {}", window_.last()), where);

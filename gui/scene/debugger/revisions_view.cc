@@ -120,9 +120,15 @@ class RevisionPainter {
   bool has_earlier() const { return window_.first() > 2; }
   double y_of(std::size_t row) const { return top_ + pitch_ * static_cast<double>(row); }
 
+  int base_line_count(double high) const {
+    if (high >= px(200)) return 2;
+    if (high >= px(110)) return 1;
+    return 0;
+  }
+
   void lay_out() {
     const double high = canvas_.height();
-    const int base_lines = high >= px(200) ? 2 : high >= px(110) ? 1 : 0;
+    const int base_lines = base_line_count(high);
     notice_ = notice();
     footer_lines_ =
         base_lines + (base_lines == 2 && !notice_.empty() ? 1 : 0) + (has_legend() ? 1 : 0);
@@ -308,9 +314,12 @@ class RevisionPainter {
     canvas_.write(name, label, is_unindexed(row) ? Color::Bad : Color::Text,
                   highlight.related ? Face::MonoStrong : Face::MonoDense);
     const KeyRecord* latest = latest_of(row);
-    const std::int64_t modified = row.index != nullptr ? row.index->modified().main
-                                  : latest != nullptr  ? latest->revision
-                                                       : 0;
+    std::int64_t modified = 0;
+    if (row.index != nullptr) {
+      modified = row.index->modified().main;
+    } else if (latest != nullptr) {
+      modified = latest->revision;
+    }
     canvas_.picture().item(
         {.area = name,
          .name = text("Key {}{}{}", key_text(row.key),
@@ -472,12 +481,16 @@ class RevisionPainter {
     canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
   }
 
+  std::string key_index_text(const KeyLine& row) const {
+    if (row.index != nullptr) return "keyIndex: " + generations_text(*row.index);
+    if (window_.running() != nullptr)
+      return "keyIndex: none, so a compaction keeps no record of this key";
+    return "keyIndex: rebuilt from the records at restart";
+  }
+
   void draw_key_index(Rect line) {
     const KeyLine& row = described_row();
-    const std::string index = row.index != nullptr ? "keyIndex: " + generations_text(*row.index)
-                              : window_.running() != nullptr
-                                  ? "keyIndex: none, so a compaction keeps no record of this key"
-                                  : "keyIndex: rebuilt from the records at restart";
+    const std::string index = key_index_text(row);
     canvas_.picture().item({.area = line, .name = index});
     const double end = canvas_.write(line, index, is_unindexed(row) ? Color::Bad : Color::Muted);
     const std::string count =

@@ -24,7 +24,13 @@ void compare_trees(const Scene& scene, TreeLookup& out) {
   difference(old, *out.tree,
              [&](const Interval& range, const watch::NameSet* was, const watch::NameSet* is) {
                const bool has_shrunk = was != nullptr && is != nullptr && is->size() < was->size();
-               (is == nullptr ? out.removed : has_shrunk ? out.shrunk : out.added).push_back(range);
+               if (is == nullptr) {
+                 out.removed.push_back(range);
+               } else if (has_shrunk) {
+                 out.shrunk.push_back(range);
+               } else {
+                 out.added.push_back(range);
+               }
              });
 }
 

@@ -132,6 +132,12 @@ class WatcherPainter {
     return canvas_.finish("no watchers");
   }
 
+  double row_pitch() const {
+    if (has_second_line_) return 40;
+    if (scene_.view.zoom < 0) return kTightWatcherRow;
+    return 23;
+  }
+
   void lay_out_rows() {
     const double headers = px(kSectionHeader) * (has_header(3) ? 4 : 3);
     const std::size_t count =
@@ -145,7 +151,7 @@ class WatcherPainter {
     const bool has_space = free - headers >= px(40) * static_cast<double>(count);
     has_second_line_ =
         free >= px(100) && (scene_.view.zoom > 0 || (scene_.view.zoom == 0 && has_space));
-    pitch_ = px(has_second_line_ ? 40 : scene_.view.zoom < 0 ? kTightWatcherRow : 23);
+    pitch_ = px(row_pitch());
     has_buffer_line_ = has_second_line_ && canvas_.width() < px(520) &&
                        free - headers >= px(55) * static_cast<double>(count);
     if (has_buffer_line_) pitch_ = px(55);
@@ -203,6 +209,12 @@ class WatcherPainter {
                          static_cast<std::int64_t>(max_first), static_cast<std::int64_t>(page)});
   }
 
+  double status_width(double wide) const {
+    if (wide >= px(760)) return 170;
+    if (wide >= px(440)) return 122;
+    return 70;
+  }
+
   void lay_out_columns() {
     const double wide = canvas_.width();
     double names = px(wide >= px(400) ? 52 : 30);
@@ -222,7 +234,7 @@ class WatcherPainter {
     const auto take = [&](double needed_panel, double column) {
       return wide >= px(needed_panel) ? right -= px(column) : 0;
     };
-    columns_.status = take(0, wide >= px(760) ? 170 : wide >= px(440) ? 122 : 70);
+    columns_.status = take(0, status_width(wide));
     const bool has_buffer = std::ranges::any_of(shown_, [](const ShownWatcher& one) {
       return one.owner.watch != nullptr && one.owner.watch->app_paused;
     });

@@ -205,9 +205,8 @@ class DiskPainter {
     if (file != nullptr && old != nullptr && old->size() != file->size()) {
       size += text(", {} before", with_commas(old->size()));
     }
-    const std::string state = is_spare_segment(path) ? "empty spare segment"
-                              : risk.empty()         ? "synced"
-                                                     : risk;
+    std::string state = risk.empty() ? "synced" : risk;
+    if (is_spare_segment(path)) state = "empty spare segment";
     const std::string whole = size.empty() ? state : size + ", " + state;
     draw_band(line, highlight, Color::Faint);
     canvas_.picture().item({.area = line,

@@ -109,12 +109,11 @@ class PagesPainter {
     for (std::uint64_t id = 0; id < 2; ++id) {
       const auto& meta = pages_->metas[id];
       const bool is_active = meta && pages_->meta_in_force() == id;
+      const Color intact = is_active ? Color::Text : Color::Muted;
       lines_.push_back({.text = text("meta {}{}{}: {}", id, is_active ? ", active" : "",
                                      is_synced(id) ? "" : ", not synced",
                                      meta ? describe_meta_page(*meta) : meta.error().detail),
-                        .color = !meta       ? Color::Bad
-                                 : is_active ? Color::Text
-                                             : Color::Muted,
+                        .color = meta ? intact : Color::Bad,
                         .touched = is_touched(id),
                         .ref = page_ref(id)});
     }
@@ -124,15 +123,19 @@ class PagesPainter {
     if (!restart.empty()) lines_.push_back({.text = restart, .color = Color::Muted});
   }
 
+  static std::string batch_note(bool is_committing, std::size_t pending) {
+    if (is_committing) return "being committed";
+    if (pending == 0) return "empty";
+    return counted(pending, "operation");
+  }
+
   void collect_batch() {
     const server::VolatileState* memory = scene_.running(scene_.member);
     if (memory == nullptr) return;
     const server::VolatileState* old = scene_.running_before(scene_.member);
     const std::size_t pending = memory->backend.pending();
     lines_.push_back({.text = "open batch",
-                      .note = memory->backend.is_committing() ? "being committed"
-                              : pending == 0                  ? "empty"
-                                                              : counted(pending, "operation"),
+                      .note = batch_note(memory->backend.is_committing(), pending),
                       .is_heading = true,
                       .touched = old != nullptr && old->backend.pending() < pending,
                       .fold = pending > kFoldedRows ? "batch" : ""});
@@ -266,13 +269,17 @@ class PagesPainter {
 
   bool kind_label_fits(const Rect& cell) const { return cell.width() >= px(34); }
 
+  static Color cell_background(const Highlight& highlight, bool is_free) {
+    if (highlight.tint() != Color::None) return highlight.tint();
+    if (is_free) return Color::None;
+    return Color::Card;
+  }
+
   // `full` is a percentage. A large cell shows it as a bar, and a small one fills up from the bottom.
   void fill_cell(const Rect& at, const Highlight& highlight, bool is_free, std::uint32_t full) {
     const bool has_label = kind_label_fits(at);
     const double filled = (has_label ? px(5) : at.height()) * (has_label ? 1 : full / 100.0);
-    canvas_.picture().box(at, highlight.tint() != Color::None ? highlight.tint()
-                              : is_free                       ? Color::None
-                                                              : Color::Card);
+    canvas_.picture().box(at, cell_background(highlight, is_free));
     canvas_.picture().box(
         Rect(at.left(), at.bottom() - filled, at.width() * (has_label ? full / 100.0 : 1), filled),
         highlight.touched ? Color::Accent : Color::Wire);
@@ -294,6 +301,12 @@ class PagesPainter {
     }
   }
 
+  static Color cell_pen(Color plain, const Highlight& highlight, bool synced) {
+    if (!synced) return Color::Bad;
+    if (highlight.touched) return Color::Accent;
+    return plain;
+  }
+
   void draw_cell(std::size_t first, std::size_t end, const Rect& at) {
     const backend::PageInfo& info = pages_->found.pages[first];
     const bool is_free = info.kind == PageKind::Free;
@@ -306,14 +319,17 @@ class PagesPainter {
     }
     const bool is_tree =
         (info.kind == PageKind::Leaf || info.kind == PageKind::Branch) && pages_->readable();
-    const std::uint32_t full = is_tree ? fill_percent(*pages_, info.id) : is_free ? 0 : 100;
+    std::uint32_t full = 100;
+    if (is_tree) {
+      full = fill_percent(*pages_, info.id);
+    } else if (is_free) {
+      full = 0;
+    }
     fill_cell(at, highlight, is_free, full);
     const Color plain = is_free ? Color::Line : Color::Frame;
     canvas_.picture().add({.kind = Shape::Kind::Box,
                            .at = at,
-                           .pen = !synced             ? Color::Bad
-                                  : highlight.touched ? Color::Accent
-                                                      : plain,
+                           .pen = cell_pen(plain, highlight, synced),
                            .dashed = !synced});
     label_cell(first, at);
     const std::string others =

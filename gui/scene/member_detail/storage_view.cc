@@ -50,6 +50,12 @@ class StoragePainter {
     }
   }
 
+  const char* subtitle() const {
+    if (memory_ == nullptr) return "down: only its disk is left";
+    if (is_ghost()) return "what a crash now would leave";
+    return "from request to disk";
+  }
+
   Picture draw() {
     canvas_.forbid_zoom();
     const double bottom = draw_outlook();
@@ -66,16 +72,18 @@ class StoragePainter {
     draw_entries(column(files, true), true);
     draw_changes(column(files, false), true);
     if (is_roomy() && after_ == nullptr) draw_flows(memory, disk);
-    return canvas_.finish(memory_ == nullptr ? "down: only its disk is left"
-                          : is_ghost()       ? "what a crash now would leave"
-                                             : "from request to disk");
+    return canvas_.finish(subtitle());
   }
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
   bool is_roomy() const { return canvas_.height() >= px(280); }
   bool is_ghost() const { return memory_ != nullptr && after_ != nullptr; }
-  std::size_t call_rows() const { return canvas_.height() >= px(480) ? 2 : is_roomy() ? 1 : 0; }
+  std::size_t call_rows() const {
+    if (canvas_.height() >= px(480)) return 2;
+    if (is_roomy()) return 1;
+    return 0;
+  }
 
   Rect title_line(const Rect& band) const {
     return {band.left() + px(8), band.top() + px(3), band.width() - px(16), px(20)};
@@ -236,6 +244,12 @@ class StoragePainter {
     }
   }
 
+  static const char* entry_place(const LogCell& cell, bool in_file) {
+    if (in_file) return "log file, which survives a crash";
+    if (cell.on_disk) return "memory and on its disk";
+    return "memory only";
+  }
+
   void draw_entry(const LogCell& cell, const Rect& row, bool in_file) {
     const Ref ref{.kind = Ref::Kind::Entry, .member = scene_.member, .number = cell.index};
     const Highlight highlight{is_entry_touched(cell, in_file), scene_.selected == ref};
@@ -251,9 +265,7 @@ class StoragePainter {
     write_row(from_x(row, row.left() + wide + px(3)),
               is_known ? entry_summary(scene_.now, *entry) : "",
               state.empty() ? text("term {}", cell.term) : state);
-    const char* place = in_file        ? "log file, which survives a crash"
-                        : cell.on_disk ? "memory and on its disk"
-                                       : "memory only";
+    const char* place = entry_place(cell, in_file);
     canvas_.picture().item({.area = row,
                             .name = text("entry {} in n{}'s {}, term {}{}", cell.index,
                                          scene_.member, place, cell.term, highlight.suffix()),
@@ -268,21 +280,31 @@ class StoragePainter {
     return in_file && !batch.empty() && batch.begin()->first.view() <= BytesView(key);
   }
 
+  std::string changes_summary(bool in_file) const {
+    if (!in_file) {
+      if (held_.unsaved.empty()) return "all of it is in the backend";
+      return counted(held_.unsaved_count, "revision") + " not in the backend";
+    }
+    if (!held_.saved.empty()) return text("up to revision {}", held_.saved.back().revision);
+    const bool fails = after_ != nullptr && !after_->refusal.empty() && memory_ == nullptr;
+    return fails ? "unreadable" : "no key yet";
+  }
+
   void draw_changes(const Rect& area, bool in_file) {
     const std::vector<HeldChange>& changes = in_file ? held_.saved : held_.unsaved;
     const std::size_t shown = std::min(rows_in(area), changes.size());
-    const bool fails = after_ != nullptr && !after_->refusal.empty() && memory_ == nullptr;
-    const std::string count =
-        changes.empty() ? (!in_file ? "all of it is in the backend"
-                           : fails  ? "unreadable"
-                                    : "no key yet")
-        : in_file       ? text("up to revision {}", changes.back().revision)
-                        : counted(held_.unsaved_count, "revision") + " not in the backend";
+    const std::string count = changes_summary(in_file);
     Rect row = draw_heading(area, in_file ? "Backend" : "Store", count);
     for (const HeldChange& change : std::span(changes).last(shown)) {
       draw_change(change, row, in_file);
       row.translate(0, row.height());
     }
+  }
+
+  const char* change_place(const HeldChange& change, bool in_file) const {
+    if (in_file) return "backend file, which survives a crash";
+    if (change.revision <= memory_->store.current_revision()) return "memory only";
+    return "memory, not yet visible to readers";
   }
 
   void draw_change(const HeldChange& change, const Rect& row, bool in_file) {
@@ -298,15 +320,18 @@ class StoragePainter {
                       Face::DenseStrong);
     write_row(from_x(row, end), change.description,
               change.entry == 0 ? "" : text("entry {}", change.entry));
-    const char* place = in_file ? "backend file, which survives a crash"
-                        : change.revision <= memory_->store.current_revision()
-                            ? "memory only"
-                            : "memory, not yet visible to readers";
+    const char* place = change_place(change, in_file);
     canvas_.picture().item(
         {.area = row,
          .name = text("revision {}: {}, in n{}'s {}{}", change.revision, change.description,
                       scene_.member, place, highlight.suffix()),
          .ref = ref});
+  }
+
+  std::string flow_text(bool is_log) const {
+    if (is_log) return log_flow(*memory_, held_.log);
+    if (held_.unsaved.empty()) return "";
+    return save_flow(scene_.now, scene_.member);
   }
 
   void draw_flows(const Rect& memory, const Rect& disk) {
@@ -315,9 +340,7 @@ class StoragePainter {
     canvas_.picture().begin({.name = "flows", .quiet = true});
     for (const bool is_log : {true, false}) {
       const Rect line = column(gap, is_log);
-      const std::string busy = is_log                  ? log_flow(*memory_, held_.log)
-                               : held_.unsaved.empty() ? ""
-                                                       : save_flow(scene_.now, scene_.member);
+      const std::string busy = flow_text(is_log);
       const std::string verb = is_log ? "write and fsync" : "commit";
       const std::string message = busy.empty() ? verb : text("{}: {}", verb, busy);
       const double x = line.left() + px(14);

@@ -112,6 +112,12 @@ CheckStatus panic_status(const sim::World& world) {
   return make_status("NobodyPanics"_invariant, found);
 }
 
+CheckStatus::State state_of_invariant(const script::WatchedInvariant& invariant) {
+  using State = CheckStatus::State;
+  if (!invariant.holds) return State::Unknown;
+  return *invariant.holds ? State::Holds : State::Broken;
+}
+
 }  // namespace
 
 std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint32_t member) {
@@ -137,9 +143,7 @@ CheckStatus invariant_status(const script::WatchedInvariant& invariant) {
   using State = CheckStatus::State;
   CheckStatus out{.name = "always " + invariant.name + ": " + script::to_text(invariant.invariant),
                   .meaning = "Your own invariant, checked after every step.",
-                  .state = !invariant.holds   ? State::Unknown
-                           : *invariant.holds ? State::Holds
-                                              : State::Broken,
+                  .state = state_of_invariant(invariant),
                   .sentence = {}};
   if (invariant.broken_at) {
     out.sentence = "violated at step " + std::to_string(*invariant.broken_at);

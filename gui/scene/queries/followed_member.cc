@@ -31,6 +31,13 @@ bool are_watchers_touched(const server::VolatileState* before, const server::Vol
          before->store.current_revision() != now->store.current_revision();
 }
 
+int touched_member_rank(bool is_default, bool is_down, bool is_last) {
+  if (is_default) return 4;
+  if (is_down) return 1;
+  if (is_last) return 3;
+  return 2;
+}
+
 // Returns `last` if no member was touched. After `default_member`, running members are preferred.
 std::uint32_t touched_member(const sim::World& before, const sim::World& now, TouchTest is_touched,
                              std::uint32_t default_member, std::uint32_t last) {
@@ -39,7 +46,7 @@ std::uint32_t touched_member(const sim::World& before, const sim::World& now, To
   for (std::uint32_t no = 1; no <= now.member_count(); ++no) {
     const server::VolatileState* memory = sim::find_running(now, no);
     if (!is_touched(sim::find_running(before, no), memory)) continue;
-    const int rank = no == default_member ? 4 : memory == nullptr ? 1 : no == last ? 3 : 2;
+    const int rank = touched_member_rank(no == default_member, memory == nullptr, no == last);
     if (rank <= best) continue;
     out = no;
     best = rank;
@@ -84,9 +91,12 @@ std::uint32_t MemberFollower::member_for(MemberTopic topic, const sim::World& wo
       topic != MemberTopic::Watchers || has_any_watcher(sim::find_running(world, selected.member));
   if (is_item && has_subject && exists(selected.member)) return selected.member;
   if (exists(choice.pinned)) return choice.pinned;
-  const std::uint32_t followed = topic == MemberTopic::Store      ? store_
-                                 : topic == MemberTopic::Watchers ? watchers_
-                                                                  : 0;
+  std::uint32_t followed = 0;
+  if (topic == MemberTopic::Store) {
+    followed = store_;
+  } else if (topic == MemberTopic::Watchers) {
+    followed = watchers_;
+  }
   return exists(followed) ? followed : choice.default_member;
 }
 

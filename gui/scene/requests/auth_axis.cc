@@ -264,11 +264,8 @@ class PermissionAxis {
     const Color fill =
         bar.type == rpc::PermissionType::Read ? Color::SelectedTint : Color::AddedTint;
     at.set_right(std::min(at.right(), right_));
-    canvas_.outline(at,
-                    !is_in_force        ? Color::None
-                    : highlight.related ? kRelatedTint
-                                        : fill,
-                    Color::Frame, 1, !is_in_force);
+    const Color shown_fill = highlight.related ? kRelatedTint : fill;
+    canvas_.outline(at, is_in_force ? shown_fill : Color::None, Color::Frame, 1, !is_in_force);
     const std::string range = permitted_keys_text(bar.range);
     const std::vector<std::string> texts = bar_labels(row, bar);
     const Rect inner = beside_probes(at.adjusted(px(6), 0, -px(2), 0));

@@ -237,11 +237,10 @@ void try_key(const Scene& scene, std::uint32_t member, AuthSubject& out) {
     const auto check = trace::try_access(scene.now, member, out.user, type, keys);
     if (!check || check->deciding() == nullptr) continue;
     out.probes.push_back(probe_of(*check->deciding()));
-    out.verdicts.insert(out.verdicts.begin(), {text("{}: {}", verb_of(type),
-                                                    check->refusal      ? "no"
-                                                    : check->is_enabled ? "yes"
-                                                                        : "yes, auth is off"),
-                                               check->refusal ? Color::Bad : Color::Good});
+    const char* granted = check->is_enabled ? "yes" : "yes, auth is off";
+    out.verdicts.insert(out.verdicts.begin(),
+                        {text("{}: {}", verb_of(type), check->refusal ? "no" : granted),
+                         check->refusal ? Color::Bad : Color::Good});
   }
 }
 
@@ -270,10 +269,14 @@ AuthSubject auth_subject(RequestFacts& facts, const Scene& scene, std::uint32_t 
     add_role_history(facts, scene, check->step, out);
     return out;
   }
-  const std::string user = !filter.empty() ? user_matching(store, filter)
-                           : check != nullptr && check->user.exists
-                               ? check->user.user
-                               : likeliest_user(facts, scene, member);
+  std::string user;
+  if (!filter.empty()) {
+    user = user_matching(store, filter);
+  } else if (check != nullptr && check->user.exists) {
+    user = check->user.user;
+  } else {
+    user = likeliest_user(facts, scene, member);
+  }
   if (!user.empty()) add_user_rows(trace::permissions_of(store, user), out);
   add_other_roles(scene, member, filter, out);
   out.question = user.empty() ? "Roles" : "Permissions of " + key_text(user);

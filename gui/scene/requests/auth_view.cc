@@ -33,6 +33,12 @@ std::string auth_revisions_text(const Scene& scene, const AuthSubject& subject) 
   return "auth revision: " + joined(parts, "; ");
 }
 
+Color auth_pill_fill(Color color) {
+  if (color == Color::Bad) return Color::RemovedTint;
+  if (color == Color::Good) return Color::AddedTint;
+  return Color::Faint;
+}
+
 // Draws a label on a tint at the left end of `line`, shortens `line`, and returns the label's area.
 Rect draw_pill(Canvas& canvas, Rect& line, const std::string& label, Color color) {
   const Rect at =
@@ -40,9 +46,7 @@ Rect draw_pill(Canvas& canvas, Rect& line, const std::string& label, Color color
               std::min(line.right(),
                        line.left() + canvas.text_width(label, Face::DenseStrong) + canvas.px(18)));
   if (at.width() < canvas.px(34)) return {line.top_left(), Size()};
-  const Color fill = color == Color::Bad    ? Color::RemovedTint
-                     : color == Color::Good ? Color::AddedTint
-                                            : Color::Faint;
+  const Color fill = auth_pill_fill(color);
   canvas.picture().round(at, fill, Color::None, 1, at.height() / 2);
   canvas.write(at.adjusted(canvas.px(8), 0, -canvas.px(8), 0), label, color, Face::DenseStrong);
   line = cell_of(line, std::min(line.right(), at.right() + canvas.px(6)), line.right());

@@ -44,6 +44,18 @@ struct EventColumns {
   double end = 0;
 };
 
+std::string effective_event_filter(const std::string& typed) {
+  if (typed.empty()) return std::string(kDefaultEventFilter);
+  if (typed == kEveryEvent) return "";
+  return typed;
+}
+
+std::string requester_name(const trace::TracedRequest& request) {
+  if (!request.user.empty()) return key_text(request.user);
+  if (request.client != 0) return text("c{}", request.client);
+  return "leader";
+}
+
 class EventsPainter {
  public:
   EventsPainter(RequestFacts& facts, const Scene& scene)
@@ -51,9 +63,7 @@ class EventsPainter {
         scene_(scene),
         canvas_(scene),
         typed_(trimmed(scene.view.filter)),
-        matches_(facts.matches(typed_.empty()          ? kDefaultEventFilter
-                               : typed_ == kEveryEvent ? ""
-                                                       : typed_)),
+        matches_(facts.matches(effective_event_filter(typed_))),
         total_(facts.index().count(facts.position())),
         selected_(selected_request(facts, scene)),
         latest_(latest_request(facts, scene)) {}
@@ -219,9 +229,7 @@ class EventsPainter {
   // Returns the row's text alternative.
   std::string write_request(const trace::TracedRequest& request, const Rect& band, Face face) {
     const std::size_t position = facts_.position();
-    const std::string user = !request.user.empty() ? key_text(request.user)
-                             : request.client != 0 ? text("c{}", request.client)
-                                                   : "leader";
+    const std::string user = requester_name(request);
     const std::string result = single_line(trace::shown_result(request, position, scene_.now));
     const std::string took =
         request.has_ended(position) ? elapsed_text(request.ended - request.began.value()) : "";

@@ -51,13 +51,17 @@ class TracePainter {
         trace_(facts.trace_of(request)),
         ref_(request_ref(facts, scene, request)) {}
 
+  std::size_t max_footer_lines(double high) const {
+    if (high >= px(300)) return 3;
+    if (high >= px(190)) return 2;
+    return 1;
+  }
+
   Picture draw() {
     const double high = canvas_.height();
     const std::string sentences = trace_.cause + (trace_.note.empty() ? "" : " " + trace_.note);
-    const std::vector<std::string> lines = footer_lines(canvas_, scene_, sentences,
-                                                        high >= px(300)   ? 3
-                                                        : high >= px(190) ? 2
-                                                                          : 1);
+    const std::vector<std::string> lines =
+        footer_lines(canvas_, scene_, sentences, max_footer_lines(high));
     const double bottom = high - px(16) * static_cast<double>(lines.size()) - px(9);
     const Rect area(Point(0, px(26)), Point(canvas_.width(), bottom - px(2)));
     lay_out_columns();
@@ -157,6 +161,12 @@ class TracePainter {
     return span.state == SpanState::Failed ? "failed after " + time : time;
   }
 
+  static Color span_ink(bool is_failed, bool is_reached) {
+    if (is_failed) return Color::Bad;
+    if (is_reached) return Color::Text;
+    return Color::Muted;
+  }
+
   void draw_span(const trace::Span& span, const Rect& band, const SpanAxis& axis, bool is_marked) {
     const bool is_reached = span.state != SpanState::NotReached;
     const bool is_failed = span.state == SpanState::Failed;
@@ -164,7 +174,7 @@ class TracePainter {
     const bool decides = is_failed && (is_marked || span.last_step == trace_.deciding_step) &&
                          span.kind != trace::Span::Kind::Respond;
     canvas_.picture().round(band, decides ? Color::RemovedTint : highlight.tint());
-    const Color color = is_failed ? Color::Bad : is_reached ? Color::Text : Color::Muted;
+    const Color color = span_ink(is_failed, is_reached);
     canvas_.write(cell_of(band, px(12), labels_ - px(4)), span.place, Color::Muted);
     canvas_.write(cell_of(band, labels_ + indent_of(span), bars_ - px(6)), single_line(span.label),
                   color);
@@ -174,6 +184,12 @@ class TracePainter {
     if (is_reached) return draw_bar(span, band, axis);
     canvas_.write(cell_of(band, bars_, canvas_.width() - px(10)), "not reached", Color::Muted,
                   Face::Small, Align::Right);
+  }
+
+  static std::string duration_label(Nanos took, bool is_open) {
+    if (is_open) return "open";
+    if (took == Nanos(0)) return "";
+    return elapsed_text(took);
   }
 
   void draw_bar(const trace::Span& span, const Rect& band, const SpanAxis& axis) {
@@ -188,7 +204,7 @@ class TracePainter {
                               Color::None, 1, px(2.5));
     }
     const Nanos took = span.ended - span.began.value();
-    const std::string time = is_open ? "open" : took == Nanos(0) ? "" : elapsed_text(took);
+    const std::string time = duration_label(took, is_open);
     canvas_.write(cell_of(band, times_, canvas_.width() - px(10)), time, Color::Muted, Face::Small,
                   Align::Right);
     const std::size_t step = is_open ? span.first_step : span.last_step;

@@ -63,12 +63,16 @@ std::size_t deciding_line(const trace::TxnExplanation& txn) {
   return 0;
 }
 
+const char* txn_part_keyword(trace::TxnLine::Part part) {
+  if (part == trace::TxnLine::Part::If) return "if";
+  if (part == trace::TxnLine::Part::Then) return "then";
+  return "else";
+}
+
 // Returns the line's text alternative.
 std::string write_txn_line(Canvas& canvas, const trace::TxnLine& line, const Rect& band,
                            double details) {
-  const char* part = line.part == trace::TxnLine::Part::If     ? "if"
-                     : line.part == trace::TxnLine::Part::Then ? "then"
-                                                               : "else";
+  const char* part = txn_part_keyword(line.part);
   const TxnLineLook look = look_of(line.state);
   const Color color = line.state == TxnState::Skipped ? Color::Muted : Color::Text;
   const double left = std::min(canvas.px(12 + 22.0 * line.depth), details / 2);

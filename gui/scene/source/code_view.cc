@@ -527,6 +527,12 @@ void draw_bug_caption(Canvas& canvas, const std::string& caption) {
   canvas.picture().item({.area = line, .name = caption});
 }
 
+double code_footer_height(bool has_caption, bool has_strip) {
+  if (has_caption) return kBugCaption;
+  if (has_strip) return kMemberStrip;
+  return 0;
+}
+
 }  // namespace
 
 Picture draw_code(const CodeModel& model, const Scene& scene) {
@@ -536,7 +542,7 @@ Picture draw_code(const CodeModel& model, const Scene& scene) {
       model.faulty.place.file == model.shown.file && !model.faulty.caption.empty();
   const bool has_strip =
       !has_caption && model.trace.member != 0 && canvas.height() >= canvas.px(5 * kMemberStrip);
-  const double footer = canvas.px(has_caption ? kBugCaption : has_strip ? kMemberStrip : 0);
+  const double footer = canvas.px(code_footer_height(has_caption, has_strip));
   const double top = canvas.px(kCodeHeading + 3);
   const Rect area(0, top, canvas.width(), std::max(0.0, canvas.height() - top - footer));
   if (model.shown.file == nullptr) {

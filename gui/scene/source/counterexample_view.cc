@@ -27,6 +27,12 @@ struct StoryBlock {
   std::function<void(const Rect& at)> draw;
 };
 
+std::string down_or_leader(const server::VolatileState* running) {
+  if (running == nullptr) return "down";
+  if (running->raft.is_leader()) return "leader";
+  return "";
+}
+
 class StoryPainter {
  public:
   StoryPainter(const RuleModel& model, const Scene& scene, Canvas& canvas)
@@ -253,9 +259,7 @@ class StoryPainter {
     const auto [first, last] = range;
     canvas_.write(line, text("n{}", no), Color::Text, Face::DenseStrong);
     const server::VolatileState* running = log.running();
-    const std::string state = running == nullptr          ? "down"
-                              : running->raft.is_leader() ? "leader"
-                                                          : "";
+    const std::string state = down_or_leader(running);
     canvas_.write(from_x(line, cell_at(line, last - first + 1).left() + canvas_.px(4)), state,
                   Color::Muted, Face::Small);
     std::vector<std::string> entries;

@@ -146,10 +146,11 @@ class HistoryArtist {
     const bool is_answered = one.operation.returned != 0;
     const Color client = term_color(one.lane + 1);
     const bool fits = one.order_violation < 0;
+    const Color frame = is_answered ? Color::None : Color::Frame;
     picture_.add({.kind = Shape::Kind::Round,
                   .at = bar,
                   .fill = is_answered ? client : Color::None,
-                  .pen = fits ? (is_answered ? Color::None : Color::Frame) : Color::Bad,
+                  .pen = fits ? frame : Color::Bad,
                   .width = fits ? 1.0 : 3.0,
                   .dashed = !is_answered});
     const Label labels = labels_for(one.operation);

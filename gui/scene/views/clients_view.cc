@@ -124,13 +124,17 @@ class ClientsPainter {
     }
   }
 
+  static Color call_color(const Call& call, bool is_violation) {
+    if (!call.answer) return Color::Muted;
+    if (call.answer->error || is_violation) return Color::Bad;
+    return Color::Good;
+  }
+
   void add_call(std::uint32_t no, std::uint64_t number, const Call& call) {
     const auto moment = moments_.find({no, number});
     const std::optional<Nanos> effect = moment == moments_.end() ? std::nullopt : moment->second;
     const bool is_violation = moment != moments_.end() && !effect;
-    const Color color = !call.answer                         ? Color::Muted
-                        : call.answer->error || is_violation ? Color::Bad
-                                                             : Color::Good;
+    const Color color = call_color(call, is_violation);
     const std::string request = bytes_text(single_line(call.line), 160);
     const std::string result = answer_of(call) + (is_violation ? "; not linearizable" : "");
     const Client* before = sim::find_client(scene_.before, no);
@@ -154,9 +158,12 @@ class ClientsPainter {
     }
     const bool is_open = watch.state == Watch::State::Open;
     const std::string awaited = next == 0 ? "the next event" : text("revision {}", next);
-    const std::string progress = !watch.is_read() ? "does not read"
-                                 : is_open        ? "waiting for " + awaited
-                                                  : "";
+    std::string progress;
+    if (!watch.is_read()) {
+      progress = "does not read";
+    } else if (is_open) {
+      progress = "waiting for " + awaited;
+    }
     const std::string state(client::to_text(watch.state));
     list_.row({{"watch " + watch.name},
                {text("n{}", watch.via)},
@@ -182,9 +189,8 @@ class ClientsPainter {
       };
       const double y = track.centre().y();
       canvas_.picture().line({track.left(), y}, {track.right(), y}, Color::Line);
-      const Color fill = !to                   ? Color::Card
-                         : color == Color::Bad ? Color::RemovedTint
-                                               : Color::AddedTint;
+      const Color tint = color == Color::Bad ? Color::RemovedTint : Color::AddedTint;
+      const Color fill = to ? tint : Color::Card;
       canvas_.outline(Rect(Point(x_of(from) - margin, y - margin),
                            Point(x_of(to.value_or(now)) + margin, y + margin)),
                       fill, color, 1, !to);

@@ -45,6 +45,12 @@ ListCell window_gauge(Canvas& canvas, double share) {
   }};
 }
 
+const char* stream_window_state(const client::Watch* watch, bool is_closed) {
+  if (is_closed) return "window closed";
+  if (watch != nullptr && watch->paused) return "reader paused";
+  return "window open";
+}
+
 void add_streams(const Scene& scene, std::uint32_t client, const Http2Connection& connection,
                  RowList& list) {
   const client::Client* owner = sim::find_client(scene.now, client);
@@ -55,9 +61,7 @@ void add_streams(const Scene& scene, std::uint32_t client, const Http2Connection
     const std::string name =
         watch == nullptr ? text("{}", number) : text("{} ({})", number, watch->name);
     const bool is_closed = stream.window <= 0;
-    const char* state = is_closed                           ? "window closed"
-                        : watch != nullptr && watch->paused ? "reader paused"
-                                                            : "window open";
+    const char* state = stream_window_state(watch, is_closed);
     const OutStream* old = earlier == nullptr ? nullptr : earlier->streams().find(number);
     const double share =
         static_cast<double>(stream.window) / std::max<double>(1, connection.settings().window);

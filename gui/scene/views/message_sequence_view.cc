@@ -244,6 +244,20 @@ class SequencePainter {
     canvas_.write(box, event.label, color, Face::SmallStrong, Align::Centre);
   }
 
+  static std::string when_suffix(const SequenceEvent& event) {
+    if (event.kind == Kind::InFlight) return ", in flight";
+    const std::string step = with_commas(event.position);
+    if (event.kind == Kind::Loss) return ", lost at step " + step;
+    if (event.has_message()) return ", delivered at step " + step;
+    return " Step " + step;
+  }
+
+  const char* causal_suffix(const SequenceRow& row) const {
+    if (!row.is_linked || row.event.position == now_) return "";
+    if (is_past(row.event)) return "; a cause of this step";
+    return "; an effect of this step";
+  }
+
   void draw_row(const SequenceRow& row, const Rect& at) {
     const SequenceEvent& event = row.event;
     const bool flies = event.kind == Kind::InFlight;
@@ -261,14 +275,8 @@ class SequencePainter {
     } else {
       draw_landmark(row, at);
     }
-    const std::string step = with_commas(event.position);
-    const std::string when = flies                      ? ", in flight"
-                             : event.kind == Kind::Loss ? ", lost at step " + step
-                             : event.has_message()      ? ", delivered at step " + step
-                                                        : " Step " + step;
-    const char* link = !row.is_linked || event.position == now_ ? ""
-                       : is_past(event)                         ? "; a cause of this step"
-                                                                : "; an effect of this step";
+    const std::string when = when_suffix(event);
+    const char* link = causal_suffix(row);
     canvas_.picture().item({.area = at,
                             .name = event.description + when + link + highlight.suffix(),
                             .ref = ref,

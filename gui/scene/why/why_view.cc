@@ -271,9 +271,12 @@ void draw_why_footer(Canvas& canvas, const WhyModel& model) {
 void draw_link_number(Picture& picture, const WhyModel& model, std::size_t index, Point centre,
                       double radius) {
   const bool is_chosen = model.chosen == index;
-  const Color color = is_chosen                                ? Color::Accent
-                      : is_alarming(model.answer.links[index]) ? Color::Bad
-                                                               : Color::Muted;
+  Color color = Color::Muted;
+  if (is_chosen) {
+    color = Color::Accent;
+  } else if (is_alarming(model.answer.links[index])) {
+    color = Color::Bad;
+  }
   picture.circle(centre, radius, is_chosen ? color : Color::Card, color, 1.8);
   picture.text(Rect::around(centre, radius), text("{}", index + 1),
                is_chosen ? Color::OnAccent : color, Face::DenseStrong, Align::Centre);

@@ -123,9 +123,14 @@ Result<void> Figure::use(std::size_t control, std::size_t value) {
     return fail(Errc::InvalidState, text("{} is not offered now", quoted(block.label)));
   }
   Figure next = *this;
-  const Result<void> done = block.kind == Step     ? next.take_step(control)
-                            : block.kind == Slider ? next.move_slider(control, value)
-                                                   : next.play(block);
+  Result<void> done;
+  if (block.kind == Step) {
+    done = next.take_step(control);
+  } else if (block.kind == Slider) {
+    done = next.move_slider(control, value);
+  } else {
+    done = next.play(block);
+  }
   if (done) *this = std::move(next);
   return done;
 }

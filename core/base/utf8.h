@@ -15,6 +15,13 @@ struct Rune {
   std::size_t length = 0;  // in bytes; 0 = invalid UTF-8
 };
 
+// The length of the multibyte sequence that begins with `head`.
+constexpr std::size_t multibyte_length(std::uint32_t head) {
+  if (head >= 0xf0) return 4;
+  if (head >= 0xe0) return 3;
+  return 2;
+}
+
 // The character at the front. requires: not empty
 inline Rune first_rune(std::string_view bytes) {
   const auto byte = [&](std::size_t i) {
@@ -22,7 +29,7 @@ inline Rune first_rune(std::string_view bytes) {
   };
   const std::uint32_t head = byte(0);
   if (head < 0x80) return {head, 1};
-  const std::size_t length = head >= 0xf0 ? 4 : head >= 0xe0 ? 3 : 2;
+  const std::size_t length = multibyte_length(head);
   if (head < 0xc2 || head > 0xf4 || bytes.size() < length) return {};
   std::uint32_t code = head & (0x7fU >> length);
   for (std::size_t i = 1; i < length; ++i) {

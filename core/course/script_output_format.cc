@@ -68,6 +68,12 @@ std::size_t text_column(std::string_view line, std::size_t available_width) {
              : column;
 }
 
+std::string_view color_of_tone(narration::Tone tone) {
+  if (tone == narration::Tone::Safe) return kGreen;
+  if (tone == narration::Tone::Lost) return kRed;
+  return kPlain;
+}
+
 }  // namespace
 
 std::string fitted(std::string_view lines, const OutputFormat& style) {
@@ -128,9 +134,7 @@ std::string narrate(const std::vector<narration::NarratedStep>& landmarks,
   std::string out;
   const auto print_sentence = [&](const narration::Sentence& one) {
     if (one.rank != narration::Rank::Landmark) return;
-    const std::string_view code = one.tone == narration::Tone::Safe   ? kGreen
-                                  : one.tone == narration::Tone::Lost ? kRed
-                                                                      : kPlain;
+    const std::string_view code = color_of_tone(one.tone);
     out += lines_painted(wrapped(one.text, 4, style), code, "", style);
     if (one.why.empty() || !reasons.are_new(one.kind)) return;
     out += lines_painted(wrapped(one.why, 6, style), kDim, "", style);
@@ -157,9 +161,8 @@ std::string answer_text(const script::Ask& ask, const std::optional<std::string>
   const std::string right =
       ask.query.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
   const bool good = !answer || script::is_right(ask, *answer);
-  const std::string verdict = !answer ? "The answer is " + right
-                              : good  ? "Correct: " + right
-                                      : "Incorrect. The answer is " + right;
+  std::string verdict = "The answer is " + right;
+  if (answer) verdict = good ? "Correct: " + right : "Incorrect. " + verdict;
   return "  " + painted(style, good ? kGreen : kRed, verdict) + "\n" +
          wrapped(ask.explanation, 2, style);
 }

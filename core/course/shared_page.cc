@@ -270,6 +270,12 @@ bool replace_once(std::string& page, std::string_view title, std::string_view by
   return true;
 }
 
+std::string_view data_origin_text(bool has_disk, bool has_external_clients) {
+  if (!has_external_clients) return "an opened data directory";
+  if (!has_disk) return "external clients";
+  return "an opened data directory and from external clients";
+}
+
 }  // namespace
 
 std::string whole_page(const std::string& title, const std::string& body,
@@ -332,10 +338,7 @@ std::string data_within(const sim::Timeline& timeline) {
         has_external_clients || is_external_client || holds_alternative<sim::Arrive>(action);
   }
   if (!has_disk && !has_external_clients) return {};
-  const std::string_view whence = !has_external_clients ? "an opened data directory"
-                                  : !has_disk
-                                      ? "external clients"
-                                      : "an opened data directory and from external clients";
+  const std::string_view whence = data_origin_text(has_disk, has_external_clients);
   return text("This run contains data from {1}: {0}. Anyone who gets the page can read this data.",
               in_store(timeline.world()), whence);
 }

@@ -77,12 +77,16 @@ std::string revision_text(const client::Call& call) {
   return header == nullptr ? "" : text("is answered at revision {}", header->revision);
 }
 
+std::string_view complaint_about(const client::Call& call) {
+  if (!call.answer) return "get no response";
+  if (call.answer->error) return "fail";
+  return "get a wrong response";
+}
+
 std::optional<RankedDifference> compare_calls(const client::Call& here, const client::Call& there) {
   const auto worded = [&](Clarity clarity, const std::string& own, const std::string& other) {
     const std::string name = text("`{}`", short_line(here.line));
-    const std::string_view complaint = !here.answer         ? "get no response"
-                                       : here.answer->error ? "fail"
-                                                            : "get a wrong response";
+    const std::string_view complaint = complaint_about(here);
     return RankedDifference{.clarity = clarity,
                             .when = here.returned.value_or(here.deadline),
                             .what = {.here = name + " " + own,
@@ -195,10 +199,14 @@ void add_watch_differences(const client::Client& here, const client::Client& the
 
 // -- what a client would see if it asked now
 
+std::string_view running_state_text(const server::Member& member) {
+  if (member.up()) return "is running";
+  if (invariants::has_panicked(member)) return "has panicked";
+  return "is down";
+}
+
 std::string status_clause(const server::Member& member) {
-  const std::string_view state = member.up()                        ? "is running"
-                                 : invariants::has_panicked(member) ? "has panicked"
-                                                                    : "is down";
+  const std::string_view state = running_state_text(member);
   return text("n{} {}", member.no(), state);
 }
 

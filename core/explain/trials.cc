@@ -42,9 +42,14 @@ std::optional<OutcomeCheck> Trial::advance() {
     replay_.follow();
     return std::nullopt;
   }
-  auto result = !is_violation       ? look_for_outcome()
-                : goal_.is_of_state ? look_for_state_violation()
-                                    : look_for_step_violation();
+  std::optional<OutcomeCheck> result;
+  if (!is_violation) {
+    result = look_for_outcome();
+  } else if (goal_.is_of_state) {
+    result = look_for_state_violation();
+  } else {
+    result = look_for_step_violation();
+  }
   ++steps_after_;
   return replay_.has_failed() ? unknown_outcome() : result;
 }

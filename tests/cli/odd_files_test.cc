@@ -94,12 +94,16 @@ TEST_F(OddFiles, AnErrorQuotesOnlyTheStartOfAHugeLine) {
   }
 }
 
+std::string command_that_opens(const std::string& name) {
+  if (name == "a.orrery") return "replay";
+  if (name == "a.edn") return "check-history";
+  return "play";
+}
+
 TEST_F(OddFiles, AnOversizedOrEndlessFileIsRefusedWithTheSizeLimit) {
   for (const std::string name : {"a.orrery", "a.crank", "a.edn"}) {
     const std::string path = file_of(name, 2'000'000'000);
-    const std::string command = name == "a.orrery" ? "replay"
-                                : name == "a.edn"  ? "check-history"
-                                                   : "play";
+    const std::string command = command_that_opens(name);
     const ProcessResult result = orrery(text("{} {}", command, path));
     EXPECT_EQ(result.status, 2);
     EXPECT_THAT(

@@ -14,7 +14,8 @@ namespace orrery::gui::testing {
 inline QString name_of(const QWidget& widget) {
   const auto* label = qobject_cast<const QLabel*>(&widget);
   const auto* button = qobject_cast<const QAbstractButton*>(&widget);
-  return label != nullptr ? label->text() : button != nullptr ? button->text() : QString();
+  if (label != nullptr) return label->text();
+  return button != nullptr ? button->text() : QString();
 }
 
 inline bool text_fits(const QWidget& widget) {

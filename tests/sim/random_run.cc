@@ -33,6 +33,13 @@ bool concerns(const Subject& subject, std::uint32_t member) {
          subject.channel.to == server::member_address(member);
 }
 
+const char* clock_count_name(std::uint32_t pace) {
+  if (pace == kRightPace) return "clock set right";
+  if (pace == 0) return "clock stopped";
+  if (pace < 100) return "clock slow";
+  return "clock fast";
+}
+
 }  // namespace
 
 RandomRun::RandomRun(std::uint64_t seed)
@@ -168,10 +175,7 @@ void RandomRun::pause_or_go_on() {
 void RandomRun::set_some_clock() {
   const std::uint32_t pace = kPaces[pick(std::size(kPaces))];
   if (!perform(SetClock{.member = some_member(), .pace = pace})) return;
-  ++counts_[pace == kRightPace ? "clock set right"
-            : pace == 0        ? "clock stopped"
-            : pace < 100       ? "clock slow"
-                               : "clock fast"];
+  ++counts_[clock_count_name(pace)];
 }
 
 // From the middle of a channel this is more than TCP does: Raft bears it all the same.

@@ -104,15 +104,19 @@ class Finder {
     }
   }
 
+  static Weight weight_of(DamageKind kind) {
+    if (kind == DamageKind::NeedsRepair) return Weight::Unusable;
+    if (kind == DamageKind::SelfHealing) return Weight::Full;
+    return Weight::Harmless;
+  }
+
   void find_damage(std::size_t member) {
     starts_.push_back(check_start(as_found_[member]));
     if (is_suspect(member)) return;  // misplaced files contradict each other in many ways
     if (has_restored_store_only(members_[member])) report_restored_store(member);
     find_forced_learner(member);
     for (DirectoryDamage& one : damage_of(as_found_[member], starts_.back())) {
-      const Weight weight = one.kind == DamageKind::NeedsRepair   ? Weight::Unusable
-                            : one.kind == DamageKind::SelfHealing ? Weight::Full
-                                                                  : Weight::Harmless;
+      const Weight weight = weight_of(one.kind);
       say(weight, std::move(one.summary), std::move(one.why));
       if (weight == Weight::Unusable)
         suspect(member, std::move(one.evidence), std::move(one.caveat));

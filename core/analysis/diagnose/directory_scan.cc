@@ -95,14 +95,18 @@ void follow_log(const walpb::Record& record, SegmentScan& segment, LogScan& out)
   follow_entry(*entry, out);
 }
 
+std::string_view unclean_record_text(const LogScan& scan) {
+  if (scan.is_damaged) return "a damaged record";
+  if (scan.is_cut) return "a truncated record";
+  return "a partially written record";
+}
+
 // Records how the log ends. requires: it does not end cleanly
 void record_unclean_end(const wal::LogReader& log, LogScan& out) {
   out.is_damaged = log.segment().ending == wal::Ending::Damaged;
   out.has_crc_mismatch = log.segment().reason.find("crc mismatch") != std::string::npos;
   out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
-  const char* const what = out.is_damaged ? "a damaged record"
-                           : out.is_cut   ? "a truncated record"
-                                          : "a partially written record";
+  const std::string_view what = unclean_record_text(out);
   out.end = text("{} at byte {} of {}", what, log.segment().end, log.name());
 }
 

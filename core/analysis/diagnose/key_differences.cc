@@ -77,13 +77,16 @@ std::string shown(BytesView value) {
   return quoted(value.substr(0, kShownBytes)) + "...";
 }
 
+std::string when_written(const Cell& cell) {
+  const char* const perhaps = cell.is_agreed ? "" : ", perhaps";
+  if (cell.entry != Index(0)) return text(" at entry {}{}", cell.entry.value(), perhaps);
+  if (cell.revision != 0) return text(" at {}", cell.revision);
+  return "";
+}
+
 std::string describe_cell(const Cell& cell) {
   if (!cell.is_clear) return text("a transaction at entry {}", cell.entry.value());
-  const char* const perhaps = cell.is_agreed ? "" : ", perhaps";
-  const std::string when = cell.entry != Index(0)
-                               ? text(" at entry {}{}", cell.entry.value(), perhaps)
-                           : cell.revision != 0 ? text(" at {}", cell.revision)
-                                                : "";
+  const std::string when = when_written(cell);
   if (cell.is_there) return shown(cell.value) + when;
   return when.empty() ? "-" : "deleted" + when;
 }

@@ -256,15 +256,17 @@ class Adviser {
     keep_only(without(intact_, others), "after the keys that differ have been reviewed:", out);
     const bool is_forced = std::ranges::any_of(
         others, [&](std::size_t member) { return members_[member].log.forced != Index(0); });
-    out.rests_on =
-        text("this advice relies only on which group of members is larger{}.",
-             is_forced ? ""
-             : is_in_logs
-                 ? text(". Both groups committed their conflicting entries, so one of {} must "
+    std::string doubt;
+    if (!is_forced) {
+      doubt = is_in_logs
+                  ? text(
+                        ". Both groups committed their conflicting entries, so one of {} must "
                         "have lost entries that it had acknowledged, and nothing shows a fault "
                         "in {}. Check the members' disks, and where their directories came from",
                         names_of(members_, side), names_of(members_, others))
-                 : "; no log shows which store is right");
+                  : "; no log shows which store is right";
+    }
+    out.rests_on = text("this advice relies only on which group of members is larger{}.", doubt);
     out.caveat = text(
         "{} got their data from one faulty copy, or {} has data that must not be lost: in that "
         "case, rebuild the cluster from the minority's data directory.",

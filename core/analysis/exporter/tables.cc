@@ -43,6 +43,12 @@ std::string_view role_text(raft::RoleName role) {
   return kRoleNames.at(static_cast<std::size_t>(role));
 }
 
+std::string call_outcome_cell(const narration::Bar& call, bool is_open) {
+  if (is_open) return "waits";
+  if (call.tone == narration::Tone::Safe) return "answered";
+  return "refused or given up";
+}
+
 }  // namespace
 
 std::string steps_table(const RunTrace& trace, const ProgressCallback& progress_callback) {
@@ -131,9 +137,7 @@ std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& p
   for (const narration::Bar& one : branch_summary.calls()) {
     if (one.from > timeline.position()) continue;
     const bool is_open = one.to == 0 || one.to > timeline.position();
-    const std::string outcome = is_open                             ? "waits"
-                                : one.tone == narration::Tone::Safe ? "answered"
-                                                                    : "refused or given up";
+    const std::string outcome = call_outcome_cell(one, is_open);
     out += csv_line({text("c{}", one.client), number(one.call), number(one.from),
                      is_open ? std::string() : number(one.to), outcome, csv_cell(one.label)});
   }

@@ -21,7 +21,8 @@ void remove_groups(RemovalGroups groups, const Length& length, const GoesOn& goe
   const bool overlap = groups == RemovalGroups::Overlapping;
   for (std::size_t size = std::max<std::size_t>(length() / 2, 1); size > 0;) {
     const bool is_small = overlap && size <= 4;
-    const std::size_t stride = is_small ? 1 : overlap ? size / 2 : size;
+    std::size_t stride = size;
+    if (overlap) stride = is_small ? 1 : size / 2;
     // The last of the disjoint groups may be shorter.
     for (std::size_t at = 0; at + (overlap ? size : 1) <= length() && goes_on();) {
       if (!remove(at, std::min(size, length() - at))) at += stride;

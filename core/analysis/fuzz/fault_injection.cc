@@ -50,10 +50,14 @@ void ScenarioGenerator::interrupt(Nanos horizon) {
   const std::size_t fault = pick_weighted(weights);
   if (fault == weights.size() || is_over()) return;
   const auto moments = upcoming_moments(world(), horizon, player_.work());
-  const UpcomingMoment* moment = fault < 2 ? choose_moment(moments, {Point})
-                                 : fault == 2
-                                     ? choose_moment(moments, {Candidate, Term, Last, Commit})
-                                     : choose_moment(moments, {Message});
+  const UpcomingMoment* moment = nullptr;
+  if (fault < 2) {
+    moment = choose_moment(moments, {Point});
+  } else if (fault == 2) {
+    moment = choose_moment(moments, {Candidate, Term, Last, Commit});
+  } else {
+    moment = choose_moment(moments, {Message});
+  }
   if (moment == nullptr) return;
   if (fault == 0) crash_at(*moment);
   if (fault == 1) pause_at(*moment);

@@ -147,7 +147,13 @@ void ProgramScenario::fail_power() {
   if (moment == 1) wait_for(WaitKind::Last, follower, beat());
   if (moment > 1) wait_for(WaitKind::Commit, leader, beat());
   const std::uint64_t roll = pick(4);
-  reboot(roll == 0 ? others(0) : roll == 1 ? MemberList{leader} : others(leader));
+  if (roll == 0) {
+    reboot(others(0));
+  } else if (roll == 1) {
+    reboot(MemberList{leader});
+  } else {
+    reboot(others(leader));
+  }
   isolate(roll < 2 ? follower : leader);
   write(await_new_leader(), Sending::AndWait);
 }

@@ -33,7 +33,8 @@ class SequenceNode {
   static constexpr std::size_t kLeafSlots = std::size_t{1} << kLeafBits;
   static constexpr std::size_t kInnerSlots = std::size_t{1} << kInnerBits;
   // A leaf's minimum capacity. It is lower for large elements, because most sequences of those are short.
-  static constexpr std::size_t kLeastSlots = sizeof(T) <= 16 ? 4 : sizeof(T) <= 32 ? 2 : 1;
+  static constexpr std::size_t kLeastSlots =
+      std::clamp<std::size_t>(std::bit_floor(64 / sizeof(T)), 1, 4);
 
   std::uint32_t refs = 1;
   const std::uint8_t height;  // 0 = leaf

@@ -206,16 +206,19 @@ class Checker {
     return out;
   }
 
+  std::vector<std::string>& findings_for(TestAttempt::Kind kind) {
+    using enum TestAttempt::Kind;
+    if (kind == Omission) return report_.notes;
+    const bool needs_luck = kind == Stepping || kind == Rewound;
+    return needs_luck ? findings_of_style() : report_.mistakes;
+  }
+
   // An optional line is left to the author's judgment, since a task can have several solutions.
   void check_attempt(std::size_t part, const TestAttempt& attempt) {
     ++report_.attempts;
     const std::string finding = finding_of(attempt);
     if (finding.empty()) return;
-    using enum TestAttempt::Kind;
-    const bool needs_luck = attempt.kind == Stepping || attempt.kind == Rewound;
-    std::vector<std::string>& to = attempt.kind == Omission ? report_.notes
-                                   : needs_luck             ? findings_of_style()
-                                                            : report_.mistakes;
+    std::vector<std::string>& to = findings_for(attempt.kind);
     to.push_back(
         script::fail_at(attempt.place, text("part {}: {}", part + 1, finding)).value().detail);
   }

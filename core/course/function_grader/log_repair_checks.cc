@@ -26,11 +26,14 @@ struct Append {
   std::uint64_t commit = 0;  // the leader's
 };
 
+std::string entries_sent_text(const Append& append) {
+  if (append.last == append.before) return "no entries";
+  if (append.last == append.before + 1) return text("entry {}", append.last);
+  return text("entries {} to {}", append.before + 1, append.last);
+}
+
 std::string describe_count(const Append& append) {
-  const std::string what = append.last == append.before ? "no entries"
-                           : append.last == append.before + 1
-                               ? text("entry {}", append.last)
-                               : text("entries {} to {}", append.before + 1, append.last);
+  const std::string what = entries_sent_text(append);
   return text(
       "Listed by entry term, the leader's log is {}. The leader sends AppendEntries with {}, "
       "prevLogIndex {}, prevLogTerm {}",

@@ -41,10 +41,14 @@ std::string begun(const CohortPart& part) {
               narration::count_text(part.hints, "hint"));
 }
 
+std::string_view score_css_class(const CohortPart& part) {
+  if (part.points == part.max_points) return "all";
+  if (part.points == 0) return "none";
+  return "some";
+}
+
 std::string part_cell(const CohortPart& part) {
-  const std::string_view kind = part.points == part.max_points ? "all"
-                                : part.points == 0             ? "none"
-                                                               : "some";
+  const std::string_view kind = score_css_class(part);
   std::string out = text("<td class=\"{}\">{} of {}", kind, part.points, part.max_points);
   const std::string more =
       (part.lost.empty() ? "" : "<pre>" + html_text(part.lost) + "</pre>") +

@@ -211,12 +211,16 @@ class Teller {
     return variable;
   }
 
+  static std::string quantifier_word(bool is_all, bool is_so) {
+    if (is_all) return is_so ? "every " : "not every ";
+    return is_so ? "some " : "no ";
+  }
+
   // "every member has hello = world1", "no member has the key ticket"
   std::string of_many(const script::Quantified& many, bool is_so) {
     if (const auto one = only_one(many)) return denied(is_so) + of_subject(many, name(*one));
     const bool is_all = many.quantity == Quantity::All;
-    const std::string which =
-        is_all ? (is_so ? "every " : "not every ") : (is_so ? "some " : "no ");
+    const std::string which = quantifier_word(is_all, is_so);
     const std::string kind = kind_of(many);
     const bool is_one_of = which == "some " && kind.starts_with("one of");
     return of_subject(many, is_one_of ? kind : which + kind);
@@ -283,9 +287,8 @@ class Teller {
         return own;
     }
     const FactText* phrases = fact == nullptr ? nullptr : phrases_of(*fact);
-    const std::string_view form = phrases == nullptr ? std::string_view()
-                                  : is_so            ? phrases->equals
-                                                     : phrases->differs;
+    std::string_view form;
+    if (phrases != nullptr) form = is_so ? phrases->equals : phrases->differs;
     const bool has_form = !form.empty() && fact->name != "hashkv";
     if (!has_form || is_worked_out(both.right, fact->name)) {
       const std::string left = name(both.left);

@@ -93,9 +93,9 @@ Result<FilterTerm> term_of_field(const FieldWord& field, const FilterWord* value
   if (value != nullptr) {
     const auto party = party_named(value->text);
     const auto number = whole_number(value->text);
-    const bool fits = field.type == TermType::Party   ? party.has_value()
-                      : field.type == TermType::Entry ? number.value_or(0) != 0
-                                                      : true;
+    bool fits = true;
+    if (field.type == TermType::Party) fits = party.has_value();
+    if (field.type == TermType::Entry) fits = number.value_or(0) != 0;
     if (fits) {
       return FilterTerm{.type = field.type,
                         .number = number.value_or(0),

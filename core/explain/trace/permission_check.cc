@@ -18,6 +18,11 @@ using rpc::PermissionType;
 
 constexpr BytesView kNoEnd("\0", 1);
 
+Blob range_end_of(const Interval& interval) {
+  if (interval == Interval::of_key(interval.begin.view())) return {};
+  return interval.end.empty() ? Blob(kNoEnd) : interval.end;
+}
+
 std::vector<KeyRange> joined_ranges(const IntervalTree<bool>& tree) {
   std::vector<Interval> all;
   for (const auto& entry : tree) {
@@ -31,8 +36,7 @@ std::vector<KeyRange> joined_ranges(const IntervalTree<bool>& tree) {
   }
   std::vector<KeyRange> out;
   for (const Interval& one : all) {
-    const bool is_single = one == Interval::of_key(one.begin.view());
-    out.push_back({one.begin, is_single ? Blob() : one.end.empty() ? Blob(kNoEnd) : one.end});
+    out.push_back({one.begin, range_end_of(one)});
   }
   return out;
 }

@@ -97,6 +97,12 @@ class SpanBuilder {
     return nullptr;
   }
 
+  static SpanState state_at_end(const Milestone* to, bool fails) {
+    if (to == nullptr) return SpanState::Open;
+    if (fails) return SpanState::Failed;
+    return SpanState::Done;
+  }
+
   // The span is open if `to` is null, and has failed if `to` is a crash, a truncation or a refusal.
   Span& add(SpanKind kind, int depth, const Milestone& from, const Milestone* to,
             std::string label) {
@@ -110,9 +116,7 @@ class SpanBuilder {
     const std::uint32_t member = to != nullptr && to->member != 0 ? to->member : from.member;
     return spans_.emplace_back(
         Span{.kind = kind,
-             .state = to == nullptr ? SpanState::Open
-                      : fails       ? SpanState::Failed
-                                    : SpanState::Done,
+             .state = state_at_end(to, fails),
              .member = member,
              .depth = depth,
              .place = member == 0 ? text("c{}", request_.client) : text("n{}", member),
@@ -178,20 +182,28 @@ class SpanBuilder {
     add_response();
   }
 
+  static std::string status_label(const Milestone& responded) {
+    return responded.number < 0 ? "OK" : code_text(responded.number);
+  }
+
   void add_response() {
     const Milestone* responded = next(nullptr, {TraceStage::Responded}, attempt_->member);
     if (responded == nullptr || request_.client == 0) return;
     const Milestone* delivered = next(responded, {TraceStage::Delivered});
     const bool is_answer = delivered != nullptr && delivered->step == request_.last_step;
-    std::string label = is_answer               ? request_.result
-                        : responded->number < 0 ? "OK"
-                                                : code_text(responded->number);
+    std::string label = is_answer ? request_.result : status_label(*responded);
     const bool is_too_late = !is_answer && request_.has_ended(here_.step);
     if (is_too_late) label += ", which the client did not take";
     const Milestone* end = delivered == nullptr && is_too_late ? responded : delivered;
     Span& span = add(SpanKind::Respond, kClient, *responded, end, std::move(label));
     span.place = text("n{} -> c{}", attempt_->member, request_.client);
     if (is_too_late || (is_answer && request_.error)) span.state = SpanState::Failed;
+  }
+
+  static std::string proposal_label(const Milestone& proposed) {
+    if (proposed.number == proposed.member) return "propose";
+    if (proposed.number == 0) return "propose, forward to the leader";
+    return text("propose, forward to leader n{}", proposed.number);
   }
 
   void add_phase(const Milestone& entered, HandlerPhase phase) {
@@ -206,9 +218,7 @@ class SpanBuilder {
     if (phase == HandlerPhase::Forward || phase == HandlerPhase::WaitPeer) kind = SpanKind::Forward;
     if (phase == HandlerPhase::Propose) kind = SpanKind::Propose;
     if (left != nullptr && left->stage == TraceStage::Proposed) {
-      label = left->number == left->member ? "propose"
-              : left->number == 0          ? "propose, forward to the leader"
-                                           : text("propose, forward to leader n{}", left->number);
+      label = proposal_label(*left);
     }
     const Milestone* checked = next(&entered, {TraceStage::Checked}, entered.member);
     if (kind == SpanKind::Serve && checked != nullptr) {
@@ -332,7 +342,9 @@ class SpanBuilder {
     const std::size_t first = spans_.size();
     const std::optional<Milestone> left = abandoned();
     const auto until = [&](const Milestone& from, const Milestone* end) {
-      return end != nullptr || !left ? end : left->step < from.step ? &from : &*left;
+      if (end != nullptr || !left) return end;
+      if (left->step < from.step) return &from;
+      return &*left;
     };
     const Milestone* first_events = nullptr;
     const Milestone* last_events = nullptr;

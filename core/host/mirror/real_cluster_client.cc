@@ -181,9 +181,14 @@ Reply MirroredCluster::exchange(std::uint32_t via, const client::Login& login, r
   if (credentials.refusal.code != 0) return credentials.refusal;
   const bool enables =
       nested_message<rpc::AuthRequest, rpc::AuthEnableRequest>(&request) != nullptr;
-  Reply reply = enables                       ? enable_auth(endpoint, request, credentials.token)
-                : disarms_everything(request) ? disarm(endpoint, credentials.token)
-                                              : send(endpoint, request, credentials.token);
+  Reply reply;
+  if (enables) {
+    reply = enable_auth(endpoint, request, credentials.token);
+  } else if (disarms_everything(request)) {
+    reply = disarm(endpoint, credentials.token);
+  } else {
+    reply = send(endpoint, request, credentials.token);
+  }
   learn(model, reply);
   return reply;
 }

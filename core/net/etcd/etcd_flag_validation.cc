@@ -37,6 +37,12 @@ std::string fault_of_file(const EtcdUrl& url, Version version) {
                       : text("address {}: missing port in address", host);
 }
 
+std::string fault_of_host(const EtcdUrl& url, Version version) {
+  if (url.is_file()) return fault_of_file(url, version);
+  if (url.host.empty()) return text("unexpected empty host ({})", url.original);
+  return {};
+}
+
 // An advertised URL must name a host.
 Result<void> check_hosts(std::string_view flag, const std::string& urls, Version version) {
   const auto parsed = parse_urls(urls);
@@ -47,9 +53,7 @@ Result<void> check_hosts(std::string_view flag, const std::string& urls, Version
           ? R"(in the format "host:port", "unix:/path/to/socket" or "unixs:/path/to/socket")"
           : R"("host:port")";
   for (const EtcdUrl& url : *parsed) {
-    std::string fault = url.is_file()      ? fault_of_file(url, version)
-                        : url.host.empty() ? text("unexpected empty host ({})", url.original)
-                                           : std::string();
+    std::string fault = fault_of_host(url, version);
     if (fault.empty()) continue;
     return etcd_says(text("--{} {} must be {} ({})", flag, quoted(urls), form, fault));
   }

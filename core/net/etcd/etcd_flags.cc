@@ -55,7 +55,8 @@ GoFlags::Read idle_into(GoType type, const std::string& name, EtcdOptions& to) {
     }
     if (!is_good) return parse_error();
     const auto as_bool = type == GoType::Switch ? parse_go_bool(value) : std::nullopt;
-    to.idle[name] = as_bool ? (*as_bool ? "true" : "false") : value;
+    to.idle[name] = value;
+    if (as_bool) to.idle[name] = *as_bool ? "true" : "false";
     return {};
   };
 }

@@ -54,6 +54,12 @@ std::string fault_of_json(const std::string& input) {
   }
 }
 
+std::string go_json_kind(const nlohmann::json& value) {
+  if (value.is_boolean()) return "bool";
+  if (value.is_number()) return "number " + value.dump();
+  return value.type_name();
+}
+
 // "maxsize" must be a number, "compress" true or false.
 std::string type_error_in(const nlohmann::json& config) {
   if (!config.is_object()) {
@@ -66,9 +72,7 @@ std::string type_error_in(const nlohmann::json& config) {
     const bool is_right = value.is_null() || (is_number && value.is_number_integer()) ||
                           (is_switch && value.is_boolean()) || (!is_number && !is_switch);
     if (is_right) continue;
-    const std::string kind = value.is_boolean()  ? "bool"
-                             : value.is_number() ? "number " + value.dump()
-                                                 : value.type_name();
+    const std::string kind = go_json_kind(value);
     return text(
         "json: cannot unmarshal {} into Go struct field logRotationConfig.Logger.{} of type {}",
         kind, name, is_number ? "int" : "bool");

@@ -49,12 +49,9 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
     peer_context_->figures[from].received.end(answer.status == 204, time);
   }
   closes_ = reader_.header("connection") == "close";
-  const std::string_view allowed = answer.status != 405 ? ""
-                                   : request_.path.starts_with(kStreams) || request_.path == kHashes
-                                       ? "GET"
-                                       : "POST";
+  const bool is_for_get = request_.path.starts_with(kStreams) || request_.path == kHashes;
   std::string head = text("HTTP/1.1 {} {}\r\n", answer.status, reason_of(answer.status));
-  if (!allowed.empty()) head += text("Allow: {}\r\n", allowed);
+  if (answer.status == 405) head += text("Allow: {}\r\n", is_for_get ? "GET" : "POST");
   if (answer.status >= 400) head += "X-Content-Type-Options: nosniff\r\n";
   head += text("X-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n",
                id_text(peer_context_->self.cluster), peer_context_->self.release);

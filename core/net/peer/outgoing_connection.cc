@@ -169,7 +169,13 @@ bool StreamLine::on_head(int status) {
 void StreamLine::on_complete(bool is_whole) {
   if (!is_open_) why_over_ = bytes_.substr(0, bytes_.find('\n'));
   if (!is_open_ || !why_over_.empty()) return;
-  why_over_ = is_whole ? "EOF" : is_silent() ? "i/o timeout" : "unexpected EOF";
+  if (is_whole) {
+    why_over_ = "EOF";
+  } else if (is_silent()) {
+    why_over_ = "i/o timeout";
+  } else {
+    why_over_ = "unexpected EOF";
+  }
 }
 
 // Malformed data closes the connection, and the next one starts with fresh decoder state.

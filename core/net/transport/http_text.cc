@@ -86,7 +86,13 @@ bool HttpReader::read_head(std::string& input) {
     framing_ = Framing::UntilClose;
     left_ = std::numeric_limits<std::uint64_t>::max();
   }
-  state_ = is_chunked() ? State::ChunkSize : left_ > 0 ? State::Data : State::Over;
+  if (is_chunked()) {
+    state_ = State::ChunkSize;
+  } else if (left_ > 0) {
+    state_ = State::Data;
+  } else {
+    state_ = State::Over;
+  }
   return true;
 }
 

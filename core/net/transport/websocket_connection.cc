@@ -64,6 +64,13 @@ struct FrameHead {
   std::size_t head_size = 0;  // with the mask
 };
 
+// How many bytes of extended length follow the 7-bit length of a frame.
+std::size_t extended_length_bytes(std::uint64_t short_length) {
+  if (short_length == 126) return 2;
+  if (short_length == 127) return 8;
+  return 0;
+}
+
 // None = there is too little yet.
 std::optional<FrameHead> frame_head_of(std::string_view bytes) {
   constexpr std::size_t kMask = 4;
@@ -74,12 +81,20 @@ std::optional<FrameHead> frame_head_of(std::string_view bytes) {
                 .is_masked = (at(1) & 0x80U) != 0,
                 .size = at(1) & 0x7FU,
                 .head_size = 2};
-  const std::size_t more = out.size == 126 ? 2 : out.size == 127 ? 8 : 0;
+  const std::size_t more = extended_length_bytes(out.size);
   if (bytes.size() < 2 + more) return std::nullopt;
   if (more > 0) out.size = 0;
   for (std::size_t i = 0; i < more; ++i) out.size = (out.size << 8U) | at(2 + i);
   out.head_size += more + kMask;
   return bytes.size() < out.head_size ? std::nullopt : std::optional(out);
+}
+
+// The 7-bit length of a frame: the size itself, or a code for an extended length.
+std::size_t length_code_of(std::size_t size) {
+  constexpr std::size_t kShort = 126;
+  constexpr std::size_t kMedium = 65'536;
+  if (size < kShort) return size;
+  return size < kMedium ? 126 : 127;
 }
 
 }  // namespace
@@ -207,13 +222,12 @@ void WebSocketConnection::say_line(std::string_view line) {
 
 // A server's frames are never masked.
 void WebSocketConnection::say(std::uint8_t kind, std::string_view payload) {
-  constexpr std::size_t kShort = 126;
-  constexpr std::size_t kMedium = 65'536;
   const auto byte = [this](std::size_t value) { ready_ += static_cast<char>(value & 0xFFU); };
   byte(0x80U | kind);
   const std::size_t size = payload.size();
-  const std::size_t more = size < kShort ? 0 : size < kMedium ? 2 : 8;
-  byte(more == 0 ? size : more == 2 ? 126 : 127);
+  const std::size_t code = length_code_of(size);
+  const std::size_t more = extended_length_bytes(code);
+  byte(code);
   for (std::size_t i = more; i > 0; --i) byte(size >> (8 * (i - 1)));
   ready_ += payload;
 }

@@ -161,7 +161,13 @@ DiskMirror::Moves DiskMirror::moves_to(const disk::Disk& disk) const {
   Moves out;
   for (auto& [inode, one] : by_inode) {
     one.inode = inode;
-    (one.from.empty() ? out.made : one.to.empty() ? out.gone : out.renamed).push_back(one);
+    if (one.from.empty()) {
+      out.made.push_back(one);
+    } else if (one.to.empty()) {
+      out.gone.push_back(one);
+    } else {
+      out.renamed.push_back(one);
+    }
     for (const std::string& path : {one.from, one.to}) {
       if (!path.empty()) out.paths.insert(path);
     }

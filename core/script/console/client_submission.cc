@@ -183,6 +183,13 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
   return whom->client;
 }
 
+std::string_view name_stem_of(std::string_view command) {
+  if (command == "watch") return "w";
+  if (command == "poll") return "p";
+  if (command == "lease") return "keepalive";
+  return command;
+}
+
 // Handles a watch, a poll or a program. An unnamed one gets the first free name of w1, w2, ...
 template <class Named>
   requires requires(Named& one) { one.name, one.via; }
@@ -192,11 +199,7 @@ Result<std::uint32_t> complete(Named& one, PlainCommand& typed, const sim::World
   one.via = only(whom->endpoints);
   if constexpr (requires { one.login; }) one.login = login_of(typed.arguments);
   if constexpr (requires { one.style; }) one.style = style_of(typed.arguments);
-  const std::string_view command = typed.row->name;
-  const std::string_view stem = command == "watch"   ? "w"
-                                : command == "poll"  ? "p"
-                                : command == "lease" ? "keepalive"
-                                                     : command;
+  const std::string_view stem = name_stem_of(typed.row->name);
   if (one.name.empty()) one.name = free_name(world, stem);
   typed.arguments.set("--name", one.name);
   return whom->client;

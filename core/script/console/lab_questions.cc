@@ -58,16 +58,20 @@ std::string right_answer(const Ask& ask) {
   return ask.query.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
 }
 
+std::string verdict_on_answer(const PosedQuestion& posed) {
+  const std::string answer = right_answer(posed.ask);
+  if (!posed.answer) return "The answer is " + answer;
+  if (is_right(posed.ask, *posed.answer)) return "Correct: " + answer;
+  return "Incorrect. The answer is " + answer;
+}
+
 void report_answer(Interpreter& on, const PosedQuestion& posed) {
   const Ask& ask = posed.ask;
   if (!ask.is_revealed()) {
     on.say(Piece::Kind::Say, std::string(kKeptBack) + "\n");
     return;
   }
-  const std::string answer = right_answer(ask);
-  const std::string verdict = !posed.answer                  ? "The answer is " + answer
-                              : is_right(ask, *posed.answer) ? "Correct: " + answer
-                                                             : "Incorrect. The answer is " + answer;
+  const std::string verdict = verdict_on_answer(posed);
   on.say(Piece::Kind::Say, verdict + "\n");
   on.say(Piece::Kind::Say, ask.explanation.empty() ? "" : ask.explanation + "\n");
 }

@@ -15,15 +15,18 @@ namespace {
 
 constexpr int kUnhealthy = 1;
 
+std::pair<std::int64_t, std::string_view> duration_unit_of(std::int64_t nanos) {
+  if (nanos >= 1'000'000'000) return {1'000'000'000, "s"};
+  if (nanos >= 1'000'000) return {1'000'000, "ms"};
+  return {1'000, "\u00b5s"};
+}
+
 // Formats a duration as Go does: 1.2ms, 350µs, 2.5s.
 std::string duration_of(Nanos took) {
   const std::int64_t nanos = took.value();
-  const std::int64_t unit = nanos >= 1'000'000'000 ? 1'000'000'000
-                            : nanos >= 1'000'000   ? 1'000'000
-                                                   : 1'000;
+  const auto [unit, name] = duration_unit_of(nanos);
   std::string fraction = text("{:09}", nanos % unit * (1'000'000'000 / unit));
   while (!fraction.empty() && fraction.back() == '0') fraction.pop_back();
-  const std::string_view name = unit == 1'000 ? "\u00b5s" : unit == 1'000'000 ? "ms" : "s";
   return text("{}{}{}{}", nanos / unit, fraction.empty() ? "" : ".", fraction, name);
 }
 

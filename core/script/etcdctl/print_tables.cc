@@ -32,7 +32,7 @@ std::size_t width_of(std::string_view word) {
   std::size_t out = 0;
   while (!word.empty()) {
     const Rune rune = first_rune(word);
-    out += is_in(kNone, rune.code) ? 0U : is_in(kTwo, rune.code) ? 2U : 1U;
+    if (!is_in(kNone, rune.code)) out += is_in(kTwo, rune.code) ? 2U : 1U;
     word.remove_prefix(std::max<std::size_t>(rune.length, 1));
   }
   return out;

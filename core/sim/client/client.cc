@@ -151,7 +151,8 @@ void Client::begin(Effects& effects, const BeginCall& command) {
   call.fixed_via = command.via != 0;
   call.among = command.among;
   call.each = command.each;
-  call.via = call.fixed_via ? command.via : call.among.empty() ? 1 : call.among.front();
+  call.via = command.via;
+  if (!call.fixed_via) call.via = call.among.empty() ? 1 : call.among.front();
   call.login = command.login;
   call.style = command.style;
   if (disarms_all(call.request)) {

@@ -341,6 +341,11 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
   }
 }
 
+std::string watch_response_note(const rpc::WatchResponse& response) {
+  if (response.created) return "receives its creation";
+  return text("receives {} event(s)", response.events.size());
+}
+
 }  // namespace
 
 // Handles a response for a watch that was canceled while its create request was pending.
@@ -369,10 +374,8 @@ void Client::read_response(Effects& effects, std::uint64_t number,
   }
   new_traffic_.events += response.events.size();
   if (effects.noting()) {
-    const std::string what = resumes ? text("resumes at n{}", watch.via)
-                             : response.created
-                                 ? "receives its creation"
-                                 : text("receives {} event(s)", response.events.size());
+    const std::string what =
+        resumes ? text("resumes at n{}", watch.via) : watch_response_note(response);
     effects.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
   }
   // Re-creating a resumed watch is hidden from its reader.

@@ -16,7 +16,9 @@ constexpr int kDeepest = 40;
 constexpr std::string_view kBrackets = "[](){}";
 
 char closing_of(char opening) {
-  return opening == '[' ? ']' : opening == '(' ? ')' : '}';
+  if (opening == '[') return ']';
+  if (opening == '(') return ')';
+  return '}';
 }
 
 char lower(char c) {

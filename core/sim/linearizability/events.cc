@@ -198,7 +198,8 @@ bool EventReader::take_list_bracket() {
   const char next = reader_.peek();
   const bool is_in_list = list_end_ != '\0';
   if (is_in_list ? next != list_end_ : !reader_.begins_list_of_maps()) return false;
-  list_end_ = is_in_list ? '\0' : next == '[' ? ']' : ')';
+  const char closing = next == '[' ? ']' : ')';
+  list_end_ = is_in_list ? '\0' : closing;
   reader_.take();
   return true;
 }

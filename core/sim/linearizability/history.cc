@@ -353,6 +353,11 @@ std::string list_text(std::string_view items) {
               is_long ? std::string_view(out).substr(out.size() - kMaxShown) : out);
 }
 
+const char* moment_unit_name(Moments moments) {
+  if (moments == Moments::Steps) return "step";
+  return moments == Moments::Lines ? "line" : "event";
+}
+
 }  // namespace
 
 bool has_response(const History& history) {
@@ -398,7 +403,7 @@ std::string value_text(const std::optional<std::string>& value) {
 
 std::string to_text(const Operation& one) {
   const bool is_run = one.moments == Moments::Steps;
-  const char* const unit = is_run ? "step" : one.moments == Moments::Lines ? "line" : "event";
+  const char* const unit = moment_unit_name(one.moments);
   const std::string place = one.returned == 0
                                 ? text("{} {}, no answer", unit, one.invoked)
                                 : text("{}s {} to {}", unit, one.invoked, one.returned);

@@ -20,7 +20,8 @@ std::string some_password(std::uint64_t seed) {
   for (std::uint64_t i = 0; i < seed % 73; ++i) {
     // Half of them of high bytes alone, which systems once mistook for others.
     const std::uint64_t byte = combine(seed, i) & 0xffU;
-    out += static_cast<char>(seed % 2 == 0 ? byte | 0x80U : byte == 0 ? 1 : byte);
+    const std::uint64_t nonzero = byte == 0 ? 1 : byte;
+    out += static_cast<char>(seed % 2 == 0 ? byte | 0x80U : nonzero);
   }
   return out;
 }

@@ -44,12 +44,16 @@ class Bench {
   }
 
  private:
+  std::uint64_t some_offset(const ModelFile& file, bool block, bool append) {
+    if (block) return random_.upto(5) * kBlockBytes;
+    if (append) return file.cached.size();
+    return random_.upto(20000);
+  }
+
   void write(const std::string& path, ModelFile& file) {
     const bool block = random_.upto(4) == 0;
     const bool append = !block && random_.upto(2) == 0;
-    const std::uint64_t offset = block    ? random_.upto(5) * kBlockBytes
-                                 : append ? file.cached.size()
-                                          : random_.upto(20000);
+    const std::uint64_t offset = some_offset(file, block, append);
     std::string bytes(block ? kBlockBytes : 1 + random_.upto(2000), '\0');
     for (char& c : bytes) c = static_cast<char>('a' + random_.upto(26));
     if (block) {

@@ -56,9 +56,8 @@ TEST(Quorum, AVoteIsWonOrLostExactlyWhenTheRemainingVotersCannotChangeTheResult)
       for (std::size_t no = 0; yes + no <= voters; ++no) {
         const bool won = 2 * yes > voters;
         const bool can_win = 2 * (voters - no) > voters;
-        const VoteResult expected = won       ? VoteResult::Won
-                                    : can_win ? VoteResult::Pending
-                                              : VoteResult::Lost;
+        VoteResult expected = can_win ? VoteResult::Pending : VoteResult::Lost;
+        if (won) expected = VoteResult::Won;
 
         EXPECT_EQ(vote_result(voters, yes, no), expected);
       }

@@ -81,6 +81,12 @@ class RandomGroup {
  public:
   explicit RandomGroup(std::uint64_t seed) : seed_(seed) {}
 
+  Watcher random_watcher(const std::string& key) {
+    if (pick(3) == 0) return watcher_of(key);
+    if (pick(8) == 0) return watcher_of(key, std::string(1, '\0'));
+    return watcher_of(key, key + random_key());
+  }
+
   void step() {
     const auto id = static_cast<WatchId>(pick(60));
     const auto known = model.find(id);
@@ -90,9 +96,7 @@ class RandomGroup {
       return;
     }
     const std::string key = random_key();
-    const Watcher watcher = pick(3) == 0   ? watcher_of(key)
-                            : pick(8) == 0 ? watcher_of(key, std::string(1, '\0'))
-                                           : watcher_of(key, key + random_key());
+    const Watcher watcher = random_watcher(key);
     group.add(name(id), watcher);
     model[id] = watcher;
   }

@@ -78,9 +78,8 @@ void Simulation::step() {
     case 11:
     case 12: return pace_ == Pace::Tight || pick(12) == 0 ? step_send_loop(client) : write();
     default:
-      return pick(pace_ == Pace::Tight ? 6 : 300) == 0 ? reconnect(client)
-             : pick(4) == 0                            ? compact()
-                                                       : step_sync();
+      if (pick(pace_ == Pace::Tight ? 6 : 300) == 0) return reconnect(client);
+      return pick(4) == 0 ? compact() : step_sync();
   }
 }
 

@@ -26,7 +26,8 @@ bool is_small(std::uint64_t seed) {
 
 sim::WorldConfig wild_config(std::uint64_t seed) {
   fuzz::FuzzOptions options;
-  options.members = seed % 4 == 0 ? 1 : seed % 4 == 1 ? 5 : 3;
+  constexpr std::array<std::uint32_t, 4> kMemberCounts{1, 5, 3, 3};
+  options.members = kMemberCounts.at(seed % kMemberCounts.size());
   if (seed % 7 == 6) {
     options.preset = "v3.4.23";
   } else {

@@ -55,9 +55,13 @@ class Rewriter {
     json out = json::object();
     for (const auto& [key, held] : from.items()) {
       const bool hidden = is_member && is_one_of(key, {"name", "peerURLs", "clientURLs"});
-      out[key] = hidden         ? json("<" + key + ">")
-                 : key == "ttl" ? time_left(from, held)
-                                : value(held, key);
+      if (hidden) {
+        out[key] = json("<" + key + ">");
+      } else if (key == "ttl") {
+        out[key] = time_left(from, held);
+      } else {
+        out[key] = value(held, key);
+      }
     }
     return out;
   }

@@ -232,9 +232,14 @@ class AnyEvents {
                                     Qt::NoModifier,  Qt::NoModifier,     Qt::ShiftModifier,
                                     Qt::AltModifier, Qt::ControlModifier};
     const std::uint64_t which = any(36 + 2 * kOthers.size());
-    const int key = which < 26   ? Qt::Key_A + static_cast<int>(which)
-                    : which < 36 ? Qt::Key_0 + static_cast<int>(which - 26)
-                                 : kOthers.at((which - 36) / 2);
+    int key = 0;
+    if (which < 26) {
+      key = Qt::Key_A + static_cast<int>(which);
+    } else if (which < 36) {
+      key = Qt::Key_0 + static_cast<int>(which - 26);
+    } else {
+      key = kOthers.at((which - 36) / 2);
+    }
     press(static_cast<Qt::Key>(key), one_of(kModifiers));
   }
 

@@ -49,13 +49,17 @@ bool moved(const StepScene& s, WatcherKey watcher_key, Place to) {
   return is != nullptr && is->place == to && (was == nullptr || was->place != to);
 }
 
+const char* watcher_group_name(Place place) {
+  if (place == Place::Victim) return "victims";
+  if (place == Place::Synced) return "synced";
+  return "unsynced";
+}
+
 // Sets {group} to the group that the watcher was in before the step.
 bool names_old_group(const StepScene& s, WatcherKey watcher_key, SentenceValues& v) {
   const Watcher* was = s.was->watches.find(watcher_key);
   if (was == nullptr) return false;
-  v.set("group", was->place == Place::Victim   ? "victims"
-                 : was->place == Place::Synced ? "synced"
-                                               : "unsynced");
+  v.set("group", watcher_group_name(was->place));
   return true;
 }
 

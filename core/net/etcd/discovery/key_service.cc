@@ -51,7 +51,8 @@ std::optional<HttpPlace> place_in(std::string_view url) {
   if (host.empty()) return std::nullopt;
   const std::size_t colon = host.rfind(':');
   const bool has_port = colon != std::string_view::npos && host.find(']', colon) == host.npos;
-  const std::string_view port = has_port ? "" : is_secure ? ":443" : ":80";
+  const std::string_view default_port = is_secure ? ":443" : ":80";
+  const std::string_view port = has_port ? "" : default_port;
   const std::string_view path = url.substr(end, std::min(url.find('#'), url.size()) - end);
   return HttpPlace{.server = std::string(url.substr(0, end)) + std::string(port),
                    .path = net::percent_encoded(path, stays_in_path)};

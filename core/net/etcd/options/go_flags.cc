@@ -11,11 +11,16 @@ namespace orrery::etcd {
 
 namespace {
 
+char variable_letter(char letter) {
+  if (letter == '-') return '_';
+  const bool is_small = letter >= 'a' && letter <= 'z';
+  return is_small ? static_cast<char>(letter - 'a' + 'A') : letter;
+}
+
 std::string variable_name(std::string_view prefix, std::string_view flag) {
   std::string out = text("{}_", prefix);
   for (const char letter : flag) {
-    const bool is_small = letter >= 'a' && letter <= 'z';
-    out += letter == '-' ? '_' : is_small ? static_cast<char>(letter - 'a' + 'A') : letter;
+    out += variable_letter(letter);
   }
   return out;
 }

@@ -99,15 +99,18 @@ Result<std::string> await_moment(net::LiveWorld& live, const script::Arguments& 
   return std::string();
 }
 
+Result<std::string> output_of_command(net::LiveWorld& live, const script::PlainCommand& command) {
+  const std::string_view name = command.row->name;
+  if (name == "show") return show(live.world(), command.arguments);
+  if (name == "print") return print(live.world(), command.arguments);
+  if (name == "when") return await_moment(live, command.arguments);
+  return perform_actions(live, command);
+}
+
 void carry_out(net::LiveWorld& live, const script::PlainCommand& typed) {
   const auto named = script::resolved(typed, live.world());
   if (!named) return (void)platform::stopped(named.error());
-  const script::PlainCommand& command = *named;
-  const std::string_view name = command.row->name;
-  const auto output = name == "show"    ? show(live.world(), command.arguments)
-                      : name == "print" ? print(live.world(), command.arguments)
-                      : name == "when"  ? await_moment(live, command.arguments)
-                                        : perform_actions(live, command);
+  const auto output = output_of_command(live, *named);
   if (output) platform::out(*output);
   if (!output) (void)platform::stopped(output.error());
 }

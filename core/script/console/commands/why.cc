@@ -212,9 +212,9 @@ Result<void> why_command(Interpreter& on, const Arguments& arguments) {
   const bool is_report = takes_flag(words, arguments, "--report");
   if (is_json && is_report)
     return fail(Errc::InvalidArgument, "give either --json or --report, not both");
-  const AnswerFormat format = is_json     ? AnswerFormat::Json
-                              : is_report ? AnswerFormat::Report
-                                          : AnswerFormat::Text;
+  AnswerFormat format = AnswerFormat::Text;
+  if (is_json) format = AnswerFormat::Json;
+  if (is_report) format = AnswerFormat::Report;
   if (words.empty()) {
     if (arguments.has("N") || on.timeline().position() > 0) {
       return why_step(on, arguments.count("N", on.timeline().position()), format);

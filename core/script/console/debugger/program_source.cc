@@ -134,9 +134,9 @@ std::string program_listing(const ProgramSources& sources, const ProgramPlace& p
   for (unsigned line = first; line <= lines.size() && line <= place.line + kAround; ++line) {
     const ProgramPlace here{place.file, line};
     const std::string_view code = lines[line - 1];
+    const char* const gap = code.empty() ? "" : " ";
     out += text("{}{:>4}{}{}{}\n", line == place.line ? '>' : ' ', line,
-                std::ranges::count(trace.lines, here) > 0 ? "*" : (code.empty() ? "" : " "),
-                code.empty() ? "" : " ", code);
+                std::ranges::count(trace.lines, here) > 0 ? "*" : gap, gap, code);
     const auto remark = trace.remarks.find(here);
     if (remark != trace.remarks.end()) out += text("{:>9}[{}]\n", "", remark->second);
   }

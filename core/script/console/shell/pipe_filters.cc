@@ -190,9 +190,11 @@ Result<FilterOutput> awk(std::string_view input, const FilterCall& call) {
   for (const std::string_view line : lines_in(input)) {
     const auto fields = separator == " " ? split_fields(line, " \t") : fields_in(line, separator);
     const std::size_t field_number = number ? *number : fields.size();
-    out.text += field_number == 0               ? line
-                : field_number <= fields.size() ? fields[field_number - 1]
-                                                : "";
+    if (field_number == 0) {
+      out.text += line;
+    } else if (field_number <= fields.size()) {
+      out.text += fields[field_number - 1];
+    }
     out.text += '\n';
   }
   return out;

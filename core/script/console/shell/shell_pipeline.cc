@@ -143,7 +143,9 @@ class PipelineReader {
 }  // namespace
 
 RunsIf runs_after(std::string_view sign) {
-  return sign == "&&" ? RunsIf::Succeeded : sign == "||" ? RunsIf::Failed : RunsIf::Always;
+  if (sign == "&&") return RunsIf::Succeeded;
+  if (sign == "||") return RunsIf::Failed;
+  return RunsIf::Always;
 }
 
 Result<std::vector<Pipeline>> pipelines_of(const SourceLine& line) {

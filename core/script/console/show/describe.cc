@@ -104,12 +104,16 @@ std::string_view standing_of(const client::Program& program) {
   return hold != nullptr ? client::to_text(hold->phase) : "goes on";
 }
 
+std::string call_outcome_text(const client::Call& call) {
+  if (!call.returned) return "waits";
+  if (call.answer->error) return call.answer->error->detail;
+  return "answered";
+}
+
 void add_client(std::uint32_t no, const client::Client& client, std::vector<StateLine>& out) {
   for (const auto& [call, state] : client.calls()) {
     if (state.program != 0) continue;
-    const std::string answer = !state.returned       ? "waits"
-                               : state.answer->error ? state.answer->error->detail
-                                                     : "answered";
+    const std::string answer = call_outcome_text(state);
     out.emplace_back(text("c{} call {:>3} {}", no, call, state.line),
                      text("{} by n{}", answer, state.via));
   }

@@ -85,12 +85,16 @@ class SpanAxis {
     length_ = place(ended, last_step) - first_ + 1;
   }
 
+  static char mark_of(Span::State state) {
+    if (state == Span::State::Done) return '#';
+    if (state == Span::State::Open) return '.';
+    return 'x';
+  }
+
   // "   ####     "
   std::string bar_of(const Span& span) const {
     std::string out(kWidth, ' ');
-    const char mark = span.state == Span::State::Done   ? '#'
-                      : span.state == Span::State::Open ? '.'
-                                                        : 'x';
+    const char mark = mark_of(span.state);
     const std::size_t last = column(span.ended, span.last_step);
     for (std::size_t at = column(span.began, span.first_step); at <= last; ++at) out[at] = mark;
     return out;
@@ -114,23 +118,29 @@ class SpanAxis {
   std::int64_t length_ = 1;
 };
 
+std::string_view span_state_suffix(Span::State state) {
+  if (state == Span::State::NotReached) return " (not reached)";
+  if (state == Span::State::Open) return " (still open)";
+  return "";
+}
+
+std::string span_steps_text(const Span& span) {
+  if (span.state == Span::State::Open) return text("{}-", span.first_step);
+  if (span.first_step == span.last_step) return text("{}", span.first_step);
+  return text("{}-{}", span.first_step, span.last_step);
+}
+
 std::string span_lines(const trace::TracedRequest& request, const std::vector<Span>& spans) {
   const SpanAxis axis(request, spans);
   std::string out;
   for (const Span& span : spans) {
     const bool is_reached = span.state != Span::State::NotReached;
-    const bool is_open = span.state == Span::State::Open;
-    const std::string steps = is_open ? text("{}-", span.first_step)
-                              : span.first_step == span.last_step
-                                  ? text("{}", span.first_step)
-                                  : text("{}-{}", span.first_step, span.last_step);
+    const std::string steps = span_steps_text(span);
     const std::string took = narration::time_text(span.ended - span.began.value());
     out += text("  {:<13} {:>7} |{:<24}| {:<8}  {}{}{}\n", is_reached ? steps : "",
                 is_reached ? took : "", is_reached ? axis.bar_of(span) : "", span.place,
                 std::string(static_cast<std::size_t>(span.depth), ' '), span.label,
-                !is_reached ? " (not reached)"
-                : is_open   ? " (still open)"
-                            : "");
+                span_state_suffix(span.state));
   }
   return out;
 }

@@ -130,16 +130,18 @@ struct BodyText {
     return say.text.empty() ? "say" : "say " + say.text;
   }
 
+  static char choice_mark(const Ask& ask, std::size_t i) {
+    if (ask.right == 0) return '*';
+    if (i + 1 == ask.right) return '+';
+    return '-';
+  }
+
   std::string operator()(const Ask& ask) const {
     std::string out = "ask " + ask.question;
     for (std::size_t i = 0; i < ask.choices.size(); ++i) {
       out += i < ask.conditions.size()
                  ? text("\n* {} | {}", ask.choices[i], to_text(ask.conditions[i]))
-                 : text("\n{} {}",
-                        ask.right == 0       ? '*'
-                        : i + 1 == ask.right ? '+'
-                                             : '-',
-                        ask.choices[i]);
+                 : text("\n{} {}", choice_mark(ask, i), ask.choices[i]);
     }
     if (!ask.query.empty()) out += "\n? " + to_text(ask.query);
     for (const SourceLine& line : lines_of("", ask.explanation)) out += "\n= " + line.text;

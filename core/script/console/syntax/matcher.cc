@@ -44,6 +44,12 @@ bool take_form(const FlagRow& row, const Expected& expected, std::string& value)
   return false;
 }
 
+Result<Expression> parse_expression_of_kind(std::string_view kind, Scanner& scanner) {
+  if (kind == "EXPR") return parse_any(scanner);
+  if (kind == "ASSERTION") return parse_invariant(scanner, Temporal::AllowedAtRoot);
+  return parse_invariant(scanner);
+}
+
 }  // namespace
 
 bool is_expression(std::string_view name) {
@@ -197,9 +203,7 @@ Result<void> Matcher::groups(const UsageElement& element) {
 Result<void> Matcher::expression(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   const std::size_t begin = scanner_.offset();
-  auto parsed = element.text == "EXPR"        ? parse_any(scanner_)
-                : element.text == "ASSERTION" ? parse_invariant(scanner_, Temporal::AllowedAtRoot)
-                                              : parse_invariant(scanner_);
+  auto parsed = parse_expression_of_kind(element.text, scanner_);
   if (!parsed) return fail(parsed.error());
   capture(element.text, scanner_.line().text.substr(begin, scanner_.offset() - begin), place,
           std::move(*parsed));

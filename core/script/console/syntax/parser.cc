@@ -154,7 +154,8 @@ Block block_of(const SourceLine& line) {
 }
 
 bool BlockParser::is_whole() const {
-  return section_ >= (block_ == Block::None ? 0 : block_ == Block::Txn ? kTxnSections : 1);
+  if (block_ == Block::None) return true;
+  return section_ >= (block_ == Block::Txn ? kTxnSections : 1);
 }
 
 void BlockParser::take(SourceLine line) {

@@ -10,10 +10,15 @@ namespace orrery::script {
 
 namespace {
 
+std::size_t leading_arrow_length(std::string_view rest) {
+  if (rest.starts_with("<->")) return 3;
+  return rest.starts_with("->") ? 2 : 0;
+}
+
 // Reads a name, or a link such as n1->n2 if an arrow and a second name follow without spaces.
 Token name_at(std::string_view line, std::size_t at) {
   std::size_t end = at + name_length(line.substr(at));
-  const std::size_t arrow = line.substr(end, 3) == "<->" ? 3 : line.substr(end, 2) == "->" ? 2 : 0;
+  const std::size_t arrow = leading_arrow_length(line.substr(end));
   const std::size_t other = arrow == 0 ? 0 : name_length(line.substr(end + arrow));
   if (other > 0) end += arrow + other;
   const TokenKind kind = other > 0 ? TokenKind::Link : TokenKind::Name;

@@ -25,10 +25,16 @@ std::optional<std::uint32_t> hex_number(std::string_view text, std::size_t at, s
   return whole_number<std::uint32_t>(text.substr(at, digits), 16);
 }
 
+std::size_t escape_digit_count(std::string_view kind) {
+  if (kind == "\\u") return 4;
+  if (kind == "\\U") return 8;
+  return 0;
+}
+
 // Decodes "\u00a0" or "\U0001f600" to UTF-8 and advances `at`. Empty if there is no such escape.
 std::string code_point(std::string_view text, std::size_t& at) {
   const std::string_view kind = text.substr(at, 2);
-  const std::size_t digits = kind == "\\u" ? 4 : kind == "\\U" ? 8 : 0;
+  const std::size_t digits = escape_digit_count(kind);
   const auto number = digits == 0 ? std::nullopt : hex_number(text, at + 2, digits);
   if (!number || *number > 0x10ffff) return {};
   std::string out;

@@ -12,6 +12,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
+#include "sim/world_lookups.h"
 
 namespace orrery {
 
@@ -347,7 +348,7 @@ void Cluster::run_until(const std::function<bool()>& condition, Duration limit) 
 }
 
 int Cluster::leader() const {
-  return static_cast<int>(script::leader_number(impl_->interpreter.world()));
+  return static_cast<int>(sim::leader_number(impl_->interpreter.world()));
 }
 
 std::vector<std::string> Cluster::violations() const {

@@ -12,6 +12,7 @@
 #include "script/console/runs/run_in_html.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::cli {
 
@@ -48,7 +49,7 @@ std::string greeting_of(const sim::World& world) {
   const std::string subject =
       (members < kNumbers.size() ? std::string(kNumbers[members]) : std::to_string(members)) +
       (is_one ? " member waits" : " members wait");
-  const std::uint32_t leader = script::leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   const std::string next =
       leader != 0 ? text("n{} is the leader, ", leader)
                   : text("`settle` runs the simulation so that {} can elect a leader, ",

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "explain/recovery.h"
+#include "sim/invariants/checked_step.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::course {
@@ -21,10 +22,14 @@ struct Watched {
 
   // Returns the first violated invariant, or an empty string.
   Result<std::string> perform(const sim::Action& action) {
-    const sim::World before = world;
-    const auto done = world.perform(action);
+    Result<void> done;
+    invariants::CheckedStep step = invariants::perform_checked(seen, world, action, [&] {
+      done = world.perform(action);
+      return done.has_value();
+    });
     if (!done) return fail(done.error());
-    return first_of(seen.observe(before, world));
+    // error_from() has its own words for a panic during a start.
+    return first_of(holds_alternative<sim::Restart>(action) ? step.violations : step.take_all());
   }
 
   // The same, but also reports an action that cannot be performed, and a member that does not start.

@@ -1,16 +1,16 @@
 #include "explain/checked_world.h"
 
 #include <algorithm>
-#include <bit>
 #include <utility>
 
-#include "base/text.h"
+#include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/run_invariants.h"
 
 namespace orrery::explain {
 namespace {
 
+// A bit for each member. It is all that a world without checks saves before a step.
 std::uint64_t panicked_members(const sim::World& world) {
   std::uint64_t out = 0;
   for (std::uint32_t no = 1; no <= std::min(world.member_count(), 63U); ++no) {
@@ -27,15 +27,18 @@ CheckedWorld::CheckedWorld(sim::World start, bool is_checking) : world_(std::mov
 
 bool CheckedWorld::perform(const sim::Action& action, const Guards& guards) {
   latest_.clear();
-  const std::uint64_t panicked = panicked_members(world_);
-  std::optional<invariants::PreviousState> before;
-  if (checks_) before.emplace(world_, action);
-  if (!world_.perform_guarded(action, guards, nullptr)) return false;
-  if (checks_ && before) latest_ = checks_->observe(*before, world_);
-  if (const std::uint64_t fresh = panicked_members(world_) & ~panicked; fresh != 0) {
-    const auto no = static_cast<std::uint32_t>(std::countr_zero(fresh));
-    latest_.push_back(
-        {std::string(kPanicInvariant), text("n{}: {}", no, world_.member(no).panic_text())});
+  const auto act = [&] { return world_.perform_guarded(action, guards, nullptr).has_value(); };
+  if (checks_) {
+    invariants::CheckedStep step = invariants::perform_checked(*checks_, world_, action, act);
+    if (!step.is_performed) return false;
+    latest_ = step.take_all();
+  } else {
+    const std::uint64_t panicked = panicked_members(world_);
+    if (!act()) return false;
+    const auto had_panicked = [&](std::uint32_t no) {
+      return no > 63 || (panicked >> no & 1U) != 0;
+    };
+    if (const auto panic = invariants::new_panic(world_, had_panicked)) latest_.push_back(*panic);
   }
   for (const Violation& one : latest_) {
     if (has_violated(one.invariant)) continue;

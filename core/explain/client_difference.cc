@@ -244,14 +244,13 @@ std::optional<ClientDifference> compare_keys(const server::Member& here,
 }
 
 std::string leader_clause(const sim::World& world) {
-  const std::uint32_t leader = invariants::leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   return leader == 0 ? "the cluster has no leader" : text("n{} is the leader", leader);
 }
 
 std::optional<ClientDifference> compare_clusters(const sim::World& here, const sim::World& there) {
   const ClientDifference leaders{.here = leader_clause(here), .there = leader_clause(there)};
-  if ((invariants::leader_number(here) == 0) != (invariants::leader_number(there) == 0))
-    return leaders;
+  if ((sim::leader_number(here) == 0) != (sim::leader_number(there) == 0)) return leaders;
   const std::uint32_t members = std::min(here.member_count(), there.member_count());
   for (std::uint32_t no = 1; no <= members && here.config().program.empty(); ++no) {
     if (!here.member(no).up() || !there.member(no).up()) continue;

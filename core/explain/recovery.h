@@ -8,6 +8,7 @@
 
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::explain {
 
@@ -34,7 +35,7 @@ RecoveryEnd recover(sim::World& world, std::uint64_t max_steps, const Next& next
     }
   }
   for (std::uint64_t i = 0; i < max_steps; ++i) {
-    if (invariants::leader_number(world) != 0 && !invariants::why_unsettled(world)) {
+    if (sim::leader_number(world) != 0 && !invariants::why_unsettled(world)) {
       return RecoveryEnd::Settled;
     }
     const auto action = next(i);

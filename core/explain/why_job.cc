@@ -11,7 +11,7 @@
 #include "explain/counterfactual_of_replay.h"
 #include "explain/step_link.h"
 #include "explain/visible_effect.h"
-#include "sim/invariants/quiescence_check.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::explain {
 
@@ -194,7 +194,7 @@ void WhyJob::Work::compare_clients(const ChangedReplay& fixed) {
   auto harm = first_client_difference(source->at_end().world(), fixed.world());
   if (!harm || (harm->client == 0 && findings.harm)) return;
   // That another member leads is no harm.
-  const bool has_leader = invariants::leader_number(source->at_end().world()) != 0;
+  const bool has_leader = sim::leader_number(source->at_end().world()) != 0;
   if (harm->client == 0 && harm->member == 0 && has_leader) return;
   findings.harm_step = step_of(*harm, timeline, source->end());
   findings.harm = std::move(harm);

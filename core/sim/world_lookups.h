@@ -1,9 +1,11 @@
 // Provides common lookups on a world or an action, for things that may not exist.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
+#include "raft/quorum/majority.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -31,6 +33,50 @@ inline const server::VolatileState* find_furthest(const World& world) {
     if (memory != nullptr && (out == nullptr || memory->applied > out->applied)) out = memory;
   }
   return out;
+}
+
+// The running leader with the highest term, or 0. Of two in the same term, which only a broken Raft elects, it is the
+// one with the higher number. This is `leader` in scripts.
+inline std::uint32_t leader_number(const World& world) {
+  std::uint32_t leader = 0;
+  Term term;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::VolatileState* memory = find_running(world, no);
+    if (memory == nullptr || !memory->raft.is_leader() || memory->raft.term() < term) continue;
+    term = memory->raft.term();
+    leader = no;
+  }
+  return leader;
+}
+
+// Whether the members for whose numbers `counts` is true are a majority of the voters in a member list.
+template <class Counts>
+bool is_majority(const World& world, const server::Membership& list, const Counts& counts) {
+  std::size_t count = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const rpc::Member* known = list.find(world.member(no).id());
+    if (known != nullptr && !known->is_learner && counts(no)) ++count;
+  }
+  return count >= raft::majority_of(list.voters());
+}
+
+// The same for the voters in Raft's configuration. A joint configuration counts as one set.
+template <class Counts>
+bool is_majority(const World& world, const raft::ClusterConfig& config, const Counts& counts) {
+  std::size_t voters = 0;
+  std::size_t count = 0;
+  for (const NodeId id : config.members()) {
+    if (!config.is_voter(id)) continue;
+    ++voters;
+    if (const std::uint32_t no = world.number_of(id); no != 0 && counts(no)) ++count;
+  }
+  return count >= raft::majority_of(voters);
+}
+
+// Whether a majority of the voters is running, according to a member list or to Raft's configuration.
+template <class Voters>
+bool is_majority_up(const World& world, const Voters& voters) {
+  return is_majority(world, voters, [&](std::uint32_t no) { return world.member(no).up(); });
 }
 
 inline const client::Client* find_client(const World& world, std::uint32_t no) {

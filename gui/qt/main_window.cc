@@ -14,6 +14,7 @@
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/start_figure.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::gui {
 
@@ -189,7 +190,7 @@ StartPage& MainWindow::start() {
   connect(figure, &StartFigure::debugger_requested, this, &MainWindow::continue_start_figure);
   connect(figure, &StartFigure::why_requested, this, [this] {
     continue_start_figure();
-    const std::uint32_t leader = script::leader_number(session_->world());
+    const std::uint32_t leader = sim::leader_number(session_->world());
     if (leader != 0) session_->select({.kind = Ref::Kind::Member, .member = leader});
     shell().toggle_why();
   });

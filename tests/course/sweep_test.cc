@@ -10,8 +10,8 @@ namespace {
 
 const std::string kScript = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/storage/sweep.crank";
 
-ScriptPlayer played() {
-  auto play = ScriptPlayer::open(kScript);
+ScriptPlayer played(const std::string& file = kScript) {
+  auto play = ScriptPlayer::open(file);
   EXPECT_TRUE(play) << play.error().detail;
   while (!play->done()) {
     const LabScene scene = play->next();
@@ -32,6 +32,27 @@ TEST(Sweep, ASingleMemberClusterSurvivesACrashAfterEveryStep) {
     ADD_FAILURE() << "after step " << one.step << " (" << one.action << "), keep " << one.survivors
                   << ": " << one.what;
   }
+}
+
+// n3's held apply lane panics once it is released, which a recovery does. The other two members then settle without it.
+TEST(Sweep, APanicDuringRecoveryIsAFinding) {
+  const ScriptPlayer play =
+      played(std::string(ORRERY_SOURCE_DIR) + "/labs/museum/B28a-removed-too-early.crank");
+  const sim::Timeline& timeline = play.session().interpreter().timeline();
+  std::size_t release = timeline.position();
+  while (release > 0 && !holds_alternative<sim::ReleaseHold>(timeline.action_before(release)))
+    --release;
+  ASSERT_GT(release, 1U);
+
+  const auto report =
+      sweep(timeline, {.from = release - 1, .every = timeline.position(), .each_alone = true});
+
+  ASSERT_TRUE(report) << report.error().detail;
+  ASSERT_FALSE(report->findings.empty());
+  const SweepFinding& first = report->findings.front();
+  EXPECT_EQ(first.member, 1U);
+  EXPECT_TRUE(first.what.starts_with("NobodyPanics: n3: failed to open snapshot backend"))
+      << first.what;
 }
 
 TEST(Sweep, TornWritesAreTriedWhenMoreThanOneSectorIsUnsynced) {

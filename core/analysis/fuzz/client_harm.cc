@@ -12,6 +12,7 @@
 #include "script/console/syntax/script.h"
 #include "script/language/expression/evaluate.h"
 #include "sim/invariants/member_status.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::fuzz {
 namespace {
@@ -94,7 +95,7 @@ std::string evident_harm(const sim::World& world) {
     if (has_panicked && !member.faults().stopped_by_fault)
       return text("n{}.status == panicked", no);
   }
-  const std::uint32_t leader = script::leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   for (const std::uint32_t no : running_members(world)) {
     if (leader == 0 || world.member(no).running().applied != world.member(leader).running().applied)
       continue;

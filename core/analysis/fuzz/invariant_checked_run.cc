@@ -11,7 +11,7 @@
 #include "script/language/text/duration.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/fault_repairs.h"
-#include "sim/invariants/member_invariants.h"
+#include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/reported_state_checks.h"
 #include "sim/invariants/run_invariants.h"
@@ -26,17 +26,6 @@ bool perform_and_count(sim::World& world, const sim::Action& action, script::Lin
   if (!counts->perform(world, action, position)) return false;
   counts->count_blocked(world, position);
   return true;
-}
-
-// The member that has just ended itself, and not because it was removed; 0 = none.
-std::uint32_t newly_panicked(const invariants::PreviousState& before, const sim::World& after) {
-  for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
-    if (after.member(no).status() != server::Status::Panicked) continue;
-    const invariants::PreviousMemberState* then = before.find(no);
-    const bool is_new = then == nullptr ? before.has_joined_since(no) : !then->panicked;
-    if (is_new && invariants::has_panicked(after.member(no))) return no;
-  }
-  return 0;
 }
 
 bool has_paused_watch(const sim::World& world) {
@@ -82,14 +71,7 @@ bool has_quorum(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::VolatileState* memory = sim::find_running(world, no);
     if (memory == nullptr || !memory->raft.cluster().is_voter(world.member(no).id())) continue;
-    std::size_t voters = 0;
-    std::size_t up = 0;
-    for (const NodeId id : memory->raft.cluster().members()) {
-      if (!memory->raft.cluster().is_voter(id)) continue;
-      ++voters;
-      up += sim::find_running(world, world.number_of(id)) != nullptr ? 1U : 0U;
-    }
-    if (up <= voters / 2) return false;
+    if (!sim::is_majority_up(world, memory->raft.cluster())) return false;
     has_voter = true;
   }
   // Before the first entry is applied, no member knows that it votes.
@@ -112,21 +94,22 @@ void CheckedRun::process_program_replies() {
 }
 
 bool CheckedRun::perform_one(const sim::Action& action) {
-  const invariants::PreviousState before(world_, action);
-  if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
-  if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
+  invariants::CheckedStep step = invariants::perform_checked(checks_, world_, action, [&] {
+    if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
+    if (recorder_ != nullptr)
+      check(recorder_->perform(action).has_value(), "a run can be recorded");
+    return true;
+  });
+  if (!step.is_performed) return false;
   if (invariants_.judges_only_behavior) {
-    check_behavior(checks_.observe(before, world_));
+    check_behavior(std::move(step.violations));
   } else {
-    check_violations(checks_.observe(before, world_));
+    check_violations(std::move(step.violations));
   }
-  if (!warning_ && external_node::is_go_raft(world_.config().program)) look_for_warning(before);
+  if (!warning_ && external_node::is_go_raft(world_.config().program))
+    look_for_warning(step.before);
   if (!world_.config().program.empty()) program_progress_.observe(world_, action);
-  const std::uint32_t panicked = newly_panicked(before, world_);
-  if (panicked != 0) {
-    check_violations(
-        {{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
-  }
+  if (step.panic) check_violations({*step.panic});
   if (!invariants_.own.empty()) check_own_invariants();
   return true;
 }

@@ -163,7 +163,7 @@ void ProgramScenario::run_for(Nanos time) {
 // -- elections and faults
 
 std::uint32_t ProgramScenario::current_leader() const {
-  return script::leader_number(run_.world());
+  return sim::leader_number(run_.world());
 }
 
 std::uint32_t ProgramScenario::await_new_leader() {

@@ -6,7 +6,6 @@
 
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "script/console/show/world_terms.h"
 #include "server/select_choice.h"
 #include "sim/world_lookups.h"
 
@@ -137,7 +136,7 @@ std::size_t ScenarioGenerator::pick_weighted(std::span<const std::uint64_t> weig
 }
 
 std::uint32_t ScenarioGenerator::leader() const {
-  return script::leader_number(world());
+  return sim::leader_number(world());
 }
 
 ScenarioGenerator::Members ScenarioGenerator::running(std::uint32_t except) const {

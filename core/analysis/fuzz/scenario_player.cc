@@ -42,7 +42,7 @@ void cut_short(ScenarioLine& line, Nanos took) {
 
 std::optional<ScenarioLine> ScenarioPlayer::play(CheckedRun& run, ScenarioLine line) {
   CheckedRun before = run;
-  line.leader = script::leader_number(run.world());
+  line.leader = sim::leader_number(run.world());
   const bool has_waited = line.wait.kind == WaitKind::None || play_wait(run, line);
   const bool is_played = has_waited && (line.command.empty() || play_command(run, line));
   if (run.found() || (is_played && run.world().steps() > before.world().steps())) return line;

@@ -10,6 +10,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/script.h"
 #include "sim/invariants/member_names.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::fuzz {
 namespace {
@@ -58,7 +59,7 @@ std::vector<std::string> expectations_of(const FuzzFind& find) {
 std::string roles_text(const sim::World& world) {
   if (world.member_count() == 1) return {};
   std::string out;
-  const std::uint32_t leader = script::leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const bool is_up = world.member(no).up();
     if (is_up && no != leader) continue;

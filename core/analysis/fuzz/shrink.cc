@@ -9,9 +9,9 @@
 #include "analysis/fuzz/line_placeholders.h"
 #include "analysis/fuzz/line_simplification.h"
 #include "analysis/fuzz/scenario_player.h"
-#include "script/console/show/world_terms.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/invariants/program_diagnostics.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::fuzz {
 namespace {
@@ -109,7 +109,7 @@ class Shrinker {
     CheckedRun run = same == 0 ? CheckedRun(config, best_.invariants) : checkpoints_[same];
     MemberRenaming renaming;
     for (std::size_t at = same; at < candidate.size() && !run.found() && goes_on(); ++at) {
-      const std::uint32_t leader = script::leader_number(run.world());
+      const std::uint32_t leader = sim::leader_number(run.world());
       out.has_other_leader = renaming.follow(candidate[at], leader) || out.has_other_leader;
       ScenarioLine line = renames ? renaming.renamed(candidate[at]) : candidate[at];
       // Without the line that waited for a leader, a request has to wait for one itself.

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
+#include "sim/heartbeats.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
 
@@ -111,12 +112,10 @@ class MomentCollector {
     if (message == nullptr) return;
     const std::uint64_t detail = combine(id.to.no, static_cast<std::uint64_t>(message->type));
     if (!is_new(WaitKind::Message, id.from.no, detail)) return;
-    const bool is_heartbeat = message->type == raftpb::MessageType::Heartbeat ||
-                              message->type == raftpb::MessageType::HeartbeatResp;
     const std::string type(raftpb::to_text(message->type));
     moments_.push_back({{WaitKind::Message, id.from.no, id.to.no, type},
                         {},
-                        is_heartbeat && message->context.empty()});
+                        sim::is_heartbeat(*message) && message->context.empty()});
   }
 
   void add_gauges(const sim::World& world, std::uint32_t member) {
@@ -135,7 +134,7 @@ class MomentCollector {
 }  // namespace
 
 WaitTest::WaitTest(WaitCondition condition, const sim::World& start)
-    : condition_(std::move(condition)), leader_(script::leader_number(start)) {
+    : condition_(std::move(condition)), leader_(sim::leader_number(start)) {
   const WaitKind kind = condition_.kind;
   is_possible_ = std::max(condition_.member, condition_.peer) <= start.member_count() &&
                  (condition_.member == 0 || start.member(condition_.member).up());
@@ -169,7 +168,7 @@ bool WaitTest::is_met(const sim::World& world) const {
     case WaitKind::Steps: return false;
     case WaitKind::Settled: return invariants::is_settled(world);
     case WaitKind::Elected:
-      return gauge_of(world, script::leader_number(world), WaitKind::Term) > before_;
+      return gauge_of(world, sim::leader_number(world), WaitKind::Term) > before_;
     case WaitKind::Campaign: return new_candidate(world) != 0;
     case WaitKind::Message: return is_in_flight(world, condition_);
     case WaitKind::Point: return is_next_at(world, condition_.member, point_);
@@ -195,7 +194,7 @@ std::string WaitTest::text_at(const sim::World& world, Nanos limit) const {
     condition = text("n{0}.role == candidate and n{0}.term > {1}", no, terms_[no - 1]);
   }
   if (kind == WaitKind::Elected) {
-    const std::uint32_t leader = script::leader_number(world);
+    const std::uint32_t leader = sim::leader_number(world);
     condition = text("leader == n{}", leader);
     if (leader == leader_) condition += text(" and n{}.term > {}", leader, before_);
   }

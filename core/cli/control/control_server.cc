@@ -14,6 +14,7 @@
 #include "net/etcd/serving/server_process.h"
 #include "net/transport/sockets.h"
 #include "script/console/show/world_terms.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::cli {
 
@@ -45,7 +46,7 @@ net::HttpResponse control_reply(int status, const OrderedJson& members) {
 }
 
 net::HttpResponse control_reply(const script::Outcome& outcome, const sim::World& world) {
-  const std::uint32_t leader = script::leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   OrderedJson members;
   if (outcome.error) members["error"] = outcome.error->detail;
   members["output"] = script::output_of(outcome);

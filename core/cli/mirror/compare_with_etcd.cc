@@ -152,7 +152,7 @@ class Mirror {
       command.body = default_cluster;
       (void)model_.execute(command);
     }
-    if (script::leader_number(world()) == 0) execute_on_model("until leader != none within 10s");
+    if (sim::leader_number(world()) == 0) execute_on_model("until leader != none within 10s");
     execute_on_model("settle");
     std::vector<std::uint64_t> ids;
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {

@@ -7,23 +7,20 @@
 
 #include "base/assert.h"
 #include "server/crash_points.h"
+#include "sim/heartbeats.h"
 
 namespace orrery::narration {
 namespace {
-
-bool is_heartbeat(const sim::World& world, const sim::ChannelId& channel) {
-  const sim::InFlight* first = world.network().front(channel);
-  const auto* message = first == nullptr ? nullptr : get_if<raftpb::Message>(&first->payload);
-  return message != nullptr && (message->type == raftpb::MessageType::Heartbeat ||
-                                message->type == raftpb::MessageType::HeartbeatResp);
-}
 
 // Whether only ticks and heartbeats are pending. Held lanes and channels are ignored.
 bool only_beats(const sim::World& world) {
   return std::ranges::all_of(world.event_queue(), [&](const auto& row) {
     const sim::Subject& subject = row.first.subject;
     if (world.held().contains(subject)) return true;
-    if (subject.kind == sim::Subject::Kind::Message) return is_heartbeat(world, subject.channel);
+    if (subject.kind == sim::Subject::Kind::Message) {
+      const sim::InFlight* first = world.network().front(subject.channel);
+      return first != nullptr && sim::is_heartbeat(first->payload);
+    }
     return subject.kind == sim::Subject::Kind::Lane && subject.lane.kind == server::LaneKind::Node;
   });
 }

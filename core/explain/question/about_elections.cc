@@ -299,8 +299,8 @@ std::string explain_pending_election(Inquiry& inquiry) {
 
 void conclude_no_leader(Inquiry& inquiry) {
   const sim::World& world = inquiry.world();
-  inquiry.ask(newest_leader(world) == 0 ? "Why is there no leader?"
-                                        : "Why is there no leader with a quorum?",
+  inquiry.ask(sim::leader_number(world) == 0 ? "Why is there no leader?"
+                                             : "Why is there no leader with a quorum?",
               "the leader");
   const trace::Obstacle obstacle = obstacle_to_any_quorum(world);
   inquiry.add_faults(obstacle.blockers, inquiry.position());
@@ -357,7 +357,7 @@ Result<void> ask_about_election(Inquiry& inquiry) {
   const sim::World& world = inquiry.world();
   Term term(static_cast<std::uint64_t>(inquiry.topic().number));
   if (term == Term(0)) {
-    const std::uint32_t leader = newest_leader(world);
+    const std::uint32_t leader = sim::leader_number(world);
     const bool is_cut_off =
         leader != 0 && steady_leader(world) == 0 && !trace::leader_obstacle(world, leader).empty();
     if (leader == 0 || is_cut_off) {
@@ -379,7 +379,7 @@ Result<void> ask_about_election(Inquiry& inquiry) {
 Result<void> ask_about_candidate(Inquiry& inquiry) {
   const sim::World& world = inquiry.world();
   const std::uint32_t no = inquiry.topic().member;
-  const std::uint32_t leader = newest_leader(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader == no)
     return fail(Errc::NotFound, text("n{} is the leader; `why leader` says why", no));
   if (leader == 0) return ask_about_election(inquiry);

@@ -110,7 +110,7 @@ class EntryInquiry {
 
   // Why the entry's leader, or its successor, has not committed it.
   trace::Obstacle commit_obstacle(raft::EntryId entry) const {
-    std::uint32_t leader = newest_leader(world_);
+    std::uint32_t leader = sim::leader_number(world_);
     if (world_.member(member_).running().raft.is_leader()) leader = member_;
     if (leader == 0 || !log_of(world_, leader).has(entry)) {
       return trace::with_obstacle("Only a leader commits, and none has the entry",

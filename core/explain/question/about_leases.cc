@@ -124,7 +124,7 @@ class LeaseInquiry {
     // A replaced leader may still keep the time, and then the earliest expiry is the one that counts.
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
       const lease::Lease* lease = lease_on(world, no);
-      const bool counts = !exists_ || newest_leader(world) == no;
+      const bool counts = !exists_ || sim::leader_number(world) == no;
       if (lease == nullptr || !lease->expiry || !counts) continue;
       if (out.member == 0 || *lease->expiry < out.expiry)
         out = {.member = no, .expiry = *lease->expiry};

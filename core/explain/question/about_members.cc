@@ -106,7 +106,7 @@ Result<void> ask_about_member(Inquiry& inquiry) {
     return {};
   }
   const trace::Obstacle obstacle = trace::leader_obstacle(world, no);
-  const std::uint32_t leader = newest_leader(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (obstacle.blockers.empty() || leader == 0)
     return leader == no || leader == 0 ? ask_about_election(inquiry) : ask_about_candidate(inquiry);
   inquiry.ask(text("Why can n{} not serve writes?", no), text("member n{}", no));

@@ -90,7 +90,7 @@ OutcomeCheck check_watch_end(const WhyQuestion& question, const sim::World& worl
 // Whether the leader is about to find that the lease has expired, or has revoked it ahead of the other members. A
 // client renews a lease with two thirds of its TTL left.
 bool is_about_to_expire(const sim::World& world, LeaseId id) {
-  const std::uint32_t leader = newest_leader(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader == 0 || id == LeaseId(0)) return false;
   const lease::Lease* lease = world.member(leader).running().lessor.find(id);
   return lease == nullptr ||
@@ -156,7 +156,7 @@ OutcomeCheck check_behind(const WhyQuestion& question, const sim::World& world) 
 OutcomeCheck check_snapshot(const WhyQuestion& question, const sim::World& world) {
   const std::uint32_t no = question.outcome.member;
   const server::VolatileState* memory = sim::find_running(world, no);
-  const std::uint32_t leader = newest_leader(world);
+  const std::uint32_t leader = sim::leader_number(world);
   const bool needs_one =
       memory != nullptr && leader != 0 &&
       memory->raft.log().last_index() + 1 < world.member(leader).running().raft.log().first_index();
@@ -214,7 +214,7 @@ OutcomeCheck check_no_leader(const WhyQuestion& /*question*/, const sim::World& 
 
 OutcomeCheck check_not_leader(const WhyQuestion& question, const sim::World& world) {
   const std::uint32_t no = question.outcome.member;
-  return same_if(newest_leader(world) != no, text("n{} is not the leader", no),
+  return same_if(sim::leader_number(world) != no, text("n{} is not the leader", no),
                  text("n{} is the leader", no));
 }
 

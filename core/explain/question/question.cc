@@ -56,7 +56,7 @@ std::optional<WhyTopic> topic_ended_by(Inquiry& inquiry, std::size_t step) {
   if (auto request = request_ended_by(scene)) return request;
   if (!scene.runs()) return std::nullopt;
   if (scene.is->raft.is_leader() && !scene.was->raft.is_leader() &&
-      newest_leader(scene.after) == scene.member &&
+      sim::leader_number(scene.after) == scene.member &&
       !std::ranges::any_of(sim::all_running(scene.before),
                            [&](const server::VolatileState* memory) {
                              return memory->raft.term() >= scene.is->raft.term() &&

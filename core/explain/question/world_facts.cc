@@ -83,18 +83,8 @@ bool follows(const sim::World& world, std::uint32_t no, const raft::Raft& leader
 
 }  // namespace
 
-std::uint32_t newest_leader(const sim::World& world) {
-  std::uint32_t out = 0;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* memory = sim::find_running(world, no);
-    if (memory == nullptr || !memory->raft.is_leader()) continue;
-    if (out == 0 || memory->raft.term() > world.member(out).running().raft.term()) out = no;
-  }
-  return out;
-}
-
 std::uint32_t steady_leader(const sim::World& world) {
-  const std::uint32_t leader = newest_leader(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader == 0) return 0;
   const raft::Raft& raft = world.member(leader).running().raft;
   const auto voters = raft.cluster().voters.ids();

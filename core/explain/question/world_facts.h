@@ -13,9 +13,7 @@ namespace orrery::explain {
 
 // -- members
 
-// The running leader with the highest term, or 0.
-std::uint32_t newest_leader(const sim::World& world);
-// That leader, if a quorum follows it and has recently heard from it. Otherwise 0.
+// The newest leader, if a quorum follows it and has recently heard from it. Otherwise 0.
 std::uint32_t steady_leader(const sim::World& world);
 // The running member that has applied most, or 0.
 std::uint32_t furthest_member(const sim::World& world);

@@ -4,6 +4,7 @@
 #include "host/confirm/real_terms.h"
 #include "script/language/expression/evaluate.h"
 #include "server/membership.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::cli {
 namespace {
@@ -48,7 +49,7 @@ Result<void> Planner::wait(std::string_view name, const script::Arguments& argum
 
 void Planner::emit_wait(Nanos before, const script::Expression& until) {
   real::WaitUntil step{.time = Nanos(world().now().value() - before.value()), .until = until};
-  step.leader = script::leader_number(world());
+  step.leader = sim::leader_number(world());
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const auto status = script::WorldTerms(world())("status", {script::member_text(no)});
     step.statuses.push_back(get<std::string>(status.value().held));

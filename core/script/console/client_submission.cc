@@ -14,6 +14,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "server/membership.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 
@@ -147,7 +148,7 @@ bool asks_for_leader(const rpc::Request& request) {
 
 // etcdctl asks every endpoint for the leader, and then talks only to the leader.
 std::uint32_t leader_among(const sim::World& world, const Endpoints& endpoints) {
-  const std::uint32_t leader = leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   const bool listed = std::ranges::find(endpoints, leader) != endpoints.end();
   return endpoints.empty() || listed ? leader : endpoints.front();
 }

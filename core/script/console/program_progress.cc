@@ -54,7 +54,7 @@ bool have_all_applied(const sim::World& world, std::uint32_t leader) {
 }
 
 void ProgramProgress::observe(const sim::World& world, const sim::Action& action) {
-  if (const std::uint32_t leader = leader_number(world)) {
+  if (const std::uint32_t leader = sim::leader_number(world)) {
     if (!first_election_) first_election_ = world.now();
     const Term term = world.member(leader).running().raft.term();
     if (term > leader_term_) ++elections_;
@@ -85,7 +85,7 @@ bool ProgramProgress::has_had_time(Nanos at) const {
 Violations ProgramProgress::violations(const sim::World& world, ExpectedProgress expected) const {
   if (expected < ExpectedProgress::Leader || !is_whole(world) || !has_had_time(world.now()))
     return {};
-  const std::uint32_t leader = leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader == 0) return leader_violations(world);
   return expected == ExpectedProgress::Writes ? write_violations(world, leader) : Violations{};
 }

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
+#include "sim/invariants/checked_step.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/state_fingerprint.h"
@@ -107,9 +108,10 @@ class Explorer {
   }
 
   static void look_at_invariants(const Frontier& before, Frontier& now) {
-    for (const Violation& one : now.checks.observe(before.world, now.world)) {
-      now.broken.push_back(one.invariant);
-    }
+    const invariants::CheckedStep step =
+        invariants::check_step(now.checks, before.world, now.world);
+    for (const Violation& one : step.violations) now.broken.push_back(one.invariant);
+    // A panic from before the search counts too.
     for (const Violation& one : invariants::panic_violations(now.world)) {
       if (std::ranges::find(now.broken, one.invariant) == now.broken.end())
         now.broken.push_back(one.invariant);

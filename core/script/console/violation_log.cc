@@ -6,6 +6,7 @@
 
 #include "sim/branches.h"
 #include "sim/checkpoint_spacing.h"
+#include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
@@ -72,7 +73,9 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
     const sim::World before = state.world;
     sim::walk_on(timeline, at, state.world);
     ++at;
-    for (Violation& one : state.checks.observe(before, state.world)) {
+    // Scripts count a panic only while the member is down, so violations() takes panics from the current state.
+    invariants::CheckedStep step = invariants::check_step(state.checks, before, state.world);
+    for (Violation& one : step.violations) {
       state.found.push_back({at, std::move(one)});
     }
     if (at % kEvery == 0 && is_needed(at, position, length)) {

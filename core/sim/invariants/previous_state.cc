@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::invariants {
@@ -35,7 +36,7 @@ bool is_at_rest(const VolatileState& memory) {
 PreviousMemberState::PreviousMemberState(const Member& member, bool compacts)
     : no(member.no()),
       up(member.up()),
-      panicked(member.status() == server::Status::Panicked),
+      panicked(has_panicked(member)),
       restarts(member.restarts()) {
   if (!up) return;
   const VolatileState& memory = member.running();

@@ -32,7 +32,7 @@ struct PreviousMemberState {
 
   std::uint32_t no = 0;
   bool up = false;
-  bool panicked = false;
+  bool panicked = false;  // it violated NobodyPanics
   std::uint64_t restarts = 0;
   // -- set only if the member was up
   raft::PreviousRaftState raft;

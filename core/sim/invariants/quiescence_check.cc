@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
@@ -85,19 +86,13 @@ Reason resuming_watch(const sim::World& world) {
   return std::nullopt;
 }
 
-bool is_heartbeat(const server::Payload& payload) {
-  const auto* message = get_if<raftpb::Message>(&payload);
-  return message != nullptr && (message->type == raftpb::MessageType::Heartbeat ||
-                                message->type == raftpb::MessageType::HeartbeatResp);
-}
-
 Reason message_on_its_way(const sim::World& world) {
   if (world.network().in_flight() == 0) return std::nullopt;
   for (const auto& [id, channel] : world.network().channels()) {
     if (channel.queue.empty() || world.network().is_cut(id.from, id.to)) continue;
     if (is_held(world, id) || world.is_paused(id.to)) continue;
     for (const sim::InFlight& message : channel.queue) {
-      if (is_heartbeat(message.payload)) continue;
+      if (sim::is_heartbeat(message.payload)) continue;
       return text("{} -> {} {} is on its way", server::to_text(id.from), server::to_text(id.to),
                   server::describe(message.payload));
     }
@@ -107,14 +102,9 @@ Reason message_on_its_way(const sim::World& world) {
 
 // A leader with a majority will commit everything, since entries of earlier terms commit with its own first entry.
 bool has_majority(const sim::World& world, std::uint32_t leader) {
-  const server::Membership& members = world.member(leader).running().membership;
-  std::size_t voters = 0;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const rpc::Member* known = members.find(world.member(no).id());
-    const bool votes = known != nullptr && !known->is_learner;
-    voters += votes && goes_ahead(world, no) && reaches(world, leader, no) ? 1U : 0U;
-  }
-  return voters > members.voters() / 2;
+  return sim::is_majority(world, world.member(leader).running().membership, [&](std::uint32_t no) {
+    return goes_ahead(world, no) && reaches(world, leader, no);
+  });
 }
 
 // A learner that was removed while partitioned never campaigns, so it is never told of its removal. A member that
@@ -125,7 +115,7 @@ bool is_forgotten(const Member& leader, const Member& member) {
 }
 
 Reason behind(const sim::World& world) {
-  const std::uint32_t leader = leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader == 0) return "there is no leader";
   if (world.member(leader).faults().paused && may_elect(world)) return "the leader is paused";
   const raft::Log& log = world.member(leader).running().raft.log();
@@ -191,19 +181,6 @@ bool is_left_behind(const sim::World& world, const server::Member& member) {
 
 }  // namespace
 
-std::uint32_t leader_number(const sim::World& world) {
-  std::uint32_t leader = 0;
-  Term term;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Member& member = world.member(no);
-    if (!member.up() || !member.running().raft.is_leader()) continue;
-    if (leader != 0 && member.running().raft.term() < term) continue;
-    term = member.running().raft.term();
-    leader = no;
-  }
-  return leader;
-}
-
 bool are_all_up(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
@@ -227,7 +204,7 @@ HeldParts all_held(const sim::World& world) {
 
 // A leader with a quorum has every committed entry. Without one, any entry of any log may be committed.
 Index judged_from(const sim::World& world) {
-  const std::uint32_t leader = leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader != 0 && is_deposed(world, leader)) return Index(UINT64_MAX);
   if (leader != 0 && has_majority(world, leader)) {
     const VolatileState& memory = world.member(leader).running();
@@ -240,7 +217,7 @@ Index judged_from(const sim::World& world) {
 }
 
 bool has_leader_with_quorum(const sim::World& world) {
-  const std::uint32_t leader = leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   if (leader == 0 || !goes_ahead(world, leader) || !has_majority(world, leader)) return false;
   const VolatileState& own = world.member(leader).running();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {

@@ -12,10 +12,8 @@
 
 namespace orrery::invariants {
 
-// The running leader with the highest term, or 0.
-std::uint32_t leader_number(const sim::World& world);
-// Whether that leader reaches a majority, and no member that it reaches is about to depose it. After a partition, a
-// leader may only believe that it leads.
+// Whether the newest leader reaches a majority, and no member that it reaches is about to depose it. After a
+// partition, a leader may only believe that it leads.
 bool has_leader_with_quorum(const sim::World& world);
 
 // The held channels and lanes, in the form that the Hold and ReleaseHold actions take.

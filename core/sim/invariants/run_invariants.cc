@@ -26,40 +26,13 @@ Violations endless_messages() {
                             kMaxStepsAhead)}};
 }
 
-// Returns the leader of the highest term, or null.
-const Member* newest_leader(const World& world) {
-  const Member* newest = nullptr;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Member& member = world.member(no);
-    if (!member.up() || !member.running().raft.is_leader()) continue;
-    if (newest == nullptr || member.running().raft.term() > newest->running().raft.term()) {
-      newest = &member;
-    }
-  }
-  return newest;
-}
-
-bool any_member_leads(const World& world) {
-  return newest_leader(world) != nullptr;
-}
-
-// Uses the configuration of the member that has applied the most.
-bool is_majority_up(const World& world) {
-  const server::VolatileState* furthest = sim::find_furthest(world);
-  if (furthest == nullptr) return false;
-  std::size_t up = 0;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Member& member = world.member(no);
-    const rpc::Member* known = furthest->membership.find(member.id());
-    up += member.up() && known != nullptr && !known->is_learner ? 1U : 0U;
-  }
-  return up > furthest->membership.voters() / 2;
-}
-
-// An external node's future behavior cannot be predicted without running it.
+// An external node's future behavior cannot be predicted without running it. The voters are those known to the member
+// that has applied the most.
 bool must_make_progress(const World& world) {
+  const server::VolatileState* furthest = sim::find_furthest(world);
   return world.config().program.empty() && world.network().cuts().empty() && world.held().empty() &&
-         world.clocks().empty() && is_majority_up(world) && sim::lasting_faults(world).empty();
+         world.clocks().empty() && furthest != nullptr &&
+         sim::is_majority_up(world, furthest->membership) && sim::lasting_faults(world).empty();
 }
 
 bool has_omitted_a_liveness_rule(const World& world) {
@@ -86,26 +59,29 @@ std::string work_left_by(const World& world, const Member& leader, Index committ
 
 }  // namespace
 
+Violation panic_of(const Member& member) {
+  return {"NobodyPanics", text("n{}: {}", member.no(), member.panic_text())};
+}
+
 Violations panic_violations(const World& world) {
   Violations out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
-    if (!has_panicked(member)) continue;
-    out.push_back({"NobodyPanics", text("n{}: {}", no, member.panic_text())});
+    if (has_panicked(member)) out.push_back(panic_of(member));
   }
   return out;
 }
 
 Violations progress_violations(const World& world) {
   if (has_omitted_a_liveness_rule(world)) return stability_violations(world);
-  if (any_member_leads(world) || !must_make_progress(world)) return {};
+  if (sim::leader_number(world) != 0 || !must_make_progress(world)) return {};
   World later = world;
   const Nanos election_timeout = world.config().settings.raft.election_timeout();
   const Nanos end = world.now() + kMaxElectionTimeouts * election_timeout.value();
   while (later.now() < end) {
     const auto next = later.next();
     if (!next || !later.perform(*next)) break;
-    if (any_member_leads(later)) return {};
+    if (sim::leader_number(later) != 0) return {};
     if (later.steps() > world.steps() + kMaxStepsAhead) return endless_messages();
   }
   return {{"Progress", text("no leader is elected within {} s, although a quorum is up",
@@ -126,15 +102,16 @@ Violations stability_violations(const World& world) {
       if (!later.perform(*next)) break;
       if (later.steps() > world.steps() + kMaxStepsAhead) return endless_messages();
     }
-    const Member* leader = newest_leader(later);
-    if (leader == nullptr) continue;
-    if (leader->running().raft.term() != term) {
-      term = leader->running().raft.term();
-      committed = leader->running().raft.log().committed();
+    const std::uint32_t no = sim::leader_number(later);
+    if (no == 0) continue;
+    const Member& leader = later.member(no);
+    if (leader.running().raft.term() != term) {
+      term = leader.running().raft.term();
+      committed = leader.running().raft.log().committed();
       stable_for = 0;
       problem = "leaders keep changing";
     } else if (++stable_for >= kStableFor) {
-      problem = work_left_by(later, *leader, committed);
+      problem = work_left_by(later, leader, committed);
       if (problem.empty()) return {};
     }
   }

@@ -8,6 +8,8 @@
 
 namespace orrery::invariants {
 
+// requires: has_panicked(member)
+Violation panic_of(const server::Member& member);
 // Members that exited because they were removed are ignored.
 Violations panic_violations(const sim::World& world);
 

@@ -7,7 +7,7 @@
 #include "base/assert.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/text_size.h"
-#include "script/console/show/world_terms.h"
+#include "sim/world_lookups.h"
 #include "start_figure_source.h"
 
 namespace orrery::gui {
@@ -137,7 +137,7 @@ void StartFigure::refresh(bool moves) {
   draw(moves);
   show_caption();
   show_timeline();
-  const std::uint32_t leader = script::leader_number(timeline().world());
+  const std::uint32_t leader = sim::leader_number(timeline().world());
   why_->set_label(Icon::None, leader == 0 ? phrase("Why is there no leader?")
                                           : phrase("Why is n%1 the leader?").arg(leader));
   const std::vector<FigureControl> controls = figure_.controls();

@@ -13,6 +13,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -125,7 +126,7 @@ FormOption member_option(const sim::World& world, std::uint32_t no) {
   const server::VolatileState* memory = sim::find_running(world, no);
   std::vector<std::string> states;
   if (memory == nullptr) states.emplace_back("down");
-  if (no == script::leader_number(world)) states.emplace_back("leader");
+  if (no == sim::leader_number(world)) states.emplace_back("leader");
   if (memory != nullptr && memory->membership.is_learner(world.member(no).id())) {
     states.emplace_back("learner");
   }
@@ -142,7 +143,7 @@ FormField member_field(const FormContext& context, MemberState required_state) {
     options.push_back(member_option(context.world, no));
   }
   FormField out = choice_field("member", "Member", std::move(options));
-  for (const std::uint32_t no : {script::leader_number(context.world), context.selected.member}) {
+  for (const std::uint32_t no : {sim::leader_number(context.world), context.selected.member}) {
     const std::string name = text("n{}", no);
     if (std::ranges::find(out.options, name, &FormOption::value) != out.options.end()) {
       out.value = name;

@@ -11,6 +11,7 @@
 #include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
 #include "server/membership.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -136,7 +137,7 @@ struct ClusterRoster {
 ClusterRoster roster_of(const FormContext& context) {
   ClusterRoster out;
   if (context.furthest() == nullptr) return out;
-  const std::uint32_t leader = script::leader_number(context.world);
+  const std::uint32_t leader = sim::leader_number(context.world);
   for (std::uint32_t no = 1; no <= context.world.member_count(); ++no) {
     const rpc::Member* member = context.furthest()->membership.find(context.world.member(no).id());
     if (member == nullptr) continue;
@@ -168,7 +169,7 @@ void members_fields(const FormContext& context, Form& form) {
 
 // etcd refuses to add or remove a member until it has been connected to its peers for five seconds.
 bool has_recent_connection(const sim::World& world) {
-  const std::uint32_t leader = script::leader_number(world);
+  const std::uint32_t leader = sim::leader_number(world);
   const server::VolatileState* memory = sim::find_running(world, leader);
   if (memory == nullptr) return true;
   const Nanos since = world.clock_of(leader) - seconds(5).value();

@@ -2,6 +2,7 @@
 
 #include "explain/narration/narration.h"
 #include "gui/scene/base/utf8_text.h"
+#include "sim/heartbeats.h"
 
 namespace orrery::scene {
 namespace {
@@ -9,12 +10,8 @@ namespace {
 using raftpb::MessageType;
 using Tone = MessageLabel::Tone;
 
-bool is_heartbeat(const raftpb::Message& message) {
-  return message.type == MessageType::Heartbeat || message.type == MessageType::HeartbeatResp;
-}
-
 Tone tone_of(const raftpb::Message& message) {
-  if (is_heartbeat(message)) return Tone::Beat;
+  if (sim::is_heartbeat(message)) return Tone::Beat;
   if (message.reject) return Tone::No;
   const bool agrees =
       message.type == MessageType::VoteResp || message.type == MessageType::PreVoteResp;

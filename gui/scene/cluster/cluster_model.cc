@@ -10,10 +10,11 @@
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/member_status.h"
-#include "script/console/show/world_terms.h"
 #include "sim/fault_repairs.h"
+#include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -40,7 +41,7 @@ std::string role_says(const sim::World& world, const raft::Raft& raft, Role role
     return asks_first ? "pre-candidate" : "candidate";
   }
   if (role == Role::Leader) {
-    const Term newest = world.member(script::leader_number(world)).running().raft.term();
+    const Term newest = world.member(sim::leader_number(world)).running().raft.term();
     return newest > raft.term() ? "stale leader" : "leader";
   }
   const std::uint32_t leader = world.number_of(raft.leader());
@@ -218,12 +219,9 @@ std::vector<ShownMember> shown_members(const sim::World& world) {
   return out;
 }
 
-const ShownMember* newest_leader(const std::vector<ShownMember>& members) {
-  const ShownMember* out = nullptr;
-  for (const ShownMember& one : members) {
-    if (one.role == Role::Leader && (out == nullptr || one.term > out->term)) out = &one;
-  }
-  return out;
+const ShownMember* shown_leader(const sim::World& world, const std::vector<ShownMember>& members) {
+  const auto found = std::ranges::find(members, sim::leader_number(world), &ShownMember::no);
+  return found == members.end() ? nullptr : &*found;
 }
 
 std::vector<ShownLink> links_between(const sim::World& world,
@@ -254,10 +252,11 @@ std::vector<LinkTraffic> traffic_in_flight(const sim::World& world, const std::s
       const sim::InFlight& message = state.queue[i];
       const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
       // The id's text ends with its number, which rules out most messages cheaply.
-      const bool is_listed = i < kMessagesRead || (!has_content && !is_beat(message.payload));
+      const bool is_listed =
+          i < kMessagesRead || (!has_content && !sim::is_heartbeat(message.payload));
       if (!is_listed && (selected.empty() || !selected.ends_with(text("#{}", message.number))))
         continue;
-      has_content = has_content || !is_beat(message.payload);
+      has_content = has_content || !sim::is_heartbeat(message.payload);
       link.messages.push_back({.id = id,
                                .carries = carried_by(world, message.payload),
                                .share = share_of_way(world, id, message.due),

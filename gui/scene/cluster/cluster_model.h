@@ -40,8 +40,8 @@ struct ShownMember {
 
 // Omits removed members.
 std::vector<ShownMember> shown_members(const sim::World& world);
-// The leader with the highest term, or null if there is none.
-const ShownMember* newest_leader(const std::vector<ShownMember>& members);
+// The one of `members` that sim::leader_number() names, or null.
+const ShownMember* shown_leader(const sim::World& world, const std::vector<ShownMember>& members);
 
 struct ShownLink {
   server::Address a;

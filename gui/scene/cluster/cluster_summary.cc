@@ -57,7 +57,7 @@ std::string describe_waiting(const sim::World& world) {
 
 std::string describe_current_state(const sim::World& world) {
   const std::vector<ShownMember> members = shown_members(world);
-  const ShownMember* leader = newest_leader(members);
+  const ShownMember* leader = shown_leader(world, members);
   std::vector<std::string> out{describe_leadership(members, leader),
                                describe_down_members(members)};
   if (leader != nullptr) out.push_back(describe_newest_entry(members, *leader));

@@ -29,7 +29,7 @@ void hide_faults(const HiddenFaults& hidden, std::vector<ShownMember>& members) 
 }
 
 std::string cluster_health(const Scene& scene, const std::vector<ShownMember>& members) {
-  const ShownMember* leader = newest_leader(members);
+  const ShownMember* leader = shown_leader(scene.now, members);
   if (leader == nullptr) return "No leader yet";
   return text("n{} leads term {}; {}", leader->no, leader->term,
               scene.hidden_faults.until == 0 ? "no faults" : "the lab hides its faults");

@@ -12,6 +12,7 @@
 #include "gui/scene/queries/step_index.h"
 #include "script/console/fault_actions.h"
 #include "sim/fault_repairs.h"
+#include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
 
@@ -86,7 +87,7 @@ void add_held_links(const sim::World& world, std::vector<FaultLine>& out) {
     for (std::size_t i = 0; channel != nullptr && i < channel->queue.size() && waiting.empty();
          ++i) {
       const server::Payload& payload = channel->queue[i].payload;
-      if (!is_beat(payload)) waiting = ": " + carried_by(world, payload).text;
+      if (!sim::is_heartbeat(payload)) waiting = ": " + carried_by(world, payload).text;
     }
   }
   for (const auto& [link, waiting] : links) {

@@ -9,7 +9,6 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "script/console/show/world_terms.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {
@@ -86,8 +85,7 @@ void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
 
 }  // namespace
 
-LogWindow::LogWindow(const Scene& scene)
-    : scene_(scene), leader_(script::leader_number(scene.now)) {
+LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(sim::leader_number(scene.now)) {
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     LogRow row{.no = no,
                .log = MemberLog(scene.now.member(no)),

@@ -14,6 +14,7 @@
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/plain_terms.h"
 #include "sim/external_node/value_text.h"
+#include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
 
@@ -223,16 +224,10 @@ bool is_only_deadline(const server::Member& member, const server::LaneId& lane) 
   return handler->phase == Phase::WaitApply || handler->phase == Phase::WaitRead;
 }
 
-bool is_beat(const server::Payload& payload) {
-  const auto* message = get_if<Message>(&payload);
-  return message != nullptr &&
-         (message->type == MessageType::Heartbeat || message->type == MessageType::HeartbeatResp);
-}
-
 bool is_routine(const sim::World& world, const sim::Action& action) {
   if (const auto* deliver = get_if<sim::Deliver>(&action)) {
     const sim::InFlight* in_flight = world.network().find(deliver->message);
-    return in_flight != nullptr && is_beat(in_flight->payload);
+    return in_flight != nullptr && sim::is_heartbeat(in_flight->payload);
   }
   if (holds_alternative<sim::ClientTimeout>(action)) return true;
   const auto* run = get_if<sim::RunLane>(&action);

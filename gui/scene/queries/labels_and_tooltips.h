@@ -27,8 +27,6 @@ std::string describe_position(const server::Member& member, const server::LaneId
 bool is_only_deadline(const server::Member& member, const server::LaneId& lane);
 // A message in a few words, for a narrow list: "MsgApp 215", "1 event".
 std::string brief_payload_text(const server::Payload& payload);
-// Whether the message is a heartbeat or the reply to one.
-bool is_beat(const server::Payload& payload);
 // Whether the action is a tick, a heartbeat or a timer poll, which lists fold away.
 bool is_routine(const sim::World& world, const sim::Action& action);
 // "1.234 567 s"

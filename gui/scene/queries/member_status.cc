@@ -9,9 +9,9 @@
 #include "datadir/paths.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/queries/entry_message_lookup.h"
-#include "script/console/show/world_terms.h"
 #include "server/member.h"
 #include "sim/invariants/member_invariants.h"
+#include "sim/world_lookups.h"
 #include "wal/wal.h"
 
 namespace orrery::scene {
@@ -54,7 +54,7 @@ bool is_partitioned(const sim::World& world, std::uint32_t no) {
 }
 
 bool is_learner(const sim::World& world, std::uint32_t no) {
-  const server::VolatileState* speaker = sim::find_running(world, script::leader_number(world));
+  const server::VolatileState* speaker = sim::find_running(world, sim::leader_number(world));
   if (speaker == nullptr) speaker = sim::find_furthest(world);
   if (speaker == nullptr) return false;
   return std::ranges::any_of(speaker->raft.cluster().learners,

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "explain/question/world_facts.h"
+#include "sim/world_lookups.h"
 #include "tests/script/console/console_fixture.h"
 
 namespace orrery::explain::testing {
@@ -60,7 +61,7 @@ class Planter {
     out_.harm = static_cast<PlantedHarm>(seed % kPlantedHarms);
     play(text("cluster {} --seed {}", members_, seed));
     play("settle election");
-    leader_ = newest_leader(console_.interpreter.world());
+    leader_ = sim::leader_number(console_.interpreter.world());
     victim_ = (leader_ + below(members_ - 1)) % members_ + 1;
     while (bystander_ == leader_ || bystander_ == victim_) ++bystander_;
   }

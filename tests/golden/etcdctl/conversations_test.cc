@@ -15,6 +15,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/etcdctl/etcdctl.h"
 #include "server/membership.h"
+#include "sim/world_lookups.h"
 #include "source_dir.h"
 #include "tests/golden/etcdctl/case_file.h"
 #include "tests/golden/etcdctl/tokens.h"
@@ -55,7 +56,7 @@ class Player {
     }
     tokens_.cluster = world().member(1).plan().cluster_id;
     tokens_.base = world().member(1).running().store.current_revision();
-    leader_ = script::leader_number(world());
+    leader_ = sim::leader_number(world());
   }
 
   std::vector<std::string> answer(const CaseStep& step) {

@@ -8,7 +8,7 @@
 #include "course/tracks.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/start_figure.h"
-#include "script/console/show/world_terms.h"
+#include "sim/world_lookups.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/texts.h"
 
@@ -93,12 +93,12 @@ TEST(StartPage, OneClickShowsEveryLabInTeachingOrderWithItsPrerequisites) {
 TEST(StartPage, OneClickCrashesTheLeaderAndTheSliderRewindsIt) {
   WindowDriver driver;
   StartFigure& figure = driver.window().start().figure();
-  const std::uint32_t leader = script::leader_number(figure.timeline().world());
+  const std::uint32_t leader = sim::leader_number(figure.timeline().world());
 
   driver.click(figure.cluster().member(leader));
 
   EXPECT_FALSE(figure.timeline().world().member(leader).up());
-  const std::uint32_t next = script::leader_number(figure.timeline().world());
+  const std::uint32_t next = sim::leader_number(figure.timeline().world());
   EXPECT_TRUE(figure.caption().startsWith(u"You crashed the leader. n%1 took over"_s.arg(next)))
       << figure.caption().toStdString();
   EXPECT_EQ(driver.session().position(), 0U) << "the open run is untouched";

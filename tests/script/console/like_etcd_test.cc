@@ -5,13 +5,14 @@
 
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
+#include "sim/world_lookups.h"
 #include "tests/script/console/console_fixture.h"
 
 namespace orrery::script {
 namespace {
 
 std::uint32_t leader_of(const TestConsole& console) {
-  return leader_number(console.interpreter.world());
+  return sim::leader_number(console.interpreter.world());
 }
 
 void expect_each_follower_can_win(const std::string& cluster, const std::string& fault) {

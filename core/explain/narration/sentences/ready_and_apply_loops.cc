@@ -4,20 +4,22 @@
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
+#include "sim/heartbeats.h"
 
 namespace orrery::narration {
 namespace {
 
 using raftpb::MessageType;
 
-bool is_beat(const raftpb::Message& message) {
-  return message.type == MessageType::Heartbeat || message.type == MessageType::HeartbeatResp;
+bool sends_only_beats(const raft::Ready& ready) {
+  return std::ranges::all_of(ready.messages,
+                             [](const auto& one) { return sim::is_heartbeat(one); });
 }
 
 // Whether the Ready has nothing to persist and only heartbeats or their replies to send.
 bool only_beats(const raft::Ready& ready) {
   return ready.entries.empty() && !ready.hard_state && ready.snapshot.empty() &&
-         std::ranges::all_of(ready.messages, is_beat);
+         sends_only_beats(ready);
 }
 
 // "n1", "n1 and n2", "4 members"
@@ -70,7 +72,7 @@ bool sends_fresh_entries(const StepScene& s, SentenceValues& v) {
 }
 
 bool sends_beats(const StepScene& s, SentenceValues& /*v*/) {
-  return std::ranges::all_of(ready_of(s).messages, is_beat);
+  return sends_only_beats(ready_of(s));
 }
 
 bool sends_commit(const StepScene& s, SentenceValues& v) {

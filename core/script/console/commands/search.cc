@@ -11,6 +11,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/state_exploration.h"
 #include "script/console/syntax/parser.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 
@@ -31,7 +32,7 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& condition,
                                   const Reach& reach) {
   auto all = explore(on.world(), condition, reach, on.progress_callback());
   const bool is_election_due =
-      leader_number(on.world()) == 0 || !on.world().network().cuts().empty();
+      sim::leader_number(on.world()) == 0 || !on.world().network().cuts().empty();
   if (!all || !all->is_whole || !is_election_due) return all;
   for (std::uint32_t member = 1; member <= on.world().member_count(); ++member) {
     sim::World world = on.world();

@@ -8,6 +8,7 @@
 #include "script/console/program_progress.h"
 #include "script/console/show/world_terms.h"
 #include "sim/invariants/program_diagnostics.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 namespace {
@@ -48,7 +49,7 @@ Result<void> await_time_limit(ScheduleFollower& follower, const sim::Timeline& r
 }
 
 Result<void> probe_leader(ScheduleFollower& follower, const sim::Timeline& run) {
-  const std::uint32_t leader = leader_number(run.world());
+  const std::uint32_t leader = sim::leader_number(run.world());
   if (leader == 0) return {};
   // The runs may have diverged only after the recorded write.
   const RecoveryHistory history = recovery_history(run);

@@ -18,6 +18,7 @@
 #include "sim/external_node/reported_state.h"
 #include "sim/invariants/member_status.h"
 #include "sim/invariants/quiescence_check.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 
@@ -261,7 +262,7 @@ Value victims_term(const sim::World& world) {
 
 std::optional<Value> cluster_term(const sim::World& world, std::string_view name,
                                   const Values& arguments) {
-  if (name == "leader") return Value(member_text(leader_number(world)));
+  if (name == "leader") return Value(member_text(sim::leader_number(world)));
   if (name == "members" || name == "clients" || name == "watches") return names_of(world, name);
   if (name == "now") return number_of(world.now());
   if (name == "steps") return count_of(world.steps());
@@ -289,10 +290,6 @@ std::uint32_t member_number(const sim::World& world, std::string_view name) {
 
 std::uint32_t client_number(std::string_view name) {
   return number_after('c', name);
-}
-
-std::uint32_t leader_number(const sim::World& world) {
-  return invariants::leader_number(world);
 }
 
 std::string member_text(std::uint32_t number) {
@@ -377,7 +374,7 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
   if (named == Kind::Member && name == "revision") {
     return member_term(
         world_, "rev",
-        {Value(subject_name == "leader" ? member_text(leader_number(world_)) : subject_name)});
+        {Value(subject_name == "leader" ? member_text(sim::leader_number(world_)) : subject_name)});
   }
   return fail(Errc::InvalidArgument, invalid_subject_text(*find_term(name), subject_name, named));
 }

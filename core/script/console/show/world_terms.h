@@ -38,8 +38,6 @@ class WorldTerms {
 std::uint32_t member_number(const sim::World& world, std::string_view name);
 // "c1" -> 1. Returns 0 if this is not a client name.
 std::uint32_t client_number(std::string_view name);
-// The leader of the highest term; 0 = none.
-std::uint32_t leader_number(const sim::World& world);
 std::string member_text(std::uint32_t number);
 
 // Returns whether the channel belongs to a link such as "n1->n2" or "n1<->n2".

@@ -1,4 +1,5 @@
 // Implements `orrery play`, which runs a script or a lab and prints narration, plain output or JSON lines.
+#include "base/strings/plural.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -95,7 +96,7 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
   }
   if (status == kHolds) {
     err(text("Passed: {}, {} steps, {} ms of virtual time.\n",
-             narration::count_text(play.held(), "expectation"), world.steps(),
+             count_text(play.held(), "expectation"), world.steps(),
              world.now().value() / 1'000'000));
   }
   print_violations(broken, play.script().file);

@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "base/strings/excerpt.h"
+#include "base/strings/markup.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/branch_summary.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -22,7 +24,6 @@
 namespace orrery::course {
 namespace {
 
-using script::html_text;
 using std::string_view_literals::operator""sv;
 
 constexpr std::size_t kMaxSentences = 2000;
@@ -257,7 +258,7 @@ std::string in_store(const sim::World& world) {
         found->count == 1 ? text("the key {} with its value", example)
                           : text("{} keys with their values, {} among them", found->count, example);
     const std::size_t users = memory->auth.users().size();
-    return users == 0 ? keys : text("{}, and {}", keys, narration::count_text(users, "user"));
+    return users == 0 ? keys : text("{}, and {}", keys, count_text(users, "user"));
   }
   return "keys and values";
 }

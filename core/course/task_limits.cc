@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/syntax/command_table.h"
@@ -73,8 +74,7 @@ bool uses(const std::vector<std::string_view>& words, bool carries_command, std:
 }  // namespace
 
 std::string to_text(const Limit& limit) {
-  if (limits_all(limit.what))
-    return text("At most {} operation{}", limit.maximum, limit.maximum == 1 ? "" : "s");
+  if (limits_all(limit.what)) return text("At most {}", count_text(limit.maximum, "operation"));
   if (limit.maximum == 0) return text("No `{}`", limit.what);
   return text("`{}` at most {}", limit.what,
               limit.maximum == 1 ? "once" : text("{} times", limit.maximum));

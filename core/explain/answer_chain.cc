@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
@@ -368,7 +369,7 @@ std::string causes_sentence(const CauseFindings& findings) {
     names.push_back(name_with_step(one.what));
   if (findings.faulty) names.push_back(faulty_line_name(*findings.faulty));
   if (names.empty()) return {};
-  return text("The {} {}.", names.size() == 1 ? "cause is" : "causes are",
+  return text("The {} {}.", plural(names.size(), "cause is", "causes are"),
               narration::format_list(names));
 }
 
@@ -406,7 +407,7 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   for (const Intervention& one : cleared) answer.non_causes.push_back({one.step(), one.name});
   if (!cleared.empty()) {
     answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
-                                listed(cleared), cleared.size() == 1 ? "it" : "them"));
+                                listed(cleared), plural(cleared.size(), "it", "them")));
   }
   if (const auto& first = findings.first_violation) {
     answer.notes.push_back(text(

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/intervention.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -46,8 +47,7 @@ std::string lease_result_text(const rpc::LeaseResponse& response) {
   if (const auto* one = get_if<rpc::LeaseKeepAliveResponse>(&response)) return ttl_text(one->ttl);
   if (const auto* one = get_if<rpc::LeaseTimeToLiveResponse>(&response)) return ttl_text(one->ttl);
   const auto* list = get_if<rpc::LeaseLeasesResponse>(&response);
-  return list == nullptr ? "succeeds"
-                         : "lists " + narration::count_text(list->leases.size(), "lease");
+  return list == nullptr ? "succeeds" : "lists " + count_text(list->leases.size(), "lease");
 }
 
 std::string result_text(const client::Call& call) {
@@ -57,7 +57,7 @@ std::string result_text(const client::Call& call) {
   if (const auto* read = get_if<rpc::RangeResponse>(&response))
     return "returns " + keys_text(*read);
   if (const auto* del = get_if<rpc::DeleteRangeResponse>(&response)) {
-    return "deletes " + narration::count_text(static_cast<std::uint64_t>(del->deleted), "key");
+    return "deletes " + count_text(static_cast<std::uint64_t>(del->deleted), "key");
   }
   if (const auto* txn = get_if<rpc::TxnResponse>(&response)) {
     return txn->succeeded ? "succeeds" : "fails its compare";
@@ -66,8 +66,8 @@ std::string result_text(const client::Call& call) {
   const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response));
   if (list == nullptr) return "succeeds";
   const auto learners = std::ranges::count(list->members, true, &rpc::Member::is_learner);
-  return text("lists {}, {} of them learners",
-              narration::count_text(list->members.size(), "member"), learners);
+  return text("lists {}, {} of them learners", count_text(list->members.size(), "member"),
+              learners);
 }
 
 std::string revision_text(const client::Call& call) {

@@ -7,6 +7,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 
@@ -67,7 +68,7 @@ std::string fallback_text(const T& value) {
   } else if constexpr (std::is_enum_v<T>) {
     return std::to_string(static_cast<int>(value));
   } else if constexpr (StdRange<T>) {
-    return value.size() == 0 ? "empty" : narration::count_text(value.size(), "item");
+    return value.size() == 0 ? "empty" : count_text(value.size(), "item");
   } else {
     return {};
   }

@@ -15,6 +15,8 @@
 #include "base/overloaded.h"
 #include "base/result.h"
 #include "base/strings/excerpt.h"
+#include "base/strings/markup.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery {
@@ -171,6 +173,27 @@ TEST(Guards, RecordTheDecidingConditionAndItsSourceLine) {
   const std::string formatted = to_text(records[0]);
   EXPECT_EQ(formatted.find("no: the candidate's log is up to date (its term 2, our term 3)  ["), 0U)
       << formatted;
+}
+
+TEST(Plural, OnlyACountOfOneIsSingular) {
+  EXPECT_EQ(count_text(0, "key"), "0 keys");
+  EXPECT_EQ(count_text(1, "key"), "1 key");
+  EXPECT_EQ(count_text(2, "entry", "entries"), "2 entries");
+  EXPECT_EQ(plural(2, "vote"), "votes");
+  EXPECT_EQ(plural(1, "has", "have"), "has");
+}
+
+TEST(Markup, HtmlKeepsEveryByte) {
+  EXPECT_EQ(html_text("<\"\u00e9\">&\xff"), "&lt;&quot;\u00e9&quot;&gt;&amp;&#xff;");
+  std::string all = "&lt;&#x00;";
+  for (int byte = 0; byte < 256; ++byte) all += static_cast<char>(byte);
+  EXPECT_EQ(from_html_text(html_text(all)), all);
+}
+
+TEST(Markup, XmlAndSvgReplaceWhatXmlCannotRepresent) {
+  const std::string_view bytes = "<\"&\n\x01\xff\xef\xbf\xbf";
+  EXPECT_EQ(xml_text(bytes), "&lt;&quot;&amp;\n\ufffd\ufffd\ufffd");
+  EXPECT_EQ(svg_text(bytes), "&lt;\"&amp;  \ufffd\ufffd");
 }
 
 TEST(Overloaded, CallsTheLambdaThatMatchesTheArgumentType) {

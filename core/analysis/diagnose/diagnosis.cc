@@ -17,6 +17,7 @@
 #include "analysis/diagnose/record_differences.h"
 #include "analysis/diagnose/swapped_volumes.h"
 #include "analysis/diagnose/zombie_members.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::diagnose {
@@ -550,8 +551,7 @@ class Finder {
       }
       if (names.empty()) continue;
       say(Weight::Diverged,
-          text("{}'s store has {} zombie member{}", one.name, names.size(),
-               names.size() == 1 ? "" : "s"),
+          text("{}'s store has {}", one.name, count_text(names.size(), "zombie member")),
           text("The store lists members that are not in the Raft configuration: {}. etcd up to "
                "3.5 ignores them, but 3.6 takes its member list from the store (etcd issue "
                "#20967). The usual cause is `snapshot restore` of etcdctl 3.4, or "

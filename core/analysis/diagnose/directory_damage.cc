@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::diagnose {
@@ -146,8 +147,7 @@ class DamageFinder {
       if (!snap.is_readable || snap.is_foreign) skipped.push_back(snap.name);
     }
     if (skipped.empty()) return;
-    leftover(text("{} has {} unusable .snap file{}", one_.name, skipped.size(),
-                  skipped.size() == 1 ? "" : "s"),
+    leftover(text("{} has {}", one_.name, count_text(skipped.size(), "unusable .snap file")),
              text("etcd skips a snapshot that is damaged or that the log does not record: {}.",
                   joined(skipped, ", ")));
   }

@@ -5,6 +5,7 @@
 #include "analysis/diagnose/log_entry_key_changes.h"
 #include "analysis/diagnose/repair_advice.h"
 #include "analysis/diagnose/start_check.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::diagnose {
@@ -19,7 +20,7 @@ std::string describe_sides(std::span<const DirectoryScan> members,
     const bool is_first_alone = a.size() <= b.size();
     const Which& fewer = is_first_alone ? a : b;
     return text("{} {} diverged from {}", names_of(members, fewer),
-                fewer.size() == 1 ? "has" : "have", names_of(members, is_first_alone ? b : a));
+                plural(fewer.size(), "has", "have"), names_of(members, is_first_alone ? b : a));
   }
   Which all;
   for (const Which& side : agreement_groups.sides) all.push_back(side.front());

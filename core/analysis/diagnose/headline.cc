@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "analysis/diagnose/member_list.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::diagnose {
@@ -13,7 +14,7 @@ std::string learner_note(std::span<const DirectoryScan> members) {
   const Which all = everyone(members);
   if (voters_among(members, all, member_list(members, all)) > 0) return "";
   return text(" {} cannot elect a leader or accept writes without the voting members.",
-              members.size() == 1 ? "It is a learner, and" : "They are learners, and");
+              plural(members.size(), "It is a learner, and", "They are learners, and"));
 }
 
 std::string unopened_note(std::span<const DirectoryScan> members) {
@@ -28,7 +29,7 @@ std::string unopened_note(std::span<const DirectoryScan> members) {
   }
   if (names.empty()) return "";
   const bool has_quorum = voters_among(members, all, list) > voter_count(members, all) / 2;
-  return text(" Not opened: member{} {}{}.", names.size() == 1 ? "" : "s", joined(names, ", "),
+  return text(" Not opened: {} {}{}.", plural(names.size(), "member"), joined(names, ", "),
               has_quorum ? "" : ", without which there is no quorum");
 }
 
@@ -61,7 +62,7 @@ std::string describe_sound(std::span<const DirectoryScan> found, const StoreScan
   std::erase_if(lagging, [&](std::size_t i) { return found[i].store.applied == replayed.applied; });
   if (lagging.empty()) return out + ".";
   return text("{}, once {} {} replayed the log.", out, names_of(found, lagging),
-              lagging.size() == 1 ? "has" : "have");
+              plural(lagging.size(), "has", "have"));
 }
 
 }  // namespace

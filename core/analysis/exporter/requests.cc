@@ -1,6 +1,5 @@
 #include "analysis/exporter/requests.h"
 
-#include <array>
 #include <map>
 #include <vector>
 
@@ -14,9 +13,9 @@ namespace orrery::exporter {
 namespace {
 
 // "/a", "/a/*" for all that begin with it, "/a to /b"
-std::string whole_keys(const Blob& key, const Blob& end) {
-  std::string from(key.view());
-  const std::string to(end.view());
+std::string whole_keys(BytesView key, BytesView end) {
+  std::string from(key);
+  const std::string to(end);
   if (to.empty()) return from;
   std::string next = from;
   if (!next.empty()) next.back() = static_cast<char>(next.back() + 1);
@@ -24,9 +23,15 @@ std::string whole_keys(const Blob& key, const Blob& end) {
   return text("{} to {}", from, to == std::string(1, '\0') ? "the end" : to);
 }
 
+std::string value_size_text(BytesView value) {
+  return text("({} bytes)", value.size());
+}
+
+constexpr narration::OperationSpelling kTableSpelling{.keys = whole_keys, .value = value_size_text};
+
 std::string describe_get(const rpc::RangeRequest& get) {
-  std::string out = get.count_only ? "count " : "get ";
-  out += whole_keys(get.key, get.range_end);
+  std::string out = get.count_only ? "count " + whole_keys(get.key, get.range_end)
+                                   : narration::describe_operation(get, kTableSpelling);
   if (get.limit > 0) out += text(", {} at most", get.limit);
   if (get.revision > 0) out += text(", at revision {}", get.revision);
   if (get.keys_only) out += ", keys alone";
@@ -37,15 +42,13 @@ std::string describe_get(const rpc::RangeRequest& get) {
 std::string describe_put(const rpc::PutRequest& put) {
   const std::string lease =
       put.lease == LeaseId(0) ? "" : text(", lease {}", narration::describe_lease(put.lease));
-  return text("put {} ({} bytes){}", put.key.view(), put.value.size(), lease);
+  return narration::describe_operation(put, kTableSpelling) + lease;
 }
 
 std::string describe_compare(const rpc::Compare& one) {
-  constexpr std::array kTargets{"version", "created", "mod", "value", "lease"};
-  constexpr std::array kSigns{"=", ">", "<", "!="};
   const bool is_value = one.target == rpc::CompareTarget::Value;
-  return text("{} {} {} {}", kTargets.at(static_cast<std::size_t>(one.target)),
-              whole_keys(one.key, one.range_end), kSigns.at(static_cast<std::size_t>(one.result)),
+  return text("{} {} {} {}", narration::compare_target_text(one.target),
+              whole_keys(one.key, one.range_end), narration::compare_sign_text(one.result),
               is_value ? std::string(one.value.view()) : text("{}", one.number));
 }
 
@@ -55,7 +58,7 @@ std::string describe_operation(const rpc::RequestOp& operation) {
   if (const auto* get = get_if<rpc::RangeRequest>(&operation.request)) return describe_get(*get);
   if (const auto* put = get_if<rpc::PutRequest>(&operation.request)) return describe_put(*put);
   if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&operation.request)) {
-    return "delete " + whole_keys(gone->key, gone->range_end);
+    return narration::describe_operation(*gone, kTableSpelling);
   }
   const auto* inner = get_if<rpc::TxnRequest>(&operation.request);
   return inner == nullptr ? "nothing" : text("({})", describe_txn(*inner));
@@ -115,6 +118,9 @@ std::string conversation_line(const Conversation& one) {
 std::string describe_request(const rpc::Request& request) {
   if (const auto* get = get_if<rpc::RangeRequest>(&request)) return describe_get(*get);
   if (const auto* put = get_if<rpc::PutRequest>(&request)) return describe_put(*put);
+  if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) {
+    return narration::describe_operation(*gone, kTableSpelling);
+  }
   if (const auto* txn = get_if<rpc::TxnRequest>(&request)) return describe_txn(*txn);
   return narration::describe_request(request);
 }

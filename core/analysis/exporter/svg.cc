@@ -4,7 +4,7 @@
 #include <map>
 
 #include "analysis/exporter/formats.h"
-#include "base/json_string.h"
+#include "base/strings/markup.h"
 #include "base/text.h"
 
 namespace orrery::exporter {
@@ -16,20 +16,6 @@ constexpr std::size_t kLane = 70;
 constexpr std::size_t kTop = 40;
 // A browser shows no more at once that anybody could read.
 constexpr std::size_t kMaxColumns = 2000;
-
-std::string xml(std::string_view text) {
-  std::string out;
-  for (const char c : valid_utf8(text)) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      default: out += static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
-    }
-  }
-  return out;
-}
 
 class Drawing {
  public:
@@ -102,7 +88,7 @@ class Drawing {
         "<title>{} to {}: {} (steps {} to {})</title></line>\n",
         columns_.at(one.sent), y_of(one.id.from), columns_.at(one.arrived), y_of(one.id.to),
         one.is_dropped ? " stroke-dasharray=\"3 3\"" : " marker-end=\"url(#tip)\"",
-        server::to_text(one.id.from), server::to_text(one.id.to), xml(one.label), one.sent,
+        server::to_text(one.id.from), server::to_text(one.id.to), svg_text(one.label), one.sent,
         one.arrived);
   }
 
@@ -111,7 +97,7 @@ class Drawing {
     return text(
         "<circle cx=\"{}\" cy=\"{}\" r=\"5\" fill=\"#2f6db5\"><title>step {}: {}</title>"
         "</circle>\n",
-        columns_.at(one.position), y_of(one.at), one.position, xml(one.text));
+        columns_.at(one.position), y_of(one.at), one.position, svg_text(one.text));
   }
 
   const RunTrace& trace_;

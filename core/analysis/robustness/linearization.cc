@@ -8,6 +8,7 @@
 
 #include "analysis/robustness/model_adapter.h"
 #include "analysis/robustness/unknown_outcomes.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::robustness {
@@ -308,7 +309,7 @@ std::string why_in_doubt(const RecordedHistory& history, const MergedLog& log,
   }
   if (!puts.empty()) {
     return text("the log has {} that no client recorded, so client files are missing",
-                counted(puts.size(), "put", "puts"));
+                count_text(puts.size(), "put"));
   }
   if (!others.empty() && !history.operations[failure.operation].response.rejection.empty()) {
     return text("the log has a request that no client recorded ({})", *others.begin());
@@ -331,8 +332,8 @@ ReportCheck check_linearizability(const RecordedHistory& history, const MergedLo
   }
   const auto failed = std::ranges::count_if(
       history.operations, [](const RecordedOperation& one) { return !one.error.empty(); });
-  out.detail = text("{}, of which {} failed",
-                    counted(history.operations.size(), "operation", "operations"), failed);
+  out.detail =
+      text("{}, of which {} failed", count_text(history.operations.size(), "operation"), failed);
   auto failure = ResponseOrderSearch(history, log, limits).run(responses);
   if (!failure) {
     if (history.unread_operations.empty()) out.outcome = CheckOutcome::Passed;

@@ -94,10 +94,6 @@ std::string time_text(std::int64_t time) {
   return text("{}.{:06} s", time / 1'000'000'000, time % 1'000'000'000 / 1000);
 }
 
-std::string counted(std::size_t count, std::string_view one, std::string_view many) {
-  return text("{} {}", count, count == 1 ? one : many);
-}
-
 std::string to_text(const RecordedKeyValue& record) {
   return text("{} = {} (mod revision {}{})", excerpt(record.key), value_text(record.value),
               record.mod_revision, record.version == 0 ? "" : text(", version {}", record.version));

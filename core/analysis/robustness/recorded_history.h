@@ -142,8 +142,6 @@ bool is_same_result(const RecordedResult& recorded, const RecordedResult& expect
 
 // "1.204518 s"
 std::string time_text(std::int64_t time);
-// "1 watch", "2 watches"
-std::string counted(std::size_t count, std::string_view one, std::string_view many);
 std::string to_text(const RecordedKeyValue& record);
 std::string to_text(const RecordedRequest& request);
 std::string to_text(const RecordedRequest& request, const RecordedResponse& response);

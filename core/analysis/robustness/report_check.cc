@@ -8,6 +8,7 @@
 #include "analysis/robustness/model_adapter.h"
 #include "analysis/robustness/watch_guarantees.h"
 #include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::robustness {
@@ -44,7 +45,7 @@ ReportCheck check_past_reads(const RecordedHistory& history, const MergedLog& lo
                   .failure = "a read at a past revision contradicts the log",
                   .outcome = reads.empty() ? CheckOutcome::NothingToCheck : CheckOutcome::Passed,
                   .detail = text("compared {} at a past revision with the log",
-                                 counted(reads.size(), "read", "reads"))};
+                                 count_text(reads.size(), "read"))};
   if (reads.empty()) out.detail = "no read at a past revision was recorded";
   if (!history.unread_operations.empty()) {
     out.outcome = CheckOutcome::Incomplete;
@@ -72,7 +73,7 @@ ReportCheck check_past_reads(const RecordedHistory& history, const MergedLog& lo
   if (out.violations.empty()) return out;
   std::ranges::stable_sort(out.violations, {}, &ReportViolation::time);
   out.outcome = CheckOutcome::Violated;
-  out.detail = text("in {} of {}", out.violations.size(), counted(reads.size(), "read", "reads"));
+  out.detail = text("in {} of {}", out.violations.size(), count_text(reads.size(), "read"));
   return out;
 }
 
@@ -106,7 +107,7 @@ ReportCheck check_durable(const RecordedHistory& history, const MergedLog& log) 
   std::ranges::stable_sort(out.violations, {}, &ReportViolation::time);
   if (!out.violations.empty()) {
     out.outcome = CheckOutcome::Violated;
-    out.detail = counted(out.violations.size(), "request is lost", "requests are lost");
+    out.detail = count_text(out.violations.size(), "request is lost", "requests are lost");
   } else if (!history.unread_operations.empty()) {
     out.outcome = CheckOutcome::Incomplete;
     out.detail = "some operations in the client files could not be read";

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::robustness {
@@ -28,10 +29,9 @@ std::string contents_text(const RecordedHistory& history) {
     clients.insert(watch.client);
     for (const RecordedWatchResponse& one : watch.responses) events += one.events.size();
   }
-  return text("{}, {} and {} with {}", counted(clients.size(), "client", "clients"),
-              counted(history.operations.size(), "operation", "operations"),
-              counted(history.watches.size(), "watch", "watches"),
-              counted(events, "event", "events"));
+  return text("{}, {} and {} with {}", count_text(clients.size(), "client"),
+              count_text(history.operations.size(), "operation"),
+              count_text(history.watches.size(), "watch", "watches"), count_text(events, "event"));
 }
 
 std::string violations_text(const CheckedReport& report) {

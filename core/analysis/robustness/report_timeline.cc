@@ -4,6 +4,7 @@
 #include <map>
 
 #include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::robustness {
@@ -83,7 +84,7 @@ void add_outages(const RecordedHistory& history, ReportTimeline& out) {
     if (count == 0) continue;
     const auto commonest =
         std::ranges::max_element(errors, {}, [](const auto& one) { return one.second; });
-    outage.description = text("{}{} with {}", counted(count, "request fails", "requests fail"),
+    outage.description = text("{}{} with {}", count_text(count, "request fails", "requests fail"),
                               errors.size() == 1 ? "" : text(", {} of them", commonest->second),
                               excerpt(commonest->first));
     out.events.push_back(outage);

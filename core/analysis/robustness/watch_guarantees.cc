@@ -8,6 +8,7 @@
 #include <span>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::robustness {
@@ -275,7 +276,7 @@ ReportCheck check_guarantee(const WatchGuaranteeRow& row, const RecordedHistory&
   if (!out.violations.empty()) {
     out.outcome = CheckOutcome::Violated;
     out.detail =
-        text("in {} of {}", out.violations.size(), counted(watches.size(), "watch", "watches"));
+        text("in {} of {}", out.violations.size(), count_text(watches.size(), "watch", "watches"));
   } else if (!history.unread_watches.empty()) {
     out.outcome = CheckOutcome::Incomplete;
     out.detail = "some watches in the client files could not be read";

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <string_view>
 
+#include "base/strings/plural.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/course/grade_modes.h"
@@ -18,7 +19,6 @@
 #include "course/gradebook/reference_solution.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
@@ -128,10 +128,9 @@ std::string describe_grade(const GradeOptions& options, const LostRuns& runs,
   std::string out = text("{} of {} points\n", grade.points, grade.max_points);
   for (std::size_t i = 0; i < grade.lost.size() && !is_blocked(grade.lost[i]); ++i) {
     const LostRule& lost = grade.lost[i];
-    std::string worth =
-        lost.name.empty() ? "" : text(" ({})", narration::count_text(lost.points, "point"));
+    std::string worth = lost.name.empty() ? "" : text(" ({})", count_text(lost.points, "point"));
     if (lost.name == course::raft_grader::kProtocolError) {
-      worth = text(" ({} could not be checked)", narration::count_text(blocked, "point"));
+      worth = text(" ({} could not be checked)", count_text(blocked, "point"));
     }
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/course/class_outputs.h"
@@ -13,7 +14,6 @@
 #include "course/gradebook/class_report.h"
 #include "course/gradebook/course_gradebook.h"
 #include "course/tracks.h"
-#include "script/console/runs/run_in_html.h"
 
 namespace orrery::cli {
 
@@ -81,7 +81,7 @@ class CourseGrader {
     const auto alike = similar_work(lab, graded);
     summary_ += text("{} ({} of {} students)\n{}", title, graded.size(), rows_.size(),
                      course::describe_similarities(alike, graded));
-    html_ += text("<h1>{}</h1>\n{}{}", script::html_text(title), course::class_report(graded),
+    html_ += text("<h1>{}</h1>\n{}{}", html_text(title), course::class_report(graded),
                   course::html_of(alike, graded));
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -10,7 +11,6 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/tracks.h"
-#include "explain/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 
@@ -29,7 +29,7 @@ Result<std::string> listed_lab(const course::TrackLab& one, std::size_t position
   if (!course) return fail(course.error());
   const std::size_t parts = course->parts().size();
   const std::size_t done = parts_done_in(one.lab, *course);
-  const std::string all = narration::count_text(parts, "part");
+  const std::string all = count_text(parts, "part");
   const std::vector<std::string> needs = course::prerequisites_of(one);
   return text("{:>3}. {} ({}){}\n     orrery lab {} (or {})\n", position, one.title,
               done == 0 ? all : text("{} of {} done", done, all),

@@ -1,6 +1,7 @@
 // Implements the subcommands with which authors and teachers create, check and package labs.
 #include <chrono>
 
+#include "base/strings/plural.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -9,7 +10,6 @@
 #include "course/authoring/github_workflow.h"
 #include "course/authoring/new_lab.h"
 #include "course/authoring/starter_package.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 
@@ -73,8 +73,8 @@ int check_labs(const CheckLabOptions& options) {
     points += report.points;
     bad += report.mistakes.empty() ? 0U : 1U;
   }
-  out(text("{}, {} points, {}: {}\n", narration::count_text(labs.size(), "lab"), points,
-           seconds_since(begin), bad == 0 ? "all passed" : text("{} to fix", bad)));
+  out(text("{}, {} points, {}: {}\n", count_text(labs.size(), "lab"), points, seconds_since(begin),
+           bad == 0 ? "all passed" : text("{} to fix", bad)));
   return bad == 0 ? kHolds : kDoesNotHold;
 }
 

@@ -4,12 +4,12 @@
 
 #include "analysis/robustness/client_files.h"
 #include "base/json_string.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "course/file_session.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "host/importer/import_cluster.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
@@ -59,7 +59,7 @@ std::string describe_verdict(const HistoryVerdict& verdict, const CheckHistoryOp
     }
     if (one.order != Order::NotKnown) continue;
     out += text("  {}{} of {} were linearized\n", describe_key_verdict(one), one.ordered,
-                narration::count_text(one.operations, "operation"));
+                count_text(one.operations, "operation"));
   }
   return out;
 }

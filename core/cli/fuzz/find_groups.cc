@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 namespace {
@@ -62,7 +62,7 @@ std::string groups_text(const std::vector<FindGroup>& groups) {
   for (const FindGroup& group : groups) {
     lines += text("{}{}: {} ({}{})\n", group.example.invariant,
                   group.commands.empty() ? "" : " with " + joined(group.commands, ", "),
-                  narration::count_text(group.seeds.size(), "seed"),
+                  count_text(group.seeds.size(), "seed"),
                   joined(first_seeds_of(group, kSeedsShown), ", "),
                   group.seeds.size() > kSeedsShown ? ", ..." : "");
     if (group.example.script.empty()) continue;

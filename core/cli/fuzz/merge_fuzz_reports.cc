@@ -8,9 +8,9 @@
 
 #include "base/json.h"
 #include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 
@@ -30,7 +30,7 @@ struct Campaign {
 std::string to_text(const Campaign& one) {
   return text("Orrery {}, {}, seeds {}, {}", one.release,
               one.world.empty() ? "default options" : one.world, one.seeds,
-              narration::count_text(one.shards, "part"));
+              count_text(one.shards, "part"));
 }
 
 struct Merge {
@@ -109,7 +109,7 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   if (const std::uint64_t finds = std::exchange(merge.unsummed_finds, 0); finds < violations) {
     return fail(Errc::Syntax, text("{} counts {}, but lists {}; expected the whole output of "
                                    "`orrery fuzz --json`",
-                                   file, narration::count_text(violations, "violation"), finds));
+                                   file, count_text(violations, "violation"), finds));
   }
   if (done < due && violations == 0) {
     merge.out.remarks.push_back(text("{} checked only {} of its {} seeds", file, done, due));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 
 namespace orrery::watch {
@@ -51,9 +52,9 @@ std::vector<std::string> lines_of(const EventVerdicts& verdicts, const WatchStor
   }
   count_rest(out, notified, kMaxNotifiedShown, "asked");
   count_rest(out, left_alone, kLeftAloneShown, "not asked");
-  out.push_back(text("looked at {} node(s) of the tree and {} entr{} of the map; a scan asks {}",
-                     verdicts.tree_nodes, verdicts.map_entries,
-                     verdicts.map_entries == 1 ? "y" : "ies", verdicts.naive));
+  out.push_back(text("looked at {} node(s) of the tree and {} of the map; a scan asks {}",
+                     verdicts.tree_nodes, count_text(verdicts.map_entries, "entry", "entries"),
+                     verdicts.naive));
   return out;
 }
 

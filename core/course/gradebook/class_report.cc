@@ -6,14 +6,12 @@
 #include <tuple>
 #include <utility>
 
+#include "base/strings/markup.h"
 #include "base/text.h"
-#include "script/console/runs/run_in_html.h"
 
 namespace orrery::course {
 
 namespace {
-
-using script::html_text;
 
 // Counts things that are worded differently in each student's variant, and keeps the first wording.
 class WordingTally {

@@ -5,17 +5,15 @@
 #include "analysis/exporter/csv.h"
 #include "base/json.h"
 #include "base/json_string.h"
+#include "base/strings/markup.h"
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/record_integrity.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "script/console/runs/run_in_html.h"
 
 namespace orrery::course {
 
 namespace {
-
-using script::html_text;
 
 std::string typed_in(const std::vector<script::Command>& commands) {
   std::string out;
@@ -37,8 +35,7 @@ std::size_t letters_in(std::string_view text) {
 }
 
 std::string begun(const CohortPart& part) {
-  return text("Begun {}, {}", narration::count_text(part.tried, "time"),
-              narration::count_text(part.hints, "hint"));
+  return text("Begun {}, {}", count_text(part.tried, "time"), count_text(part.hints, "hint"));
 }
 
 std::string_view score_css_class(const CohortPart& part) {
@@ -105,7 +102,7 @@ std::string record_notes(const Grade& grade, const LabRecord& record) {
   return out + text(
                    "{} {}: not verified, because there is no checksum. The record was made with "
                    "another release, or written by hand.\n",
-                   unchecked.size() == 1 ? "Part" : "Parts", joined(unchecked, ", "));
+                   plural(unchecked.size(), "Part"), joined(unchecked, ", "));
 }
 
 // Excel spills a cell of more than 32,767 characters into the following rows.

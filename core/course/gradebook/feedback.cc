@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 
+#include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/shared_page.h"
@@ -14,8 +15,6 @@
 namespace orrery::course {
 
 namespace {
-
-using script::html_text;
 
 constexpr std::string_view kFeedbackStyle =
     "li{white-space:pre-wrap}details li{white-space:normal}"

@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "analysis/exporter/csv.h"
+#include "base/strings/markup.h"
 #include "base/text.h"
-#include "script/console/runs/run_in_html.h"
 
 namespace orrery::course {
 
@@ -43,7 +43,7 @@ std::string comment_of(const CohortRow& row) {
   }
   if (lines.ends_with('\n')) lines.pop_back();
   std::string out;
-  for (const char c : script::html_text(lines)) out += c == '\n' ? "<br>" : std::string(1, c);
+  for (const char c : html_text(lines)) out += c == '\n' ? "<br>" : std::string(1, c);
   return without_backslashes(out, "&#92;");
 }
 

@@ -7,16 +7,14 @@
 #include <string_view>
 #include <utility>
 
+#include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/list_format.h"
-#include "script/console/runs/run_in_html.h"
 
 namespace orrery::course {
 
 namespace {
-
-using script::html_text;
 
 constexpr std::size_t kFewest =
     5;  // smallest class in which common lines can be told from copied ones

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/json_string.h"
+#include "base/strings/markup.h"
 #include "base/text.h"
-#include "base/utf8.h"
 
 namespace orrery::course {
 
@@ -31,26 +31,6 @@ std::string summary_of(const CohortRow& row) {
   const std::string first =
       row.error.empty() ? text("{} of {} points", row.points(), row.max_points()) : row.error;
   return text("{}\n{}", first, row.notes);
-}
-
-// XML 1.0 cannot represent most control characters, even as references, and a student's program may print any.
-std::string xml_text(std::string_view bytes) {
-  std::string out;
-  while (!bytes.empty()) {
-    const Rune rune = first_rune(bytes);
-    const std::size_t size = std::max<std::size_t>(rune.length, 1);
-    const bool is_space = rune.code == '\t' || rune.code == '\n' || rune.code == '\r';
-    const bool is_forbidden = rune.code < 0x20 || rune.code == 0xfffe || rune.code == 0xffff;
-    if (rune.length == 0 || (is_forbidden && !is_space)) {
-      out += "\ufffd";
-    } else if (std::string_view("<>&\"").find(bytes.front()) != std::string_view::npos) {
-      out += text("&#{};", static_cast<int>(bytes.front()));
-    } else {
-      out += bytes.substr(0, size);
-    }
-    bytes.remove_prefix(size);
-  }
-  return out;
 }
 
 std::string junit_suite(const std::string& title, const CohortRow& row) {

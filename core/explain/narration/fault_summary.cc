@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/overloaded.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 

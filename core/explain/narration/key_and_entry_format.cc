@@ -1,9 +1,11 @@
 #include "explain/narration/key_and_entry_format.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "base/overloaded.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "proto/codec.h"
@@ -177,10 +179,6 @@ std::string span_text(Index first, Index last) {
   return text("entries {} {} {}", first.value(), between, last.value());
 }
 
-std::string count_text(std::uint64_t count, std::string_view what) {
-  return text("{} {}{}", count, what, count == 1 ? "" : "s");
-}
-
 std::string time_text(Nanos time) {
   const std::int64_t millis = time.value() / 1'000'000;
   if (time.value() < 1'000'000) return text("{} us", time.value() / 1'000);
@@ -212,17 +210,37 @@ std::string describe_error(const Error& error) {
   return std::string(message);
 }
 
+std::string describe_operation(const rpc::PutRequest& put, const OperationSpelling& spelling) {
+  const std::string out = "put " + spelling.keys(put.key, {});
+  return put.ignore_value ? out : out + " " + spelling.value(put.value);
+}
+
+std::string describe_operation(const rpc::RangeRequest& get, const OperationSpelling& spelling) {
+  return "get " + spelling.keys(get.key, get.range_end);
+}
+
+std::string describe_operation(const rpc::DeleteRangeRequest& erase,
+                               const OperationSpelling& spelling) {
+  return text("{} {}", spelling.delete_verb, spelling.keys(erase.key, erase.range_end));
+}
+
+std::string_view compare_target_text(rpc::CompareTarget target) {
+  constexpr std::array kTargets{"version", "create", "mod", "value", "lease"};
+  const auto at = static_cast<std::size_t>(target);
+  return at < kTargets.size() ? kTargets[at] : "?";
+}
+
+std::string_view compare_sign_text(rpc::CompareResult result) {
+  constexpr std::array kSigns{"=", ">", "<", "!="};
+  const auto at = static_cast<std::size_t>(result);
+  return at < kSigns.size() ? kSigns[at] : "?";
+}
+
 std::string describe_request(const rpc::Request& request) {
-  if (const auto* put = get_if<rpc::PutRequest>(&request)) {
-    return put->ignore_value ? "put " + shown_key(put->key)
-                             : text("put {} {}", shown_key(put->key), shown(put->value));
-  }
-  if (const auto* range = get_if<rpc::RangeRequest>(&request)) {
-    return "get " + describe_range(range->key, range->range_end);
-  }
-  if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) {
-    return "delete " + describe_range(gone->key, gone->range_end);
-  }
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) return describe_operation(*put);
+  if (const auto* get = get_if<rpc::RangeRequest>(&request)) return describe_operation(*get);
+  if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request))
+    return describe_operation(*gone);
   if (holds_alternative<rpc::TxnRequest>(request)) return "a transaction";
   if (const auto* compact = get_if<rpc::CompactionRequest>(&request)) {
     return text("compact {}", compact->revision);

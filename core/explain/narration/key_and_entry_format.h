@@ -28,14 +28,30 @@ std::string shown_key(BytesView key, std::size_t max_characters = 32);
 std::string describe_range(BytesView key, BytesView range_end);
 // "entry 6", "entries 6 and 7", "entries 6 to 8"
 std::string span_text(Index first, Index last);
-// "1 key", "3 keys"
-std::string count_text(std::uint64_t count, std::string_view what);
 // "10 s", "200 ms"
 std::string time_text(Nanos time);
 // Formats a lease ID in hex like etcdctl, but without leading zeros.
 std::string describe_lease(LeaseId lease);
 // Returns at most 10 words of the error message, without a prefix such as "etcdserver: ".
 std::string describe_error(const Error& error);
+
+// How a view spells the parts of a put, a get or a delete. The default suits narration.
+struct OperationSpelling {
+  std::string (*keys)(BytesView key, BytesView range_end) = describe_range;
+  std::string (*value)(BytesView value) = shown;
+  std::string_view delete_verb = "delete";
+};
+
+// "put hello world2", "get a to c", "delete hello", without flags. A put that keeps the old value shows none.
+std::string describe_operation(const rpc::PutRequest& put, const OperationSpelling& spelling = {});
+std::string describe_operation(const rpc::RangeRequest& get,
+                               const OperationSpelling& spelling = {});
+std::string describe_operation(const rpc::DeleteRangeRequest& erase,
+                               const OperationSpelling& spelling = {});
+// "mod", "value". This and the sign are "?" for an unknown number, which a real client may send.
+std::string_view compare_target_text(rpc::CompareTarget target);
+// "=", "!="
+std::string_view compare_sign_text(rpc::CompareResult result);
 
 // "put hello world2", "get hello", "member add"
 std::string describe_request(const rpc::Request& request);

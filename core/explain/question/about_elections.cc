@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
@@ -205,7 +206,7 @@ std::string victory_text(Inquiry& inquiry, const ElectionRecord& election) {
   const auto* last = get_if<sim::Deliver>(&action);
   voters.push_back(text("n{}", last != nullptr ? last->message.from.no : no));
   std::ranges::sort(voters);
-  return text("{}, with the {} of {}.", fact, voters.size() == 1 ? "vote" : "votes",
+  return text("{}, with the {} of {}.", fact, plural(voters.size(), "vote"),
               narration::format_list(voters));
 }
 

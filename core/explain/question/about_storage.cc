@@ -1,8 +1,8 @@
 // Answers Why? about a member's storage: a compaction, the size of the backend's file, and snapshots.
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "sim/world_lookups.h"
@@ -10,7 +10,6 @@
 namespace orrery::explain {
 namespace {
 
-using narration::count_text;
 using server::VolatileState;
 
 std::string kib_text(std::uint64_t bytes) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "auth/tokens.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/release.h"
 #include "datadir/entry_payload.h"
@@ -350,10 +351,9 @@ std::string not_a_learner(const Decision& d) {
 }
 
 std::string too_many_learners(const Decision& d) {
-  return text(
-      "The cluster already has {}, and --max-learners is {}.",
-      narration::count_text(static_cast<std::uint64_t>(d.failed_fact("learners")), "learner"),
-      d.failed_fact("allowed"));
+  return text("The cluster already has {}, and --max-learners is {}.",
+              count_text(static_cast<std::uint64_t>(d.failed_fact("learners")), "learner"),
+              d.failed_fact("allowed"));
 }
 
 std::string not_enough_started(const Decision& d) {
@@ -373,8 +373,7 @@ std::string unhealthy(const Decision& d) {
   const bool adds = d.failed_guard("needed") != nullptr;
   return text(
       "n{} counts {} as connected for the last 5 s, itself included, and this change needs {}.",
-      d.member,
-      narration::count_text(static_cast<std::uint64_t>(d.failed_fact("connected")), "voter"),
+      d.member, count_text(static_cast<std::uint64_t>(d.failed_fact("connected")), "voter"),
       adds ? d.failed_fact("needed") : d.failed_fact("needed without it") + 1);
 }
 

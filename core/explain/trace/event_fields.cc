@@ -3,6 +3,7 @@
 #include <optional>
 #include <type_traits>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -148,8 +149,7 @@ void list_files(FieldLister& out, const disk::Disk& was, const disk::Disk& is) {
     const disk::File* after = is.find_file(path);
     if (after == nullptr || before == after || (before != nullptr && *before == *after)) continue;
     const std::string state =
-        after->synced() ? "synced"
-                        : narration::count_text(after->pending().size(), "unsynced write");
+        after->synced() ? "synced" : count_text(after->pending().size(), "unsynced write");
     out.line(path, text("{} bytes, {}", after->size(), state));
   }
   for (const std::string& path : was.paths()) {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/decision.h"
 #include "sim/world_lookups.h"
 
@@ -143,7 +143,7 @@ Obstacle describe_replicating(const RpcAttempt& attempt, const sim::World& world
   const server::VolatileState* leads = sim::find_running(world, leader);
   if (leads == nullptr) {
     return {text("Entry {} is on {} and not committed: n{}, which appended it, is down.",
-                 appended.number, narration::count_text(disks.size(), "disk"), leader),
+                 appended.number, count_text(disks.size(), "disk"), leader),
             process_obstacle(world, leader).blockers};
   }
   const raft::Raft& raft = leads->raft;

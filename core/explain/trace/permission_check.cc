@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/safety_rules.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
@@ -61,7 +62,7 @@ std::string describe_roles(const std::vector<std::string>& roles) {
     names.push_back(narration::shown(roles[i]));
   }
   if (roles.size() > kNamed) names.push_back(text("{} more", roles.size() - kNamed));
-  return (roles.size() == 1 ? "role " : "roles ") + narration::format_list(names);
+  return plural(roles.size(), "role") + " " + narration::format_list(names);
 }
 
 // Makes the lookups of one user on one member.

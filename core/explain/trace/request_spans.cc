@@ -4,6 +4,7 @@
 #include <optional>
 #include <span>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/request_trace.h"
@@ -308,8 +309,7 @@ class SpanBuilder {
     if (notified != nullptr && notified->number > 0) {
       add(SpanKind::Notify, kStore, *notified,
           next(notified, {TraceStage::Written, TraceStage::Crashed}, on),
-          "notify " +
-              narration::count_text(static_cast<std::uint64_t>(notified->number), "watcher"));
+          "notify " + count_text(static_cast<std::uint64_t>(notified->number), "watcher"));
     }
   }
 
@@ -366,8 +366,7 @@ class SpanBuilder {
     }
     if (last_events == nullptr) return;
     add(SpanKind::Client, kHandler, *first_events, last_events,
-        text("receive {}, up to revision {}", narration::count_text(events, "event"),
-             last_events->number));
+        text("receive {}, up to revision {}", count_text(events, "event"), last_events->number));
     std::ranges::stable_sort(std::span(spans_).subspan(first), {}, &Span::first_step);
   }
 

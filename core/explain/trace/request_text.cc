@@ -1,7 +1,6 @@
 #include "explain/trace/request_text.h"
 
 #include <algorithm>
-#include <array>
 
 #include "base/overloaded.h"
 #include "base/text.h"
@@ -13,22 +12,20 @@ namespace {
 
 using narration::describe_range;
 using narration::shown;
-using narration::shown_key;
 
 std::string get_text(const rpc::RangeRequest& get) {
-  std::string out = "get " + describe_range(get.key, get.range_end);
+  std::string out = narration::describe_operation(get);
   if (get.revision > 0) out += text(" --rev {}", get.revision);
   return get.serializable ? out + " (serializable)" : out;
 }
 
 std::string put_text(const rpc::PutRequest& put, const LeaseNames& leases) {
-  std::string out = "put " + shown_key(put.key);
-  if (!put.ignore_value) out += " " + shown(put.value);
+  const std::string out = narration::describe_operation(put);
   return put.lease == LeaseId(0) ? out : out + " --lease " + leases.name_of(put.lease);
 }
 
 std::string delete_text(const rpc::DeleteRangeRequest& erase) {
-  return "del " + describe_range(erase.key, erase.range_end);
+  return narration::describe_operation(erase, {.delete_verb = "del"});
 }
 
 std::string txn_text(const rpc::Request& txn) {
@@ -151,22 +148,15 @@ std::string operation_text(const rpc::RequestOp& operation, const LeaseNames& le
 }
 
 std::string compare_text(const rpc::Compare& compare, const LeaseNames& leases) {
-  constexpr std::array kTargets{"version", "create", "mod", "value", "lease"};
-  constexpr std::array kSigns{"=", ">", "<", "!="};
-  // A real client may send a number that the enumeration does not have.
-  const auto word = [](const auto& names, auto value) {
-    const auto at = static_cast<std::size_t>(value);
-    return at < names.size() ? names[at] : "?";
-  };
   std::string operand = text("{}", compare.number);
   if (compare.target == rpc::CompareTarget::Lease)
     operand = leases.name_of(LeaseId(compare.number));
   if (compare.target == rpc::CompareTarget::Value) {
     operand = compare.value.empty() ? "\"\"" : text("\"{}\"", shown(compare.value));
   }
-  return text("{}(\"{}\") {} {}", word(kTargets, compare.target),
-              describe_range(compare.key, compare.range_end), word(kSigns, compare.result),
-              operand);
+  return text("{}(\"{}\") {} {}", narration::compare_target_text(compare.target),
+              describe_range(compare.key, compare.range_end),
+              narration::compare_sign_text(compare.result), operand);
 }
 
 std::string result_text(const rpc::Request& request, const rpc::Response& response,

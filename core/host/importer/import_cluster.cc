@@ -5,6 +5,7 @@
 
 #include "analysis/diagnose/log_replay.h"
 #include "analysis/robustness/report_text.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/paths.h"
 #include "datadir/restore.h"
@@ -132,8 +133,8 @@ std::string keys_text(const diagnose::KeyTable& keys) {
                is_all ? "" : text("; the first {}", rows.size()), script::table_text(heads, rows));
   }
   if (keys.rewritten == 0) return out;
-  return out + text("{} key{} the same value, written at another revision or with another lease\n",
-                    keys.rewritten, keys.rewritten == 1 ? " has" : "s have");
+  return out + text("{} the same value, written at another revision or with another lease\n",
+                    count_text(keys.rewritten, "key has", "keys have"));
 }
 
 Result<FoundMember> read_member(const MemberPlace& place,
@@ -188,7 +189,7 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
   return fail(
       Errc::LimitExceeded,
       text("{}: opening {} needs {} of memory, but only {} are free{}", joined(names, ", "),
-           names.size() == 1 ? "it" : "them", format_size(needed), format_size(free_memory),
+           plural(names.size(), "it", "them"), format_size(needed), format_size(free_memory),
            fits ? ""
                 : ". Data directories are copied into memory when the temporary directory has "
                   "no room for them, so set TMPDIR to a disk with more free space"));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
@@ -23,7 +24,7 @@ std::string panic_cause_text(const server::Member& member) {
   }
   if (names.empty()) return {};
   return text("n{} has {} known to cause this panic: {}", member.no(),
-              names.size() == 1 ? "a bug that is" : "bugs that are", joined(names, ", "));
+              plural(names.size(), "a bug that is", "bugs that are"), joined(names, ", "));
 }
 
 }  // namespace orrery::script

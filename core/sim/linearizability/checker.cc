@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "sim/linearizability/order_search.h"
 
@@ -236,7 +237,7 @@ std::string to_text(const HistoryVerdict& verdict) {
     if (one.order == Order::Exists) ++sound;
   }
   const std::size_t keys = verdict.keys.size();
-  const std::string all = text("{} operation{}", operations, operations == 1 ? "" : "s");
+  const std::string all = count_text(operations, "operation");
   const std::string of_keys = keys < 2 ? "" : text(" on {} keys", keys);
   const bool has_zero = std::ranges::any_of(verdict.keys, &KeyVerdict::begins_with_zero);
   switch (verdict.order) {
@@ -245,12 +246,11 @@ std::string to_text(const HistoryVerdict& verdict) {
                   has_zero ? ", assuming an initial value of 0" : "");
     case Order::None:
       return text("not linearizable: {}{} {} no order that is consistent with every response", all,
-                  of_keys, operations == 1 ? "has" : "have");
+                  of_keys, plural(operations, "has", "have"));
     case Order::NotKnown: break;
   }
-  return text(
-      "not decided: the search limit was reached; a valid order was found for {} of {} key{}",
-      sound, keys, keys == 1 ? "" : "s");
+  return text("not decided: the search limit was reached; a valid order was found for {} of {}",
+              sound, count_text(keys, "key"));
 }
 
 std::string reason_text(const OrderViolation& order_violation) {

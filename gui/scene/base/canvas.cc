@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
@@ -267,7 +268,7 @@ std::string with_commas(std::uint64_t number) {
 }
 
 std::string counted(std::uint64_t count, const std::string& noun) {
-  return with_commas(count) + " " + noun + (count == 1 ? "" : "s");
+  return with_commas(count) + " " + plural(count, noun);
 }
 
 }  // namespace orrery::scene

@@ -129,7 +129,7 @@ class Canvas {
 Picture draw_empty_view(const Scene& scene, const std::string& heading,
                         const std::string& explanation, std::string subtitle = "none yet");
 
-// "1 key", "10,000 keys".
+// Like count_text(), with commas: "1 key", "10,000 keys".
 std::string counted(std::uint64_t count, const std::string& noun);
 // "10,000".
 std::string with_commas(std::uint64_t number);

@@ -7,7 +7,7 @@
 #include <numbers>
 #include <set>
 
-#include "base/json_string.h"
+#include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
@@ -62,22 +62,6 @@ std::string svg_number(double value) {
 
 std::string svg_attribute(std::string_view name, double value) {
   return text(R"( {}="{}")", name, svg_number(value));
-}
-
-std::string xml_text(std::string_view plain) {
-  std::string out;
-  for (const char letter : valid_utf8(plain)) {
-    if (letter == '&') {
-      out += "&amp;";
-    } else if (letter == '<') {
-      out += "&lt;";
-    } else if (letter == '>') {
-      out += "&gt;";
-    } else {
-      out += static_cast<unsigned char>(letter) < ' ' ? ' ' : letter;
-    }
-  }
-  return out;
 }
 
 std::string fitted_text(const Shape& shape) {
@@ -239,7 +223,7 @@ class SvgWriter {
                       svg_attribute("y", baseline),
                       letters(line) > 1 ? svg_attribute("textLength", width) : "",
                       color_class("fill", shape.pen), static_cast<int>(shape.face), opacity(shape),
-                      xml_text(line));
+                      svg_text(line));
   }
 
   std::string elements_;
@@ -263,7 +247,7 @@ std::string to_svg(const Picture& picture, std::string_view title, std::string_v
       "{1}\"{2}>\n"
       "<title>{3}</title>\n<style>{4}</style>\n{5}</svg>\n",
       svg_number(picture.size.width()), svg_number(picture.size.height()), attributes,
-      xml_text(title), writer.style(), writer.elements());
+      svg_text(title), writer.style(), writer.elements());
 }
 
 }  // namespace orrery::scene

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/watch_obstacles.h"
 #include "gui/scene/actions/client_connections.h"
@@ -232,9 +233,9 @@ std::string awaited_text(const sim::World& world, std::uint32_t client,
   if (has_ended(watch)) return ended_text(watch);
   if (watch.canceling || watch.state == client::Watch::State::Leaving) return "being canceled";
   const std::uint64_t unread = unread_events(watch);
-  if (unread > 0) return text("{} unread {}", unread, unread == 1 ? "event" : "events");
+  if (unread > 0) return count_text(unread, "unread event");
   const std::uint64_t coming = events_under_way(world, client, watch);
-  if (coming > 0) return text("{} on {} way", coming, coming == 1 ? "its" : "their");
+  if (coming > 0) return text("{} on {} way", coming, plural(coming, "its", "their"));
   const watch::Watcher* watcher = watcher_of(world, client, watch);
   if (watcher == nullptr) {
     const bool is_new = watch.state == client::Watch::State::Opening;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "explain/narration/list_format.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/cluster/cluster_model.h"
@@ -25,7 +26,7 @@ std::string describe_down_members(const std::vector<ShownMember>& members) {
     if (one.role == Role::Down) down.push_back(text("n{}", one.no));
   }
   if (down.empty()) return {};
-  return text("{} {} down.", narration::format_list(down), down.size() == 1 ? "is" : "are");
+  return text("{} {} down.", narration::format_list(down), plural(down.size(), "is", "are"));
 }
 
 bool has_on_disk(const ShownMember& member, const LogCell& entry) {

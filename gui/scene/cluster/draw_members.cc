@@ -2,6 +2,7 @@
 // timeout, the votes that it has received, and a note with its role and the end of its log.
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -58,7 +59,7 @@ class MemberPainter {
     if (!is_down())
       out += text(" {} term {}", member_.role == Role::Leader ? "of" : "in", member_.term);
     if (member_.log.is_known) {
-      out += text(", {} {}", member_.log.last, member_.log.last == 1 ? "entry" : "entries");
+      out += ", " + count_text(member_.log.last, "entry", "entries");
       if (!painter_.scene.hides_commit) out += text(", {} committed", member_.log.committed);
     }
     if (!member_.votes.empty())

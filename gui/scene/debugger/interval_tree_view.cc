@@ -6,6 +6,7 @@
 #include <deque>
 #include <numeric>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/debugger_views.h"
@@ -522,9 +523,9 @@ class TreePainter {
         {*scene_.metrics.measurer, Face::Dense, std::max(px(60), canvas_.width() - px(470))});
     const std::string what = lookup_.source == TreeLookup::Source::Write ? "lookup of " : "trying ";
     if (nodes_.empty()) return text("{}{}: the tree is empty", what, key);
-    return text("{}{}{}: {} of {} visited, {} {}", lookup_.is_unsynced ? "unsynced, " : "", what,
-                key, with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"), hits,
-                hits == 1 ? "match" : "matches");
+    return text("{}{}{}: {} of {} visited, {}", lookup_.is_unsynced ? "unsynced, " : "", what, key,
+                with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"),
+                count_text(hits, "match", "matches"));
   }
 
   const Scene& scene_;

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "base/assert.h"
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
 #include "gui/scene/base/utf8_text.h"
@@ -53,7 +54,7 @@ std::string describe_other_members(const sim::World& world, std::uint32_t no, ra
   if (others.empty()) {
     return one ? "No other member has it yet." : "No other member has all of them yet.";
   }
-  return text("{} {} {}.", narration::format_list(others), others.size() == 1 ? "has" : "have",
+  return text("{} {} {}.", narration::format_list(others), plural(others.size(), "has", "have"),
               one ? "it" : "them");
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/utf8_text.h"
 
@@ -19,7 +20,7 @@ const CommitFrame* commit_under_way(const server::VolatileState& memory) {
 }
 
 std::string describe_commit(const CommitFrame& commit) {
-  const std::string pages = narration::count_text(commit.plan.data.size(), "page");
+  const std::string pages = count_text(commit.plan.data.size(), "page");
   switch (commit.phase) {
     case CommitFrame::Phase::Hook: return "is being saved";
     case CommitFrame::Phase::WritePages: return pages + " to write";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "datadir/bucket_dump.h"
 #include "datadir/entry_payload.h"
@@ -196,7 +197,7 @@ std::string describe_tree_row(const PageFileRows& pages, const TreeRow& row) {
     case TreeRow::Kind::Bucket: return row.bucket.empty() ? "root bucket" : row.bucket;
     case TreeRow::Kind::Branch:
       return text("branch {}: {} {}", page, with_commas(row.rows),
-                  row.rows == 1 ? "child" : "children");
+                  plural(row.rows, "child", "children"));
     case TreeRow::Kind::Empty: return "empty: " + row.bucket;
     case TreeRow::Kind::Leaf: break;
   }

@@ -5,6 +5,7 @@
 
 #include "base/json_string.h"
 #include "base/overloaded.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "explain/narration/condition_text.h"
@@ -167,7 +168,7 @@ std::string brief_payload_text(const server::Payload& payload) {
     return narration::request_label(call->request);
   if (const auto* answer = get_if<server::WatchAnswer>(&payload)) {
     const std::size_t events = answer->response.events.size();
-    return events > 0 ? narration::count_text(events, "watch event")
+    return events > 0 ? count_text(events, "watch event")
                       : "watch " + describe_watch(answer->response);
   }
   if (holds_alternative<server::WindowUpdate>(payload)) return "window update";

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
@@ -98,10 +99,10 @@ class ClientsPainter {
   void add_client(std::uint32_t no, const Client& client, std::size_t shown) {
     const auto& calls = client.calls();
     const std::size_t watches = client.watches().size();
-    list_.heading(text("c{}", no),
-                  text("{}, {} {}", counted(calls.size(), "call"), watches,
-                       watches == 1 ? "watch" : "watches"),
-                  {.kind = Ref::Kind::Client, .number = no});
+    list_.heading(
+        text("c{}", no),
+        text("{}, {}", counted(calls.size(), "call"), count_text(watches, "watch", "watches")),
+        {.kind = Ref::Kind::Client, .number = no});
     const std::size_t skipped = list_.fold_earlier(text("c{}", no), calls.size(), shown, "call");
     for (auto at = calls.nth(skipped); at != calls.end(); ++at) add_call(no, at->first, at->second);
     for (const auto& [stream, watch] : client.watches()) add_watch(no, watch);

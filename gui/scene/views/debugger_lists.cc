@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/word_wrap.h"
@@ -166,8 +167,7 @@ Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const S
   const double width = std::max(scene.viewport_size.width(),
                                 text_left + letter * static_cast<double>(longest->text.size() + 1));
   Picture picture{.size = Size(width, height * static_cast<double>(lines.size()) + 4)};
-  picture.subtitle =
-      text("{} {} up to this step", lines.size(), lines.size() == 1 ? "line" : "lines");
+  picture.subtitle = count_text(lines.size(), "line") + " up to this step";
   const auto first = static_cast<std::size_t>(std::max(0.0, scene.visible.top()) / height);
   const auto end = static_cast<std::size_t>(std::max(0.0, scene.visible.bottom()) / height) + 1;
   for (std::size_t i = first; i < std::min(end, lines.size()); ++i) {

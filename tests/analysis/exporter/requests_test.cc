@@ -42,6 +42,29 @@ TEST(Requests, ARangeRequestsDescriptionIncludesItsLimitAndRevision) {
   EXPECT_EQ(describe_request(rpc::Request(get)), "get /registry/*, 500 at most, at revision 12");
 }
 
+TEST(Requests, ADeleteIsDescribedWithItsWholeKey) {
+  const std::string key(60, 'k');
+  rpc::DeleteRangeRequest erase;
+  erase.key = Blob(key);
+
+  EXPECT_EQ(describe_request(rpc::Request(erase)), "delete " + key);
+}
+
+TEST(Requests, APutThatKeepsTheOldValueShowsNone) {
+  rpc::PutRequest put;
+  put.key = Blob("a");
+  put.ignore_value = true;
+
+  EXPECT_EQ(describe_request(rpc::Request(put)), "put a");
+}
+
+TEST(Requests, AnUnknownComparisonIsAQuestionMark) {
+  rpc::TxnRequest txn = change();
+  txn.compare[0].result = static_cast<rpc::CompareResult>(9);
+
+  EXPECT_TRUE(describe_request(rpc::Request(txn)).starts_with("if mod /registry/planets/mars ? 7"));
+}
+
 TEST(Requests, TheTableListsExternalRequestsUpToTheCursor) {
   sim::WorldConfig config;
   config.members = 1;

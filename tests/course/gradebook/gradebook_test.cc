@@ -370,10 +370,10 @@ TEST(TestReports, GradescopeAndJUnitReportsListEachCheckAndEscapeStudentOutput) 
   EXPECT_EQ(json_string_field(results.at("tests").at(2), "name"), "program: Elects");
   EXPECT_EQ(json_count(results.at("tests").at(2), "max_score"), 4U);
   const std::string xml = junit_report("Lab", {one});
-  EXPECT_NE(xml.find(R"x(name="Lab (&#60;anna&#62;)" tests="3" failures="2" errors="0")x"),
+  EXPECT_NE(xml.find(R"x(name="Lab (&lt;anna&gt;)" tests="3" failures="2" errors="0")x"),
             std::string::npos)
       << xml;
-  EXPECT_NE(xml.find(">it said \ufffd]]&#62;\ufffd</failure>"), std::string::npos) << xml;
+  EXPECT_NE(xml.find(">it said \ufffd]]&gt;\ufffd</failure>"), std::string::npos) << xml;
 }
 
 TEST(Plagiarism, SimilarSubmissionsAreReportedOncePerGroup) {

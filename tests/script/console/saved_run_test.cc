@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/strings/markup.h"
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
 

@@ -1,5 +1,6 @@
 // Sentences for the lanes other than Raft and apply: backend commits, compaction, watchers, reads, leases, snapshots
 // and request handlers.
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
 

@@ -1,4 +1,5 @@
 // Sentences for clients, both simulated and external: responses, errors, timeouts and watch events.
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
 

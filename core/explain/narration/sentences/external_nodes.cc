@@ -1,6 +1,7 @@
 // Sentences for members that an external node program implements, such as a student's Raft.
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"

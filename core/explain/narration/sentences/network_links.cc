@@ -1,6 +1,7 @@
 // Sentences for faults injected into links, messages and clocks: partitions, drops, delays, holds and clock skew.
 #include <set>
 
+#include "base/strings/plural.h"
 #include "compat/safety_rule_table.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
@@ -44,7 +45,7 @@ bool parts_network(const StepScene& s, SentenceValues& v) {
     v.about().members.push_back(no);
   }
   v.set("side", format_list(names));
-  v.set("who", format_list(names) + (names.size() == 1 ? " is" : " are"));
+  v.set("who", format_list(names) + plural(names.size(), " is", " are"));
   return true;
 }
 

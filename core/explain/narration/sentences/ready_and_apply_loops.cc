@@ -1,6 +1,7 @@
 // Sentences for each phase of the Raft lane (etcd's Ready loop) and the apply lane.
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"

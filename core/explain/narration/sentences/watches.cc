@@ -1,4 +1,5 @@
 // Sentences for watchers as they move between synced, unsynced and victims, and for the end of a ReadIndex round.
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
 

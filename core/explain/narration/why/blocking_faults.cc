@@ -1,6 +1,7 @@
 // Finds what blocked a leader: a crashed member, a cut link, a slow clock or a missing quorum.
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
 #include "explain/narration/why/failure_reasons.h"
@@ -58,7 +59,7 @@ bool names_silent(const StepScene& s, SentenceValues& v) {
   }
   if (silent.empty()) return false;
   std::ranges::sort(silent);
-  v.set("silent", format_list(silent) + (silent.size() == 1 ? " has not" : " have not"));
+  v.set("silent", format_list(silent) + plural(silent.size(), " has not", " have not"));
   return true;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings/plural.h"
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
@@ -75,7 +76,7 @@ bool others_have(const StepScene& s, SentenceValues& v) {
     if (lost.index >= log.first_index() && log.has(lost)) names.push_back(text("n{}", no));
   }
   if (names.empty()) return false;
-  v.set("who", format_list(names) + (names.size() == 1 ? " still has" : " still have"));
+  v.set("who", format_list(names) + plural(names.size(), " still has", " still have"));
   return true;
 }
 

@@ -3,9 +3,9 @@
 #include <array>
 
 #include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/history_scan.h"
@@ -81,8 +81,7 @@ Result<void> set_breakpoint(Interpreter& on, const Arguments& arguments) {
 Result<void> list_breakpoints(Interpreter& on, const Arguments& /*none*/) {
   if (on.breakpoints().empty()) on.note("there are no breakpoints; `break` sets one");
   for (const Breakpoint& one : on.breakpoints()) {
-    on.print(text("{}: {} ({}{})", one.number, to_text(one.trigger),
-                  narration::count_text(one.hits, "hit"),
+    on.print(text("{}: {} ({}{})", one.number, to_text(one.trigger), count_text(one.hits, "hit"),
                   one.stops_from > 1 ? text(", stops from hit {} on", one.stops_from) : ""));
   }
   return {};
@@ -117,7 +116,7 @@ Result<void> continue_forward(Interpreter& on, const Arguments& arguments) {
   if (*stop == RunStop::Break || *stop == RunStop::Reached) return {};
   if (*stop == RunStop::Budget) return on.out_of_budget(nothing_hit(on));
   on.note(text("{}: stopped after {}, {}", nothing_hit(on),
-               narration::count_text(on.timeline().position() - start, "step"),
+               count_text(on.timeline().position() - start, "step"),
                *stop == RunStop::TimeUp ? text("at the time limit of {}", duration_text(within))
                                         : "because nothing more can happen"));
   return {};

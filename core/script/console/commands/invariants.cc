@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
 #include "script/console/interpreter.h"
@@ -81,7 +81,7 @@ Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none
       const bool is_known = value && next->trigger.kind == Trigger::Kind::Condition;
       on.print(text("break {}: {} ({}, met {}{})", next->number, to_text(next->trigger),
                     truth_text(is_known ? std::optional(*value == Value(true)) : std::nullopt),
-                    narration::count_text(next->hits, "time"),
+                    count_text(next->hits, "time"),
                     next->stops_from > 1 ? text(", stops from time {} on", next->stops_from) : ""));
     }
   };

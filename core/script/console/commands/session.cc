@@ -3,10 +3,10 @@
 #include <limits>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/release.h"
 #include "compat/safety_rule_table.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/commands/server_flag_rows.h"
@@ -48,8 +48,8 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   config.omitted_rules = std::move(*omitted);
   config.program = cluster.program;
   if (!binaries->notice.empty()) note(binaries->notice);
-  note(text("{}, seed {}, version {}{}", narration::count_text(cluster.members, "member"),
-            cluster.seed, server::to_text(config.version), bugs_text(config.bugs)));
+  note(text("{}, seed {}, version {}{}", count_text(cluster.members, "member"), cluster.seed,
+            server::to_text(config.version), bugs_text(config.bugs)));
   if (cluster.preset.starts_with('v')) note(std::string(server::kPresetLimit));
   if (!config.omitted_rules.empty()) {
     note("safety rules switched off: " + server::omitted_rules_text(config.omitted_rules));

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/step_granularity.h"
@@ -172,8 +173,7 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t steps = on.world().steps() - before;
   const auto due = on.world().next_due();
   if (steps == 0) on.stay_idle(until - on.world().now().value());
-  on.note(text("{}, the clock shows {}{}", narration::count_text(steps, "step"),
-               clock_text(on.world().now()),
+  on.note(text("{}, the clock shows {}{}", count_text(steps, "step"), clock_text(on.world().now()),
                steps == 0 && due ? "; the next step is due at " + clock_text(*due) : ""));
   return {};
 }
@@ -247,8 +247,7 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
                                        .value_or(why_waiting(on.world(), arguments).value_or(""))));
   }
   on.note(text("settled after {}, the clock shows {}",
-               narration::count_text(on.world().steps() - before, "step"),
-               clock_text(on.world().now())));
+               count_text(on.world().steps() - before, "step"), clock_text(on.world().now())));
   return {};
 }
 
@@ -261,8 +260,7 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   if (!stop) return fail(stop.error());
   if (*stop == RunStop::Reached || *stop == RunStop::Break) {
     on.note(text("{}: after {}, the clock shows {}", to_text(goal),
-                 narration::count_text(on.world().steps() - before, "step"),
-                 clock_text(on.world().now())));
+                 count_text(on.world().steps() - before, "step"), clock_text(on.world().now())));
     return {};
   }
   const WorldTerms terms = on.terms(goal);

@@ -8,8 +8,6 @@
 
 namespace orrery::script {
 
-// Escapes text for HTML. A byte that is not text becomes a character reference, so the page stays valid UTF-8.
-std::string html_text(std::string_view input);
 // Builds the element that holds the run. With a different id, only the page's own scripts use it.
 std::string embed_run(std::string_view run, std::string_view id = "orrery-run");
 // Extracts the run from a page, also after a browser has saved it again. Other input is returned unchanged.

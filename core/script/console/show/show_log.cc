@@ -38,6 +38,10 @@ std::string auth_about(const rpc::AuthRequest& request) {
   return std::string(server::name_of(rpc::Request(request)));
 }
 
+constexpr narration::OperationSpelling kLogSpelling{
+    .keys = [](BytesView key, BytesView /*range_end*/) { return quoted(key); },
+    .value = [](BytesView value) { return quoted(value); }};
+
 std::string entry_about(const sim::World& world, const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return narration::describe_entry(world, entry);
   if (!world.config().program.empty()) return std::string(entry.data.view());
@@ -47,10 +51,10 @@ std::string entry_about(const sim::World& world, const raftpb::Entry& entry) {
   return visit(
       Overloaded{
           [](const rpc::PutRequest& put) {
-            return text("put {} {}", quoted(put.key.view()), quoted(put.value.view()));
+            return narration::describe_operation(put, kLogSpelling);
           },
           [](const rpc::DeleteRangeRequest& del) {
-            return text("delete {}", quoted(del.key.view()));
+            return narration::describe_operation(del, kLogSpelling);
           },
           [](const rpc::RangeRequest& range) { return text("range {}", quoted(range.key.view())); },
           [](const rpc::TxnRequest& txn) {

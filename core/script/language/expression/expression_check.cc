@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "script/language/expression/term_suggestions.h"
 
@@ -238,8 +239,8 @@ class Checker {
     const std::string expected_count = row.required == max_arguments
                                            ? text("{}", max_arguments)
                                            : text("{} to {}", row.required, max_arguments);
-    return text("expected {} argument{} of {} (as in {}), found {}", expected_count,
-                max_arguments == 1 ? "" : "s", row.name, row.example, given);
+    return text("expected {} {} of {} (as in {}), found {}", expected_count,
+                plural(max_arguments, "argument"), row.name, row.example, given);
   }
 
   Result<Type> check_node(NodeIndex, const Unary& unary, const ExpectedType&) {

@@ -82,6 +82,13 @@ void make_db(Effects& effects, Member& member, const std::string& cluster_versio
   commit_at_once(context);
 }
 
+// A simulated log does not begin with the cluster version, which may be below this member's own.
+std::string version_to_join_with(const Context& context, const std::optional<Membership>& cluster) {
+  const std::string own = cluster_version_of(context.member.plan().version);
+  if (!context.has_correction(Correction::JoinChecksCluster)) return own;
+  return cluster->version().empty() ? own : cluster->version();
+}
+
 }  // namespace
 
 void boot(Effects& effects, Member& member) {
@@ -96,11 +103,7 @@ void join(Effects& effects, Member& member, const std::optional<Membership>& clu
   choose_behavior(effects, member);
   const Context context(effects, member);
   check_may_join(context, cluster);
-  // A simulated log does not begin with the cluster version, which may be below this member's own.
-  std::string version = cluster_version_of(member.plan().version);
-  if (context.has_correction(Correction::JoinChecksCluster) && !cluster->version().empty()) {
-    version = cluster->version();
-  }
+  const std::string version = version_to_join_with(context, cluster);
   make_wal(effects, member, false);
   make_db(effects, member, version);
   restart(effects, member);
@@ -111,8 +114,8 @@ void recreate_empty_backend(Effects& effects, Member& member, const std::string&
   if (member.disk().size(kDbPath).value_or(1) != 0) return;
   choose_behavior(effects, member);
   const Behavior& behavior = member.behavior();
-  if (behavior.has_correction(Correction::EmptyBackendRecoversFromLog))
-    make_db(effects, member, cluster_version);
+  if (!behavior.has_correction(Correction::EmptyBackendRecoversFromLog)) return;
+  make_db(effects, member, cluster_version);
 }
 
 void recreate_empty_backend(const Context& context) {

@@ -38,9 +38,8 @@ lease::LessorRules lease_rules(const Context& context) {
                            .checkpoint_interval = settings.checkpoint_interval,
                            .persist_checkpoints = settings.checkpoints && persists,
                            .bugs = context.behavior().bugs};
-  if (context.has_correction(Correction::CheckpointsPersistByClusterVersion)) {
-    rules.reads_checkpoints = true;
-  }
+  if (!context.has_correction(Correction::CheckpointsPersistByClusterVersion)) return rules;
+  rules.reads_checkpoints = true;
   return rules;
 }
 

@@ -12,11 +12,11 @@ namespace {
 // etcd stops on purpose when it cannot write or finds its data damaged, because continuing could lose more.
 bool is_reaction_to_fault(const Member& member, std::string_view text) {
   const Behavior& behavior = member.behavior();
-  if (behavior.has_correction(Correction::OlderBinaryExits) && is_refusal_of_older_binary(text))
-    return true;
-  return member.faults().is_damaged || text.starts_with("failpoint panic: ") ||
-         text.ends_with(disk::kNoSpace) || text.ends_with(disk::kIoError) ||
-         is_refusal_to_start(text);
+  const bool is_fault = member.faults().is_damaged || text.starts_with("failpoint panic: ") ||
+                        text.ends_with(disk::kNoSpace) || text.ends_with(disk::kIoError) ||
+                        is_refusal_to_start(text);
+  if (!behavior.has_correction(Correction::OlderBinaryExits)) return is_fault;
+  return is_fault || is_refusal_of_older_binary(text);
 }
 
 // from: etcd server/etcdserver/server.go (Cleanup), server/storage/backend/backend.go (Close)

@@ -81,9 +81,10 @@ void publish(Context& context) {
 void stop_if_removed(const Context& context) {
   const std::optional<Nanos>& at = context.memory.node.stop_at;
   if (!at || context.now() < *at) return;
-  if (context.has_correction(Correction::RemovedMemberClosesFiles))
-    exit_cleanly(context.effects, context.member);
-  context.panic("the member has been permanently removed from the cluster");
+  const std::string why = "the member has been permanently removed from the cluster";
+  if (!context.has_correction(Correction::RemovedMemberClosesFiles)) context.panic(why);
+  exit_cleanly(context.effects, context.member);
+  context.panic(why);
 }
 
 // A member that was removed while it was down or partitioned gets no messages. If it is not a voter, it sends none

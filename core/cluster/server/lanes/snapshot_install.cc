@@ -93,14 +93,18 @@ void replace_members(Context& context, InstallFrame& frame) {
   frame.phase = InstallPhase::Finish;
 }
 
+// etcd's applySnapshot does not call setAppliedIndex, so Status reports the old index until the next entry.
+void keep_reported_index(Context& context) {
+  if (!context.has_correction(Correction::StatusIgnoresInstalledSnapshots)) return;
+  VolatileState& memory = context.memory;
+  memory.applied_before_snapshot = memory.applied_before_snapshot.value_or(memory.applied);
+}
+
 // Advances the applied index last, which releases the reads and tokens that wait for it.
 void finish(Context& context) {
   VolatileState& memory = context.memory;
   const raftpb::Snapshot& snapshot = current_snapshot(memory);
-  // etcd's applySnapshot does not call setAppliedIndex, so Status reports the old index until the next entry.
-  if (context.has_correction(Correction::StatusIgnoresInstalledSnapshots)) {
-    memory.applied_before_snapshot = memory.applied_before_snapshot.value_or(memory.applied);
-  }
+  keep_reported_index(context);
   recover_position(memory, snapshot);
   for (const std::uint64_t no : memory.waiting_for_apply) context.touch_handler(no);
   context.note("has the snapshot at {}, revision {}", snapshot.index.value(),

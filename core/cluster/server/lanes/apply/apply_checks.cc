@@ -4,6 +4,7 @@
 
 #include "base/overloaded.h"
 #include "base/safety_rules.h"
+#include "compat/legacy/old_behavior.h"
 #include "mvcc/request.h"
 #include "server/bugs.h"
 #include "server/lanes/apply/apply_parts.h"
@@ -92,8 +93,9 @@ Result<void> may_run_op(const Context& context, const auth::AuthInfo& user,
 }
 
 Result<void> may_compact(const Context& context, const auth::AuthInfo& user) {
-  if (context.has_correction(Correction::GrantAndCompactCheckedOnArrival)) return {};
-  return context.memory.auth.may_administer(user, context.guards);
+  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
+    return old_may_compact(context.memory.auth, user, context.guards);
+  return {};
 }
 
 Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user,
@@ -106,10 +108,8 @@ Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user
     }
     return may_write_lease_keys(context, user, revoke->id);
   }
-  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival) &&
-      holds_alternative<rpc::LeaseGrantRequest>(request)) {
-    return auth.is_authenticated(user, context.guards);
-  }
+  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
+    return old_may_grant(auth, user, request, context.guards);
   return {};
 }
 

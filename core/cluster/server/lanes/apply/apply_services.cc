@@ -4,6 +4,7 @@
 #include "auth/bcrypt.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "compat/legacy/old_behavior.h"
 #include "server/lanes/apply/apply_parts.h"
 #include "server/zombie_members.h"
 
@@ -31,16 +32,13 @@ Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
 Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
   VolatileState& memory = context.memory;
   // A lease's remaining TTL survives restarts once all members run 3.6.
-  bool persists = false;
-  if (context.has_correction(Correction::CheckpointsPersistByClusterVersion)) {
-    persists = !is_older(memory.membership.version(), "3.6.0");
-  }
+  bool persists = !is_older(memory.membership.version(), "3.6.0");
+  if (!context.has_correction(Correction::CheckpointsPersistByClusterVersion)) persists = false;
+  if (!context.has_correction(Correction::CheckpointSkipsMissingLeases))
+    return old_checkpoint(memory.lessor, memory.backend, request, context.now(), persists);
   for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
-    const bool exists = memory.lessor.set_checkpoint(memory.backend, one.id, one.remaining_ttl,
-                                                     context.now(), persists);
-    if (!context.has_correction(Correction::CheckpointSkipsMissingLeases) && !exists) {
-      return fail(Errc::LeaseNotFound);
-    }
+    memory.lessor.set_checkpoint(memory.backend, one.id, one.remaining_ttl, context.now(),
+                                 persists);
   }
   return rpc::Response(rpc::LeaseResponse(rpc::LeaseCheckpointResponse{}));
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "compat/legacy/old_behavior.h"
 #include "server/lanes/handler/handler_parts.h"
 
 namespace orrery::server {
@@ -33,6 +34,26 @@ PeerStream stream_to(const Context& context, const rpc::Member& member) {
   return context.effects.stream_between(context.member.no(), number_of(context.member, member.id));
 }
 
+bool has_open_stream(const Context& context, const rpc::Member& member) {
+  if (!context.has_correction(Correction::HealthComesFromStreams)) return true;
+  return stream_to(context, member).open_since.has_value();
+}
+
+bool has_healthy_stream(const Context& context, const rpc::Member& member, Nanos since) {
+  if (!context.has_correction(Correction::HealthComesFromStreams)) return true;
+  const PeerStream stream = stream_to(context, member);
+  const bool is_exempt = !is_leader(context.memory) && !stream.was_broken;
+  return stream.open_since && (is_exempt || *stream.open_since <= since);
+}
+
+// A newly elected leader cannot have heard from every member for a whole HealthInterval, even if all connections work.
+bool replied_after_election(const Context& context, NodeId id) {
+  if (!context.has_correction(Correction::ElectionKeepsConnections)) return false;
+  const Nanos first_replies =
+      context.memory.leader_since + context.settings().raft.election_timeout().value();
+  return active_before(context.memory, id, first_replies);
+}
+
 // Whether the connection to a peer has been up for etcd's HealthInterval. Peers in other processes report their
 // connections.
 bool is_connected(const Context& context, const rpc::Member& member) {
@@ -40,20 +61,11 @@ bool is_connected(const Context& context, const rpc::Member& member) {
   const VolatileState& memory = context.memory;
   const bool has_external_peers = context.settings().members.others_outside;
   const Nanos since = context.now() - seconds(5).value();
-  if (context.has_correction(Correction::HealthComesFromStreams) && !has_external_peers) {
-    const PeerStream stream = stream_to(context, member);
-    const bool is_exempt = !is_leader(memory) && !stream.was_broken;
-    if (!stream.open_since || (!is_exempt && *stream.open_since > since)) return false;
-  }
+  if (!has_external_peers && !has_healthy_stream(context, member, since)) return false;
   if (!has_external_peers && !is_leader(memory)) return !member.name.empty();
   if (active_before(memory, member.id, since)) return true;
   if (has_external_peers) return false;
-  // A newly elected leader cannot have heard from every member for that long, even if all connections work.
-  const Nanos first_replies =
-      memory.leader_since + context.settings().raft.election_timeout().value();
-  if (context.has_correction(Correction::ElectionKeepsConnections) &&
-      active_before(memory, member.id, first_replies))
-    return true;
+  if (replied_after_election(context, member.id)) return true;
   const bool is_new = memory.leader_since > since &&
                       std::ranges::any_of(memory.active_since,
                                           [&](const auto& peer) { return peer.second < since; });
@@ -89,10 +101,8 @@ bool may_remove(const Context& context, NodeId id) {
   bool is_met = has_external_peers || is_leader(context.memory)
                     ? context.memory.active_since.contains(id)
                     : member == nullptr || !member->name.empty();
-  if (context.has_correction(Correction::HealthComesFromStreams) && !has_external_peers &&
-      member != nullptr) {
-    is_met = is_met && stream_to(context, *member).open_since.has_value();
-  }
+  if (is_met && !has_external_peers && member != nullptr)
+    is_met = has_open_stream(context, *member);
   const bool is_self = id == context.member.id();
   if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;
   const std::size_t connected = connected_voters(context);
@@ -183,10 +193,8 @@ void promote(Context& context, std::uint64_t no, HandlerLane& handler,
                      {{"learner", match}, {"leader", own}});
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = memory.membership.find(request.id);
-  if (!context.has_correction(Correction::PromotionIsValidatedWhenApplied)) {
-    if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
-    if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
-  }
+  if (!context.has_correction(Correction::PromotionIsValidatedWhenApplied) && old_refusal(member))
+    return refuse(handler, *old_refusal(member));
   const auto ready = memory.membership.ready_to_promote(request.id, context.guards);
   if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
   rpc::Member change = member == nullptr ? rpc::Member{} : *member;

@@ -10,6 +10,23 @@ using HandlerPhase = HandlerLane::Phase;
 
 constexpr Nanos kAskAgain = millis(500);  // until a leader that does not answer is asked again
 
+// A lease call is sent again if the leader's apply loop was behind.
+bool was_apply_behind(const Context& context, const HandlerLane& handler,
+                      const CallAnswer& answer) {
+  if (!context.has_correction(Correction::LeaseCallsWaitForApply)) return false;
+  return holds_alternative<rpc::LeaseRequest>(handler.request) && answer.error &&
+         answer.error->code == Errc::TimeoutWaitApplied;
+}
+
+std::int64_t revision_to_report(const Context& context, const HandlerLane& handler) {
+  const rpc::ResponseHeader* own = rpc::header_of(handler.response);
+  const std::int64_t revision =
+      own->revision != 0 ? own->revision : context.memory.store.current_revision();
+  if (!context.has_correction(Correction::PromotionIsValidatedWhenApplied)) return revision;
+  // The Cluster service reports no revision.
+  return holds_alternative<rpc::ClusterRequest>(handler.request) ? 0 : revision;
+}
+
 }  // namespace
 
 void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
@@ -48,23 +65,12 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   }
   // That member is no longer the leader. The next retry goes to its successor.
   if (answer.error && answer.error->code == Errc::NotLeader) return;
-  // A lease call is also sent again if the leader's apply loop was behind.
-  const bool is_lease_call = holds_alternative<rpc::LeaseRequest>(handler->request);
-  if (context.has_correction(Correction::LeaseCallsWaitForApply) && is_lease_call && answer.error &&
-      answer.error->code == Errc::TimeoutWaitApplied) {
-    return;
-  }
+  if (was_apply_behind(context, *handler, answer)) return;
   context.touch_handler(answer.call);
   handler->error = answer.error;
   handler->phase = HandlerPhase::Answer;
   if (answer.error) return;
-  const rpc::ResponseHeader* own = rpc::header_of(handler->response);
-  std::int64_t revision =
-      own->revision != 0 ? own->revision : context.memory.store.current_revision();
-  if (context.has_correction(Correction::PromotionIsValidatedWhenApplied) &&
-      holds_alternative<rpc::ClusterRequest>(handler->request)) {
-    revision = 0;  // the Cluster service reports no revision
-  }
+  const std::int64_t revision = revision_to_report(context, *handler);
   handler->response = answer.response;
   rpc::ResponseHeader* top = rpc::edit_header(handler->response);
   if (top != nullptr) *top = header(context, revision);

@@ -1,0 +1,32 @@
+#include "compat/legacy/old_behavior.h"
+
+namespace orrery::server {
+
+Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                             const Guards& guards) {
+  return auth.may_administer(user, guards);
+}
+
+Result<void> old_may_grant(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                           const rpc::LeaseRequest& request, const Guards& guards) {
+  if (!holds_alternative<rpc::LeaseGrantRequest>(request)) return {};
+  return auth.is_authenticated(user, guards);
+}
+
+Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& backend,
+                                     const rpc::LeaseCheckpointRequest& request, Nanos now,
+                                     bool persists) {
+  for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
+    const bool exists = lessor.set_checkpoint(backend, one.id, one.remaining_ttl, now, persists);
+    if (!exists) return fail(Errc::LeaseNotFound);
+  }
+  return rpc::Response(rpc::LeaseResponse(rpc::LeaseCheckpointResponse{}));
+}
+
+std::optional<Errc> old_refusal(const rpc::Member* promoted) {
+  if (promoted == nullptr) return Errc::MemberNotFound;
+  if (!promoted->is_learner) return Errc::MemberNotLearner;
+  return std::nullopt;
+}
+
+}  // namespace orrery::server

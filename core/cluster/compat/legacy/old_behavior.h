@@ -1,0 +1,32 @@
+// Holds what earlier Orrery releases did where no etcd does so. Each function is called only under
+// `if (!context.has_correction(Correction::Name))`. A mistake that only skips corrected code has no function here.
+// The server lies above this folder, so the functions take the parts of a member instead of its Context.
+#pragma once
+
+#include <optional>
+
+#include "auth/auth_store.h"
+#include "backend/backend.h"
+#include "base/condition_trace.h"
+#include "base/result.h"
+#include "lease/lessor.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::server {
+
+// Before GrantAndCompactCheckedOnArrival, these two checks ran when the entry was applied.
+Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                             const Guards& guards);
+Result<void> old_may_grant(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                           const rpc::LeaseRequest& request, const Guards& guards);
+
+// Before CheckpointSkipsMissingLeases, a checkpoint entry failed at the first lease that no longer existed.
+Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& backend,
+                                     const rpc::LeaseCheckpointRequest& request, Nanos now,
+                                     bool persists);
+
+// Before PromotionIsValidatedWhenApplied, the leader refused to propose the promotion of anything but a learner.
+// `promoted` is null if there is no such member.
+std::optional<Errc> old_refusal(const rpc::Member* promoted);
+
+}  // namespace orrery::server

@@ -10,6 +10,7 @@
 #include "datadir/wal_dump.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
+#include "tests/cluster/datadir/re_encode.h"
 #include "tests/stock/stock.h"
 #include "wal/record.h"
 #include "wal/snap.h"

@@ -378,10 +378,4 @@ Result<Inspection> inspect_readable(const Sequence<Blob>& blocks) {
   return out;
 }
 
-std::vector<std::string> check_file(const Sequence<Blob>& blocks) {
-  std::vector<std::string> out;
-  for (Fault& fault : inspect(blocks).faults) out.push_back(std::move(fault.text));
-  return out;
-}
-
 }  // namespace orrery::backend

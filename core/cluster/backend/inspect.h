@@ -56,7 +56,4 @@ Inspection inspect(const Sequence<Blob>& blocks);
 // The same, but fails on the first fatal fault, with Errc::Torn or Errc::Corrupt.
 Result<Inspection> inspect_readable(const Sequence<Blob>& blocks);
 
-// Returns only the faults' messages.
-std::vector<std::string> check_file(const Sequence<Blob>& blocks);
-
 }  // namespace orrery::backend

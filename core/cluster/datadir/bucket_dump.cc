@@ -5,8 +5,6 @@
 #include "base/big_endian.h"
 #include "datadir/protobuf_dump.h"
 #include "mvcc/revision.h"
-#include "proto/codec.h"
-#include "proto/mvccpb.h"
 
 namespace orrery::datadir {
 namespace {
@@ -66,15 +64,6 @@ Tree describe_row(std::string_view bucket, BytesView key, BytesView value) {
     out.add(bytes("key", key)).add(bytes("value", value));
   }
   return out;
-}
-
-std::optional<Bytes> re_encode_row(std::string_view bucket, BytesView key, BytesView value) {
-  if (bucket != "key") return Bytes(key) + Bytes(value);
-  const auto row = mvcc::decode_bucket_key(key);
-  const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
-  if (!row || !pair) return std::nullopt;
-  const mvcc::BucketKeyBytes again(row->revision, row->tombstone);
-  return Bytes(again.view()) + mvccpb::encode(*pair);
 }
 
 }  // namespace orrery::datadir

@@ -3,7 +3,6 @@
 //   from: etcd server/storage/schema
 #pragma once
 
-#include <optional>
 #include <string_view>
 
 #include "base/blob.h"
@@ -13,9 +12,5 @@ namespace orrery::datadir {
 
 // Decodes a record into an object that is named after its bucket.
 Tree describe_row(std::string_view bucket, BytesView key, BytesView value);
-
-// Decodes a record and encodes it again, for round-trip tests. Returns the key followed by the value, or nothing if
-// they cannot be decoded.
-std::optional<Bytes> re_encode_row(std::string_view bucket, BytesView key, BytesView value);
 
 }  // namespace orrery::datadir

@@ -93,42 +93,6 @@ Tree tree_or_error(std::string name, BytesView data, Tree (*describe_it)(const M
   return object(std::move(name), {text_node("error", message.error().detail)});
 }
 
-template <class T>
-std::optional<Bytes> encoded(const Result<T>& decoded) {
-  if (!decoded) return std::nullopt;
-  return encode(*decoded);
-}
-
-// Users' requests to the v2 store are not decoded.
-std::optional<Bytes> re_encode_request(BytesView payload) {
-  const auto request = decode_payload(payload);
-  if (!request) {
-    if (request.error().code != Errc::InvalidArgument) return std::nullopt;
-    return Bytes(payload);
-  }
-  return encode_payload(is_v2_request(payload) ? StorageVersion::V3_4 : StorageVersion::V3_6,
-                        *request);
-}
-
-// Also decodes and encodes the entry's payload, so that every codec is exercised.
-std::optional<Bytes> re_encode_entry(BytesView data) {
-  auto entry = raftpb::decode<raftpb::Entry>(data);
-  if (!entry) return std::nullopt;
-  std::optional<Bytes> payload;
-  if (entry->type == raftpb::EntryType::ConfChange) {
-    payload = encoded(raftpb::decode<raftpb::ConfChange>(entry->data));
-  } else if (entry->type == raftpb::EntryType::ConfChangeV2) {
-    payload = encoded(raftpb::decode<raftpb::ConfChangeV2>(entry->data));
-  } else if (entry->data.empty()) {
-    payload = Bytes();
-  } else {
-    payload = re_encode_request(entry->data);
-  }
-  if (!payload) return std::nullopt;
-  entry->data = Blob(*payload);
-  return raftpb::encode(*entry);
-}
-
 }  // namespace
 
 Tree describe(const raftpb::ConfState& state) {
@@ -173,17 +137,6 @@ Tree describe(const Record& record) {
     case RecordType::Snapshot: return tree_or_error("snapshot", record.data, describe_position);
   }
   return object("");
-}
-
-std::optional<Bytes> re_encode(const Record& record) {
-  switch (record.type) {
-    case RecordType::Metadata: return encoded(walpb::decode<walpb::Metadata>(record.data));
-    case RecordType::Entry: return re_encode_entry(record.data);
-    case RecordType::State: return encoded(raftpb::decode<raftpb::HardState>(record.data));
-    case RecordType::Crc: return Bytes();
-    case RecordType::Snapshot: return encoded(walpb::decode<walpb::Snapshot>(record.data));
-  }
-  return std::nullopt;
 }
 
 }  // namespace orrery::datadir

@@ -1,10 +1,7 @@
 // Decodes WAL records and .snap files into trees for `dump-logs`. An unreadable record is shown with the reason, and
-// the dump continues. `re_encode` serializes a decoded record again, so that the codecs can be round-trip tested on
-// any file.
+// the dump continues.
 //   from: etcd server/storage/wal/walpb, raft/raftpb
 #pragma once
-
-#include <optional>
 
 #include "base/blob.h"
 #include "datadir/dumped_record_tree.h"
@@ -20,8 +17,5 @@ Tree describe_payload(const raftpb::Entry& entry);
 // A snapshot's metadata; its data only by size and kind (3.4: the v2 store).
 Tree describe(const raftpb::Snapshot& snapshot);
 Tree describe(const raftpb::ConfState& state);
-
-// Decodes the record's data and encodes it again, for round-trip tests. Returns nothing if it cannot be decoded.
-std::optional<Bytes> re_encode(const walpb::Record& record);
 
 }  // namespace orrery::datadir

@@ -52,8 +52,4 @@ Segment decode_segment(const SegmentBytes& bytes) {
   return SegmentReader(bytes).take();
 }
 
-Segment decode_wal(BytesView bytes) {
-  return decode_segment({.stored = bytes, .file_size = bytes.size(), .chain = 0, .last = true});
-}
-
 }  // namespace orrery::wal

@@ -68,7 +68,5 @@ struct SegmentBytes {
 };
 
 Segment decode_segment(const SegmentBytes& bytes);
-// Decodes one whole segment, without the CRC of earlier ones.
-Segment decode_wal(BytesView bytes);
 
 }  // namespace orrery::wal

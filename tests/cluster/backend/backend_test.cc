@@ -1,6 +1,7 @@
 #include "backend/backend.h"
 
 #include "base/hashes/crc32c.h"
+#include "tests/cluster/backend/check_file.h"
 #include "tests/cluster/backend/helpers.h"
 
 namespace orrery::backend {

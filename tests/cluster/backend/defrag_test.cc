@@ -1,5 +1,6 @@
 #include "backend/defrag.h"
 
+#include "tests/cluster/backend/check_file.h"
 #include "tests/cluster/backend/helpers.h"
 
 namespace orrery::backend {

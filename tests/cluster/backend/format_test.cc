@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "source_dir.h"
+#include "tests/cluster/backend/check_file.h"
 #include "tests/cluster/backend/helpers.h"
 
 namespace orrery::backend {

@@ -1,3 +1,4 @@
+#include "tests/cluster/backend/check_file.h"
 #include "tests/cluster/backend/helpers.h"
 
 namespace orrery::backend {

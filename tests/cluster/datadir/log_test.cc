@@ -15,6 +15,8 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
+#include "tests/cluster/datadir/re_encode.h"
+#include "tests/cluster/wal/decode_wal.h"
 #include "wal/record.h"
 #include "wal/snap.h"
 #include "wal/wal.h"

@@ -10,6 +10,7 @@
 #include "datadir/force_new_cluster.h"
 #include "datadir/member_identity.h"
 #include "datadir/v2_store.h"
+#include "tests/cluster/backend/check_file.h"
 #include "wal/snap.h"
 #include "wal/wal.h"
 

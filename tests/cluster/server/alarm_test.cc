@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "tests/cluster/backend/check_file.h"
 #include "tests/cluster/server/services.h"
 
 namespace orrery::server {

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "source_dir.h"
+#include "tests/cluster/wal/decode_wal.h"
 #include "tests/cluster/wal/log_bench.h"
 #include "wal/snap.h"
 

@@ -5,6 +5,7 @@
 
 #include "base/hashes/crc32c.h"
 #include "base/text.h"
+#include "tests/cluster/wal/decode_wal.h"
 #include "tests/cluster/wal/log_bench.h"
 
 namespace orrery::wal {

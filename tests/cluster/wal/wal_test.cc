@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "tests/cluster/wal/decode_wal.h"
 #include "tests/cluster/wal/log_bench.h"
 
 namespace orrery::wal {

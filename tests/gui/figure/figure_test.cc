@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "gui/scene/base/picture_svg.h"
-#include "gui/session/figure/figure_still.h"
 #include "script/console/runs/run_file.h"
 #include "tests/gui/figure/figure_check.h"
+#include "tests/gui/figure/figure_still.h"
 
 namespace orrery::gui {
 namespace {

@@ -7,10 +7,10 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/session/figure/figure_still.h"
 #include "platform/files.h"
 #include "source_dir.h"
 #include "tests/gui/figure/figure_check.h"
+#include "tests/gui/figure/figure_still.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,4 +1,4 @@
-#include "gui/session/figure/figure_still.h"
+#include "tests/gui/figure/figure_still.h"
 
 #include "base/text.h"
 #include "gui/scene/base/picture_svg.h"

@@ -33,10 +33,14 @@ set(folders
   explain/narration explain/trace explain/question explain
   script/etcdctl script/language script/console analysis/fuzz api
   platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
-  golden stock fuzz tidy bench gui/scene gui/session gui/figure gui classroom sweeps)
+  golden stock fuzz tidy bench gui/scene gui/session gui/figure gui classroom end_to_end sweeps)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()
+
+# `tests/run FOLDER` looks up the folder's test programs here.
+get_property(sources GLOBAL PROPERTY ORRERY_TEST_SOURCES)
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/programs.txt "${sources}api tests/api/\n")
 
 if(ORRERY_PYTHON3)
   add_test(NAME skipped_suites COMMAND ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)

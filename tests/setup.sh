@@ -46,6 +46,8 @@ die() {
 }
 
 source "$root/tests/dependencies.sh"
+source "$root/tests/build_progress.sh"
+source "$root/tests/optimize_later.sh"
 
 # not_run WHAT WHY: also tells tests/run, which repeats it in its verdict.
 not_run() {
@@ -150,6 +152,9 @@ includes the web app (docs/install.md). The packages are:\n'"  $*"
 # cc1plus names files relative to the checkout, so that clones in other places share ccache's store.
 use_ccache() {
   export CCACHE_BASEDIR=$root CCACHE_NOHASHDIR=1 CCACHE_ABSSTDERR=1
+  # Units with a precompiled header are cached too, so that turning ORRERY_FAST off again compiles nothing. The depend mode
+  # saves a run of the preprocessor per unit.
+  export CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
   if [ ! -w "${HOME:-/nonexistent}" ]; then export CCACHE_DIR=$root/build/ccache; fi
 }
 
@@ -185,7 +190,7 @@ configure() {
   (cd "$root" && wait_for_folder "$dir" && cmake --preset "$preset" -B "$dir" "$@" 9>&-) 9>"$dir/.lock"
 }
 
-# build DIR [TARGET...], with a line "[done/all]" that moves. One at a time in a folder.
+# build DIR [TARGET...], with an estimate of the time left. One at a time in a folder.
 build() {
   local dir=$1
   shift
@@ -193,7 +198,11 @@ build() {
     wait_for_folder "$dir"
     # With huge pages, the compiler spends less time in page faults.
     export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
-    NINJA_STATUS='[%f/%t] ' cmake --build "$dir" --parallel "$jobs" ${1:+--target "$@"} 9>&-
+    export NINJA_STATUS='[%f/%t] '
+    set -o pipefail
+    ninja -C "$dir" build.ninja 9>&- | sed '/^ninja: \(Entering\|no work\)/d; /^\[[0-9]*\/[0-9]*\] /d' || exit
+    mapfile -t objects < <(objects_to_build "$dir" "$@")
+    cmake --build "$dir" --parallel "$jobs" ${1:+--target "$@"} 9>&- | show_time_left "$dir" "${objects[@]}"
   ) 9>"$dir/.lock"
 }
 

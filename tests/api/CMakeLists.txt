@@ -13,4 +13,4 @@ add_test(NAME Control.PytestExample COMMAND sh -c [["$0" -c 'import etcd3' || ex
   ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples/testing/python)
 set_tests_properties(Control.PytestExample PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(Control.Protocol Control.PytestExample PROPERTIES
-  LABELS api ENVIRONMENT ORRERY=$<TARGET_FILE:orrery>)
+  LABELS "api;short" ENVIRONMENT ORRERY=$<TARGET_FILE:orrery>)

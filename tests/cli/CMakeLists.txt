@@ -12,7 +12,7 @@ add_test(NAME cli_version COMMAND orrery --version)
 set_tests_properties(cli_version PROPERTIES PASS_REGULAR_EXPRESSION "^orrery ${PROJECT_VERSION}\n$")
 add_test(NAME cli_fuzz_under_gnu_parallel COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_recipes.py $<TARGET_FILE:orrery> parallel)
 add_test(NAME cli_shell_oracle COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/shell_oracle.py $<TARGET_FILE:orrery>)
-set_tests_properties(cli_shell_oracle PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(cli_shell_oracle PROPERTIES SKIP_RETURN_CODE 77 LABELS short)
 # Debian's rules ask every package for its terms.
 add_test(NAME cli_papers COMMAND sh -c "'${CMAKE_COMMAND}' --install . --component papers --prefix papers && grep Apache-2.0 papers/share/doc/orrery/copyright"
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR})

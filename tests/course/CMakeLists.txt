@@ -37,6 +37,7 @@ if(ORRERY_PYTHON3)
   lab_program_test(teaching_examples_sweep teaching_examples.py Slow)
   set_tests_properties(teaching_examples_sweep lab_hand_outs lab_ladder_sweep lab_idle_programs_sweep lab_programs_not_yet_sweep
     lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep)
+  set_tests_properties(lab_ladder PROPERTIES LABELS short)
   set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
   set_tests_properties(lab_agent_mended lab_agent_with_a_gap PROPERTIES TIMEOUT 200)
   set_tests_properties(lab_agent_with_a_gap PROPERTIES PASS_REGULAR_EXPRESSION "4 of 5 points")

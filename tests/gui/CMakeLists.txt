@@ -25,6 +25,8 @@ target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BI
 add_test(NAME gui_under_xvfb
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui> $<TARGET_FILE:window_test>)
 set_tests_properties(gui_under_xvfb PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
+add_test(NAME gui_takes_keys_under_xvfb COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui>)
+set_tests_properties(gui_takes_keys_under_xvfb PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS short)
 add_test(NAME gui_without_a_display
   COMMAND ${CMAKE_COMMAND} -E env --unset=DISPLAY --unset=WAYLAND_DISPLAY --unset=QT_QPA_PLATFORM
           $<TARGET_FILE:orrery-gui>)

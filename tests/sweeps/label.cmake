@@ -1,8 +1,8 @@
 # Defines sweep() for sweeps.cmake. CTest reads this file after it has read the lists of tests.
 
-# sweep(PROGRAM CASES KEEP KEPT): gives the label `sweep` to the tests of PROGRAM_test whose names match the regular
-# expression CASES, except for those that also match KEPT. If either expression matches nothing, which a rename can
-# cause, a failing test names the row.
+# sweep(PROGRAM CASES KEEP KEPT): gives the labels `sweep` and PROGRAM_sweep to the tests of PROGRAM_test whose names match
+# the regular expression CASES, except for those that also match KEPT.
+# If either expression matches nothing, which a rename can cause, a failing test names the row.
 function(sweep program cases keep_keyword kept_cases)
   if(NOT DEFINED ${program}_test_TESTS)
     return()
@@ -13,7 +13,7 @@ function(sweep program cases keep_keyword kept_cases)
   list(FILTER kept INCLUDE REGEX "${kept_cases}")
   list(FILTER swept EXCLUDE REGEX "${kept_cases}")
   if(swept AND kept)
-    set_tests_properties(${swept} PROPERTIES LABELS sweep)
+    set_tests_properties(${swept} PROPERTIES LABELS "sweep;${program}_sweep")
   else()
     add_test("Sweeps.StaleRow/${program}/${cases}" sh -c
       "echo 'tests/sweeps/sweeps.cmake: this row must move at least one test and keep at least one' && false")

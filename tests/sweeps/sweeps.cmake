@@ -1,4 +1,4 @@
-# The wide sweeps. `tests/run` runs only the cases after KEEP, and `tests/run --ci` runs them all. label.cmake explains a row.
+# The wide sweeps. `tests/run --all` runs only the cases after KEEP, and `tests/run --ci` runs them all. label.cmake explains a row.
 # Sweeps that are Python scripts get their label in tests/course/CMakeLists.txt.
 
 # Every lab.

@@ -1,0 +1,56 @@
+# shellcheck shell=bash
+# Turns Ninja's count of steps into an estimate of the time left. Sourced by tests/setup.sh.
+# A step takes anything from milliseconds to a minute, so each counts by the size of the sources that it compiles.
+: "${root:?}"
+
+# weight_of DIR OBJECT: in bytes of source. The constant stands for the headers.
+weight_of() {
+  local sources=("$root/${2/CMakeFiles\/*.dir\//}")
+  sources[0]=${sources[0]%.o}
+  if [[ $2 == */Unity/* ]]; then mapfile -t sources < <(sed -n 's/^#include "\(.*\)"/\1/p' "$1/${2%.o}"); fi
+  echo $((10000 + $(cat "${sources[@]}" 2>/dev/null | wc -c)))
+}
+
+# describe_time_left DONE ALL SECONDS
+describe_time_left() {
+  local left=$(($3 * ($2 - $1) / ($1 + 1)))
+  if [ $(($1 * 8)) -lt "$2" ]; then
+    echo "estimating the time"
+  elif [ $left -lt 50 ]; then
+    echo "less than a minute left"
+  else
+    echo "about $(((left + 30) / 60)) min left"
+  fi
+}
+
+# objects_to_build DIR [TARGET...]: a dry run. Under its own name, the manifest would end it by checking for new sources.
+objects_to_build() {
+  echo 'include build.ninja' >"$1/dry-run.ninja"
+  ninja -C "$1" -f dry-run.ninja -n "${@:2}" | sed -n 's/^.* Building CXX object //p'
+}
+
+# show_time_left DIR OBJECT...: filters the output of a build of these objects. Everything but its steps passes through.
+show_time_left() {
+  local dir=$1 start=$SECONDS all=0 finished=0 shown=$SECONDS line object status clear=''
+  local -A weights=()
+  for object in "${@:2}"; do
+    weights[$object]=$(weight_of "$dir" "$object")
+    all=$((all + weights[$object]))
+  done
+  if [ -t 1 ]; then clear=$'\r\033[K'; fi
+  while IFS= read -r line; do
+    if ! [[ $line =~ ^\[[0-9]+/[0-9]+\]\  ]]; then
+      printf '%s%s\n' "$clear" "$line"
+    elif [[ $line == *' Building CXX object '* ]]; then
+      finished=$((finished + ${weights[${line##* }]:-0}))
+      status="building: $((SECONDS - start)) s so far, $(describe_time_left $finished $all $((SECONDS - start)))"
+      if [ -n "$clear" ]; then
+        printf '%s%s' "$clear" "$status"
+      elif [ $((SECONDS - shown)) -ge 20 ]; then
+        echo "$status"
+        shown=$SECONDS
+      fi
+    fi
+  done
+  printf '%s' "$clear"
+}

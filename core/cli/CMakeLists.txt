@@ -2,7 +2,7 @@ find_package(CLI11 REQUIRED)
 orrery_library(cli
   SOURCES
     console.cc cluster_monitor.cc cluster_monitor_poll.cc play.cc repl.cc replay.cc serve.cc storage_commands.cc crash_sweep_command.cc script_terminal_io.cc
-    cluster_monitor_premises.cc json/json_output.cc replay_checks.cc
+    cluster_monitor_premises.cc unoptimized_notice.cc json/json_output.cc replay_checks.cc
     trust.cc bugs/bugs.cc bugs/rules.cc bugs/symptoms.cc course/faq_command.cc course/classroom.cc course/grade.cc course/grade_class.cc
     course/grade_code.cc course/lab.cc course/lab_tools.cc course/parallel_grading.cc course/raft_submission.cc course/submission_grader.cc
     course/class_outputs.cc course/grade_course.cc course/lab_list.cc course/lab_evidence.cc
@@ -13,6 +13,9 @@ orrery_library(cli
     control/control_script.cc control/control_server.cc
   USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd
     exporter anonymize mirror function_grader raft_grader gradebook authoring)
+# As an object of its own, it is all that ORRERY_FAST recompiles here.
+set_source_files_properties(unoptimized_notice.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+  COMPILE_DEFINITIONS ORRERY_IS_FAST=$<BOOL:${ORRERY_FAST}>)
 
 orrery_library(cli_confirm SOURCES confirm/confirm.cc USES base platform net_client bug_catalog confirm course)
 

@@ -8,6 +8,7 @@
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
+#include "cli/unoptimized_notice.h"
 #include "net/etcd/serving/auth_token.h"
 #include "net/etcd/serving/live_console.h"
 #include "net/etcd/serving/release_flag.h"
@@ -183,6 +184,7 @@ int serve(const ServeOptions& options) {
   auto server_options = api_options(options);
   if (!server_options) return stopped(server_options.error());
   etcd::say_instead(options.as);
+  notice_if_unoptimized();
   if (options.paused) return serve_paused(options, *server_options);
   etcd::stop_on_hangup();
   etcd::hold_back_signals();

@@ -19,6 +19,7 @@
 #include "cli/fuzz/seed_batch.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
+#include "cli/unoptimized_notice.h"
 #include "course/program_gate.h"
 #include "host/node_runner/node_process_pool.h"
 #include "platform/destination.h"
@@ -394,6 +395,7 @@ Result<void> validate_options(FuzzCommand& command) {
 int fuzz_seeds(const FuzzCommand& requested) {
   FuzzCommand command = requested;
   if (!command.merge.empty()) return merge(command);
+  notice_if_unoptimized();
   if (const auto chosen = choose_go_raft(command); !chosen) return stopped(chosen.error());
   if (const auto writable = platform::check_output_folder(command.save); !writable)
     return stopped(writable.error());

@@ -148,29 +148,41 @@ std::string as_sentence(std::string text) {
   return text;
 }
 
-// A section of the page. A difference belongs to the first section that has a word of its source file's path.
-struct Topic {
-  std::string_view title;
-  std::string_view path_pattern;  // a regular expression
+struct Section {
+  std::string_view opening;  // its heading and introduction
+  std::string_view pattern;  // a regular expression for "PATH: TEXT" of a difference
 };
 
-constexpr auto kTopics = std::to_array<Topic>({
-    {"Reads and transactions",
-     "go_compatible_sort|store_txn|store_range|store_hash|client_disconnect"},
-    {"Watches", "watch/(store|stream)|v2watch|http2\\.h|client/streams"},
-    {"Leases", "lease"},
-    {"Authentication and TLS", "auth/|auth_|/tls/"},
-    {"Membership and discovery", "cluster_calls|zombie|discovery|peer_identity"},
-    {"Snapshots", "snapshots/|v2_store"},
-    {"The WAL and the backend file", "/wal/|/backend/|without_wal|proto/codec"},
-    {"Simulated disks and faults", "/disk/|fault|failpoint|crash_points|server/locks|client_port"},
-    {"Logs, metrics and health checks", "net/api/|net/peer/|health|server_log|base/text|etcd\\.cc"},
-    {"Running a server", "core/net/"},
-    {"Internal structure", "."},
+// In the order of the page, which is that of importance to a user. A difference belongs to the last section that
+// matches it, so a new one is listed at the top until a pattern says that it matters less.
+constexpr auto kSections = std::to_array<Section>({
+    {"## What a client or operator can run into\n\n### Requests and responses", "."},
+    {"### The console's etcdctl and clients", "^core/sim/client/|^core/script/etcdctl/"},
+    {"### Data directories and startup",
+     "wal_open|without_wal|proto/codec|bcrypt|zombie_members|peer_identity|etcd/etcd\\.h"},
+    {"### Authentication, TLS and discovery", "auth_token|^core/net/tls/|^core/net/\\S*discovery"},
+    {"## Limits of the simulator\n\n"
+     "These matter when you compare a script's run with the same faults on real etcd.",
+     "^core/cluster/disk/|^\\S*(fault|failpoint)|crash_points|cluster_calls|lease_calls|"
+     "server/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
+     "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout --exact"},
+    {"## Logs, metrics and health checks",
+     "^core/net/api/\\w*(metrics|counters|debug_vars)|peer_transport|peer_warnings|health_probes|"
+     "server_log|base/text|etcd/etcd\\.cc"},
+    {"## Internal structure\n\nThese matter when you read Orrery's source or files beside etcd's.",
+     "^core/cluster/(backend|raft)/|interval_tree|key_index|mvcc/store\\.h|watch/group|"
+     "lessor\\.h|wal/wal\\.h|auth_records|v2_store|snapshot_send|client_disconnect"},
 });
 
+std::size_t section_of(const std::string& path, const std::string& text) {
+  const std::string subject = path + ": " + text;
+  std::size_t out = kSections.size() - 1;
+  while (!std::regex_search(subject, std::regex(std::string(kSections.at(out).pattern)))) --out;
+  return out;
+}
+
 std::string differences_page() {
-  std::array<std::string, kTopics.size()> items;
+  std::array<std::string, kSections.size()> items;
   static const std::string tag = "differs:";
   for (const File& file : files()) {
     if (!file.is_code() || !is_ours(file)) continue;
@@ -178,23 +190,22 @@ std::string differences_page() {
     for (std::size_t i = 0; i < comments.size(); ++i) {
       const std::size_t at = comments[i].find(tag);
       if (at == std::string::npos) continue;
-      const auto topic = std::ranges::find_if(kTopics, [&](const Topic& one) {
-        return std::regex_search(file.path, std::regex(std::string(one.path_pattern)));
-      });
-      items.at(static_cast<std::size_t>(topic - kTopics.begin())) +=
-          "- " + as_sentence(tagged_text(comments, i, at + tag.size())) + " ([source](../" +
-          file.path + "))\n";
+      const std::string text = tagged_text(comments, i, at + tag.size());
+      items.at(section_of(file.path, text)) +=
+          "- " + as_sentence(text) + " ([source](../" + file.path + "))\n";
     }
   }
   std::string out =
       "# Differences from etcd\n\n"
-      "This page lists where Orrery deliberately differs from etcd, then the [behavior of each\n"
-      "release](#behavior-by-patch-release) and the [effect of each etcd flag](#flags-of-etcd).\n\n"
+      "This page lists where Orrery deliberately differs from etcd, beginning with what can change "
+      "a response, your data\nor whether a member starts. Then come the [behavior of each "
+      "release](#behavior-by-patch-release) and the\n[effect of each etcd "
+      "flag](#flags-of-etcd).\n\n"
       "The list is generated from the `differs:` comments in the source by\n"
       "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`.\n";
-  for (std::size_t i = 0; i < kTopics.size(); ++i) {
+  for (std::size_t i = 0; i < kSections.size(); ++i) {
     if (!items.at(i).empty())
-      out += "\n## " + std::string(kTopics.at(i).title) + "\n\n" + items.at(i);
+      out += "\n" + std::string(kSections.at(i).opening) + "\n\n" + items.at(i);
   }
   return out;
 }

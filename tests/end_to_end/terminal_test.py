@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 
 import pytest
 
@@ -12,12 +13,14 @@ def points_in(report):
 
 
 @pytest.mark.parametrize("lab", [1, 4, 9, 13, 14, 17, 30])
-def test_a_lab_plays_to_its_end(orrery, lab):
-    assert "Part 2 of" in orrery("play", "--strict", lab)
+def test_a_lab_plays_to_its_end(orrery, labs, lab):
+    scenario = next(labs.glob(f"{lab:02}-*/scenario.crank")).read_text()
+    last_passage = re.findall(r"^say (.*)", scenario, re.MULTILINE)[-1]
+    assert " ".join(last_passage.split()[-4:]) in " ".join(orrery("play", "--strict", lab).split())
 
 
 def test_a_lab_accepts_its_right_attempts_and_refuses_its_wrong_ones(orrery):
-    assert "Writes and watches" in orrery("lab", "check", 1)
+    assert "all passed" in orrery("lab", "check", 1)
 
 
 def test_a_solved_task_earns_its_point(orrery):
@@ -27,11 +30,12 @@ def test_a_solved_task_earns_its_point(orrery):
     assert points_in(orrery("grade", 1, "solved.record", status=1))[0] == 1
 
 
-def test_a_wrong_function_earns_less_than_the_solution(orrery, labs):
+def test_a_wrong_function_earns_less_than_the_solution(orrery, labs, tmp_path):
     key = labs / "13-revisions/key"
     earned, possible = points_in(orrery("grade", 13, key / "survivors.cc"))
     assert earned == possible
-    assert points_in(orrery("grade", 13, key / "wrong/survivors-all.cc", status=1))[0] < earned
+    shutil.copy(key / "wrong/survivors-all.cc", tmp_path / "survivors.cc")
+    assert points_in(orrery("grade", 13, "survivors.cc", status=1))[0] < earned
 
 
 def test_a_saved_run_opens_in_the_state_that_it_had(orrery):
@@ -42,7 +46,7 @@ def test_a_saved_run_opens_in_the_state_that_it_had(orrery):
 
 
 def test_why_names_the_partition_behind_a_failed_put(orrery):
-    output = orrery("console", typed="settle\npartition n1\nput a 1 --endpoints=n1\nwhy c1\n")
+    output = orrery("console", typed="settle\npartition n1\nput a 1 --endpoints=n1\nwhy r1\n")
     assert "partition" in output.partition("deadline exceeded")[2]
 
 

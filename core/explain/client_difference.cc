@@ -50,26 +50,6 @@ std::string lease_result_text(const rpc::LeaseResponse& response) {
   return list == nullptr ? "succeeds" : "lists " + count_text(list->leases.size(), "lease");
 }
 
-std::string result_text(const client::Call& call) {
-  if (!call.answer) return "gets no response";
-  if (call.answer->error) return text("fails ({})", narration::describe_error(*call.answer->error));
-  const rpc::Response& response = call.answer->response;
-  if (const auto* read = get_if<rpc::RangeResponse>(&response))
-    return "returns " + keys_text(*read);
-  if (const auto* del = get_if<rpc::DeleteRangeResponse>(&response)) {
-    return "deletes " + count_text(static_cast<std::uint64_t>(del->deleted), "key");
-  }
-  if (const auto* txn = get_if<rpc::TxnResponse>(&response)) {
-    return txn->succeeded ? "succeeds" : "fails its compare";
-  }
-  if (const auto* lease = get_if<rpc::LeaseResponse>(&response)) return lease_result_text(*lease);
-  const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response));
-  if (list == nullptr) return "succeeds";
-  const auto learners = std::ranges::count(list->members, true, &rpc::Member::is_learner);
-  return text("lists {}, {} of them learners", count_text(list->members.size(), "member"),
-              learners);
-}
-
 std::string revision_text(const client::Call& call) {
   const bool has_response = call.answer && !call.answer->error;
   const rpc::ResponseHeader* header =
@@ -83,7 +63,8 @@ std::string_view complaint_about(const client::Call& call) {
   return "get a wrong response";
 }
 
-std::optional<RankedDifference> compare_calls(const client::Call& here, const client::Call& there) {
+std::optional<RankedDifference> ranked_difference(const client::Call& here,
+                                                  const client::Call& there) {
   const auto worded = [&](Clarity clarity, const std::string& own, const std::string& other) {
     const std::string name = text("`{}`", short_line(here.line));
     const std::string_view complaint = complaint_about(here);
@@ -113,7 +94,7 @@ void add_call_differences(const client::Client& here, const client::Client& ther
     if (call.program != 0 || call.watches_on != 0) continue;
     const auto twin = twins.lower_bound(short_line(call.line));
     if (twin == twins.end() || twin->first != short_line(call.line)) continue;
-    if (auto found = compare_calls(call, *twin->second)) {
+    if (auto found = ranked_difference(call, *twin->second)) {
       found->what.client = here.no();
       found->what.call = number;
       out.push_back(*std::move(found));
@@ -148,38 +129,6 @@ std::vector<WatchItem> items_of(const client::Watch& watch) {
       out.push_back(
           {text("a progress notification for revision {}", response.header.revision), count});
     }
-  }
-  return out;
-}
-
-std::optional<ClientDifference> compare_watches(const client::Watch& here,
-                                                const client::Watch& there) {
-  const std::vector<WatchItem> own = items_of(here);
-  const std::vector<WatchItem> other = items_of(there);
-  const auto [a, b] = std::ranges::mismatch(own, other, {}, &WatchItem::text, &WatchItem::text);
-  if (a == own.end() && b == other.end()) return std::nullopt;
-  const auto says = [&](std::string_view verb, const std::string& what) {
-    return text("watch `{}` {} {}", here.name, verb, what);
-  };
-  const auto asks = [&](std::string_view verb, const std::string& what) {
-    return text("Why did watch `{}` {} {}?", here.name, verb, what);
-  };
-  ClientDifference out{.member = here.via,
-                       .responses = a == own.end() ? here.responses.size() : a->responses};
-  if (b == other.end()) {
-    const bool is_repeat = std::ranges::find(own.begin(), a, a->text, &WatchItem::text) != a;
-    const std::string what = a->text + (is_repeat ? " a second time" : "");
-    out.here = says("receives", what);
-    out.there = says("does not receive", what);
-    out.question = asks("receive", what);
-  } else if (std::ranges::find(a, own.end(), b->text, &WatchItem::text) == own.end()) {
-    out.here = says("never receives", b->text);
-    out.there = says("receives", b->text);
-    out.question = asks("miss", b->text);
-  } else {
-    out.here = says("receives", text("{} before {}", a->text, b->text));
-    out.there = says("receives", b->text + " first");
-    out.question = asks("receive", a->text + " too early");
   }
   return out;
 }
@@ -248,6 +197,82 @@ std::string leader_clause(const sim::World& world) {
   return leader == 0 ? "the cluster has no leader" : text("n{} is the leader", leader);
 }
 
+bool has_seen(const sim::World& world, const ClientDifference& difference) {
+  const client::Client* caller = sim::find_client(world, difference.client);
+  if (caller == nullptr) return false;
+  if (const client::Call* call = caller->calls().find(difference.call)) {
+    return call->answer.has_value();
+  }
+  const client::Watch* watch = caller->watches().find(difference.watch);
+  return watch != nullptr && watch->responses.size() >= difference.responses;
+}
+
+}  // namespace
+
+std::string result_text(const client::Call& call) {
+  if (!call.answer) return "gets no response";
+  if (call.answer->error) return text("fails ({})", narration::describe_error(*call.answer->error));
+  const rpc::Response& response = call.answer->response;
+  if (const auto* read = get_if<rpc::RangeResponse>(&response))
+    return "returns " + keys_text(*read);
+  if (const auto* del = get_if<rpc::DeleteRangeResponse>(&response)) {
+    return "deletes " + count_text(static_cast<std::uint64_t>(del->deleted), "key");
+  }
+  if (const auto* txn = get_if<rpc::TxnResponse>(&response)) {
+    return txn->succeeded ? "succeeds" : "fails its compare";
+  }
+  if (const auto* lease = get_if<rpc::LeaseResponse>(&response)) return lease_result_text(*lease);
+  const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response));
+  if (list == nullptr) return "succeeds";
+  const auto learners = std::ranges::count(list->members, true, &rpc::Member::is_learner);
+  return text("lists {}, {} of them learners", count_text(list->members.size(), "member"),
+              learners);
+}
+
+std::string result_text(const client::Watch& watch) {
+  const std::vector<WatchItem> items = items_of(watch);
+  if (items.empty()) return "receives nothing";
+  return text("receives {}{}", items.front().text,
+              items.size() > 1 ? text(" and {} more", items.size() - 1) : "");
+}
+
+std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there) {
+  auto found = ranked_difference(here, there);
+  return found ? std::optional(std::move(found->what)) : std::nullopt;
+}
+
+std::optional<ClientDifference> compare_watches(const client::Watch& here,
+                                                const client::Watch& there) {
+  const std::vector<WatchItem> own = items_of(here);
+  const std::vector<WatchItem> other = items_of(there);
+  const auto [a, b] = std::ranges::mismatch(own, other, {}, &WatchItem::text, &WatchItem::text);
+  if (a == own.end() && b == other.end()) return std::nullopt;
+  const auto says = [&](std::string_view verb, const std::string& what) {
+    return text("watch `{}` {} {}", here.name, verb, what);
+  };
+  const auto asks = [&](std::string_view verb, const std::string& what) {
+    return text("Why did watch `{}` {} {}?", here.name, verb, what);
+  };
+  ClientDifference out{.member = here.via,
+                       .responses = a == own.end() ? here.responses.size() : a->responses};
+  if (b == other.end()) {
+    const bool is_repeat = std::ranges::find(own.begin(), a, a->text, &WatchItem::text) != a;
+    const std::string what = a->text + (is_repeat ? " a second time" : "");
+    out.here = says("receives", what);
+    out.there = says("does not receive", what);
+    out.question = asks("receive", what);
+  } else if (std::ranges::find(a, own.end(), b->text, &WatchItem::text) == own.end()) {
+    out.here = says("never receives", b->text);
+    out.there = says("receives", b->text);
+    out.question = asks("miss", b->text);
+  } else {
+    out.here = says("receives", text("{} before {}", a->text, b->text));
+    out.there = says("receives", b->text + " first");
+    out.question = asks("receive", a->text + " too early");
+  }
+  return out;
+}
+
 std::optional<ClientDifference> compare_clusters(const sim::World& here, const sim::World& there) {
   const ClientDifference leaders{.here = leader_clause(here), .there = leader_clause(there)};
   if ((sim::leader_number(here) == 0) != (sim::leader_number(there) == 0)) return leaders;
@@ -264,18 +289,6 @@ std::optional<ClientDifference> compare_clusters(const sim::World& here, const s
   }
   return leaders.here == leaders.there ? std::nullopt : std::optional(leaders);
 }
-
-bool has_seen(const sim::World& world, const ClientDifference& difference) {
-  const client::Client* caller = sim::find_client(world, difference.client);
-  if (caller == nullptr) return false;
-  if (const client::Call* call = caller->calls().find(difference.call)) {
-    return call->answer.has_value();
-  }
-  const client::Watch* watch = caller->watches().find(difference.watch);
-  return watch != nullptr && watch->responses.size() >= difference.responses;
-}
-
-}  // namespace
 
 std::optional<ClientDifference> first_client_difference(const sim::World& here,
                                                         const sim::World& there) {

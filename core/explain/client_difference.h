@@ -28,6 +28,18 @@ struct ClientDifference {
 std::optional<ClientDifference> first_client_difference(const sim::World& here,
                                                         const sim::World& there);
 
+// Its parts. Of two responses that differ only in their revision, compare_calls() reports that.
+std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there);
+std::optional<ClientDifference> compare_watches(const client::Watch& here,
+                                                const client::Watch& there);
+// What a client would see if it asked now.
+std::optional<ClientDifference> compare_clusters(const sim::World& here, const sim::World& there);
+
+// "succeeds", "returns k = v"
+std::string result_text(const client::Call& call);
+// "receives nothing", "receives PUT k at revision 2 and 3 more"
+std::string result_text(const client::Watch& watch);
+
 // The step at which the client saw it. `end` is the position of the first world.
 std::size_t step_of(const ClientDifference& difference, sim::Timeline timeline, std::size_t end);
 

@@ -145,7 +145,7 @@ void Explainer::feature_link(const explain::WhyLink& link) {
   featured_ = {panel_of(link)};
   if (answer.with_fix && link.step > answer.with_fix->fork && !view.empty()) {
     if (!other_ || other_->switch_command() != answer.with_fix->command)
-      other_ = std::make_unique<SideBySide>(host_, *answer.with_fix);
+      other_ = std::make_unique<SideBySide>(host_, *answer.with_fix, answer);
     other_->show_view(view);
     featured_ = {std::string(kSideBySidePanel)};
   }
@@ -165,16 +165,14 @@ std::string Explainer::play_next_link() {
 std::string Explainer::what_if(std::size_t step) {
   if (!is_open_ || is_stale_ || model_.answer.links.empty()) return {};
   // The front end handles events during the replay, and may close the answer.
-  const explain::WhyQuestion question = model_.answer.question;
+  const explain::WhyAnswer answer = model_.answer;
   Result<explain::Counterfactual> other;
   std::unique_ptr<SideBySide> side;
   host_.work("Replaying the run.", [&](const ProgressCallback& progress_callback) {
     other = explain::what_if_without(
-        host_.timeline(), step, &question,
+        host_.timeline(), step, &answer.question,
         {.programs = options().programs, .progress_callback = progress_callback});
-    if (!other) return;
-    side = std::make_unique<SideBySide>(host_, *other, progress_callback);
-    side->trace(progress_callback);
+    if (other) side = std::make_unique<SideBySide>(host_, *other, answer, progress_callback);
   });
   if (host_.work_.is_stopped() || !is_open_) return {};
   if (!other) {

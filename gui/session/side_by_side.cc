@@ -4,7 +4,15 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "explain/checked_world.h"
+#include "explain/client_difference.h"
+#include "explain/intervention.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/question/world_facts.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/session/controller.h"
+#include "sim/branches.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::gui {
 namespace {
@@ -19,15 +27,112 @@ sim::Timeline at_tip(const sim::Timeline& timeline) {
   return switched_to(timeline, timeline.branch());
 }
 
+// A run without one of a client's commands numbers the later ones differently. Returns 0 if it lacks this one.
+template <class Records>
+std::int64_t number_among(const Records& theirs, const Records& own, std::int64_t number) {
+  const auto* wanted = own.find(static_cast<std::uint64_t>(number));
+  if (wanted == nullptr) return 0;
+  const auto is_alike = [&](const auto& one) {
+    return explain::short_line(one.line) == explain::short_line(wanted->line);
+  };
+  std::size_t later = 0;
+  for (const auto& [no, one] : own)
+    later += std::cmp_greater(no, number) && is_alike(one) ? 1U : 0U;
+  std::vector<std::uint64_t> alike;
+  for (const auto& [no, one] : theirs) {
+    if (is_alike(one)) alike.push_back(no);
+  }
+  return alike.size() > later ? static_cast<std::int64_t>(alike[alike.size() - 1 - later]) : 0;
+}
+
+explain::WhyQuestion renumbered(explain::WhyQuestion question, const sim::World& own,
+                                const sim::World& other) {
+  explain::WhyTopic& topic = question.topic;
+  const client::Client* here = sim::find_client(own, topic.client);
+  const client::Client* there = sim::find_client(other, topic.client);
+  if (here == nullptr || there == nullptr) return question;
+  if (topic.kind == explain::WhyTopic::Kind::Request)
+    topic.number = number_among(there->calls(), here->calls(), topic.number);
+  if (topic.kind == explain::WhyTopic::Kind::Watch)
+    topic.number = number_among(there->watches(), here->watches(), topic.number);
+  return question;
+}
+
+// Takes the recorded step, or else the one that is due next. Returns false if there is none by `until`.
+bool goes_on_until(sim::Timeline& timeline, Nanos until) {
+  if (timeline.world().now() > until) return false;
+  if (!timeline.at_tip()) return timeline.jump(timeline.position() + 1).has_value();
+  const std::optional<sim::Action> next = timeline.world().next();
+  return next && timeline.world().next_due() <= until && timeline.perform(*next).has_value();
+}
+
+scene::RunEvent outcome_event(const std::string& words, std::size_t step) {
+  return {.text = words, .step = step, .result_step = step, .key = words};
+}
+
+// The first of each invariant. A panic is among the run's landmarks.
+void add_violation(scene::ComparedRun& run, const std::string& invariant, std::size_t step) {
+  const std::string words = narration::invariant_text(invariant) + " is violated";
+  const bool is_new = std::ranges::count(run.outcomes, words, &scene::RunEvent::text) == 0;
+  if (is_new && invariant != explain::kPanicInvariant)
+    run.outcomes.push_back(outcome_event(words, step));
+}
+
+void add_violations(scene::ComparedRun& run, script::ViolationLog& log) {
+  for (const script::Finding& one : log.findings(run.timeline, run.timeline.position()))
+    add_violation(run, one.what.invariant, one.position);
+}
+
+// How a sentence says that the other run lacks an outcome.
+std::string negated(const std::string& outcome) {
+  if (outcome.starts_with('n') && outcome.find(" panics") != std::string::npos)
+    return "no member panics";
+  constexpr std::string_view kViolated = "violated";
+  if (!outcome.ends_with(kViolated)) return {};
+  return outcome.substr(0, outcome.size() - kViolated.size()) + "not violated";
+}
+
+// The row whose words the sentence uses, or else the first that differs.
+std::optional<std::size_t> announced_row(const std::vector<scene::ComparedRow>& rows,
+                                         const std::string& sentence) {
+  const auto is_said = [&](std::string_view clause) {
+    if (clause.starts_with(scene::kAtTheEnd)) clause.remove_prefix(scene::kAtTheEnd.size());
+    return !clause.empty() && sentence.find(text(", {}.", clause)) != std::string::npos;
+  };
+  auto found = std::ranges::find_if(rows, [&](const scene::ComparedRow& row) {
+    return row.differs() && (is_said(row.other.text) || is_said(negated(row.own.text)));
+  });
+  if (found == rows.end()) found = std::ranges::find_if(rows, &scene::ComparedRow::differs);
+  if (found == rows.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - rows.begin());
+}
+
+std::string first_difference_text(const scene::OtherRun& shown, std::size_t fork) {
+  const auto row = std::ranges::find_if(shown.rows, &scene::ComparedRow::differs);
+  const std::string parting = text("The branches part after step {}", scene::with_commas(fork));
+  if (row == shown.rows.end()) return parting + ", but the same happens in both.";
+  if (row->other.text.empty())
+    return text("{}. Only in {}, {}.", parting, shown.own_title, row->own.text);
+  if (row->own.text.empty())
+    return text("{}. Only in {}, {}.", parting, shown.title, row->other.text);
+  return text("{}. In {}, {}. In {}, {}.", parting, shown.title, row->other.text, shown.own_title,
+              row->own.text);
+}
+
 }  // namespace
 
 SideBySide::SideBySide(const Controller& host, sim::Timeline timeline)
     : host_(host),
       timeline_(std::move(timeline)),
       steps_(host.steps()),
-      shown_{.facts = this, .steps = &steps_, .before = timeline_.world(), .view = "events"} {
-  steps_.update(timeline_);
-}
+      shown_{.facts = this,
+             .steps = &steps_,
+             .before = timeline_.world(),
+             .view = std::string(scene::kWhatHappenedView)},
+      branch_summary_(host.branch_summary()),
+      own_summary_(host.branch_summary()),
+      own_violations_(host.interpreter().monitor().log()),
+      violations_(own_violations_) {}
 
 SideBySide::SideBySide(const Controller& host, sim::BranchId branch)
     : SideBySide(host, switched_to(host.timeline(), branch)) {
@@ -38,19 +143,93 @@ SideBySide::SideBySide(const Controller& host, sim::BranchId branch)
 }
 
 SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& other,
-                       const ProgressCallback& progress_callback)
+                       const explain::WhyAnswer& answer, const ProgressCallback& progress_callback)
     : SideBySide(host, explain::with_branch(host.timeline(), other, progress_callback)) {
+  constexpr std::size_t kSlice = 500;  // steps
   shown_.own_title = "This run";
   shown_.title = other.title;
   shown_.sentence = other.sentence;
   shown_.switch_command = other.command;
+  outcome_step_ = answer.links.back().step;
+  const sim::Timeline own = at_tip(host.timeline());
+  const std::optional<scene::ComparedRow> outcome = run_to_outcome(answer.question, own);
+  while (!branch_summary_.follow(timeline_, kSlice)) {
+    if (!progress_callback.lasts(0, 0)) return;
+  }
+  compare_rows(own, &answer.question);
+  shown_.outcome_row = announced_row(shown_.rows, shown_.sentence);
+  if (outcome) add_outcome(*outcome, answer.question.topic, own.world());
 }
 
-void SideBySide::trace(const ProgressCallback& progress_callback) {
-  constexpr std::size_t kSlice = 500;  // steps
-  requests_ = host_.requests();
-  while (progress_callback.lasts(0, 0) && !requests_->follow(timeline_, kSlice)) {
+// The test behind the sentence let the run go on for the question's grace, which can be past the end of the replay.
+std::optional<scene::ComparedRow> SideBySide::run_to_outcome(const explain::WhyQuestion& question,
+                                                             sim::Timeline own) {
+  using enum explain::WhyOutcome::Kind;
+  constexpr std::size_t kStepsBetweenChecks = 8;
+  if (question.outcome.kind == None || question.outcome.kind == Violation) return std::nullopt;
+  const explain::WhyQuestion theirs = renumbered(question, own.world(), timeline_.world());
+  const sim::World asked = own.world_at(question.position);
+  const Nanos until = asked.now() + std::max(question.grace, millis(2)).value();
+  sim::Timeline other = timeline_;
+  check(other.jump(explain::matching_position(own, question.position, other)).has_value(),
+        "a matching position is on the branch");
+  for (bool goes_on = true;;) {
+    const explain::OutcomeCheck there = explain::check_outcome(theirs, other.world());
+    if (there.kind == explain::OutcomeCheck::Kind::Different) {
+      timeline_ = at_tip(other);
+      return scene::ComparedRow{
+          outcome_event(explain::check_outcome(question, asked).clause, question.position),
+          outcome_event(there.clause, other.position())};
+    }
+    if (!goes_on) return std::nullopt;
+    for (std::size_t i = 0; i < kStepsBetweenChecks && goes_on; ++i)
+      goes_on = goes_on_until(other, until);
   }
+}
+
+// The row of a call or watch that differs already says it, with more detail.
+void SideBySide::add_outcome(scene::ComparedRow row, const explain::WhyTopic& topic,
+                             const sim::World& own) {
+  using enum explain::WhyTopic::Kind;
+  if (!row.differs()) return;
+  std::vector<scene::ComparedRow>& rows = shown_.rows;
+  const client::Watch* watch =
+      topic.kind == Watch ? explain::find_watch(own, topic.client, topic.number) : nullptr;
+  auto at = std::ranges::find_if(rows, [&](const scene::ComparedRow& one) {
+    const bool is_it = watch != nullptr
+                           ? one.own.watch == watch->name
+                           : topic.kind == Request && std::cmp_equal(one.own.call, topic.number);
+    return is_it && one.own.client == topic.client && one.own.key == one.other.key && one.differs();
+  });
+  if (at == rows.end()) {
+    at = std::ranges::find_if(
+        rows, [&](const scene::ComparedRow& one) { return one.own.step > row.own.step; });
+    at = rows.insert(at, std::move(row));
+  }
+  shown_.outcome_row = static_cast<std::size_t>(at - rows.begin());
+}
+
+// requires: both timelines are at their tips
+void SideBySide::compare_rows(const sim::Timeline& own, const explain::WhyQuestion* question) {
+  steps_.update(timeline_);
+  branch_summary_.follow(timeline_, SIZE_MAX);
+  own_summary_.follow(own, SIZE_MAX);
+  scene::ComparedRun here{own, own_summary_};
+  scene::ComparedRun there{timeline_, branch_summary_};
+  if (!host_.lab().keeps_secret()) {
+    add_violations(here, own_violations_);
+    add_violations(there, violations_);
+  }
+  // No step violates an invariant of an idle cluster, so only the answer's test knows about it.
+  if (question != nullptr && question->outcome.kind == explain::WhyOutcome::Kind::Violation) {
+    const std::string& name = question->topic.name;
+    const script::Report end = violations_.report(timeline_, true);
+    const bool is_gone = shown_.sentence.find(narration::invariant_text(name)) != std::string::npos;
+    if (end.settled || is_gone) add_violation(here, name, question->position);
+    if (std::ranges::count(end.at_rest, name, &Violation::invariant) > 0)
+      add_violation(there, name, timeline_.position());
+  }
+  shown_.rows = scene::compare_runs(here, there, host_.lab_player().hidden_faults().until);
 }
 
 const scene::OtherRun& SideBySide::follow() {
@@ -61,7 +240,9 @@ const scene::OtherRun& SideBySide::follow() {
   const auto matching = [&](std::size_t position) {
     return explain::matching_position(host_.timeline(), position, timeline_);
   };
-  const std::size_t position = matching(host_.position());
+  std::size_t position = matching(host_.position());
+  if (shown_.outcome_row && host_.position() >= outcome_step_)
+    position = std::max(position, shown_.rows[*shown_.outcome_row].other.result_step);
   shown_.before = timeline_.world_at(std::min(position, matching(base)));
   check(timeline_.jump(position).has_value(), "a matching position is on the branch");
   return shown_;
@@ -75,15 +256,17 @@ void SideBySide::compare_branches() {
   }
   const std::size_t length = host_.branch().length();
   if (std::exchange(compared_length_, length) == length) return;
-  shown_.sentence = explain::compare_outcomes(at_tip(host_.timeline()), at_tip(timeline_));
-}
-
-const narration::BranchSummary& SideBySide::branch_summary() const {
-  if (!branch_summary_) {
-    branch_summary_ = host_.branch_summary();
-    branch_summary_->follow(timeline_, SIZE_MAX);
-  }
-  return *branch_summary_;
+  const sim::Timeline own = at_tip(host_.timeline());
+  timeline_ = at_tip(timeline_);
+  followed_.reset();
+  compare_rows(own, nullptr);
+  const auto seen = explain::first_client_difference(own.world(), timeline_.world());
+  shown_.sentence =
+      seen && seen->client != 0
+          ? explain::compare_outcomes(own, timeline_)
+          : first_difference_text(shown_, sim::common_past(own, own.branch(), *branch_));
+  shown_.outcome_row = announced_row(shown_.rows, shown_.sentence);
+  outcome_step_ = length;
 }
 
 const std::vector<scene::CheckStatus>& SideBySide::checks() const {

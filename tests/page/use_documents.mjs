@@ -64,7 +64,7 @@ async function typeWithoutClicking() {
 async function branchAndCompare() {
   for (const line of ['mark m', 'pin n1.commit', 'break n1.term > 5', 'back 5', 'crash n1', 'settle', 'back 2']) await page.type(line);
   await choose('#branches', 'Compare with', 'main');
-  assert.match(await page.ask('[...document.querySelectorAll("#panel-compare .things button")].map((one) => one.title).join()'), /crash n1.*; differs/);
+  assert.match(await page.ask('[...document.querySelectorAll("#panel-compare .things button")].map((one) => one.title).join()'), /n1 crashes; differs/);
   await screenshot('compare');
   await page.click('#panel-compare .things button', 'Close side by side');
   const work = await workShown();

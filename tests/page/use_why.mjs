@@ -45,8 +45,8 @@ async function askWhatIf() {
   await click('why', 'What if');
   const sides = await namesIn('compare');
   assert.match(sides, /^Without the partition.*succeeds/);
-  assert.match(sides, /This run: .*v9.*deadline.*; differs/);
-  assert.match(sides, /Without the partition: .*v9.*revision.*; differs/);
+  assert.match(sides, /This run: .*v9.*fails.*; differs/);
+  assert.match(sides, /Without the partition: .*v9.*succeeds; differs/);
   await screenshot('what-if');
   await page.press('Escape');
 }

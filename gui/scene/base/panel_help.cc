@@ -53,7 +53,8 @@ constexpr std::array kParts{
     PartRow{"storage", "One member's write path: requests, log and store, in memory and on disk."},
     PartRow{"metrics", "The members' metrics side by side, and charted over time."},
     PartRow{"compare",
-            "Any view of two branches at the same moment, with the differences outlined."},
+            "Any view of two runs at the same moment, and what happened in each. Differences are "
+            "marked."},
     PartRow{"raft-logs", "Each member's Raft log, aligned by index to show where the logs match."},
     PartRow{"revisions",
             "One member's MVCC history, with a row per key and a column per revision."},

@@ -1,6 +1,7 @@
 #include "gui/scene/views/side_by_side_view.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/view_registry.h"
+#include "gui/scene/views/what_happened.h"
 
 namespace orrery::scene {
 namespace {
@@ -17,6 +19,10 @@ namespace {
 constexpr double kSideHeading = 24;
 constexpr double kViewTabs = 26;
 constexpr double kDifferenceRow = 24;
+constexpr double kRoomyHalf = 250;     // the height that a view gets before the list grows
+constexpr double kSmallestHalf = 110;  // below it, the list gives up its last row
+constexpr double kUnscrolledSide = 2'400;
+constexpr std::size_t kMaxRowsBelow = 6;
 
 constexpr const char* kAllViews = "all-views";  // the fold that lists every view
 
@@ -42,14 +48,19 @@ bool is_control(const Item& item, const Picture& picture) {
          item.area.width() < picture.size.width() / 2;
 }
 
-std::vector<Item*> differing_items(Picture& picture, const Picture& other) {
+void drop_items_of(const Picture& other, std::vector<Item*>& items) {
   std::set<std::string> known;
   for (const Item& item : other.items) known.insert(comparable(item.name));
-  std::vector<Item*> out;
-  for (Item& item : picture.items) {
-    if (!is_control(item, picture) && !known.contains(comparable(item.name))) out.push_back(&item);
-  }
-  return out;
+  std::erase_if(items, [&](const Item* item) { return known.contains(comparable(item->name)); });
+}
+
+bool can_scroll(const Picture& picture) {
+  return std::ranges::any_of(std::array{"up", "down", "left", "right"},
+                             [&](const char* way) { return picture.gestures.contains(way); });
+}
+
+std::string tab_label(const PictureRow& row) {
+  return row.name == kWhatHappenedView ? "What happened" : row.title;
 }
 
 // Where differing items nest, only the outer one gets an outline.
@@ -79,15 +90,45 @@ class SideBySidePainter {
     y_ = px(6);
     draw_outcome(with_quotes(other_.sentence));
     draw_view_tabs();
-    const auto [left, right] = halves();
+    const bool is_list = view_.name == kWhatHappenedView;
+    const bool differs = is_list ? draw_list() : draw_views();
+    const std::string title =
+        tab_label(view_) + (view_.of_one ? text(" of n{}", scene_.member) : "");
+    if (differs) return canvas_.finish(title + "; differences are marked");
+    return canvas_.finish(title +
+                          (is_list ? "; the same in both runs" : "; the same at this step"));
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+
+  // These two return whether the runs differ in what they draw.
+  bool draw_list() {
+    const double half = canvas_.width() / 2;
+    if (y_ + px(kSideHeading) > canvas_.height()) return false;
+    draw_heading(Rect(0, y_, half - 1, 0), other_.own_title, {}, {});
+    draw_heading(Rect(half + 1, y_, half - 1, 0), other_.title, {}, other_.switch_command);
+    y_ += px(kSideHeading);
+    if (other_.difference) {
+      draw_differences(Rect(0, y_, half - 1, px(kDifferenceRow + 2)),
+                       Rect(half + 1, y_, half - 1, px(kDifferenceRow + 2)));
+      y_ += px(kDifferenceRow + 2);
+    }
+    canvas_.forbid_zoom();
+    draw_what_happened(canvas_, scene_, Rect(0, y_, canvas_.width(), canvas_.height() - y_), true);
+    return other_.difference || std::ranges::any_of(other_.rows, &ComparedRow::differs);
+  }
+
+  bool draw_views() {
+    const double bottom = canvas_.height() - list_height();
+    const auto [left, right] = halves(bottom);
     const Size size(left.width(),
                     left.height() - px(kSideHeading + (other_.difference ? kDifferenceRow : 0)));
-    const bool fits = size.width() >= px(kSmallestPanel.width() / 2) && size.height() >= px(40);
-    if (!fits) return canvas_.finish({});
+    if (size.width() < px(kSmallestPanel.width() / 2) || size.height() < px(40)) return draw_list();
     Picture own = view_.draw(run_, own_scene(size));
     Picture theirs = view_.draw(*other_.facts, other_scene(size));
-    const std::vector<Item*> only_own = differing_items(own, theirs);
-    const std::vector<Item*> only_theirs = differing_items(theirs, own);
+    const std::vector<Item*> only_own = differing_items(own, theirs, false);
+    const std::vector<Item*> only_theirs = differing_items(theirs, own, true);
     const bool differs = other_.difference || !only_own.empty() || !only_theirs.empty();
     mark_items(own, only_own);
     mark_items(theirs, only_theirs);
@@ -95,19 +136,42 @@ class SideBySidePainter {
     canvas_.picture().gestures = own.gestures;
     draw_heading(left, other_.own_title, run_.timeline().position(), {});
     draw_heading(right, other_.title, other_.facts->timeline().position(), other_.switch_command);
+    if (!is_stacked())
+      canvas_.picture().box(Rect(left.right(), left.top(), 2, left.height()), Color::Line);
     place(std::move(own), left, other_.own_title);
     place(without_commands(std::move(theirs)), right, other_.title);
-    if (other_.difference) {
-      draw_difference(left, other_.own_title, other_.difference->here, Color::Bad);
-      draw_difference(right, other_.title, other_.difference->with_fix, Color::Good);
+    if (other_.difference) draw_differences(left, right);
+    if (bottom < canvas_.height()) {
+      canvas_.rule(bottom);
+      draw_what_happened(canvas_, scene_,
+                         Rect(0, bottom, canvas_.width(), canvas_.height() - bottom), false);
     }
-    return canvas_.finish(
-        text("{}{}; {}", view_.title, view_.of_one ? text(" of n{}", scene_.member) : "",
-             differs ? "differences are outlined" : "it looks the same on both sides"));
+    return differs;
   }
 
- private:
-  double px(double pixels) const { return canvas_.px(pixels); }
+  // The row of the announced outcome comes before the views' comfort, and further rows after it.
+  double list_height() const {
+    const double room = (canvas_.height() - y_) / (is_stacked() ? 2 : 1);
+    std::size_t rows = std::min(other_.rows.size(), kMaxRowsBelow);
+    while (rows > 1 && room - what_happened_height(scene_, rows) < px(kRoomyHalf)) --rows;
+    const double height = what_happened_height(scene_, rows);
+    return rows == 0 || room - height < px(kSmallestHalf) ? 0 : height + px(2);
+  }
+
+  // What the other side has only scrolled out of sight is no difference.
+  std::vector<Item*> differing_items(Picture& picture, const Picture& other, bool is_theirs) const {
+    std::vector<Item*> out;
+    for (Item& item : picture.items) {
+      if (!is_control(item, picture)) out.push_back(&item);
+    }
+    drop_items_of(other, out);
+    if (out.empty() || !can_scroll(other)) return out;
+    const Size large(px(kUnscrolledSide), px(kUnscrolledSide));
+    drop_items_of(is_theirs ? view_.draw(run_, own_scene(large))
+                            : view_.draw(*other_.facts, other_scene(large)),
+                  out);
+    return out;
+  }
 
   // The views need the room more than a third line does. The item has the whole text.
   void draw_outcome(const std::string& words) {
@@ -148,12 +212,15 @@ class SideBySidePainter {
                   .view_action = text("toggle {}", kAllViews)});
     std::vector<WhyButton> tabs;
     for (const PictureRow& row : picture_rows()) {
-      if (row.draw != draw_side_by_side) tabs.push_back({row.title, text("why view {}", row.name)});
+      if (row.draw != draw_side_by_side)
+        tabs.push_back({tab_label(row), text("why view {}", row.name)});
     }
+    std::ranges::stable_partition(
+        tabs, [](const WhyButton& tab) { return tab.action.ends_with(kWhatHappenedView); });
     tabs.insert(tabs.end(), other_.other_branches.begin(), other_.other_branches.end());
-    double reserved = canvas_.text_width(view_.title, Face::DenseStrong) + px(14);
+    double reserved = canvas_.text_width(tab_label(view_), Face::DenseStrong) + px(14);
     for (const WhyButton& tab : tabs) {
-      const bool is_shown = tab.label == view_.title;
+      const bool is_shown = tab.label == tab_label(view_);
       if (is_shown) reserved = 0;
       const double width = canvas_.text_width(tab.label, Face::DenseStrong) + px(14);
       if (!shows_all && width + reserved > line.width()) continue;
@@ -166,13 +233,14 @@ class SideBySidePainter {
   }
 
   // In a narrow panel the two sides are above each other.
-  std::pair<Rect, Rect> halves() {
+  bool is_stacked() const { return canvas_.width() < 2 * px(kSmallestPanel.width()); }
+
+  std::pair<Rect, Rect> halves(double bottom) const {
     const double width = canvas_.width();
-    const double height = std::max(0.0, canvas_.height() - y_);
-    if (width < 2 * px(kSmallestPanel.width())) {
+    const double height = std::max(0.0, bottom - y_);
+    if (is_stacked()) {
       return {Rect(0, y_, width, height / 2), Rect(0, y_ + height / 2, width, height / 2)};
     }
-    canvas_.picture().box(Rect(width / 2 - 1, y_, 2, height), Color::Line);
     return {Rect(0, y_, width / 2 - 1, height), Rect(width / 2 + 1, y_, width / 2 - 1, height)};
   }
 
@@ -201,13 +269,13 @@ class SideBySidePainter {
             .hidden_faults = scene_.hidden_faults};
   }
 
-  void draw_heading(const Rect& side, const std::string& title, std::size_t position,
+  void draw_heading(const Rect& side, const std::string& title, std::optional<std::size_t> position,
                     const std::string& switch_command) {
     const Rect band(side.left(), side.top(), side.width(), px(kSideHeading));
     canvas_.picture().box(band, Color::Faint);
     Rect line = band.adjusted(px(12), 0, -px(12), 0);
-    const std::string step = "step " + with_commas(position);
-    canvas_.picture().item({.area = band, .name = text("{}, {}", title, step)});
+    const std::string step = position ? "step " + with_commas(*position) : "";
+    canvas_.picture().item({.area = band, .name = position ? text("{}, {}", title, step) : title});
     if (!switch_command.empty()) {
       const std::string label =
           canvas_.fitting({"Switch to this run", "Switch"}, line.width() / 3, Face::DenseStrong);
@@ -215,6 +283,11 @@ class SideBySidePainter {
     }
     const double end = canvas_.write(line, title, Color::Text, Face::LabelStrong);
     canvas_.write(from_x(line, std::min(line.right(), end + px(8))), step, Color::Muted);
+  }
+
+  void draw_differences(const Rect& left, const Rect& right) {
+    draw_difference(left, other_.own_title, other_.difference->here, Color::Bad);
+    draw_difference(right, other_.title, other_.difference->with_fix, Color::Good);
   }
 
   void draw_difference(const Rect& side, const std::string& title, const std::string& value,

@@ -1,5 +1,6 @@
 // Draws one view twice, for the current branch and for another one at the same moment, and marks what differs. It
-// compares the two pictures' items, so it works for every view and knows none.
+// compares the two pictures' items, so it works for every view and knows none. Below them is what happened in the two
+// runs (what_happened.h), which takes the whole panel in place of two Events views.
 #pragma once
 
 #include <optional>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
+#include "gui/scene/timeline/run_comparison.h"
 #include "gui/scene/views/run_facts.h"
 #include "gui/scene/why/why_model.h"
 
@@ -14,9 +16,10 @@ namespace orrery::scene {
 
 // Item names end with this where the other side has no such item.
 inline constexpr const char* kDiffersSuffix = "; differs";
+inline constexpr std::string_view kWhatHappenedView = "events";
 
 struct OtherRun {
-  const RunFacts* facts = nullptr;  // its cursor is at the moment of Scene::now
+  const RunFacts* facts = nullptr;  // its cursor is at the moment of Scene::now, or at its outcome
   const StepIndex* steps = nullptr;
   sim::World before;  // at the moment of Scene::before
   std::string own_title = {};
@@ -27,6 +30,8 @@ struct OtherRun {
   std::string view = {};  // the name of the view that both sides show
   std::string switch_command = {};
   std::vector<WhyButton> other_branches = {};
+  std::vector<ComparedRow> rows = {};
+  std::optional<std::size_t> outcome_row = {};  // the one that `sentence` is about
 };
 
 // Shows Scene::other_run at the right.

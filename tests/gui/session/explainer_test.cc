@@ -178,10 +178,9 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
 
   const scene::Picture sides = draw("compare");
   EXPECT_THAT(sides.items.front().name, ContainsRegex("^Without the partition.*put.*succeeds"));
-  EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*v9[^\n]*deadline[^\n]*; differs"));
-  EXPECT_THAT(sides.text_twin(),
-              ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*revision[^\n]*; differs"));
-  EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*cut n3[^\n]*; differs"));
+  EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*v9[^\n]*fails[^\n]*; differs"));
+  EXPECT_THAT(sides.text_twin(), ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*succeeds; differs"));
+  EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: partition n3; differs"));
   EXPECT_THAT(sides.text_twin(), Not(ContainsRegex("web-2[^\n]*; differs")));
   ASSERT_EQ(on_.branches().size(), 1U);
 
@@ -299,10 +298,12 @@ TEST_F(WhyInTheWindow, AnyTwoBranchesShowInAnyViewInStepWithTheirDifferences) {
 
   on_.type("back 20|jump 40");
   for (const scene::PictureRow& row : scene::picture_rows()) {
-    // The sequence diagram also shows what follows the cursor.
+    // The sequence diagram and the list below the views also show what follows the cursor.
     if (row.name == std::string_view("messages")) continue;
     why().apply(text("why view {}", row.name));
-    EXPECT_THAT(shown("compare"), Not(HasSubstr("; differs"))) << row.name << ", before the fork";
+    const std::string all = shown("compare");
+    EXPECT_THAT(all.substr(0, all.find("What happened: ")), Not(HasSubstr("; differs")))
+        << row.name << ", before the fork";
   }
 }
 

@@ -54,6 +54,22 @@ std::uint32_t clicked_member(const scene::Item& item) {
   return leading_number<std::uint32_t>(std::string_view(item.command).substr(kRestart.size()));
 }
 
+bool sets_lookup(const FigureBlock& block) {
+  return block.kind == FigureBlock::Kind::Slider &&
+         std::ranges::any_of(block.actions, [](const FigureLine& line) {
+           return line.kind == FigureLine::Kind::View &&
+                  trimmed(line.source.text) == "lookup {value}";
+         });
+}
+
+std::vector<sim::Action> deliveries_in(const sim::World& world) {
+  std::vector<sim::Action> out;
+  for (const sim::EnabledAction& one : world.enabled()) {
+    if (holds_alternative<sim::Deliver>(one.action)) out.push_back(one.action);
+  }
+  return out;
+}
+
 // A lab's text keeps braces that hold no expression, but in a caption they are a mistake.
 Result<void> check_braces(const script::SourceLine& caption) {
   const std::string_view line = caption.text;
@@ -79,6 +95,7 @@ Figure::Figure(FigureDefinition definition)
     : definition_(std::make_shared<const FigureDefinition>(std::move(definition))) {
   state_.runs.resize(std::max<std::size_t>(definition_->sides.size(), 1));
   state_.views.resize(state_.runs.size() * definition_->views.size());
+  state_.defined_views = state_.views;
   state_.values.resize(definition_->controls.size());
 }
 
@@ -170,13 +187,22 @@ Result<void> Figure::click(std::size_t pane, const scene::Item& item) {
     item_description_ = item.name;
     return {};
   }
-  const FigureBlock own{
-      .actions = {{.source = {"figure", 1, item.command}, .side = side_of(pane)}}};
   Figure next = *this;
-  const Result<void> done =
-      block != nullptr ? next.play(*block, text("n{}", member)) : next.play(own);
+  const Result<void> done = block != nullptr ? next.play(*block, text("n{}", member))
+                                             : next.press_button(side_of(pane), item.command);
   if (done) *this = std::move(next);
   return done;
+}
+
+// A figure has no Step button, so a button that acts on the cluster is followed by its consequences.
+Result<void> Figure::press_button(std::size_t side, const std::string& command) {
+  const FigureBlock own{.actions = {{.source = {"figure", 1, command}, .side = side}}};
+  const std::size_t from = state_.runs[side].timeline().position();
+  if (auto played = play(own); !played) return played;
+  const sim::Timeline& timeline = state_.runs[side].timeline();
+  const bool has_acted = timeline.at_tip() && timeline.position() > from &&
+                         narration::is_act_of_people(timeline.action_before(timeline.position()));
+  return has_acted ? state_.runs[side].execute({"figure", 1, "run 1s"}) : Result<void>();
 }
 
 void Figure::apply_view_action(std::size_t pane, std::string_view action) {
@@ -188,6 +214,38 @@ void Figure::apply_view_action(std::size_t pane, std::string_view action) {
   // The captions were about the old key or filter.
   state_.captions.clear();
   item_description_ = still_picture(pane).subtitle;
+  if (view.lookup != before.lookup) follow_lookup(std::string(view.lookup));
+}
+
+// The lookup box and the slider that fills it show one key.
+void Figure::follow_lookup(const std::string& key) {
+  for (std::size_t control = 0; control < definition_->controls.size(); ++control) {
+    const FigureBlock& block = definition_->controls[control];
+    if (!sets_lookup(block)) continue;
+    const auto at = std::ranges::find_if(block.values, [&](const auto& one) { return one >= key; });
+    state_.values[control] =
+        std::min(static_cast<std::size_t>(at - block.values.begin()), block.values.size() - 1);
+    if (block.values[state_.values[control]] == key) (void)use(control, state_.values[control]);
+  }
+}
+
+// A block's captions and choices are about the picture of the definition, which the reader's filter, folds or zoom may
+// hide. The key that they look up hides nothing.
+void Figure::restore_views() {
+  for (std::size_t pane = 0; pane < pane_count(); ++pane) {
+    state_.defined_views[pane].lookup = state_.views[pane].lookup;
+    state_.views[pane] = state_.defined_views[pane];
+  }
+}
+
+void Figure::idle() {
+  constexpr int kMaxSteps = 50;
+  FigureRun& shown = state_.runs.front();
+  const std::vector<sim::Action> before = deliveries_in(shown.timeline().world());
+  shown.begin_block();
+  for (int i = 0; i < kMaxSteps && deliveries_in(shown.timeline().world()) == before; ++i) {
+    if (!shown.execute({"figure", 1, "step 1"})) return;
+  }
 }
 
 void Figure::seek(std::size_t position) {
@@ -200,6 +258,7 @@ Result<void> Figure::play(const FigureBlock& block, const Argument& argument) {
   const sim::BranchId branch = run().timeline().branch();
   const std::uint64_t timelines = run().timelines();
   for (FigureRun& one : state_.runs) one.begin_block();
+  if (!block.place.file.empty()) restore_views();  // a picture's own button has no place
   for (scene::ViewState& view : state_.views) scene::apply_view_action(view, "follow");
   const std::vector<scene::ViewState> views = state_.views;
   if (auto done = perform_all(block.actions, argument); !done) return done;
@@ -239,7 +298,9 @@ Result<void> Figure::perform(const FigureLine& line, std::size_t side) {
   }
   if (line.kind != View) return target.execute(line.source);
   for (std::size_t pane = 0; pane < pane_count(); ++pane) {
-    if (side_of(pane) == side) scene::apply_view_action(state_.views[pane], argument);
+    if (side_of(pane) != side) continue;
+    scene::apply_view_action(state_.views[pane], argument);
+    scene::apply_view_action(state_.defined_views[pane], argument);
   }
   return {};
 }
@@ -327,14 +388,25 @@ std::vector<FigureControl> Figure::controls() const {
                    .is_offered = is_offered(block).value_or(false),
                    .is_current = state_.step == index,
                    .value = state_.values[index]});
+    if (block.kind != FigureBlock::Kind::Slider) continue;
+    out.back().word =
+        sets_lookup(block) ? state_.views.front().lookup : block.values[out.back().value];
   }
   return out;
 }
 
 std::vector<std::size_t> Figure::stops() const {
+  std::vector<std::size_t> out = fixed_stops();
+  const std::size_t cursor = run().timeline().position();
+  const auto at = std::ranges::lower_bound(out, cursor);
+  if (at == out.end() || *at != cursor) out.insert(at, cursor);
+  return out;
+}
+
+std::vector<std::size_t> Figure::fixed_stops() const {
   const std::vector<narration::Rank>& ranks = run().branch_summary().ranks();
   const std::size_t first = run().beginning();
-  std::vector<std::size_t> out{first, run().timeline().position(), ranks.size()};
+  std::vector<std::size_t> out{first, ranks.size()};
   for (std::size_t at = first; at < ranks.size(); ++at) {
     if (ranks[at] <= narration::Rank::Story) out.push_back(at + 1);
   }

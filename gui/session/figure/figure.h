@@ -1,6 +1,7 @@
 // Figure plays a FigureDefinition: it runs the blocks that the reader chooses, rewinds, and draws the views. It uses no
 // toolkit, so the web app, the Qt start page and the stills all show the same thing. A copy is an independent figure.
 //   invariant: a caption of the definition is shown only at a step at which its assertions held.
+//   in: figure.cc, figure_playback.cc
 #pragma once
 
 #include <cstddef>
@@ -24,6 +25,13 @@ struct FigureControl {
   bool is_offered = true;
   bool is_current = false;  // the step that was taken last
   std::size_t value = 0;    // of a slider
+  std::string word = {};    // beside a slider: its value, or what the reader typed in its place
+};
+
+// A stop of Play, and how long it stays on screen.
+struct PlayedStop {
+  std::size_t position = 0;
+  int millis = 0;
 };
 
 // A fault or a major event, as a label on the time slider.
@@ -56,6 +64,8 @@ class Figure {
   // Moves to a step of the run, such as one of stops().
   void seek(std::size_t position);
   void reset();
+  // Lets the cluster run until a message is sent or arrives, for a figure that waits for its reader.
+  void idle();
 
   // -- What to show
   // Lays the panes out for a figure of this width: side by side if each gets enough room, else each at full width.
@@ -64,6 +74,9 @@ class Figure {
   std::vector<FigureControl> controls() const;
   // The positions at which the time slider stops, ascending: narrated steps, captions, the cursor and both ends.
   std::vector<std::size_t> stops() const;
+  // What Play shows of them, ascending and within kMaxPlayMillis. It does not depend on the cursor, so Play goes on
+  // with the next one from anywhere. requires: 0 < reading_millis <= kMaxPlayMillis / 2
+  std::vector<PlayedStop> playback(int reading_millis) const;
   // Those after the first stop, ordered by position.
   std::vector<FigureMark> marks() const;
   // The `click` block that applies to this member now, or null.
@@ -84,10 +97,11 @@ class Figure {
 
   struct State {
     std::vector<FigureRun> runs;
-    std::vector<scene::ViewState> views;  // by pane
-    std::vector<PlacedCaption> captions;  // of the current branch, oldest first
-    std::vector<std::size_t> values;      // by control
-    std::optional<std::size_t> step;      // the step that was taken last, if nothing followed it
+    std::vector<scene::ViewState> views;          // by pane
+    std::vector<scene::ViewState> defined_views;  // the same, without what the reader did
+    std::vector<PlacedCaption> captions;          // of the current branch, oldest first
+    std::vector<std::size_t> values;              // by control
+    std::optional<std::size_t> step;  // the step that was taken last, if nothing followed it
   };
 
   struct ControlState {
@@ -103,6 +117,10 @@ class Figure {
   Result<void> play_opening();
   Result<void> take_step(std::size_t control);
   Result<void> move_slider(std::size_t control, std::size_t value);
+  void follow_lookup(const std::string& key);
+  void restore_views();
+  Result<void> press_button(std::size_t side, const std::string& command);
+  std::vector<std::size_t> fixed_stops() const;
   Result<void> play(const FigureBlock& block, const Argument& argument = {});
   Result<void> perform_all(const std::vector<FigureLine>& lines, const Argument& argument);
   Result<void> perform(const FigureLine& line, std::size_t side);
@@ -127,6 +145,8 @@ class Figure {
 
 // The width at which stills are drawn and assertions about pictures are checked, in pixels.
 inline constexpr double kStillWidth = 760;
+// Play ends within 20 s, which leaves the front end some time for its first and last picture.
+inline constexpr int kMaxPlayMillis = 18'000;
 // Between two panes, in pixels.
 inline constexpr double kPaneGap = 12;
 

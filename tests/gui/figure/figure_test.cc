@@ -170,6 +170,64 @@ TEST(Figure, SidesAreTwoRunsThatStackOnAPhone) {
   EXPECT_EQ(figure.draw(350)[1].picture.size.width(), 350);
 }
 
+TEST(Figure, PlayReadsAShortRunAndHurriesThroughBulkWork) {
+  const Figure brief = figure_of("  put a 1\n", "view cluster\ntimeline");
+  ASSERT_EQ(brief.playback(1'000).size(), brief.stops().size());
+  EXPECT_EQ(brief.playback(1'000).front().millis, 1'000);
+
+  Figure bulk =
+      figure_of("  repeat 30 put a %\n  crash n1\n  repeat 30 put b %\n", "view cluster\ntimeline");
+  const std::vector<PlayedStop> played = bulk.playback(1'000);
+  int millis = 0;
+  for (const PlayedStop& one : played) millis += one.millis;
+  EXPECT_LE(millis, kMaxPlayMillis);
+  EXPECT_GT(played.size(), 50U);
+  EXPECT_EQ(played.back().position, bulk.stops().back());
+  const std::size_t crash = bulk.run().branch_summary().faults().at(0).position;
+  const auto at_crash = std::ranges::find(played, crash, &PlayedStop::position);
+  ASSERT_NE(at_crash, played.end());
+  EXPECT_EQ(at_crash->millis, 1'000);
+  bulk.seek(crash + 1);
+  EXPECT_TRUE(std::ranges::equal(bulk.playback(1'000), played, {}, &PlayedStop::position,
+                                 &PlayedStop::position));
+}
+
+TEST(Figure, AControlClearsTheFilterThatWouldHideItsSubject) {
+  Figure figure =
+      figure_of("  put a 1\n  put b 1\nbutton A\n  choose a at revision 2\n", "view revisions");
+  figure.apply_view_action(0, "filter b");
+  EXPECT_TRUE(figure.use(0));
+  EXPECT_THAT(figure.draw(kStillWidth)[0].picture.text_twin(), HasSubstr("a at revision 2"));
+}
+
+TEST(Figure, TheLookupBoxAndItsSliderShowOneKey) {
+  Figure figure = figure_of(
+      "  watch b e\nslider Key: a [c] q\n  view lookup {value}\n  caption At {value}.\n  expect "
+      "true\n",
+      "view interval-tree");
+  figure.apply_view_action(0, "lookup q");
+  EXPECT_EQ(figure.controls()[0].value, 2U);
+  EXPECT_EQ(figure.caption(), "At q.");
+  figure.apply_view_action(0, "lookup b5");
+  EXPECT_EQ(figure.controls()[0].value, 1U);
+  EXPECT_EQ(figure.controls()[0].word, "b5");
+}
+
+TEST(Figure, AButtonOfThePictureIsFollowedByItsConsequences) {
+  Figure figure = figure_of("  as c2: watch k --name w1\n  pause w1\n  put k 1\n", "view watchers");
+  ASSERT_TRUE(figure.click(0, {.command = "resume w1", .is_button = true}));
+  EXPECT_EQ(value_in(figure, "w1.events"), "1");
+  EXPECT_FALSE(narration::is_act_of_people(
+      figure.run().timeline().action_before(figure.run().timeline().position())));
+}
+
+TEST(Figure, IdlesFromOneMessageToTheNext) {
+  Figure figure = figure_of("");
+  figure.idle();
+  EXPECT_THAT(figure.draw(kStillWidth)[0].picture.text_twin(),
+              testing::ContainsRegex("[Hh]eartbeat"));
+}
+
 TEST(FigureStill, KeepsTextAsTextAndElidesIt) {
   scene::Picture picture{.size = {200, 40}};
   picture.text({0, 0, 200, 20}, "<script>&\x01\xff");

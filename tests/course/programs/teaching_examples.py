@@ -74,7 +74,7 @@ class Examples(unittest.TestCase):
 
 class Quick(Examples):
     def test_no_page_has_a_block_that_the_tests_do_not_know(self):
-        known = {"README.md": {"sh"}, "own-lab.md": {"sh", "text"}, "own-raft.md": {"sh", ""}}
+        known = {"README.md": {"sh"}, "own-lab.md": {"sh", "text"}, "own-raft.md": {"sh", ""}, "lab-commands.md": {"text"}}
         for page in PAGES.rglob("*.md"):
             kinds = [kind for kind, _ in FENCE.findall(page.read_text("utf-8"))]
             if page.parent.name == "labs":

@@ -1,6 +1,7 @@
-// Generates docs/commands.md from the tables of commands, placeholders and terms, and checks that the examples in
-// docs/language.md parse.
+// Generates docs/commands.md and docs/teaching/lab-commands.md from the tables of commands, placeholders and terms,
+// and checks that the examples in docs/language.md parse.
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
@@ -86,10 +87,17 @@ std::string command_entry(const CommandRow& row) {
   return out + "\n" + flag_list(own);
 }
 
+// Students type only four of the lab commands.
+bool is_for_lab_authors(const CommandRow& row) {
+  constexpr std::array<std::string_view, 4> kForStudents{"task", "hint", "answer", "again"};
+  return to_text(row.group) == "Lab" && std::ranges::count(kForStudents, row.name) == 0;
+}
+
 std::string command_sections() {
   std::string out;
   std::string_view group;
   for (const CommandRow& row : command_table()) {
+    if (is_for_lab_authors(row)) continue;
     if (to_text(row.group) != group) {
       group = to_text(row.group);
       out += text("\n## {}\n", group);
@@ -103,6 +111,7 @@ std::string command_index() {
   std::string out;
   std::string_view group;
   for (const CommandRow& row : command_table()) {
+    if (is_for_lab_authors(row)) continue;
     out += to_text(row.group) == group ? ", " : text("\n- **{}:** ", to_text(row.group));
     group = to_text(row.group);
     out += text("[{0}](#{0})", row.name);
@@ -158,20 +167,44 @@ std::string reference_page() {
          "The [guide](language.md) explains the language. UPPER CASE is an [argument](#arguments), "
          "`[ ]` is optional,\n"
          "`( | )` is a choice and `...` repeats. [Old spellings](compatibility.md#old-spellings) "
-         "still work.\n\n"
+         "still work.\n"
+         "The teacher's guide has the [commands for writing labs](teaching/lab-commands.md).\n\n"
          "This page is generated from the tables behind `help` by\n"
          "`ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='LanguageManual.*'`.\n" +
          command_index() + command_sections() + shared_flag_sections() + argument_section() +
          term_section();
 }
 
-TEST(LanguageManual, TheReferenceMatchesTheCode) {
-  const char* path = ORRERY_SOURCE_DIR "/docs/commands.md";
-  if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(path) << reference_page();
-    return;
+std::string lab_commands_page() {
+  std::vector<std::string> index;
+  std::string entries;
+  for (const CommandRow& row : command_table()) {
+    if (!is_for_lab_authors(row) && row.name != "task" && row.name != "hint") continue;
+    index.push_back(text("[{0}](#{0})", row.name));
+    entries += command_entry(row);
   }
-  EXPECT_EQ(read_page(path), reference_page()) << "rewrite with ORRERY_REWRITE=1";
+  return text(
+      "# Commands for writing labs\n\n"
+      "[Write a lab](own-lab.md) shows how these commands fit together. The [command "
+      "reference](../commands.md) has all\nothers, and explains the "
+      "[arguments](../commands.md#arguments) in UPPER CASE.\n\n"
+      "This page is generated from the tables behind `help` by\n"
+      "`ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='LanguageManual.*'`.\n\n"
+      "{}\n\n## Commands\n{}",
+      joined(index, ", "), entries);
+}
+
+void expect_page(const char* path, const std::string& generated) {
+  if (std::getenv("ORRERY_REWRITE") != nullptr) std::ofstream(path) << generated;
+  EXPECT_EQ(read_page(path), generated) << "rewrite with ORRERY_REWRITE=1";
+}
+
+TEST(LanguageManual, TheReferenceMatchesTheCode) {
+  expect_page(ORRERY_SOURCE_DIR "/docs/commands.md", reference_page());
+}
+
+TEST(LanguageManual, TheCommandsForWritingLabsMatchTheCode) {
+  expect_page(ORRERY_SOURCE_DIR "/docs/teaching/lab-commands.md", lab_commands_page());
 }
 
 TEST(LanguageManual, EveryExampleScriptInTheManualParses) {

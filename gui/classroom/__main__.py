@@ -8,7 +8,7 @@ import sys
 from importlib.util import find_spec
 from pathlib import Path
 
-from places import usual_site
+from command_line import arguments
 
 
 def missing_packages(has_windows: bool) -> list[str]:
@@ -22,11 +22,8 @@ def missing_packages(has_windows: bool) -> list[str]:
     return missing
 
 
-def wants_windows() -> bool:
-    return "--desktop" in sys.argv or "--alone" in sys.argv or not usual_site()
-
-
-if missing := missing_packages(wants_windows()):
+given = arguments()
+if missing := missing_packages(given.desktop):
     sys.exit(
         "orrery classroom: packages are missing. On Debian and Ubuntu this installs them:\n"
         f"  sudo apt-get install --no-install-recommends {' '.join(missing)}"
@@ -34,4 +31,4 @@ if missing := missing_packages(wants_windows()):
 
 from start import main
 
-sys.exit(main())
+sys.exit(main(given))

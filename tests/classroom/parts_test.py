@@ -20,6 +20,7 @@ except ImportError:
     print("left out: python3-aiohttp is not installed")
     sys.exit(77)
 from bounded_json import parse_json
+from command_line import arguments
 from kept import read_json
 from limits import Account, Limits, seconds_used
 from places import usual_site
@@ -246,7 +247,7 @@ class Limited(unittest.TestCase):
 )
 class CommandLine(unittest.TestCase):
     def test_nobody_else_gets_in_unless_told(self):
-        host, _ = start.address_of(start.arguments([]).listen)
+        host, _ = start.address_of(arguments([]).listen)
         self.assertTrue(start.is_own_computer(host))
         self.assertFalse(start.is_own_computer("0.0.0.0"))
 
@@ -259,6 +260,19 @@ class CommandLine(unittest.TestCase):
             check=False,
             timeout=60,
         )
+
+    def test_help_needs_no_package(self):
+        folder = Path(start.__file__).parent
+        # -S hides the installed packages.
+        done = subprocess.run(
+            [sys.executable, "-B", "-S", folder, "--help"],
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=60,
+        )
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        self.assertIn("--students", done.stdout)
 
     def test_what_is_wrong_is_one_sentence(self):
         with tempfile.TemporaryDirectory() as made:

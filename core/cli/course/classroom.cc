@@ -41,6 +41,8 @@ std::string python_for_server() {
 
 // Students run clusters in their own browsers if labs/page has built the web app.
 bool wants_window(const std::vector<std::string>& args) {
+  const auto is_help = [](const std::string& one) { return one == "--help" || one == "-h"; };
+  if (std::ranges::any_of(args, is_help)) return false;
   const bool has_page = std::ranges::any_of(
       std::array{"/site/index.html", "/build/site/index.html"},
       [](auto place) { return platform::file_exists(platform::share_folder() + place); });

@@ -8,6 +8,7 @@
 #include "net/api/peer_metrics.h"
 #include "net/api/placeholder_metrics.h"
 #include "proto/rpc/methods.h"
+#include "script/console/show/world_terms.h"
 
 namespace orrery::net {
 
@@ -150,12 +151,40 @@ void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Vers
               operations.leases_revoked);
 }
 
+// Counts the events that the store has handed to a stream, and that its send loop has not begun to write.
+//   from: etcd server/storage/mvcc/metrics.go (ReportEventReceived)
+std::size_t pending_events(const VolatileState& memory) {
+  std::size_t out = 0;
+  for (const auto& [id, stream] : memory.watches.streams()) {
+    for (const watch::WatchBatch& batch : stream.events.queue()) out += batch.events->size();
+  }
+  for (const auto& [no, lane] : memory.streams) {
+    for (const auto& [id, responses] : lane.stream.pending) {
+      for (const rpc::WatchResponse& response : responses) out += response.events.size();
+    }
+  }
+  return out;
+}
+
 void add_watches(MetricsText& out, const VolatileState& memory) {
   out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", memory.streams.size());
   out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", memory.watches.watchers().size());
   out.gauge("etcd_debugging_mvcc_slow_watcher_total",
-            "Unsynced watchers, which are behind the current revision.",
-            memory.watches.unsynced().size());
+            "Watchers that are behind the current revision: unsynced ones and victims.",
+            memory.watches.unsynced().size() + script::victim_count(memory));
+  out.gauge("etcd_debugging_mvcc_pending_events_total", "Watch events that wait to be sent.",
+            pending_events(memory));
+}
+
+void add_work_in_progress(MetricsText& out, const VolatileState& memory) {
+  bool is_defragmenting = false;
+  for (const auto& [no, handler] : memory.handlers) {
+    if (handler.defrag) is_defragmenting = true;
+  }
+  out.gauge("etcd_disk_defrag_inflight", "Whether the backend is being defragmented.",
+            is_defragmenting ? 1 : 0);
+  out.gauge("etcd_server_snapshot_apply_in_progress_total",
+            "Whether a snapshot from the leader is being installed.", memory.apply.install ? 1 : 0);
 }
 
 // from: etcd server/etcdserver/api/etcdhttp/health.go (recordMetrics)
@@ -312,6 +341,7 @@ HttpResponse metrics_page(const sim::World& world, std::uint32_t no, const Serve
     add_store(out, member.running(), member.plan().version);
     add_operations(out, metrics, member.plan().version);
     add_watches(out, member.running());
+    add_work_in_progress(out, member.running());
     add_calls(out, metrics);
     add_traffic(out, metrics);
     add_syncs(out, metrics);

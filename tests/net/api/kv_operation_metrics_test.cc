@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "net/api/version_metrics_pages.h"
 #include "tests/net/callers.h"
+#include "tests/script/console/console_fixture.h"
 
 namespace orrery::net {
 namespace {
@@ -85,6 +86,42 @@ TEST(MetricsPage, ExportsMvccCountersAndInV34AlsoUnderTheirEtcdDebuggingNames) {
     EXPECT_THAT(before, AllOf(HasSubstr(name), HasSubstr(old_name)));
     EXPECT_THAT(after, AllOf(HasSubstr(name), Not(HasSubstr(old_name))));
   }
+}
+
+TEST(MetricsPage, AVictimIsASlowWatcherWhoseChannelIsFullOfPendingEvents) {
+  script::TestConsole console;
+  const auto page = [&] { return metrics_page(console.interpreter.world(), 1, {}).body; };
+
+  console.run("cluster 1\nsettle\nwatch a\nstall w1\nexpect victims == 1");
+  EXPECT_THAT(page(), ::testing::HasSubstr("_slow_watcher_total 1\n"));
+  EXPECT_THAT(page(), ::testing::HasSubstr("_pending_events_total 128\n"));
+
+  console.run("resume w1\nrun 1s");
+  EXPECT_THAT(page(), ::testing::HasSubstr("_slow_watcher_total 0\n"));
+  EXPECT_THAT(page(), ::testing::HasSubstr("_pending_events_total 0\n"));
+}
+
+// Returns the values that the gauge takes while the commands' effects unfold, without repetitions.
+std::string values_during(const std::string& commands, const std::string& gauge, std::uint32_t no) {
+  script::TestConsole console = script::elected();
+  console.run(commands);
+  std::string out;
+  for (int step = 0; step < 2000 && out.size() < 3; ++step) {
+    const std::string page = metrics_page(console.interpreter.world(), no, {}).body;
+    const char value = page.at(page.find("\n" + gauge + " ") + gauge.size() + 2);
+    if (!out.ends_with(value)) out += value;
+    console.run("step");
+  }
+  return out;
+}
+
+TEST(MetricsPage, ShowsADefragmentationAndASnapshotsInstallationWhileTheyLast) {
+  EXPECT_EQ(values_during("defrag --endpoints=n1 &", "etcd_disk_defrag_inflight", 1), "010");
+  EXPECT_EQ(
+      values_during("cluster 3 --snapshot-count=5 --snapshot-catchup-entries=1\nsettle election\n"
+                    "crash n1\nrun 5s\nrepeat 20 put a 1 --endpoints=n2\nrestart n1",
+                    "etcd_server_snapshot_apply_in_progress_total", 1),
+      "010");
 }
 
 }  // namespace

@@ -71,8 +71,9 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
   const sim::World& world = play.session().interpreter().world();
   for (const script::TextPlace& place : play.session().prose_differences()) {
     err(
-        text("{}: note: the output differs from the expected output only in the wording of "
-             "messages, so the check passes. --rewrite updates the expected output; --strict "
+        text("{}: note: the output differs from the expected output only in step numbers, times "
+             "or the wording of messages, so the check passes. --rewrite updates the expected "
+             "output; --strict "
              "treats the difference as a failure.\n",
              script::to_text(place)));
   }

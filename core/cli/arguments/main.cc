@@ -55,7 +55,7 @@ void add_play(ProgramCommands& all) {
       ->add_flag("--strict", options.strict,
                  "Require the output to match the script's expected output exactly. Without this "
                  "option, event descriptions, help text and error messages may be worded "
-                 "differently and still match")
+                 "differently, and step numbers and times may have moved")
       ->excludes(part);
   command
       ->add_flag("--rewrite", options.rewrite,

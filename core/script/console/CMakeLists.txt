@@ -3,7 +3,7 @@ orrery_library(console
     client_submission.cc conditional_faults.cc interpret_client.cc interpreter.cc lab_questions.cc leader_retry.cc
     live_branch.cc member_references.cc panic_cause.cc password_hashing.cc password_prompt.cc
     expected_output_comparison.cc completion_names.cc lab_task.cc last_request.cc run_goal.cc step_printer.cc
-    release_options.cc replay_searches.cc state_exploration.cc
+    release_options.cc replay_searches.cc state_exploration.cc step_and_time_layouts.cc
     timeline_positions.cc invariant_monitor.cc violation_log.cc commands/client.cc commands/client_keys.cc
     commands/client_programs.cc commands/client_services.cc commands/client_watches.cc commands/conditional_faults.cc
     commands/campaign.cc commands/faults.cc commands/inspection.cc commands/invariants.cc commands/lab.cc commands/messages.cc

@@ -1,8 +1,8 @@
 // Compares a command's output with a script's expected block, allowing prose to be worded differently.
 //
-// Narration, explanations and help change between releases, and a user's script should not fail for that. Data must
-// still match exactly. To keep prose from standing in for data that is missing, a piece of prose matches only expected
-// lines of its own shape (Piece::Wording).
+// Narration, explanations and help change between releases, and so do step numbers and times (step_and_time_layouts.h).
+// A user's script should not fail for that. All other data must match exactly. To keep prose from standing in for data
+// that is missing, a piece of prose matches only expected lines of its own shape (Piece::Wording).
 #pragma once
 
 #include <string_view>

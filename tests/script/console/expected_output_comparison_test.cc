@@ -1,4 +1,4 @@
-// Tests that an expected block may differ in prose, but not in data.
+// Tests that an expected block may differ in prose, step numbers and times, but not in other data.
 #include "script/console/expected_output_comparison.h"
 
 #include <string>
@@ -50,6 +50,60 @@ TEST(ProseMatch, ExplanatoryTextDoesNotMatchExpectedDataThatIsMissing) {
 TEST(ProseMatch, ACommandThatWasExpectedToFailMustFail) {
   EXPECT_NE(prose_mismatch("put a 2", "Error: etcdserver: permission denied"), "");
   EXPECT_NE(prose_mismatch("get a --rev 99", "Error: etcdserver: permission denied"), "");
+}
+
+bool matches_output(const std::string& found, const std::string& expected) {
+  ScriptBlock block;
+  block.expected = line_texts(expected);
+  return compare_except_prose("t.crank", block, {{.text = found + "\n"}}).has_value();
+}
+
+std::vector<Piece> printed_after(const std::string& setup, const std::string& command) {
+  TestConsole console;
+  console.run("cluster 1\nsettle\n" + setup +
+              "\nput a 1\nsettle\nbranch other\nalways low: n1.rev < 3");
+  return console.execute(command).pieces;
+}
+
+TEST(TimingMatch, ReportsMatchThoseOfARunInWhichEverythingHappenedLater) {
+  for (const std::string command :
+       {"crash n1", "history 1", "branches", "events request", "trace r1"}) {
+    ScriptBlock block;
+    const std::string earlier = output_of({.pieces = printed_after("run 1s", command)});
+    const std::vector<Piece> later = printed_after("run 101s", command);
+    block.expected = line_texts(earlier);
+
+    ASSERT_NE(output_of({.pieces = later}), earlier) << command;
+    const auto compared = compare_except_prose("t.crank", block, later);
+    EXPECT_TRUE(compared) << command << ": " << compared.error().detail;
+  }
+}
+
+TEST(TimingMatch, MeasuredDurationsMayDiffer) {
+  const std::string healthy = "n1 is healthy: successfully committed proposal: took = ";
+  EXPECT_TRUE(matches_output(healthy + "1.4ms", healthy + "900\xc2\xb5s"));
+  EXPECT_TRUE(matches_output(R"([{"endpoint":"a","took":"2.5ms"},{"endpoint":"b","took":"1s"}])",
+                             R"([{"endpoint":"a","took":"3ms"},{"endpoint":"b","took":"2s"}])"));
+  EXPECT_TRUE(matches_output("+----+-------+--+\n| at | TOOK  |  |\n| n1 | 1.5ms |  |",
+                             "+----+--------+--+\n| at |  TOOK  |  |\n| n1 | 1.25ms |  |"));
+}
+
+TEST(TimingMatch, TheRestOfATimedLineMustMatch) {
+  EXPECT_TRUE(matches_output("   140 1.062590s  crash n1", "123456 11.000000s  crash n1"));
+  EXPECT_FALSE(matches_output("   140 1.062590s  crash n1", "   141 1.062590s  crash n2"));
+  EXPECT_FALSE(matches_output("   140 1.062590s  disk n3 fsync 4000ns",
+                              "   140 1.062590s  disk n3 fsync 5000ns"));
+  EXPECT_FALSE(matches_output("step 2, 1.066194s, 2 message(s) in flight",
+                              "step 3, 1.066194s, 1 message(s) in flight"));
+  EXPECT_FALSE(matches_output("   140 1.062590s  crash n1", "crash n1"));
+}
+
+TEST(TimingMatch, DataThatLooksLikeAStepOrATimeMustMatch) {
+  EXPECT_FALSE(matches_output("k\nstep 1", "k\nstep 2"));
+  EXPECT_FALSE(matches_output("1.062590s", "1.062591s"));
+  EXPECT_FALSE(matches_output("k\n   140 1.062590s  crash n1", "k\n   141 1.062590s  crash n1"));
+  EXPECT_FALSE(matches_output("lease 12 granted with TTL(5s), remaining(3s)",
+                              "lease 12 granted with TTL(5s), remaining(4s)"));
 }
 
 }  // namespace

@@ -205,7 +205,7 @@ TEST_F(OpenForecast, ACopyOfAnotherMembersDirectoryIsRecognizedByItsName) {
   make(3);
   put_over("old/n1", "n3");
 
-  EXPECT_THAT(report({"n1", "n2", "n3"}, 2),
+  EXPECT_THAT(report({"n1", "n2", "n3"}),
               AllOf(HasSubstr("are the same member"), HasSubstr("mv -T n3 n3.old\n"),
                     HasSubstr("member add n3 ")));
 }
@@ -215,10 +215,10 @@ TEST_F(OpenForecast, AStoreFromAnotherClusterIsNotBlamedOnTheLog) {
   restore_n1_as("other");
   put_over("other/member/snap", "n3/member/snap");
 
-  EXPECT_THAT(report({"n1", "n2", "n3"}, 2),
+  EXPECT_THAT(report({"n1", "n2", "n3"}),
               AllOf(StartsWith("n3's store belongs to another cluster.\n"),
                     HasSubstr("  n3 must not be started.\n"), HasSubstr("member add n3 ")));
-  EXPECT_THAT(report({"n3"}, 2), HasSubstr("Find out whether member/wal or member/snap"));
+  EXPECT_THAT(report({"n3"}), HasSubstr("Find out whether member/wal or member/snap"));
 }
 
 TEST_F(OpenForecast, ARemovedMemberKeepsItsNameAndUrlInTheRepairSteps) {
@@ -314,7 +314,7 @@ TEST_F(OpenForecast, AMemberThatSeemsBehindHasDivergedIfReplayGivesItOtherData) 
   EXPECT_THAT(report({"n1", "n2", "n3"}, 0), HasSubstr("are sound"));
 }
 
-TEST_F(OpenForecast, AStoreOnWhichTheSimulatedServerStopsIsNotCalledSound) {
+TEST_F(OpenForecast, AStoreOnWhichTheSimulatedServerStopsIsNotUsedForTheRepair) {
   make(1, "", "put marker 1\n");
   std::string db = platform::read_file(at("n1") + kDbFile).value_or("");
   for (std::size_t i = db.find("\x06marker"); i != std::string::npos; i = db.find("\x06marker")) {
@@ -322,8 +322,9 @@ TEST_F(OpenForecast, AStoreOnWhichTheSimulatedServerStopsIsNotCalledSound) {
   }
   std::ofstream(at("n1") + kDbFile, std::ios::binary) << db;
 
-  EXPECT_THAT(report({"n1"}, 3),
-              AllOf(HasSubstr("Could not compute n1's state"), Not(HasSubstr("sound"))));
+  EXPECT_THAT(report({"n1"}),
+              AllOf(StartsWith("n1 panics at every start.\n"), HasSubstr("  n1 won't start.\n"),
+                    HasSubstr("Rebuild the cluster from n1's log")));
 }
 
 TEST_F(OpenForecast, ARestoredStoreMustNotMeetTheOldLog) {

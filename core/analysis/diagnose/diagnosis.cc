@@ -16,7 +16,9 @@
 #include "analysis/diagnose/misplaced_files.h"
 #include "analysis/diagnose/record_differences.h"
 #include "analysis/diagnose/swapped_volumes.h"
+#include "analysis/diagnose/trial_start.h"
 #include "analysis/diagnose/zombie_members.h"
+#include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 
@@ -37,6 +39,8 @@ class Finder {
     replayed_ = members_;
     peers_ = is_one_cluster_ ? everyone(members_) : largest_cluster(members_);
     compare();
+    replay_the_rest();
+    report_stops();
     if (is_one_cluster_) find_unstarted();
     find_alarms();
     find_zombies();
@@ -112,15 +116,79 @@ class Finder {
   }
 
   void find_damage(std::size_t member) {
-    starts_.push_back(check_start(as_found_[member]));
+    const StartCheck& start = trials_.emplace_back(as_found_[member], as_found_).check();
     if (is_suspect(member)) return;  // misplaced files contradict each other in many ways
     if (has_restored_store_only(members_[member])) report_restored_store(member);
     find_forced_learner(member);
-    for (DirectoryDamage& one : damage_of(as_found_[member], starts_.back())) {
+    for (DirectoryDamage& one : damage_of(as_found_[member], start)) {
       const Weight weight = weight_of(one.kind);
       say(weight, std::move(one.summary), std::move(one.why));
       if (weight == Weight::Unusable)
         suspect(member, std::move(one.evidence), std::move(one.caveat));
+    }
+    note_stop(member);
+  }
+
+  // Records that the simulated server stopped on a directory against which there is no other evidence.
+  void note_stop(std::size_t member) {
+    const StartCheck& start = trials_[member].check();
+    if (start.obstacle == StartObstacle::None || is_suspect(member)) return;
+    if (!start.fails()) {
+      return note_unchecked(member, text("the simulated server stops with \"{}\"", start.panic));
+    }
+    stopped_.push_back(member);
+    suspect(member, "it panics at every start",
+            "the member is running now: then this copy is damaged or out of date.");
+  }
+
+  void note_unchecked(std::size_t member, const std::string& why) {
+    out_.unchecked.push_back(
+        text("Could not compute {}'s state after startup: {}.", members_[member].name, why));
+  }
+
+  // Members whose data is not compared must still get through their logs.
+  void replay_the_rest() {
+    for (std::size_t member = 0; member < members_.size(); ++member) {
+      Index last = committed(as_found_[member]);
+      if (!is_suspect(member) && is_among(peers_, member)) {
+        for (const std::size_t peer : peers_) last = std::max(last, committed(members_[peer]));
+      }
+      if (trials_[member].is_running()) {
+        trials_[member].replay_membership(as_found_[member], last);
+        note_stop(member);
+      }
+      starts_.push_back(trials_[member].check());
+    }
+  }
+
+  void report_stops() {
+    for (Which left = stopped_; !left.empty();) {
+      const StartCheck& first = starts_[left.front()];
+      Which alike = left;
+      std::erase_if(alike, [&](std::size_t i) {
+        return starts_[i].panic != first.panic || starts_[i].entry != first.entry;
+      });
+      say(Weight::Unusable,
+          text("{} {} at every start", names_of(members_, alike),
+               plural(alike.size(), "panics", "panic")),
+          text("The simulated server stops {}: {}.",
+               first.entry == Index(0) ? "while it loads the directory"
+                                       : text("when it applies entry {}", first.entry.value()),
+               first.panic));
+      left = without(left, alike);
+    }
+    if (stopped_.empty()) find_invalid_peer_urls();
+  }
+
+  // A member does not dial itself, so its own invalid URL stops only the others.
+  void find_invalid_peer_urls() {
+    for (const DirectoryScan& one : members_) {
+      const datadir::MemberInfo info = member_info(members_, one.identity.node);
+      if (!has_invalid_peer_url(info)) continue;
+      say(Weight::Unusable, text("{} has an invalid peer URL", one.name),
+          text("Any other member panics when it reads {} from the log or the member list. If the "
+               "cluster has other members, open their directories too.",
+               excerpt(joined(info.peer_urls, ","))));
     }
   }
 
@@ -354,10 +422,15 @@ class Finder {
     const LogReplay logs(members_, side);
     for (const std::size_t member : side) {
       const DirectoryScan& one = members_[member];
-      auto store = logs.store_of(member);
+      if (!trials_[member].is_running()) continue;
+      auto entries = logs.entries_after(one.store.applied);
+      if (!entries) {
+        note_unchecked(member, entries.error().detail);
+        continue;
+      }
+      auto store = trials_[member].catch_up(one, std::move(*entries));
       if (!store) {
-        out_.unchecked.push_back(text("Could not compute {}'s state after startup: {}.", one.name,
-                                      store.error().detail));
+        note_stop(member);
         continue;
       }
       if (logs.held_by(member) == logs.target() || store->revision == one.store.revision) {
@@ -565,7 +638,9 @@ class Finder {
   std::vector<DirectoryScan>
       replayed_;      // the same, with the stores after replay where it succeeded
   Which up_to_date_;  // they need no revision from another member
-  std::vector<StartCheck> starts_;
+  std::vector<TrialStart> trials_;
+  std::vector<StartCheck> starts_;  // the outcomes of the trials
+  Which stopped_;                   // only their trial shows that they cannot start
   bool is_one_cluster_ = true;
   Which peers_;  // the members that are compared with each other
   AgreementGroups agreement_groups_;

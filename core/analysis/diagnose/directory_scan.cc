@@ -37,11 +37,6 @@ void follow_conf_change(const raftpb::Entry& entry, LogScan& out) {
   if (out.forced == Index(0) && is_forced) out.forced = entry.index;
 }
 
-void extend_runs(Index entry, std::vector<EntryRun>& runs) {
-  if (runs.empty() || runs.back().last + 1 != entry) runs.push_back({.first = entry});
-  runs.back().last = entry;
-}
-
 void follow_entry(const raftpb::Entry& entry, LogScan& out) {
   // A later leader's entries overwrite those from the same index on, and its snapshot starts a new log.
   const bool goes_on =
@@ -77,11 +72,10 @@ void follow_snapshot(BytesView data, LogScan& out) {
   out.last_term = snapshot->term;
 }
 
-void follow_log(const walpb::Record& record, SegmentScan& segment, LogScan& out) {
+void follow_log(const walpb::Record& record, LogScan& out) {
   if (record.type == walpb::RecordType::Metadata) {
     const auto metadata = walpb::decode<walpb::Metadata>(record.data);
     if (metadata) mention(metadata->node_id, out);
-    segment.has_metadata = metadata.has_value();
   }
   if (record.type == walpb::RecordType::State) {
     if (const auto state = raftpb::decode<raftpb::HardState>(record.data))
@@ -90,9 +84,7 @@ void follow_log(const walpb::Record& record, SegmentScan& segment, LogScan& out)
   if (record.type == walpb::RecordType::Snapshot) follow_snapshot(record.data, out);
   if (record.type != walpb::RecordType::Entry) return;
   const auto entry = raftpb::decode<raftpb::Entry>(record.data);
-  if (!entry) return;
-  extend_runs(entry->index, segment.runs);
-  follow_entry(*entry, out);
+  if (entry) follow_entry(*entry, out);
 }
 
 std::string_view unclean_record_text(const LogScan& scan) {
@@ -104,24 +96,16 @@ std::string_view unclean_record_text(const LogScan& scan) {
 // Records how the log ends. requires: it does not end cleanly
 void record_unclean_end(const wal::LogReader& log, LogScan& out) {
   out.is_damaged = log.segment().ending == wal::Ending::Damaged;
-  out.has_crc_mismatch = log.segment().reason.find("crc mismatch") != std::string::npos;
   out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
   const std::string_view what = unclean_record_text(out);
   out.end = text("{} at byte {} of {}", what, log.segment().end, log.name());
 }
 
 LogScan scan_log(const disk::Disk& disk) {
-  LogScan out;
-  for (const std::string& name : wal::segment_names(disk, datadir::kWalDir)) {
-    const auto parsed = wal::parse_segment_name(name).value_or(wal::SegmentName{});
-    out.segments.push_back({.sequence = parsed.sequence, .first = parsed.first});
-  }
-  wal::LogReader log(disk, datadir::kWalDir);
-  for (SegmentScan& segment : out.segments) {
-    log.next_segment();
-    while (const wal::Located* const at = log.next()) follow_log(at->record, segment, out);
-    segment.is_whole = log.segment().ends_well();
-    if (segment.is_whole) continue;
+  LogScan out{.segments = wal::segment_names(disk, datadir::kWalDir)};
+  for (wal::LogReader log(disk, datadir::kWalDir); log.next_segment();) {
+    while (const wal::Located* const at = log.next()) follow_log(at->record, out);
+    if (log.segment().ends_well()) continue;
     record_unclean_end(log, out);
     break;
   }

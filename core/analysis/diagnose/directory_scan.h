@@ -24,20 +24,6 @@ struct EntryMark {
   friend bool operator==(const EntryMark&, const EntryMark&) = default;
 };
 
-// Entries that were written one after the other, in the order of their indexes.
-struct EntryRun {
-  Index first = {};
-  Index last = {};
-};
-
-struct SegmentScan {
-  std::uint64_t sequence = 0;
-  Index first = {};  // from its name
-  std::vector<EntryRun> runs = {};
-  bool has_metadata = false;
-  bool is_whole = false;  // it was read to its end
-};
-
 struct MemberRemoval {
   NodeId member = {};
   Index entry = {};
@@ -55,9 +41,8 @@ struct LogScan {
   bool is_damaged = false;
   // The file ends inside a record. etcd preallocates WAL files, so it must have been truncated afterward.
   bool is_cut = false;
-  Index forced = {};              // the first removal written by --force-new-cluster; 0 = none
-  bool has_crc_mismatch = false;  // the kind of damage
-  std::vector<SegmentScan> segments = {};
+  Index forced = {};  // the first removal written by --force-new-cluster; 0 = none
+  std::vector<std::string> segments = {};       // their names
   std::vector<walpb::Snapshot> snapshots = {};  // the snapshots that the log records
   std::vector<MemberRemoval> removals = {};     // committed or not
   std::vector<NodeId> members = {};             // every member that a record mentions

@@ -34,7 +34,8 @@ class Forecaster {
         return other.identity.node == members_[member].identity.node &&
                other.identity.cluster == members_[member].identity.cluster;
       };
-      if (std::ranges::count_if(members_, is_same) > 1) outcomes_[member] = kUnsafe;
+      if (std::ranges::count_if(members_, is_same) < 2) continue;
+      outcomes_[member] = text("{} beside another copy of the same member", kUnsafe);
     }
   }
 
@@ -66,6 +67,13 @@ class Forecaster {
     for (const Which& side : sides) {
       if (side.size() > std::max(voter_count(members_, side), running.size()) / 2) continue;
       for (const std::size_t member : side) outcomes_[member] = kUnsafe;
+    }
+  }
+
+  void decide_unchecked(std::span<const StartCheck> starts) {
+    for (const std::size_t member : undecided()) {
+      if (starts[member].obstacle != StartObstacle::Unchecked) continue;
+      outcomes_[member] = "could not be checked";
     }
   }
 
@@ -152,6 +160,7 @@ std::vector<std::string> forecast_of(std::span<const DirectoryScan> members,
   forecaster.decide_unsafe(suspects);
   forecaster.decide_removed(suspects);
   forecaster.decide_diverged(agreement_groups);
+  forecaster.decide_unchecked(starts);
   forecaster.decide_quorums();
   return forecaster.sentences();
 }

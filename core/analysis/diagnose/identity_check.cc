@@ -1,6 +1,7 @@
 #include "analysis/diagnose/identity_check.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "analysis/diagnose/member_list.h"
@@ -47,6 +48,14 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
       "that loses acknowledged entries. If the copy has overwritten another member's directory, "
       "that member has no "
       "data of its own: remove it from the cluster and add it again, with an empty directory.";
+  std::set<NodeId> distinct;
+  for (const DirectoryScan& each : members) distinct.insert(each.identity.node);
+  const std::size_t voters = voter_count(members, everyone(members));
+  if (members.size() >= voters && distinct.size() <= voters / 2) {
+    out.advice.what +=
+        " That needs a quorum, which these directories do not have: first start the one that you "
+        "keep with --force-new-cluster.";
+  }
   out.advice.rests_on = text("both logs name member {:x}.", one.identity.node.value());
   out.advice.caveat = "one directory is only a copy for inspection: then leave it where it is.";
   return out;

@@ -5,10 +5,7 @@
 #include <utility>
 
 #include "analysis/diagnose/member_list.h"
-#include "base/assert.h"
 #include "base/text.h"
-#include "datadir/paths.h"
-#include "server/member.h"
 
 namespace orrery::diagnose {
 namespace {
@@ -19,62 +16,6 @@ constexpr std::uint64_t kBytesPerEntry = 200;  // besides its request
 
 bool has_entry(const LogScan& log, Index at) {
   return !log.entries.empty() && log.first <= at && at <= log.last;
-}
-
-disk::Disk without_log(disk::Disk disk, std::string_view store) {
-  disk.remove_all(datadir::kWalDir);
-  for (const std::string& name : disk.list(datadir::kSnapDir, ".snap")) {
-    (void)disk.remove(text("{}/{}", datadir::kSnapDir, name));
-  }
-  if (store != datadir::kDbPath) (void)disk.rename(store, datadir::kDbPath);
-  return disk;
-}
-
-// The member's flags are unknown, so no limit that a flag can raise applies.
-server::Settings settings_without_limits() {
-  server::Settings out;
-  out.store.quota_bytes = -1;
-  out.members.max_learners = UINT64_MAX;
-  out.members.others_outside = true;
-  return out;
-}
-
-void run_apply_lane(server::Effects& effects, server::Member& member,
-                    std::vector<raftpb::Entry> entries) {
-  for (raftpb::Entry& entry : entries) {
-    if (entry.type == raftpb::EntryType::Normal) continue;
-    entry.type = raftpb::EntryType::Normal;
-    entry.data = {};
-  }
-  CopyOnWrite<server::ApplyJob> job;
-  job.edit().entries = std::move(entries);
-  member.edit_running().apply.jobs.push_back(std::move(job));
-  // No other lane runs, so this one never waits for a lock.
-  while (!member.running().apply.jobs.empty()) {
-    server::run(effects, member, {.kind = server::LaneKind::Apply});
-  }
-}
-
-// The member gets an empty WAL, so that the entries that it would skip are not loaded. check_start covers the real one.
-Result<StoreScan> start_and_apply(const DirectoryScan& one, std::vector<raftpb::Entry> entries) {
-  const server::Settings settings = settings_without_limits();
-  const Guards quiet;
-  server::Effects effects(Nanos(0), 0, settings, quiet, nullptr);
-  server::Member member(1, server::plan_cluster(1, version_of(one.store.version)));
-  member.edit_disk() = without_log(one.disk, one.store.path);
-  if (const auto made = wal::Wal::create(member.edit_disk(), datadir::kWalDir, ""); !made) {
-    return fail(made.error());
-  }
-  server::restart(effects, member);
-  if (entries.empty()) return one.store;
-  const Index last = entries.back().index;
-  run_apply_lane(effects, member, std::move(entries));
-  auto closed = server::close(std::move(member), settings);
-  if (!closed) return fail(closed.error());
-  StoreScan out = directory_scan("", without_log(std::move(*closed), datadir::kDbPath)).store;
-  if (!out.is_readable) return fail(Errc::Corrupt, out.fault);
-  out.applied = last;  // 3.4 saves it only with a change
-  return out;
 }
 
 }  // namespace
@@ -137,18 +78,6 @@ Result<std::vector<raftpb::Entry>> LogReplay::entries_after(Index applied) const
     next = last + 1;
   }
   return out;
-}
-
-Result<StoreScan> LogReplay::store_of(std::size_t member) const {
-  auto entries = entries_after(members_[member].store.applied);
-  if (!entries) return fail(entries.error());
-  try {
-    return start_and_apply(members_[member], std::move(*entries));
-  } catch (const server::MemberPanic& panic) {
-    return fail(Errc::Corrupt, text("the simulated server stops with \"{}\"", panic.text));
-  } catch (const ContractViolation& violation) {
-    return fail(Errc::Corrupt, "the simulated server expects that " + violation.invariant());
-  }
 }
 
 }  // namespace orrery::diagnose

@@ -1,8 +1,6 @@
-// Computes the stores that members will have once they have started and caught up. Each store is opened by the
-// simulated server, which then applies the committed entries that the store lacks. Two stores that look alike, one a
-// prefix of the other, can differ after that.
-//
-// Membership changes are left out, because the scan follows them. Compactions are recorded but delete nothing.
+// Finds the entries that members will apply once they have started and caught up: those that are committed or that a
+// majority has, from the member's own log or another's. Two stores that look alike, one a prefix of the other, can
+// differ after that (trial_start.h applies them).
 #pragma once
 
 #include <span>
@@ -26,12 +24,11 @@ class LogReplay {
   Index target() const { return target_; }
   // Returns the last entry up to the target that the member has in its own log.
   Index held_by(std::size_t member) const;
-  // Errors: no log has the entries, they are too large, or the simulated server stops.
-  Result<StoreScan> store_of(std::size_t member) const;
+  // Returns the entries from there to the target. Errors: no log has them, or they are too large.
+  Result<std::vector<raftpb::Entry>> entries_after(Index applied) const;
 
  private:
   bool agrees_with_newest(std::size_t member, Index at) const;
-  Result<std::vector<raftpb::Entry>> entries_after(Index applied) const;
 
   std::span<const DirectoryScan> members_;
   Which which_;

@@ -6,6 +6,8 @@
 
 #include "datadir/paths.h"
 #include "datadir/v2_store.h"
+#include "proto/codec.h"
+#include "server/start_checks.h"
 #include "wal/snap.h"
 
 namespace orrery::diagnose {
@@ -25,6 +27,24 @@ void fill_in(datadir::MemberInfo& info, const MemberList& from) {
 Which sort_by_progress(std::span<const DirectoryScan> all, Which which) {
   std::ranges::stable_sort(which, std::greater(), [&](std::size_t i) { return last_held(all[i]); });
   return which;
+}
+
+// Returns every version of every member that the snapshots and the log have, the oldest first.
+MemberList member_history(const DirectoryScan& one) {
+  MemberList out;
+  for (const SnapScan& snap : one.snaps) {
+    const auto read = wal::read_snap(one.disk, datadir::kSnapDir, snap.name);
+    if (!read) continue;
+    const MemberList list = datadir::read_v2_members(read->data).value_or(MemberList());
+    out.insert(out.begin(), list.begin(), list.end());
+  }
+  for (const raftpb::Entry& entry : entries_between(one.disk, one.log.first, one.log.last)) {
+    if (entry.type != raftpb::EntryType::ConfChange) continue;
+    const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
+    if (!change) continue;
+    if (auto info = datadir::parse_member(change->context)) out.push_back(std::move(*info));
+  }
+  return out;
 }
 
 }  // namespace
@@ -61,6 +81,21 @@ datadir::MemberInfo member_info(std::span<const DirectoryScan> all, NodeId id) {
     fill_in(out, all[member].identity.members);
     fill_in(out, all[member].former);
     if (out.client_urls.empty()) fill_in(out, members_without_log(all[member]));
+  }
+  return out;
+}
+
+bool has_invalid_peer_url(const datadir::MemberInfo& info) {
+  return !info.peer_urls.empty() && !server::can_dial(info.peer_urls);
+}
+
+std::vector<std::string> last_valid_peer_urls(std::span<const DirectoryScan> all, NodeId id) {
+  std::vector<std::string> out;
+  for (const std::size_t member : sort_by_progress(all, everyone(all))) {
+    for (const datadir::MemberInfo& info : member_history(all[member])) {
+      if (info.id == id && server::can_dial(info.peer_urls)) out = info.peer_urls;
+    }
+    if (!out.empty()) break;
   }
   return out;
 }

@@ -19,6 +19,12 @@ MemberList member_list(std::span<const DirectoryScan> all, const Which& which);
 // Returns what any directory knows about a current or former member. Fields that none knows are empty.
 datadir::MemberInfo member_info(std::span<const DirectoryScan> all, NodeId id);
 
+// Whether the member is known to have peer URLs on which its peers panic.
+bool has_invalid_peer_url(const datadir::MemberInfo& info);
+
+// Returns the last valid peer URLs that any snapshot or log gives the member, or none.
+std::vector<std::string> last_valid_peer_urls(std::span<const DirectoryScan> all, NodeId id);
+
 // Returns the number of voters, as `which` know it.
 std::size_t voter_count(std::span<const DirectoryScan> all, const Which& which);
 

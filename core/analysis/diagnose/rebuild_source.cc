@@ -1,11 +1,12 @@
 #include "analysis/diagnose/rebuild_source.h"
 
 #include <algorithm>
+#include <functional>
 #include <tuple>
 #include <utility>
 
 #include "analysis/diagnose/member_list.h"
-#include "analysis/diagnose/start_check.h"
+#include "analysis/diagnose/trial_start.h"
 #include "base/text.h"
 #include "datadir/paths.h"
 
@@ -13,73 +14,83 @@ namespace orrery::diagnose {
 namespace {
 
 // etcd starts from an older snapshot if the ones that are newer than the store are moved aside.
-std::optional<RebuildSource> replay_onto_store(DirectoryScan one) {
-  RebuildSource out{.replays_log = true};
-  const auto is_in_the_way = [&](const SnapScan& snap) {
-    return snap.is_foreign || snap.index > one.store.applied;
-  };
+std::vector<std::string> snapshots_in_the_way(const DirectoryScan& one) {
+  std::vector<std::string> out;
   for (const SnapScan& snap : one.snaps) {
-    if (is_in_the_way(snap)) out.in_the_way.push_back(text("{}/{}", datadir::kSnapDir, snap.name));
+    if (!snap.is_foreign && snap.index <= one.store.applied) continue;
+    out.push_back(text("{}/{}", datadir::kSnapDir, snap.name));
   }
-  std::erase_if(one.snaps, is_in_the_way);
-  if (has_short_log(one) || check_start(one).fails()) return std::nullopt;
   return out;
 }
 
-// Without a store and snapshots, etcd replays the log from its first entry.
-std::optional<RebuildSource> replay_from_first_entry(DirectoryScan one) {
-  RebuildSource out{.replays_log = true};
-  if (!one.disk.list(datadir::kSnapDir).empty()) out.in_the_way.emplace_back(datadir::kSnapDir);
-  one.store = {.is_absent = true};
-  one.snaps.clear();
-  if (began_with_restore(one.log) || check_start(one).fails()) return std::nullopt;
-  return out;
-}
-
-std::optional<RebuildSource> source_in(const DirectoryScan& one, bool trusts_store, bool is_alone,
-                                       bool is_learner) {
+// Adds the ways to rebuild from one directory, the simplest first.
+void add_sources(std::span<const DirectoryScan> members, std::size_t member, bool trusts_store,
+                 bool is_alone, std::vector<RebuildSource>& out) {
+  const DirectoryScan& one = members[member];
   const StoreScan& store = one.store;
   const bool has_store =
       trusts_store && store.is_readable && store.danger.empty() && store.applied != Index(0);
-  // --force-new-cluster discards the entries that are not known to be committed. A single member commits them all.
-  const Index reach = is_alone ? one.log.last : std::min(one.log.commit, one.log.last);
+  if (has_store) out.push_back({.member = member, .reach = store.applied});
   // A log that ends among the bootstrap entries has no data, and may lack the member itself.
-  const bool has_log = !one.log.segments.empty() && one.log.last_term > Term(1);
-  std::optional<RebuildSource> out;
-  // --force-new-cluster would leave a learner without any voter.
-  if (has_log && !is_learner && (!has_store || reach > store.applied)) {
-    if (has_store) out = replay_onto_store(one);
-    if (!out) out = replay_from_first_entry(one);
+  if (one.log.segments.empty() || one.log.last_term <= Term(1)) return;
+  // --force-new-cluster would leave a learner without any voter, and no member can join a peer with an invalid URL.
+  const datadir::MemberInfo info = member_info(members, one.identity.node);
+  if (info.is_learner || has_invalid_peer_url(info)) return;
+  // --force-new-cluster discards the entries that are not known to be committed. A single member commits them all.
+  RebuildSource log{.member = member,
+                    .reach = is_alone ? one.log.last : std::min(one.log.commit, one.log.last),
+                    .replays_log = true};
+  if (has_store && log.reach >= store.applied) {
+    log.in_the_way = snapshots_in_the_way(one);
+    out.push_back(log);
   }
-  if (out) out->reach = reach;
-  if (!out && has_store) out = RebuildSource{.reach = store.applied};
-  return out;
+  if (began_with_restore(one.log)) return;
+  // Without a store and snapshots, etcd replays the log from its first entry.
+  log.in_the_way.clear();
+  if (!one.disk.list(datadir::kSnapDir).empty()) log.in_the_way.emplace_back(datadir::kSnapDir);
+  out.push_back(std::move(log));
+}
+
+// Starts the member as the repair steps would leave its directory.
+bool can_start_from(std::span<const DirectoryScan> members, const RebuildSource& source) {
+  DirectoryScan one = members[source.member];
+  if (!source.replays_log) return !TrialStart::try_store(one).fails();
+  for (const std::string& path : source.in_the_way) {
+    if (path == datadir::kSnapDir) {
+      one.disk.remove_all(path);
+    } else {
+      (void)one.disk.remove(path);
+    }
+  }
+  TrialStart trial(one, members);
+  trial.replay_membership(one, source.reach);
+  return trial.check().obstacle == StartObstacle::None;
 }
 
 }  // namespace
 
 std::optional<RebuildSource> rebuild_source(std::span<const DirectoryScan> members,
                                             const Which& which,
-                                            const std::vector<Suspect>& suspects) {
+                                            const std::vector<Suspect>& suspects,
+                                            bool has_v2_data) {
   const bool is_alone = which.size() == 1 && voter_count(members, which) == 1;
-  std::optional<RebuildSource> out;
-  // Of equal sources, an intact member is the safest, and restoring a store takes the fewest steps.
-  const auto rank = [&](const RebuildSource& one) {
-    const bool is_intact =
-        std::ranges::find(suspects, one.member, &Suspect::member) == suspects.end();
-    return std::tuple(one.reach, is_intact, !one.replays_log);
-  };
+  std::vector<RebuildSource> sources;
   for (const std::size_t member : which) {
     const bool trusts_store = std::ranges::none_of(suspects, [&](const Suspect& one) {
       return one.member == member && one.has_divergent_store;
     });
-    const bool is_learner = member_info(members, members[member].identity.node).is_learner;
-    auto next = source_in(members[member], trusts_store, is_alone, is_learner);
-    if (!next) continue;
-    next->member = member;
-    if (!out || rank(*next) > rank(*out)) out = std::move(next);
+    add_sources(members, member, trusts_store, is_alone, sources);
   }
-  return out;
+  // Of sources that reach equally far, only a log keeps v2 data, an intact member is the safest, and restoring a store
+  // takes the fewest steps.
+  std::ranges::stable_sort(sources, std::greater(), [&](const RebuildSource& one) {
+    const bool is_intact =
+        std::ranges::find(suspects, one.member, &Suspect::member) == suspects.end();
+    return std::tuple(one.reach, has_v2_data && one.replays_log, is_intact, !one.replays_log);
+  });
+  const auto best = std::ranges::find_if(
+      sources, [&](const RebuildSource& one) { return can_start_from(members, one); });
+  return best == sources.end() ? std::nullopt : std::optional(*best);
 }
 
 }  // namespace orrery::diagnose

@@ -1,5 +1,5 @@
 // Chooses the data from which a cluster without an intact majority is rebuilt: the store or the log that reaches
-// furthest.
+// furthest, of those on which the simulated server starts.
 #pragma once
 
 #include <optional>
@@ -23,6 +23,6 @@ struct RebuildSource {
 // Returns nothing if no store or log of `which` is usable.
 std::optional<RebuildSource> rebuild_source(std::span<const DirectoryScan> members,
                                             const Which& which,
-                                            const std::vector<Suspect>& suspects);
+                                            const std::vector<Suspect>& suspects, bool has_v2_data);
 
 }  // namespace orrery::diagnose

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/diagnose/dropped_data.h"
 #include "analysis/diagnose/member_list.h"
 #include "analysis/diagnose/rebuild_source.h"
 #include "analysis/diagnose/repair_steps.h"
@@ -117,6 +118,13 @@ class Adviser {
   Advice replace_faulty() const {
     Advice out = begin_with(text("Replace {0}. First start {1} without {0}.",
                                  names_of(members_, faulty_), names_of(members_, intact_)));
+    for (const std::size_t member : faulty_) {
+      const auto is_on_its_side = [&](const Which& side) { return is_among(side, member); };
+      const auto side = std::ranges::find_if(agreement_groups_.sides, is_on_its_side);
+      if (side == agreement_groups_.sides.end() || without(*side, intact_) != *side) continue;
+      out.what += text(" This drops what only {}'s store has, which remains in its .kept copy.",
+                       members_[member].name);
+    }
     keep_only(intact_, "", out);
     out.rests_on =
         text("{} {} {}.", evidence(), names_of(members_, intact_),
@@ -153,23 +161,34 @@ class Adviser {
       return "Restore your newest snapshot (SNAPSHOT below). No store or log here is usable, so "
              "the writes since that snapshot are lost.";
     }
-    Index newest;
-    for (const std::size_t member : current_)
-      newest = std::max(newest, committed(members_[member]));
     return text("Rebuild the cluster from {}'s {}, which has the entries up to {}. {}",
                 members_[source->member].name, source->replays_log ? "log" : "store",
-                source->reach.value(),
-                newest > source->reach
-                    ? text("The committed entries after that, up to {}, are lost unless you have "
-                           "a newer snapshot.",
-                           newest.value())
-                    : "If there were later writes, only a newer snapshot can have them.");
+                source->reach.value(), describe_entries_after(members_, current_, source->reach));
+  }
+
+  // are_all_here() counts only voters.
+  std::string describe_unopened_learners(const MemberList& list) const {
+    std::string out;
+    for (const datadir::MemberInfo& info : list) {
+      const auto is_it = [&](const DirectoryScan& one) { return one.identity.node == info.id; };
+      if (!info.is_learner || std::ranges::any_of(members_, is_it)) continue;
+      out += text(" The learner {:x}, which you have not opened, must be added again.",
+                  info.id.value());
+    }
+    return out;
   }
 
   Advice rebuild() const {
-    const auto source = rebuild_source(members_, current_, suspects_);
+    const V2Data v2 = v2_data_in(members_, current_);
+    const auto source = rebuild_source(members_, current_, suspects_, !v2.empty());
     const MemberList list = member_list(members_, current_);
     Advice out = begin_with(describe_rebuild(source));
+    if (!v2.empty()) {
+      out.what += source && source->replays_log
+                      ? " Unlike `snapshot restore`, this keeps the data of the v2 API."
+                      : " " + describe_dropped(v2);
+    }
+    out.what += describe_unopened_learners(list);
     RepairSteps steps(members_, list);
     steps.rebuild(current_, source);
     finish(steps, out);
@@ -256,6 +275,10 @@ class Adviser {
     keep_only(without(intact_, others), "after the keys that differ have been reviewed:", out);
     const bool is_forced = std::ranges::any_of(
         others, [&](std::size_t member) { return members_[member].log.forced != Index(0); });
+    if (is_forced) {
+      out.what += text(" If {} runs, {} exit as removed members.", names_of(members_, others),
+                       names_of(members_, side));
+    }
     std::string doubt;
     if (!is_forced) {
       doubt = is_in_logs

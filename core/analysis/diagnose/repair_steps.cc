@@ -35,6 +35,7 @@ RepairSteps::RepairSteps(std::span<const DirectoryScan> members, MemberList list
 datadir::MemberInfo RepairSteps::info_of(std::size_t member) const {
   datadir::MemberInfo out = member_info(members_, members_[member].identity.node);
   if (out.name.empty()) out.name = "NAME";
+  if (has_invalid_peer_url(out)) out.peer_urls = last_valid_peer_urls(members_, out.id);
   if (out.peer_urls.empty()) out.peer_urls = {"PEER_URL"};
   return out;
 }

@@ -1,78 +1,70 @@
 #include "analysis/diagnose/start_check.h"
 
 #include <algorithm>
-#include <optional>
-#include <span>
+#include <array>
+#include <string_view>
+
+#include "server/start_checks.h"
 
 namespace orrery::diagnose {
 namespace {
 
-constexpr const char* kCannotReadWal = "failed to read WAL, cannot be repaired";
+struct KnownPanic {
+  std::string_view words;  // of the simulated server
+  StartObstacle obstacle = StartObstacle::Other;
+  std::string_view error;  // of etcd
+};
 
-// Returns the segments from the last one that begins at or before the snapshot, or none if one is missing.
-std::span<const SegmentScan> segments_from(std::span<const SegmentScan> all, Index snapshot) {
-  std::size_t begin = all.size();
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (all[i].first <= snapshot) begin = i;
-  }
-  // etcd does not check what follows segment 0.
-  const auto is_gap = [](const SegmentScan& one, const SegmentScan& next) {
-    return one.sequence != 0 && one.sequence + 1 != next.sequence;
-  };
-  const auto out = all.subspan(begin);
-  return std::ranges::adjacent_find(out, is_gap) == out.end() ? out : out.first(0);
-}
+constexpr std::string_view kCannotReadWal = "failed to read WAL, cannot be repaired";
+constexpr std::string_view kStaleBackend = "failed to recover v3 backend from snapshot";
 
-// Returns the last index of the Raft log, or nothing if an entry does not follow the ones before it.
-std::optional<Index> last_index_read(std::span<const SegmentScan> segments, Index snapshot) {
-  Index last = snapshot;
-  for (const SegmentScan& segment : segments) {
-    for (const EntryRun& run : segment.runs) {
-      if (run.last <= snapshot) continue;
-      if (run.first > last + 1) return std::nullopt;
-      last = run.last;
-    }
-  }
-  return last;
-}
+constexpr auto kKnownPanics = std::to_array<KnownPanic>({
+    {"failed NewURLs", StartObstacle::Other, "failed NewURLs"},
+    {"removed all voters", StartObstacle::Other, "removed all voters"},
+    {"open db: ", StartObstacle::DamagedStore, ""},
+    {kStaleBackend, StartObstacle::StaleStore, kStaleBackend},
+    {"crc mismatch", StartObstacle::DamagedLog, "crc mismatch"},
+    {"the file ends after", StartObstacle::DamagedLog, "unexpected EOF"},
+    {"goes past the end of the file", StartObstacle::DamagedLog, "unexpected EOF"},
+    {"wal: file not found", StartObstacle::LogGap, "failed to open WAL"},
+    {"wal: slice bounds out of range", StartObstacle::LogGap, kCannotReadWal},
+    {"wal: conflicting metadata", StartObstacle::Other, kCannotReadWal},
+    {"wal: snapshot mismatch", StartObstacle::Other, kCannotReadWal},
+    {"wal: snapshot not found", StartObstacle::NoMetadata, "cannot use none as id"},
+    {"state.commit", StartObstacle::LogGap, "is out of range"},
+});
 
-StartCheck check_log_from(const LogScan& log, Index snapshot) {
-  const auto segments = segments_from(log.segments, snapshot);
-  if (segments.empty()) return {StartObstacle::LogGap, "failed to open WAL"};
-  const auto last = last_index_read(segments, snapshot);
-  if (!last) return {StartObstacle::LogGap, kCannotReadWal};
-  // etcd repairs only the last segment, and fails with another message if that is damaged too.
-  if (!std::ranges::all_of(segments.first(segments.size() - 1), &SegmentScan::is_whole)) {
-    return {StartObstacle::DamagedLog, "unexpected EOF"};
-  }
-  if (std::ranges::none_of(segments, &SegmentScan::has_metadata)) {
-    return {StartObstacle::NoMetadata, "cannot use none as id"};
-  }
-  if (log.commit > *last) return {StartObstacle::LogGap, "is out of range"};
-  return {};
+bool may_etcd_continue(const DirectoryScan& one, const StartCheck& stop) {
+  // bbolt reads only the pages that it needs, and etcd overlooks a missing snapshot record in a WAL with metadata.
+  if (stop.obstacle == StartObstacle::DamagedStore) return one.store.may_open;
+  if (stop.obstacle == StartObstacle::NoMetadata) return !one.log.members.empty();
+  // Before 3.6, etcd does not read the backend's member records.
+  const bool is_of_member_record =
+      stop.panic.starts_with("member ") || stop.panic.starts_with("removed member ");
+  if (is_of_member_record) return one.store.version < "3.6";
+  // A release that is newer than Orrery may have written the store or the entry.
+  return server::is_refusal_of_older_binary(stop.panic) || stop.panic.starts_with("entry ");
 }
 
 }  // namespace
 
-StartCheck check_start(const DirectoryScan& one) {
+StartCheck interpret_panic(const DirectoryScan& one, const std::string& panic) {
+  StartCheck out{.obstacle = StartObstacle::Other, .panic = panic};
+  const auto known = std::ranges::find_if(
+      kKnownPanics, [&](const KnownPanic& row) { return panic.find(row.words) != panic.npos; });
+  if (known != kKnownPanics.end()) {
+    out.obstacle = known->obstacle;
+    out.error = known->error;
+  }
   const StoreScan& store = one.store;
-  if (!store.is_readable && !store.is_absent && !store.may_open) {
-    return {StartObstacle::DamagedStore, ""};
+  if (may_etcd_continue(one, out)) {
+    out.obstacle = StartObstacle::Unchecked;
+  } else if (store.is_absent && out.obstacle == StartObstacle::DamagedStore) {
+    out.obstacle = StartObstacle::StaleStore;
+    out.error = "of the backend is missing";
   }
-  if (one.log.segments.empty()) return {};
-  if (one.log.is_damaged) {
-    const bool is_known = one.log.has_crc_mismatch && !store.may_open;
-    return {StartObstacle::DamagedLog, is_known ? "crc mismatch" : ""};
-  }
-  const SnapScan* const snap = start_snapshot(one);
-  const Index snapshot = snap == nullptr ? Index(0) : snap->index;
-  if (snapshot > store.applied && !store.may_open) {
-    return {StartObstacle::StaleStore, one.disk.exists(received_store_path(snapshot))
-                                           ? "of the backend is missing"
-                                           : "failed to recover v3 backend from snapshot"};
-  }
-  StartCheck out = check_log_from(one.log, snapshot);
-  if (store.may_open) out.error.clear();  // it may fail earlier
+  // etcd opens the store before the log, so it may stop with another message.
+  if (!store.is_readable && !store.is_absent) out.error.clear();
   return out;
 }
 

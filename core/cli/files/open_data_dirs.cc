@@ -36,7 +36,6 @@ int open_members(const std::vector<std::string>& paths) {
   const auto found = importer::read_members(places->members);
   if (!found) return stopped(found.error());
   out(importer::to_text(*found));
-  if (!found->refusal.empty()) return stopped({Errc::InvalidArgument, found->refusal});
   if (!found->account.findings.empty()) return kDoesNotHold;
   out("Not checked: flags, addresses, certificates and file permissions, which host has which "
       "directory, and whether newer data exists.\n");

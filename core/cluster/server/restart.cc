@@ -84,6 +84,16 @@ void take_learners_from_v2_store(VolatileState& memory) {
   }
 }
 
+// Without a snapshot, the v2 store gets its members from the log, and they are checked as it is replayed.
+void check_peers(const Context& context, bool has_snapshot) {
+  const Membership* peers = &context.memory.membership;
+  if (context.release_does(Change::MembersComeFromV2Store)) {
+    if (!has_snapshot) return;
+    peers = &context.memory.v2_members;
+  }
+  for (const auto& [id, peer] : peers->members()) check_peer_urls(context, peer);
+}
+
 void open_db(Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
   VolatileState& memory = context.memory;
   const Behavior& behavior = context.behavior();
@@ -103,6 +113,7 @@ void open_db(Context& context, const std::optional<raftpb::Snapshot>& snapshot) 
   recover_v2_members(memory, context.member.plan(), snapshot);
   if (snapshot && repairs_learners_at_start(context)) repair_learner_records(context);
   check_may_restart(context);
+  check_peers(context, snapshot.has_value());
   if (context.release_does(Change::LearnersComeFromV2Store)) take_learners_from_v2_store(memory);
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
 }

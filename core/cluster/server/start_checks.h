@@ -3,6 +3,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "server/context.h"
 
@@ -12,6 +14,10 @@ namespace orrery::server {
 void check_may_join(const Context& context, const std::optional<Membership>& cluster);
 // Checks a member against the cluster version and the members that it has recovered from its disk.
 void check_may_restart(const Context& context);
+// Reports whether etcd's transport accepts these peer URLs.
+bool can_dial(const std::vector<std::string>& peer_urls);
+// Checks the URLs of another member, at a start and whenever the log adds or updates that member.
+void check_peer_urls(const Context& context, const rpc::Member& peer);
 // Reports whether this is the message of a restart with a release below the cluster version.
 bool is_refusal_of_older_binary(std::string_view message);
 

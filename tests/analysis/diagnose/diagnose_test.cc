@@ -7,7 +7,6 @@
 
 #include "analysis/diagnose/diagnosis.h"
 #include "analysis/diagnose/misplaced_files.h"
-#include "analysis/diagnose/start_check.h"
 #include "backend/backend.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"
@@ -394,51 +393,6 @@ TEST(IdentityCheck, AForcedMemberIsKeptOnlyIfTheOthersHaveNoWritesOfTheirOwn) {
   members[2] = member(3, {{2, "a"}, {3, "b"}, {4, "own"}}, 6);
   EXPECT_EQ(account_of(members).forecast, forecast);
   EXPECT_TRUE(account_of(members).advice.what.starts_with("n2 and n3 can keep running"));
-}
-
-// A member whose log has segments of ten entries each, and whose snapshot is in the second of three.
-DirectoryScan member_with_segments() {
-  DirectoryScan out = member(1, kAll, 30);
-  for (std::uint64_t i = 1; i <= 3; ++i) {
-    const EntryRun run{.first = Index(10 * i - 9), .last = Index(10 * i)};
-    out.log.segments.push_back(
-        {.sequence = i, .first = run.first, .runs = {run}, .has_metadata = true, .is_whole = true});
-  }
-  out.log.last = out.log.commit = Index(30);
-  out.log.snapshots = {{.index = Index(15), .term = Term(2), .conf_state = {}}};
-  out.snaps = {{.is_readable = true, .index = Index(15), .term = Term(2)}};
-  return out;
-}
-
-TEST(StartCheck, OnlyTheSegmentsFromTheSnapshotOnAreNeeded) {
-  DirectoryScan one = member_with_segments();
-  one.log.segments.erase(one.log.segments.begin());
-  EXPECT_FALSE(check_start(one).fails());
-
-  one.snaps.front().is_readable = false;
-  EXPECT_EQ(check_start(one).error, "failed to open WAL");
-}
-
-TEST(StartCheck, EntriesThatALeadersSnapshotReplacedCannotBeReplayedWithoutIt) {
-  DirectoryScan one = member_with_segments();
-  one.log.segments[0].first = Index(0);
-  one.log.segments[1].runs = {{.first = Index(16), .last = Index(20)}};
-  EXPECT_FALSE(check_start(one).fails());
-
-  one.snaps.clear();
-  EXPECT_EQ(check_start(one).error, "failed to read WAL, cannot be repaired");
-
-  one.log.segments.resize(1);
-  EXPECT_EQ(check_start(one).error, "is out of range") << "the commit index is beyond the log";
-}
-
-TEST(StartCheck, OnlyTheLastSegmentMayBeTruncated) {
-  DirectoryScan one = member_with_segments();
-  one.log.segments[2].is_whole = false;
-  EXPECT_FALSE(check_start(one).fails());
-
-  one.log.segments[1].is_whole = false;
-  EXPECT_EQ(check_start(one).obstacle, StartObstacle::DamagedLog);
 }
 
 // An operator may follow the advice under pressure, so every step must be reversible.

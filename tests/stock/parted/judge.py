@@ -36,7 +36,7 @@ EXPECTED = {
     "merely_behind": ["n3 is missing revisions 4 to 33", "only behind", "-What to do"],
     "compacted_since": ["n1 has diverged from n2 and n3 at entry", "two leaders in one term", '"/svc/node1"'],
     "log_of_an_older_copy": ["n2's log is missing its last entries", "older backup", "Replace n2"],
-    "another_clusters_member": ["different clusters", "Open them one at a time", "-the same keys"],
+    "another_clusters_member": ["different clusters", "-the same keys"],
     "snapshot_restored_twice": [
         "different clusters", "the same keys up to revision 3", '"of infra0"', '"of infra1"', "Keep both", "-member remove"],
     "snapshot_restored_by_one_alone": [

@@ -6,6 +6,7 @@
 #include "proto/raftpb.h"
 #include "server/bugs.h"
 #include "server/lanes/apply/apply_parts.h"
+#include "server/start_checks.h"
 #include "server/zombie_members.h"
 
 namespace orrery::server {
@@ -103,6 +104,9 @@ raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange chang
     return as_v2(change);
   }
   apply_to_v2_store(context, change);
+  if (const rpc::Member* peer = memory.v2_members.find(change.node_id)) {
+    check_peer_urls(context, *peer);
+  }
   // This also runs on replay, so that a removed member that crashed before stopping still stops.
   if (change.type == raftpb::ConfChangeType::RemoveNode && change.node_id == context.member.id()) {
     memory.node.stop_at = context.now() + seconds(1).value();

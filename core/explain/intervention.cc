@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/backward_search.h"
+#include "sim/armed_crash.h"
 #include "sim/branches.h"
 #include "sim/fault_repairs.h"
 #include "sim/world_lookups.h"
@@ -61,6 +62,7 @@ bool is_single_event(const sim::MemberFault& fault) {
 
 // `count` is the number of actions in the fault.
 FaultWording fault_wording(const sim::Action& first, std::size_t count) {
+  if (const auto armed = sim::crash_armed_by(first)) return fault_wording(armed->crash, 1);
   const auto on_link = [](const sim::MessageId& id) { return link_text(id.from, id.to); };
   return visit(
       Overloaded{[&](const sim::Crash& a) {
@@ -134,6 +136,18 @@ bool continues_fault(const sim::Timeline& timeline, const Intervention& last, st
   return !sim::begins_line(timeline, step) && !timeline.branches()[0].commands.empty();
 }
 
+// An armed crash is one fault with two steps. Left alone, its failpoint would still stop the member.
+void join_arming(const sim::Timeline& timeline, const sim::Crash& crash,
+                 std::vector<Intervention>& all) {
+  const auto arming = std::ranges::find_if(all, [&](const Intervention& one) {
+    const auto armed = sim::crash_armed_by(timeline.action_before(one.steps.back()));
+    return armed && armed->crash == crash;
+  });
+  if (arming == all.end()) return;
+  all.back().steps.insert(all.back().steps.begin(), arming->steps.back());
+  all.erase(arming);
+}
+
 // "put" for `put k1 v1`
 std::string_view verb_of(const Intervention& command) {
   const std::string_view name = std::string_view(command.name).substr(1);
@@ -189,6 +203,7 @@ std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::s
       out.back().steps.push_back(step);
     } else if (is_fault || is_command_action(action)) {
       out.push_back({.is_fault = is_fault, .steps = {step}});
+      if (const auto* crash = get_if<sim::Crash>(&action)) join_arming(timeline, *crash, out);
     }
   }
   for (Intervention& one : out) {

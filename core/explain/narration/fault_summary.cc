@@ -7,6 +7,7 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "sim/armed_crash.h"
 
 namespace orrery::narration {
 namespace {
@@ -30,6 +31,8 @@ std::string_view describe_area(sim::DiskArea area) {
 
 std::string describe_fault(const sim::Action& fault) {
   if (const auto* link = get_if<sim::SetLink>(&fault)) return describe_degraded_link(*link);
+  if (const auto armed = sim::crash_armed_by(fault))
+    return text("n{} will crash when it reaches {}", armed->crash.member, armed->point);
   const auto& of_member = get<sim::MemberFault>(fault);
   const std::string n = text("n{}", of_member.member);
   return visit(

@@ -86,6 +86,11 @@ Result<void> Planner::map_command() {
     return wait(name, plain->arguments);
   }
   if (name == "stop") return stop();
+  if (name == "crash" && plain->arguments.is_on("--arm")) {
+    return unmapped(
+        "`--arm` works only in the simulator; send the request with `&`, and then use `crash ... "
+        "at POINT`");
+  }
   // A point such as apply.change is a phase of the model, not a gofail failpoint.
   if (name == "crash" && plain->arguments.text("POINT").find('.') == std::string::npos) {
     return crash(plain->arguments);

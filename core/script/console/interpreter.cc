@@ -16,6 +16,7 @@
 #include "script/console/step_printer.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
+#include "sim/armed_crash.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -105,6 +106,11 @@ void Interpreter::mark_line(sim::BranchId before) {
 
 Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::string>* notes) {
   if (look_up_ != nullptr && world().steps() % kUnseen == 0 && !look_up_(whose_)) return stopped();
+  if (const auto crash = sim::crash_instead_of(world(), action); !crash.empty()) {
+    Result<void> done;
+    for (std::size_t i = 0; done && i < crash.size(); ++i) done = perform(crash[i], notes);
+    return done;
+  }
   const StepPrinter printer(world(), action);
   const sim::BranchId branch = timeline_.branch();
   if (!breakpoints().empty()) breakpoints_.before_step(world(), action, tracer());
@@ -189,6 +195,8 @@ tl::unexpected<Error> Interpreter::out_of_budget(std::string_view what) const {
 
 // Prints the step's number, time and action, followed by its effects.
 Result<void> Interpreter::perform_aloud(const sim::Action& action) {
+  if (auto crash = sim::crash_instead_of(world(), action); !crash.empty())
+    return perform_aloud(Result<Actions>(Actions{.all = std::move(crash)}));
   const std::string what = describe(world(), action);
   std::vector<std::string> notes;
   const std::size_t at = outcome_.pieces.size();

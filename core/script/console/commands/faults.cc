@@ -16,6 +16,7 @@
 #include "script/console/fault_actions.h"
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
+#include "sim/armed_crash.h"
 
 namespace orrery::script {
 namespace {
@@ -73,7 +74,25 @@ Result<Actions> crash(const sim::World& world, const Arguments& arguments) {
            arguments.text("POINT")));
 }
 
+Result<Actions> arm_crash(const sim::World& world, const Arguments& arguments) {
+  const auto now = crash_now(world, arguments);
+  if (!now) return now;
+  const auto& planned = get<sim::Crash>(now->all.front());
+  if (!world.member(planned.member).up())
+    return fail(Errc::InvalidState, text("n{} is already down", planned.member));
+  const auto point = server::find_crash_point(arguments.text("POINT"));
+  if (!point) return fail(point.error());
+  return one_action(sim::arming_of({.crash = planned, .point = point->name}));
+}
+
+Result<void> check_crash(const Arguments& arguments) {
+  if (!arguments.is_on("--arm") || arguments.has("POINT")) return {};
+  return fail_at(arguments.place(),
+                 "--arm needs the failpoint to wait for, as in `crash n2 at walBeforeSync --arm`");
+}
+
 Result<void> crash_at(Interpreter& on, const Arguments& arguments) {
+  if (arguments.is_on("--arm")) return on.perform_aloud(arm_crash(on.world(), arguments));
   const auto is_there = run_to_point(on, arguments);
   if (!is_there) return fail(is_there.error());
   return *is_there ? on.perform_aloud(crash_now(on.world(), arguments)) : Result<void>();
@@ -340,6 +359,12 @@ Result<Actions> heal(const sim::World& world, const Arguments& arguments) {
   return out;
 }
 
+constexpr std::array kCrashFlags{
+    FlagRow{"arm", '\0', "", "",
+            "with `at POINT`, return at once, and crash the member whenever it gets there. "
+            "`failpoint MEMBER POINT off` cancels the crash"},
+};
+
 constexpr std::array kRestartFlags = with_member_flags(std::array{
     FlagRow{"force-new-cluster", '\0', "", "",
             "start as a one-member cluster, keeping the data and removing all other members"},
@@ -374,6 +399,7 @@ constexpr std::array kFaultCommands{
     CommandRow{
         .name = "crash",
         .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
+        .flags = kCrashFlags,
         .help =
             "crashes a member. `keep` chooses which unsynced writes survive; `torn N` keeps each "
             "file's first N unsynced sectors and size changes. `at POINT` delays the crash until "
@@ -381,7 +407,8 @@ constexpr std::array kFaultCommands{
         .example = "crash n2 keep torn 1 at raftBeforeSave",
         .default_arguments = "keep none",
         .act = crash_at,
-        .actions = crash},
+        .actions = crash,
+        .check = check_crash},
     CommandRow{.name = "stop",
                .usage = "MEMBER",
                .help = "stops a member gracefully (SIGTERM) and waits until it is down. A leader "

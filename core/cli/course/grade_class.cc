@@ -9,13 +9,13 @@
 #include "cli/course/grade_modes.h"
 #include "cli/course/parallel_grading.h"
 #include "cli/course/submission_grader.h"
-#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "course/authoring/zip_writer.h"
 #include "course/gradebook/class_report.h"
 #include "course/gradebook/feedback.h"
 #include "course/gradebook/test_reports.h"
 #include "course/lab_progress.h"
+#include "course/web_app_file.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 
@@ -28,7 +28,7 @@ class FeedbackPages {
  public:
   FeedbackPages(const GradeOptions& options, const std::vector<course::Owner>& owners)
       : options_(options), owners_(owners) {
-    if (!options.feedback.empty()) core_ = empty_page();
+    if (!options.feedback.empty()) core_ = course::read_web_app();
   }
 
   void keep(std::size_t at, const GradedSubmission& graded) const {

@@ -72,7 +72,4 @@ struct ShareOptions {
 // Exports a run as a self-contained HTML page.
 int share(const ShareOptions& options);
 
-// The web app built by labs/page, from a checkout or an installation. Empty if there is none.
-std::string empty_page();
-
 }  // namespace orrery::cli

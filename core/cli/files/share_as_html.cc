@@ -5,10 +5,10 @@
 #include "cli/print.h"
 #include "course/file_session.h"
 #include "course/shared_page.h"
+#include "course/web_app_file.h"
 #include "host/anonymize/anonymize_run.h"
 #include "host/anonymize/leak_check.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
 
 namespace orrery::cli {
 namespace {
@@ -38,14 +38,6 @@ Error not_without_values(const Error& error) {
 
 }  // namespace
 
-std::string empty_page() {
-  for (const char* place : {"/site/orrery.html", "/build/site/orrery.html"}) {
-    const auto found = platform::read_file(platform::share_folder() + place);
-    if (found) return *found;
-  }
-  return {};
-}
-
 int share(const ShareOptions& options) {
   const std::string name = bare_name(options.what);
   const std::string file = options.page.empty() ? name + ".html" : options.page;
@@ -66,7 +58,7 @@ int share(const ShareOptions& options) {
   }
   const std::string title =
       options.title.empty() ? pseudonyms.replace_in_text(name) : options.title;
-  const std::string shell = options.text ? "" : empty_page();
+  const std::string shell = options.text ? "" : course::read_web_app();
   const auto page = page_of(title, shell, *timeline, options);
   if (!page) return stopped(page.error());
   if (options.without_values) {

@@ -12,13 +12,15 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from itertools import pairwise
 from pathlib import Path
 
-from PIL import Image, ImageDraw, ImageFont
+from PIL import Image, ImageChops, ImageDraw, ImageFont
 
 DOCS = Path(__file__).resolve().parent
 CAPTION_HEIGHT = 56
 MAX_ANIMATION_BYTES = 2_000_000
+UNCHANGED = 255  # the transparent index of the animation's palette
 
 WORKSPACE = """
 cluster 5
@@ -121,7 +123,27 @@ def with_caption(image: Image.Image, caption: str) -> Image.Image:
     frame.paste(image, (0, CAPTION_HEIGHT))
     center = (image.width / 2, CAPTION_HEIGHT / 2)
     ImageDraw.Draw(frame).text(center, caption, fill="white", font=ImageFont.load_default(30), anchor="mm")
-    return frame.quantize(dither=Image.Dither.NONE)
+    return frame
+
+
+def with_one_palette(frames: list[Image.Image]) -> list[Image.Image]:
+    """With a palette for each frame, what stands still would flicker, and would have to be stored again."""
+    width, height = frames[0].size
+    samples = frames[:: max(1, len(frames) // 12)] + frames[-1:]
+    sheet = Image.new("RGB", (width, height * len(samples)))
+    for row, frame in enumerate(samples):
+        sheet.paste(frame, (0, row * height))
+    palette = sheet.quantize(UNCHANGED, Image.Quantize.MAXCOVERAGE)
+    return [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames]
+
+
+def changes_only(before: Image.Image, frame: Image.Image) -> Image.Image:
+    """Makes the pixels transparent that the frame before already shows."""
+    old, new = (Image.frombytes("L", one.size, one.tobytes()) for one in (before, frame))
+    is_same = ImageChops.difference(old, new).point([255] + [0] * 255)
+    changes = frame.copy()
+    changes.paste(UNCHANGED, mask=is_same)
+    return changes
 
 
 def animate(gui: str, folder: Path) -> None:
@@ -129,9 +151,18 @@ def animate(gui: str, folder: Path) -> None:
     test = [str(Path(gui).with_name("window_test")), "--gtest_filter=ReadmeAnimation.*"]
     subprocess.run(test, env=os.environ | {"ORRERY_FRAMES": str(folder)}, check=True)
     rows = [line.split("\t") for line in (folder / "frames.tsv").read_text().splitlines()]
-    first, *rest = (with_caption(Image.open(folder / name), caption) for name, _, caption in rows)
+    frames = with_one_palette([with_caption(Image.open(folder / name), caption) for name, _, caption in rows])
     animation = folder / "time-travel.gif"
-    first.save(animation, save_all=True, append_images=rest, duration=[int(row[1]) for row in rows], loop=0)
+    frames[0].save(
+        animation,
+        save_all=True,
+        append_images=[changes_only(before, frame) for before, frame in pairwise(frames)],
+        duration=[int(row[1]) for row in rows],
+        loop=0,
+        transparency=UNCHANGED,
+        disposal=1,
+        optimize=False,
+    )
     if animation.stat().st_size > MAX_ANIMATION_BYTES:
         raise SystemExit(f"the animation has {animation.stat().st_size} bytes; the limit is {MAX_ANIMATION_BYTES}")
     shutil.copy(animation, DOCS)

@@ -1,13 +1,12 @@
-// Plays the README's animation in the real window, and asserts what each frame's caption says. With ORRERY_FRAMES set
-// to a folder, it also saves the frames there for docs/make_pictures.py.
+// Films the README's animation in the real window, and asserts what each caption says and that the picture moves.
 #include <algorithm>
-#include <fstream>
 
 #include <QtTest>
 #include <gtest/gtest.h>
 
 #include "gui/session/explainer.h"
 #include "tests/gui/hands.h"
+#include "tests/gui/qt/film_recorder.h"
 
 namespace orrery::gui {
 namespace {
@@ -19,15 +18,30 @@ class ReadmeAnimation : public ::testing::Test {
   Session& session() { return user_.session(); }
   WindowShell& shell() { return user_.window().shell(); }
 
-  void frame(int millis, const std::string& caption) {
-    testing::WindowDriver::settle();
-    total_millis_ += millis;
-    const QString folder = qEnvironmentVariable("ORRERY_FRAMES");
-    if (folder.isEmpty()) return;
-    const QString name = u"%1.png"_s.arg(++frames_);
-    ASSERT_TRUE(user_.window().grab().save(folder + u'/' + name));
-    std::ofstream(folder.toStdString() + "/frames.tsv", std::ios::app)
-        << name.toStdString() << '\t' << millis << '\t' << caption << '\n';
+  void SetUp() override { user_.window().set_motion(Motion::Moves); }
+
+  void frame(int millis, const std::string& caption) { recorder_.film(millis, caption); }
+
+  // Shows the events between the cursor and `end`, and stops at `end` without filming it. If there are too many for
+  // the time, it takes the last ones, which lead to what the next caption says.
+  void play_up_to(std::size_t end, int millis, const std::string& caption) {
+    constexpr int kEventMillis = 440;
+    const narration::BranchSummary& summary = session().branch_summary();
+    std::vector<std::size_t> stops;
+    for (std::size_t at = summary.stop_before(end);
+         at > session().position() && std::ssize(stops) < millis / kEventMillis;
+         at = summary.stop_before(at)) {
+      stops.insert(stops.begin(), at);
+    }
+    for (const std::size_t stop : stops) {
+      session().replay_to(stop);
+      frame(kEventMillis, caption);
+    }
+    session().replay_to(end);
+  }
+
+  bool holds(const std::string& condition) {
+    return session().Controller::execute_quietly("expect " + condition);
   }
 
   void open_the_bug() {
@@ -47,17 +61,29 @@ class ReadmeAnimation : public ::testing::Test {
     const auto crash = std::ranges::find_if(
         faults, [](const auto& one) { return one.label.find("crash") != std::string::npos; });
     ASSERT_NE(crash, faults.end());
-    session().scrub(crash->position - 1);
-    ASSERT_TRUE(session().Controller::execute_quietly(
-        "expect not n1.exists(\"k1\") and n1.compacted == 7"));
-    frame(2200, "etcd bug #19179. A key is deleted, and a compaction begins.");
-    session().scrub(crash->position);
+    const std::vector<narration::Bar>& calls = session().branch_summary().calls();
+    const auto deletion = std::ranges::find(calls, "del k1", &narration::Bar::label);
+    ASSERT_NE(deletion, calls.end());
+    const std::size_t deleted = deletion->to;
+    session().scrub(deletion->from);
+    ASSERT_TRUE(holds("n1.exists(\"k1\")"));
+    const std::string deletes = "etcd bug #19179. A key is deleted.";
+    frame(800, deletes);
+    play_up_to(deleted, 1800, deletes);
+    ASSERT_TRUE(holds("not n1.exists(\"k1\")"));
+    frame(600, deletes);
+    const std::string crashes = "A compaction begins, and the member crashes in the middle of it.";
+    play_up_to(crash->position - 1, 1400, crashes);
+    ASSERT_TRUE(holds("n1.compacted == 7"));
+    session().replay_to(crash->position);
     ASSERT_FALSE(user_.world().member(1).up());
-    frame(1800, "The member crashes in the middle of it.");
-    session().scrub(harm);
+    frame(1400, crashes);
+    const std::string misses = "After the restart, a watch never gets the deletion.";
+    session().replay_to(session().branch_summary().stop_after(crash->position));
     ASSERT_TRUE(user_.world().member(1).up());
-    ASSERT_TRUE(session().Controller::execute_quietly("expect violations(\"WatchResumable\") > 0"));
-    frame(2600, "After the restart, a watch never gets the deletion.");
+    play_up_to(harm, 1400, misses);
+    ASSERT_TRUE(holds("violations(\"WatchResumable\") > 0"));
+    frame(2000, misses);
   }
 
   void ask_why() {
@@ -65,7 +91,7 @@ class ReadmeAnimation : public ::testing::Test {
     while (session().explainer().has_work()) testing::WindowDriver::settle();
     ASSERT_TRUE(shell().why()->isVisible());
     ASSERT_TRUE(std::ranges::any_of(links(), &explain::WhyLink::is_tested));
-    frame(3400, "Why? tests each cause by replaying the run without it.");
+    frame(2800, "Why? tests each cause by replaying the run without it.");
   }
 
   void rewind_to_the_faulty_line() {
@@ -76,13 +102,13 @@ class ReadmeAnimation : public ::testing::Test {
       click_link(--link);
       ASSERT_EQ(session().position(), chain[link].step);
       ASSERT_LE(session().position(), before);
-      if (chain[link].role != explain::LinkRole::FaultyLine) frame(1500, "Each link rewinds time.");
+      if (chain[link].role != explain::LinkRole::FaultyLine) frame(1000, "Each link rewinds time.");
     }
     ASSERT_EQ(chain[link].role, explain::LinkRole::FaultyLine);
     ASSERT_TRUE(shell().headline()->source()->text().startsWith(u"store_restore.cc"_s));
     ASSERT_TRUE(shell().panel(u"source"_s)->isVisible() &&
                 shell().panel(u"compare"_s)->isVisible());
-    frame(5500, "The faulty line, and the same run with the fix.");
+    frame(4000, "The faulty line, and the same run with the fix.");
   }
 
   const std::vector<explain::WhyLink>& links() {
@@ -95,8 +121,7 @@ class ReadmeAnimation : public ::testing::Test {
   }
 
   testing::WindowDriver user_{QSize(1280, 760)};
-  int frames_ = 0;
-  int total_millis_ = 0;
+  testing::FilmRecorder recorder_{&user_.window()};
 };
 
 TEST_F(ReadmeAnimation, EachFrameShowsWhatItsCaptionSays) {
@@ -104,7 +129,8 @@ TEST_F(ReadmeAnimation, EachFrameShowsWhatItsCaptionSays) {
   ASSERT_NO_FATAL_FAILURE(show_the_bug_happening());
   ASSERT_NO_FATAL_FAILURE(ask_why());
   ASSERT_NO_FATAL_FAILURE(rewind_to_the_faulty_line());
-  EXPECT_LE(total_millis_, 20'000);
+  EXPECT_LE(recorder_.total_millis(), 20'000);
+  EXPECT_GE(recorder_.moving_frames(), 30);
 }
 
 }  // namespace

@@ -12,7 +12,7 @@ add_library(orrery_gui STATIC
   qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc qt/panels/wrapping_delegate.cc
   qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_driver.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
-  qt/controls/save_dialog.cc qt/controls/background_widget.cc
+  qt/controls/save_dialog.cc qt/controls/background_widget.cc qt/controls/access_letters.cc
   qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc
   qt/lab_guide/guide.cc qt/lab_guide/lab_panel.cc qt/lab_guide/lab_text.cc qt/lab_guide/parts_bar.cc
   qt/lab_guide/answer_reveal.cc qt/lab_guide/question.cc qt/lab_guide/task_card.cc
@@ -24,7 +24,7 @@ add_library(orrery_gui STATIC
   qt/pages/form_dialog.cc qt/pages/program_prompt.cc qt/pages/result_text.cc
   qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/result_page.cc
   qt/shell/headline.cc qt/shell/search_box.cc qt/shell/shell.cc qt/shell/shell_layouts.cc qt/shell/shell_panels.cc
-  qt/shell/timeline_bar.cc qt/shell/tool_bar.cc
+  qt/shell/timeline_bar.cc qt/shell/tool_bar.cc qt/shell/armed_crash_bar.cc qt/shell/focus_frame.cc
   qt/dock/dock_area.cc qt/dock/dock_layout.cc
   qt/dock/dock_geometry.cc qt/dock/dock_layout_json.cc qt/dock/panel_stack.cc
   qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc qt/progress.cc qt/main_window.cc

@@ -22,6 +22,9 @@ struct WindowCommand {
   QStringList keys = {};  // such as "N" or "Ctrl+O"; the menu shows the first
   std::function<void()> act = {};
   QMenu* more = nullptr;  // if set, the item is this submenu, which `act` opens
+  // Both are asked whenever the menu opens. Without them, the item has no tick, and is always there.
+  std::function<bool()> is_ticked = {};
+  std::function<bool()> is_offered = {};
 };
 
 // Adds commands to one menu or submenu.
@@ -32,6 +35,12 @@ struct MenuPart {
 
   void add(const char* label, const QStringList& keys, std::function<void()> act) const {
     all.push_back({menu, group, phrase(label), keys, std::move(act)});
+  }
+
+  void add_choice(const char* label, const QStringList& keys, std::function<bool()> is_ticked,
+                  std::function<void()> act) const {
+    add(label, keys, std::move(act));
+    all.back().is_ticked = std::move(is_ticked);
   }
 
   void add_line() const { all.push_back({.menu = menu}); }

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QMenuBar>
 
+#include "gui/qt/controls/access_letters.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/choice_menu.h"
@@ -84,6 +85,11 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
     };
     QAction* action = place->addAction(command.label + key, this, act);
     if (command.more != nullptr) action->setMenu(command.more);
+    action->setCheckable(command.is_ticked != nullptr);
+    connect(menu, &QMenu::aboutToShow, action, [action, &command] {
+      if (command.is_ticked) action->setChecked(command.is_ticked());
+      if (command.is_offered) action->setVisible(command.is_offered());
+    });
   }
 }
 
@@ -100,8 +106,10 @@ void MainWindow::make_menus() {
     if (row.menu == Menu::Run) add_every_command(menu);
     if (row.menu == Menu::View) fill_panels(menu);
     if (row.menu == Menu::File) fill_recent(menu);
-    if (row.menu != Menu::Faults) continue;
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fill_faults(menu); });
+    connect(menu, &QMenu::aboutToShow, this, [this, menu, which = row.menu] {
+      if (which == Menu::Faults) fill_faults(menu);
+      assign_access_letters(*menu);
+    });
   }
 }
 
@@ -132,20 +140,29 @@ void MainWindow::add_view_commands() {
   view.add("Why?", {u"F4"_s}, [this] {
     if (!shows_shell()) show_shell();
     shell().toggle_why();
+    if (shell().why()->isVisible()) shell().frame_focus();
   });
   view.add("Compare two branches", {}, [this] { show_branches(); });
   view.add("Focus the next panel", {u"F6"_s, u"Ctrl+F6"_s}, [this] {
     if (shows_shell()) shell().focus_next_panel();
   });
   view.add_line();
-  view.add("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, text_percent_)); });
-  view.add("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, text_percent_)); });
+  for (const auto& [label, mode] :
+       {std::pair("Light", Theme::Mode::Light), std::pair("Dark", Theme::Mode::Dark)}) {
+    view.add_choice(
+        label, {}, [this, mode] { return theme_.mode() == mode; },
+        [this, mode] { set_theme(Theme(mode, text_percent_)); });
+  }
   view.add("Larger text", {u"Ctrl++"_s, u"Ctrl+="_s},
            [this] { set_theme(Theme(theme_.mode(), text_percent_ + 10)); });
   view.add("Smaller text", {u"Ctrl+-"_s},
            [this] { set_theme(Theme(theme_.mode(), text_percent_ - 10)); });
-  view.add("Reduce motion", {}, [this] { set_motion(Motion::Rings); });
-  view.add("Animate messages", {}, [this] { set_motion(Motion::Moves); });
+  for (const auto& [label, motion] :
+       {std::pair("Reduce motion", Motion::Rings), std::pair("Animate messages", Motion::Moves)}) {
+    view.add_choice(
+        label, {}, [this, motion] { return motion_ == motion; },
+        [this, motion] { set_motion(motion); });
+  }
   view.add_line();
 }
 
@@ -156,7 +173,8 @@ void MainWindow::add_layout_commands() {
     QStringList keys{u"Ctrl+"_s + q(++number)};
     if (layout.name == "debugger") keys << u"F7"_s;
     if (layout.name == "source") keys << u"Shift+F7"_s;
-    view.add(std::string(layout.title).c_str(), keys, [this, &layout] {
+    const auto is_shown = [this, &layout] { return view_ == view_of(layout); };
+    view.add_choice(std::string(layout.title).c_str(), keys, is_shown, [this, &layout] {
       const bool leaves = view_ == WindowView::Lecture && view_of(layout) == view_;
       show_view(leaves ? before_lecture_ : view_of(layout));
     });

@@ -17,12 +17,15 @@
 #include "analysis/exporter/formats.h"
 #include "base/text.h"
 #include "course/failure_replay.h"
+#include "course/shared_page.h"
+#include "course/web_app_file.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/open_dialog.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
+#include "gui/qt/panels/console_panel.h"
 #include "gui/qt/reports/report_page.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/opening_replay.h"
@@ -47,10 +50,12 @@ struct Print {
   QByteArray drawing;
 };
 
-Print print_of(QWidget& widget) {
-  SvgDevice drawing(widget.size());
-  widget.render(&drawing);
-  return {widget.grab().toImage(), drawing.svg()};
+// Prints the part of the window that `part` covers, so that it has the window's background.
+Print print_of(QWidget& window, const QWidget& part, int height) {
+  const QRect area(part.mapTo(&window, QPoint()), QSize(part.width(), height));
+  SvgDevice drawing(area.size());
+  window.render(&drawing, {}, area);
+  return {window.grab(area).toImage(), drawing.svg()};
 }
 
 Print print_of(const Picture& picture, const Theme& theme) {
@@ -64,6 +69,15 @@ Print print_of(const Picture& picture, const Theme& theme) {
     paint(painter, picture, theme, all);
   }
   return {pixels, drawing.svg()};
+}
+
+// The page has the whole branch, and opens at the cursor.
+Result<std::string> web_page_of(const Session& session, const std::string& web_app) {
+  sim::Timeline run = session.timeline();
+  if (const auto gone = run.jump(session.branch().length()); !gone) return fail(gone.error());
+  const std::string title = session.current_run().name;
+  if (web_app.empty()) return course::shared_page(title, run);
+  return course::living_page(web_app, title, run, session.position());
 }
 
 }  // namespace
@@ -88,6 +102,7 @@ void MainWindow::add_file_commands() {
   file.add("Save as script\u2026", {}, [this] { save_script(); });
   file.add("Save picture\u2026", {}, [this] { save_picture(); });
   add_export_commands();
+  file.add("Share as a web page\u2026", {}, [this] { save_web_page(); });
   file.add("Share: copy the run", {}, [this] { copy_run(); });
   file.add_line();
   const MenuPart api_menu{commands_, WindowCommand::Menu::File, phrase("External clients")};
@@ -242,10 +257,14 @@ void MainWindow::save_script() {
                     save);
 }
 
-// Captures the window after its menu has closed. A history is captured whole, including what is scrolled away.
+// Captures what the window shows of the run, without the menus, the toolbar and the console. A history is captured
+// whole, including what is scrolled away.
 void MainWindow::save_picture() {
-  const Print print =
-      view_ == WindowView::History ? print_of(history().whole(), theme_) : print_of(*this);
+  const QWidget* shown = page_in_view() == workspace_ ? views_ : page_in_view();
+  const bool has_console = shows_shell() && shell().console()->isVisible();
+  const int high = has_console ? shell().console()->y() : shown->height();
+  const Print print = view_ == WindowView::History ? print_of(history().whole(), theme_)
+                                                   : print_of(*centralWidget(), *shown, high);
   const auto save = [this, print](const QString& file) {
     if (file.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
       write_out(file, print.drawing.toStdString());
@@ -258,6 +277,25 @@ void MainWindow::save_picture() {
   };
   ask_where_to_save(
       this, {phrase("Save picture"), u"orrery.png"_s, phrase("Pictures (*.png *.svg)")}, save);
+}
+
+void MainWindow::save_web_page() {
+  const auto save = [this](const QString& file) {
+    if (session_->is_busy()) return;
+    const std::string web_app = course::read_web_app();
+    const Result<std::string> page = web_page_of(*session_, web_app);
+    if (!page) return notices_->complain(page.error());
+    if (!write_out(file, *page)) return;
+    const QString kind =
+        web_app.empty() ? phrase(" It shows the run as text, because the web app is not built.")
+                        : QString();
+    notices_->show_notice({.message = phrase("%1 opens in any browser.%2 %3")
+                                          .arg(QFileInfo(file).fileName(), kind,
+                                               q(course::data_within(session_->timeline())))
+                                          .trimmed()});
+  };
+  ask_where_to_save(this, {phrase("Share as a web page"), u"run.html"_s, phrase("Pages (*.html)")},
+                    save);
 }
 
 void MainWindow::export_to(const QString& file, const exporter::Format& format) {

@@ -74,6 +74,9 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
                       widget->window()->parentWidget() != nullptr &&
                       widget->window()->parentWidget()->window() == this;
   if (widget->window() != this && !floats) return false;
+  // By their next action, the user has seen which run they are in.
+  if (!notices_->underMouse() && !notices_->isAncestorOf(widget))
+    notices_->dismiss(Notice::Topic::Beside);
   const bool must_wait = session_->input().is_holding();
   if (is_hand) return must_wait && hold_click(widget);
   auto* key = static_cast<QKeyEvent*>(event);
@@ -91,8 +94,7 @@ bool MainWindow::start_command(const QKeyEvent& key) {
   if (!shows_shell() || is_typing() || !is_character(key) || !key.text().front().isLetter())
     return false;
   CommandLine* line = shell().console()->line();
-  activateWindow();
-  line->setFocus();
+  shell().focus_console();
   line->end(false);
   line->insert(key.text());
   return true;
@@ -196,8 +198,8 @@ bool MainWindow::on_digit(int number) {
 
 // Presentation clickers send Page Up and Page Down, and a period to blank the screen.
 bool MainWindow::on_lecture_key(int key) {
-  if (key == Qt::Key_PageDown) return session_->step(), true;
-  if (key == Qt::Key_PageUp) return session_->back(), true;
+  if (key == Qt::Key_PageDown) return step(), true;
+  if (key == Qt::Key_PageUp) return step_back(), true;
   if (key != Qt::Key_Period) return false;
   blank_->setGeometry(rect());
   blank_->show();

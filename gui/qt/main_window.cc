@@ -1,6 +1,7 @@
 #include "gui/qt/main_window.h"
 
 #include <QApplication>
+#include <QDialog>
 #include <QMenuBar>
 #include <QScrollBar>
 
@@ -111,14 +112,15 @@ void MainWindow::lay_out() {
 }
 
 void MainWindow::connect_tools() {
-  connect(tools_->back(), &QAbstractButton::clicked, this, [this] { session_->back(); });
-  connect(tools_->step(), &QAbstractButton::clicked, this, [this] { session_->step(); });
-  connect(tools_->reverse(), &QAbstractButton::clicked, this, [this] {
-    player_->stop();
-    session_->execute(u"reverse-continue"_s);
-  });
+  connect(tools_->back(), &QAbstractButton::clicked, this, &MainWindow::step_back);
+  connect(tools_->step(), &QAbstractButton::clicked, this, &MainWindow::step);
+  connect(tools_->play(), &QAbstractButton::clicked, player_, &Player::toggle);
+  connect(tools_->speed(), &QAbstractButton::clicked, this, &MainWindow::show_speeds);
+  connect(tools_->reverse(), &QAbstractButton::clicked, this,
+          [this] { run_by_hand(u"reverse-continue"_s); });
+  // In a lab, a bare `continue` means "next part".
   connect(tools_->continue_button(), &QAbstractButton::clicked, this,
-          &MainWindow::continue_or_pause);
+          [this] { run_by_hand(u"continue within 10s"_s); });
   connect(tools_->granularity(), &QAbstractButton::clicked, this,
           &MainWindow::show_granularity_menu);
   connect(tools_, &ToolBar::form_requested, this, &MainWindow::show_form);
@@ -134,6 +136,15 @@ void MainWindow::connect_tools() {
   });
   connect(tools_->search(), &SearchBox::left, this, to_main_part);
   connect(player_, &Player::changed, this, [this] { tools_->show_playing(player_->is_playing()); });
+  const auto show_speed = [this] {
+    tools_->show_speed(kPlaySpeeds.at(static_cast<std::size_t>(player_->speed())));
+  };
+  connect(player_, &Player::speed_changed, this, show_speed);
+  show_speed();
+  player_->wait_while([this] {
+    return QApplication::activePopupWidget() != nullptr ||
+           QApplication::activeModalWidget() != nullptr || (form_ != nullptr && form_->isVisible());
+  });
 }
 
 void MainWindow::connect_session() {
@@ -142,7 +153,6 @@ void MainWindow::connect_session() {
       [this](const QString& program) { return ask_to_start_program(this, program); });
   connect(session_, &Session::rested, this, &MainWindow::rest);
   connect(session_, &Session::idled, this, [this] {
-    if (player_->is_playing()) return;
     notices_->show_notice(
         {.message = phrase("The cluster is idle: only heartbeats are being sent.")});
   });
@@ -315,7 +325,11 @@ void MainWindow::show_view(WindowView view) {
   } else {
     player_->stop();
   }
-  if (resizes_text) apply_look();
+  if (resizes_text) {
+    menuBar()->setVisible(view != WindowView::Lecture);
+    shell().set_presenting(view == WindowView::Lecture);
+    apply_look();
+  }
   pages_->setCurrentWidget(page_in_view());
   if (view == WindowView::Start) {
     start().show_labs(false);

@@ -24,6 +24,7 @@
 #include "gui/qt/shell/shell.h"
 #include "gui/qt/shell/tool_bar.h"
 #include "gui/qt/start_page/start_page.h"
+#include "gui/scene/actions/form_memory.h"
 
 namespace orrery::gui {
 
@@ -133,8 +134,10 @@ class MainWindow : public QMainWindow {
   void save_run_as(const std::function<void()>& then = {});
   void when_saved(const std::function<void()>& then);
   void close_run();
-  // Returns true if no edited run is left to ask about. Otherwise it asks, and closes the window in the end.
-  bool may_quit(std::vector<RunId> settled = {});
+  // Returns true if no run is edited. Otherwise it asks, and closes the window in the end.
+  bool may_quit();
+  void save_all_and_quit();
+  void quit_now();
 
   // -- notices.cc
   void place_notices();
@@ -162,7 +165,10 @@ class MainWindow : public QMainWindow {
   void add_run_commands();
   void add_client_commands();
   void add_breakpoint_commands();
-  void continue_or_pause();
+  void step();
+  void step_back();
+  void run_by_hand(const QString& line);
+  void show_speeds();
   void add_lab_commands();
   void add_past_commands();
   void add_fault_commands();
@@ -199,7 +205,7 @@ class MainWindow : public QMainWindow {
   void look_up();
   void rest();
   bool do_elsewhere(const QString& description, const std::function<Result<void>()>& act);
-  void write_out(const QString& file, const std::string& bytes);
+  bool write_out(const QString& file, const std::string& bytes);
 
   // -- saved_settings.cc
   void note_lab();
@@ -216,6 +222,7 @@ class MainWindow : public QMainWindow {
   void ask_what_to_open(const QString& folder = {});
   void save_script();
   void save_picture();
+  void save_web_page();
   void add_export_commands();
   void export_to(const QString& file, const exporter::Format& format);
   void recover_runs(const QStringList& files);
@@ -254,6 +261,7 @@ class MainWindow : public QMainWindow {
   BugGallery* gallery_ = nullptr;
   WindowShell* shell_ = nullptr;
   QPointer<QDialog> form_;
+  scene::FormMemory form_memory_;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;
   DivergencePage* diverged_ = nullptr;

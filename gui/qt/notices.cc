@@ -6,6 +6,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/console_panel.h"
 
 namespace orrery::gui {
 
@@ -19,9 +20,14 @@ bool external_client_waits(const sim::World& world) {
 
 }  // namespace
 
-// The name of the run is at the right of the menu bar, and notices use the space between it and the menus.
+// The name of the run is at the right of the menu bar, and notices use the space between it and the menus. A
+// lecture has no menu bar, so there they lie over the window's lower edge.
 void MainWindow::place_notices() {
   QMenuBar* bar = menuBar();
+  if (view_ == WindowView::Lecture) {
+    const int high = notices_->minimumSizeHint().height();
+    return notices_->stand_in(this, QRect(0, height() - high, width(), high));
+  }
   const QList<QAction*> menus = bar->actions();
   const int left = menus.isEmpty() ? 0 : bar->actionGeometry(menus.back()).right() + 16;
   // Large text needs more than the menus do.
@@ -50,7 +56,8 @@ void MainWindow::follow_console() {
   // In the shell, the console shows the error, but only one line of it. A compiler's has several.
   const bool is_long =
       session_->error_message().contains(u'\n') && !session_->world().config().program.empty();
-  if (!session_->error_message().isEmpty() && (is_long || !shows_shell())) {
+  if (!session_->error_message().isEmpty() &&
+      (is_long || !shows_shell() || shell().console()->isHidden())) {
     notices_->show_notice({.topic = Notice::Topic::Error, .message = session_->error_message()});
   } else if (session_->has_just_branched()) {
     notices_->show_notice({.topic = Notice::Topic::Hint,

@@ -25,6 +25,26 @@ QString run_label(const OpenRun& run, const QString& name) {
   return run.file.empty() ? name : phrase("%1, saved").arg(name);
 }
 
+struct UnsavedQuestion {
+  QString text;
+  QString save;  // the labels of the buttons
+  QString discard;
+};
+
+void ask_about_unsaved(QWidget* window, const UnsavedQuestion& question,
+                       const std::function<void()>& save, const std::function<void()>& discard) {
+  auto* box = new QMessageBox(QMessageBox::NoIcon, phrase("Orrery"), question.text,
+                              QMessageBox::Cancel, window);
+  box->setTextFormat(Qt::PlainText);
+  box->setAttribute(Qt::WA_DeleteOnClose);
+  QPushButton* save_button = box->addButton(question.save, QMessageBox::AcceptRole);
+  box->setDefaultButton(save_button);
+  QObject::connect(save_button, &QAbstractButton::clicked, window, save, Qt::QueuedConnection);
+  QObject::connect(box->addButton(question.discard, QMessageBox::DestructiveRole),
+                   &QAbstractButton::clicked, window, discard, Qt::QueuedConnection);
+  box->open();
+}
+
 }  // namespace
 
 void MainWindow::refresh_title() {
@@ -94,33 +114,25 @@ void MainWindow::save_run(const std::function<void()>& then) {
 
 void MainWindow::save_run_as(const std::function<void()>& then) {
   const QString file = q(session_->current_run().file);
-  ask_where_to_save(
-      this, {phrase("Save run"), file.isEmpty() ? u"my.orrery"_s : file, phrase("Runs (*.orrery)")},
-      [this, then](const QString& chosen) {
-        const Result<void> saved = session_->save_as(chosen.toStdString());
-        if (!saved) return notices_->complain(saved.error());
-        if (then) then();
-      });
+  ask_where_to_save(this,
+                    {phrase("Save %1").arg(q(session_->current_run().name)),
+                     file.isEmpty() ? u"my.orrery"_s : file, phrase("Runs (*.orrery)")},
+                    [this, then](const QString& chosen) {
+                      const Result<void> saved = session_->save_as(chosen.toStdString());
+                      if (!saved) return notices_->complain(saved.error());
+                      if (then) then();
+                    });
 }
 
 // Calls `then` once the current run is saved or the user has agreed to lose its changes.
 void MainWindow::when_saved(const std::function<void()>& then) {
   const OpenRun run = session_->current_run();
   if (!run.is_edited) return then();
-  auto* box = new QMessageBox(QMessageBox::NoIcon, phrase("Orrery"),
-                              phrase("%1 has changes that are not saved.").arg(q(run.name)),
-                              QMessageBox::Cancel, this);
-  box->setTextFormat(Qt::PlainText);
-  box->setAttribute(Qt::WA_DeleteOnClose);
-  auto* save = box->addButton(run.file.empty() ? phrase("Save\u2026") : phrase("Save"),
-                              QMessageBox::AcceptRole);
-  auto* discard = box->addButton(phrase("Don't save"), QMessageBox::DestructiveRole);
-  box->setDefaultButton(save);
-  connect(
-      save, &QAbstractButton::clicked, this, [this, then] { save_run(then); },
-      Qt::QueuedConnection);
-  connect(discard, &QAbstractButton::clicked, this, then, Qt::QueuedConnection);
-  box->open();
+  ask_about_unsaved(
+      this,
+      {phrase("%1 has changes that are not saved.").arg(q(run.name)),
+       run.file.empty() ? phrase("Save\u2026") : phrase("Save"), phrase("Don't save")},
+      [this, then] { save_run(then); }, then);
 }
 
 void MainWindow::close_run() {
@@ -131,20 +143,39 @@ void MainWindow::close_run() {
   });
 }
 
-// Nothing is closed until every run is settled, so canceling the last question keeps them all.
-bool MainWindow::may_quit(std::vector<RunId> settled) {
-  for (const OpenRun& run : session_->open_runs()) {
-    if (!run.is_edited || std::ranges::find(settled, run.id) != settled.end()) continue;
-    show_run(run.id);
-    settled.push_back(run.id);
-    when_saved([this, settled] {
-      if (!may_quit(settled)) return;
-      asks_ = false;
-      close();
-    });
+bool MainWindow::may_quit() {
+  std::vector<OpenRun> edited = session_->open_runs();
+  std::erase_if(edited, [](const OpenRun& run) { return !run.is_edited; });
+  if (edited.empty()) return true;
+  if (edited.size() == 1) {
+    show_run(edited.front().id);
+    when_saved([this] { quit_now(); });
     return false;
   }
-  return true;
+  QString question = phrase("%1 runs have changes that are not saved:\n").arg(edited.size());
+  for (const OpenRun& run : edited)
+    question += u"\n%1 \u2014 %2"_s.arg(q(run.name), q(session_->describe_run(run.id)));
+  ask_about_unsaved(
+      this, {question, phrase("Save all\u2026"), phrase("Discard all")},
+      [this] { save_all_and_quit(); }, [this] { quit_now(); });
+  return false;
+}
+
+// Nothing is closed until every run is saved, so canceling a file dialog keeps them all.
+void MainWindow::save_all_and_quit() {
+  const std::vector<OpenRun> runs = session_->open_runs();
+  const auto next = std::ranges::find(runs, true, &OpenRun::is_edited);
+  if (next == runs.end()) return quit_now();
+  show_run(next->id);
+  save_run([this, id = next->id] {
+    // A run that was saved as a script or in part is still edited, and asking again would never end.
+    if (session_->current_run().id != id || !session_->has_unsaved()) save_all_and_quit();
+  });
+}
+
+void MainWindow::quit_now() {
+  asks_ = false;
+  close();
 }
 
 }  // namespace orrery::gui

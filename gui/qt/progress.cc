@@ -58,10 +58,10 @@ bool MainWindow::do_elsewhere(const QString& description,
   return done.has_value();
 }
 
-void MainWindow::write_out(const QString& file, const std::string& bytes) {
+bool MainWindow::write_out(const QString& file, const std::string& bytes) {
   const platform::FileWriteOptions how{.is_private = course::holds_disks(session_->timeline())};
-  do_elsewhere(phrase("The file is written."),
-               [&] { return platform::write_file(file.toStdString(), bytes, how); });
+  return do_elsewhere(phrase("The file is written."),
+                      [&] { return platform::write_file(file.toStdString(), bytes, how); });
 }
 
 }  // namespace orrery::gui

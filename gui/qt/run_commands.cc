@@ -19,9 +19,6 @@ namespace {
 
 using Menu = WindowCommand::Menu;
 
-// In a lab, a bare `continue` means "next part".
-const QString continue_command_text = u"continue within 10s"_s;
-
 // Shortens a menu label at a word boundary.
 QString cut_short(const QString& text) {
   constexpr qsizetype kLongest = 60;
@@ -34,13 +31,37 @@ QString cut_short(const QString& text) {
 
 void MainWindow::show_goals() {
   auto* menu = new_popup(this);
-  menu->addAction(
-      player_->is_playing() ? phrase("Pause\tSpace") : phrase("Play step by step\tSpace"), player_,
-      &Player::toggle);
-  menu->addSeparator();
   menu->addAction(phrase("Run to"))->setEnabled(false);
   menu->addActions(goals_->actions());
   drop_down(*menu, *tools_->continue_button());
+}
+
+void MainWindow::show_speeds() {
+  auto* menu = new_popup(this);
+  int speed = 0;
+  for (const PlaySpeed& one : kPlaySpeeds) {
+    QAction* action = menu->addAction(phrase("%1 speed").arg(q(one.label)), this,
+                                      [this, speed] { player_->set_speed(speed); });
+    action->setCheckable(true);
+    action->setChecked(speed++ == player_->speed());
+  }
+  drop_down(*menu, *tools_->speed());
+}
+
+// Moving through time by hand pauses Play, which would otherwise leave the step that the user went to.
+void MainWindow::step() {
+  player_->stop();
+  session_->step();
+}
+
+void MainWindow::step_back() {
+  player_->stop();
+  session_->back();
+}
+
+void MainWindow::run_by_hand(const QString& line) {
+  player_->stop();
+  session_->attempt(line);
 }
 
 void MainWindow::draft(const QString& line) {
@@ -55,12 +76,14 @@ void MainWindow::make_goals() {
                     [this] { session_->step_to(narration::Rank::Landmark); });
   for (const scene::RunUntilTarget& goal : scene::goals()) {
     goals_->addAction(phrase(goal.label), this, [this, &goal] {
-      session_->execute(q(goal.line(session_->world(), session_->shown_member())));
+      session_->attempt(q(goal.line(session_->world(), session_->shown_member())));
     });
     if (goal.ends_group) goals_->addSeparator();
   }
   goals_->addAction(phrase("a custom condition\u2026"), this,
                     [this] { draft(QString::fromLatin1(scene::kOwnGoal)); });
+  for (const QAction* goal : goals_->actions())
+    connect(goal, &QAction::triggered, player_, &Player::stop);
 }
 
 // Lists the language's commands. One without arguments runs at once; the others open their example for editing.
@@ -79,7 +102,7 @@ void MainWindow::add_every_command(QMenu* menu) {
     const auto act = [this, example, is_whole = row.usage.empty()] {
       leave_start_for(Menu::Run);
       if (is_whole) {
-        session_->execute(example);
+        session_->attempt(example);
       } else {
         draft(example);
       }
@@ -93,22 +116,24 @@ void MainWindow::add_every_command(QMenu* menu) {
 void MainWindow::add_run_commands() {
   const MenuPart run{commands_, Menu::Run};
   const auto line = [&](const char* label, const QStringList& keys, const QString& text) {
-    run.add(label, keys, [this, text] { session_->execute(text); });
+    run.add(label, keys, [this, text] { run_by_hand(text); });
   };
-  run.add("Continue", {u"F5"_s, u"F8"_s}, [this] { continue_or_pause(); });
+  run.add("Continue", {u"F5"_s, u"F8"_s}, [this] { tools_->continue_button()->click(); });
   run.add("Reverse continue", {u"Shift+F5"_s, u"Shift+F8"_s},
           [this] { tools_->reverse()->click(); });
-  run.add("Step", {u"F10"_s, u"Right"_s}, [this] { session_->step(); });
-  run.add("Back", {u"Ctrl+F10"_s, u"Left"_s}, [this] { session_->back(); });
+  run.add("Step", {u"F10"_s, u"Right"_s}, [this] { step(); });
+  run.add("Back", {u"Ctrl+F10"_s, u"Left"_s}, [this] { step_back(); });
   run.add("Step into: one phase, the smallest step", {u"F11"_s}, [this] { step_one_phase(); });
-  run.add("Step out: to the next notable event", {u"Shift+F11"_s},
-          [this] { session_->step_notable(); });
+  run.add("Step out: to the next notable event", {u"Shift+F11"_s}, [this] {
+    player_->stop();
+    session_->step_notable();
+  });
   run.add("Step size\u2026", {}, [this] { show_granularity_menu(); });
   run.add("Play and pause", {u"Space"_s, u"Ctrl+Space"_s}, [this] { player_->toggle(); });
   run.add("Run to", {u"Ctrl+F5"_s}, [this] { show_goals(); });
   commands_.back().more = goals_;
-  run.add("Slower", {u"Ctrl+["_s}, [this] { player_->set_pace(player_->pace() - 1); });
-  run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_pace(player_->pace() + 1); });
+  run.add("Slower", {u"Ctrl+["_s}, [this] { player_->set_speed(player_->speed() - 1); });
+  run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_speed(player_->speed() + 1); });
   run.add_line();
   line("Settle: run until all requests are answered and applied", {}, u"settle"_s);
   line("Step one event: all of a member's work for one input", {}, u"step event"_s);
@@ -121,12 +146,7 @@ void MainWindow::add_run_commands() {
 
 // In the past it follows the recorded steps, as Step does, instead of starting a branch.
 void MainWindow::step_one_phase() {
-  session_->execute(session_->timeline().at_tip() ? u"step phase"_s : u"forward"_s);
-}
-
-void MainWindow::continue_or_pause() {
-  if (player_->is_playing()) return player_->stop();
-  session_->execute(continue_command_text);
+  run_by_hand(session_->timeline().at_tip() ? u"step phase"_s : u"forward"_s);
 }
 
 void MainWindow::add_breakpoint_commands() {
@@ -138,12 +158,18 @@ void MainWindow::add_breakpoint_commands() {
 
 void MainWindow::show_form(const QString& id) {
   if (session_->is_busy()) return;
-  player_->stop();
   auto form = make_form(id.toStdString(), session_->world(), session_->selected());
   if (!form) return notices_->complain(form.error());
   if (form_ != nullptr) form_->close();
   if (!shows_shell()) show_shell();
-  form_ = new FormDialog(*std::move(form), session_, &theme_, this);
+  // While the run plays, a request is there to be watched, and must not skip to its response.
+  const auto background = std::ranges::find(form->fields, "background", &FormField::name);
+  if (player_->is_playing() && background != form->fields.end()) background->value = "1";
+  FormValues values = form_memory_.recall(*form, session_->selected());
+  auto* dialog = new FormDialog(*std::move(form), std::move(values), session_, &theme_, this);
+  connect(dialog, &QDialog::accepted, this,
+          [this, dialog] { form_memory_.remember(dialog->form(), dialog->values()); });
+  form_ = dialog;
   form_->move(
       mapToGlobal(QPoint((width() - form_->width()) / 2, views_->mapTo(this, QPoint()).y() + 8)));
   form_->show();
@@ -168,6 +194,7 @@ void MainWindow::add_lab_commands() {
       if (session_->lab().is_open()) return what();
       notices_->show_notice({.message = phrase("No lab is open. File > Start page lists them.")});
     });
+    commands_.back().is_offered = [this] { return session_->lab().is_open(); };
   };
   act("Continue the lab", "Ctrl+Return", [this] {
     shell().raise_panel(q(kGuidePanel));

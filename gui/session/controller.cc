@@ -43,6 +43,8 @@ Controller::~Controller() = default;
 bool Controller::execute(std::string_view line) {
   const std::string command(trimmed(line));
   if (command.empty() || is_busy()) return false;
+  end_play();
+  play_pace_.forget_shown();
   say(LineKind::Command, command);
   add_to_history(command);
   const CursorPosition before = stand();

@@ -9,8 +9,8 @@
 // The other jobs have a class each: RunList (open runs), LabPlayer, Selection, RunIndex (facts about the whole run),
 // LongWork, and Explainer (Why? and side by side).
 //
-// in: controller.cc (commands), controller_time.cc (step, play, undo), controller_open.cc (files) and
-// controller_runs.cc (changing the current run).
+// in: controller.cc (commands), controller_time.cc (step, play, undo), controller_open.cc (files),
+// controller_runs.cc (changing the current run) and controller_attempt.cc (taking back a failed action).
 #pragma once
 
 #include <functional>
@@ -28,6 +28,7 @@
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/lab_player.h"
 #include "gui/session/long_work.h"
+#include "gui/session/play_pace.h"
 #include "gui/session/run_index.h"
 #include "gui/session/run_list.h"
 #include "gui/session/selection.h"
@@ -48,6 +49,8 @@ class Controller : public scene::RunFacts {
 
   // -- Actions. Each returns whether it succeeded; error_message() has the reason if it did not.
   bool execute(std::string_view line);
+  // Runs the commands of a button or a form. If one fails, the run is left as it was before the first.
+  bool attempt(const std::vector<std::string>& lines);
   // Runs a line without echoing it or making it an undo step. The caller echoes a summary with echo().
   bool execute_quietly(const std::string& line);
   void echo(const std::string& line);
@@ -67,9 +70,10 @@ class Controller : public scene::RunFacts {
   bool step_notable();
   bool back_notable();
   bool switch_branch(const std::string& name) { return execute("switch " + name); }
-  // One tick of Play: a step, or up to `phases` of them at the finest granularity. It replays recorded history before
-  // it makes new steps. Returns false when Play must stop: at a breakpoint, on an error, or when nothing is left to do.
-  bool play_tick(std::size_t phases);
+  // One tick of Play, at most up to the position `end`. It replays recorded history before it makes new steps. Returns
+  // the milliseconds until the next tick, or nothing when Play must stop: at a breakpoint, on an error, or at `end`.
+  std::optional<int> play_tick(std::size_t end = SIZE_MAX);
+  PlayPace& play_pace() { return play_pace_; }
   // Echoes the new steps that Play has made quietly.
   void end_play();
   // Returns to where the cursor was before the last action, even on another branch or in the previous run.
@@ -109,6 +113,8 @@ class Controller : public scene::RunFacts {
   // -- Open runs
   std::vector<OpenRun> open_runs() const { return runs_.rows(); }
   OpenRun current_run() const { return runs_.current_row(); }
+  // Tells untitled runs apart: "3 members, 1,204 steps, last: put a 1". requires: the run is open
+  std::string describe_run(RunId id);
   bool switch_run(RunId id);
   // Refuses an edited run unless told to discard it. Closing the last run leaves an empty cluster.
   bool close_run(RunId id, Unsaved unsaved = Unsaved::Keep);
@@ -314,10 +320,14 @@ class Controller : public scene::RunFacts {
   void announce_selection();
 
   // -- controller_time.cc
-  bool play_phases(std::size_t phases);
   CursorNarration narrate_cursor() const;
   void follow_summary();
   void narrate_again();
+
+  // -- controller_attempt.cc
+  struct SavePoint;
+  SavePoint save_point() const;
+  void roll_back(SavePoint point);
 
   // -- controller_open.cc
   void become_busy(std::string description = {});
@@ -343,6 +353,7 @@ class Controller : public scene::RunFacts {
   LongWork work_;
   LabPlayer lab_player_{*this};
   Selection selection_;
+  PlayPace play_pace_;
   mutable RunIndex index_{*this};
   scene::MemberFollower follower_;
   std::unique_ptr<Explainer> explainer_;

@@ -1,7 +1,11 @@
 // Makes another run current, and follows a command or a lab that replaces the current run's world.
+#include <ranges>
 #include <utility>
 
 #include "base/text.h"
+#include "explain/intervention.h"
+#include "explain/narration/narration.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/session/controller.h"
 #include "script/language/text/scanner.h"
 
@@ -20,6 +24,7 @@ void Controller::leave_run() {
 
 void Controller::enter_run() {
   left_.reset();
+  play_pace_.forget_shown();
   is_another_run_ = false;
   branched_ = false;
   starts_over_ = false;
@@ -53,6 +58,18 @@ void Controller::open_beside(sim::Timeline timeline, std::string name) {
   auto run = std::make_unique<course::FileSession>();
   run->interpreter().adopt(std::move(timeline));
   begin({.origin = {.name = std::move(name)}, .run = std::move(run)});
+}
+
+std::string Controller::describe_run(RunId id) {
+  const sim::Timeline& run = runs_.find(id)->session().interpreter().timeline();
+  const sim::Branch& own = branch_of(run);
+  const std::string size = text("{}, {}", scene::counted(run.world().member_count(), "member"),
+                                scene::counted(own.length(), "step"));
+  for (const sim::CommandMark& command : own.commands | std::views::reverse) {
+    if (command.at < own.length() && narration::is_act_of_people(run.action_before(command.at + 1)))
+      return text("{}, last: {}", size, explain::short_line(command.line));
+  }
+  return size;
 }
 
 bool Controller::switch_run(RunId id) {

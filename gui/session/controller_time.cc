@@ -64,28 +64,20 @@ bool Controller::back() {
   return execute(text("back {}", position() - to));
 }
 
-bool Controller::play_tick(std::size_t phases) {
+std::optional<int> Controller::play_tick(std::size_t end) {
+  if (is_busy() || position() >= end) return std::nullopt;
+  // Even by phase, Play passes heartbeats.
+  const narration::Rank limit = std::min(limit_of(detail_), narration::Rank::Detail);
+  const PlayTick tick = play_pace_.next_tick(timeline(), interpreter().programs(), limit, end);
+  // With every member down, Play waits for a restart.
+  if (tick.steps == 0) return tick.millis;
   const std::size_t from = position();
-  bool done = false;
-  if (detail_ == scene::StepGranularity::Engineer) {
-    done = play_phases(phases);
-  } else if (timeline().at_tip() || detail_ == scene::StepGranularity::Notable) {
-    done = step();
-  } else {
-    // Unlike `forward`, `continue` stops at breakpoints in recorded history.
-    const std::size_t to = branch_summary().stop_after(from, limit_of(detail_));
-    done = execute(text("continue steps {}", to - from));
-  }
-  return done && position() != from && !interpreter().break_met();
-}
-
-bool Controller::play_phases(std::size_t phases) {
-  const std::size_t from = position();
-  const std::size_t recorded = branch().length() - from;
-  if (recorded > 0) return execute_quietly(text("continue steps {}", std::min(recorded, phases)));
-  const bool done = execute_quietly(text("step {}", phases));
-  played_ += position() - from;
-  return done;
+  const std::size_t length = branch().length();
+  // Unlike `forward`, `continue` stops at breakpoints in recorded history.
+  const bool done = execute_quietly(text("continue steps {}", tick.steps));
+  played_ += branch().length() - length;
+  const bool goes_on = done && position() != from && position() < end && !interpreter().break_met();
+  return goes_on ? std::optional(tick.millis) : std::nullopt;
 }
 
 void Controller::end_play() {

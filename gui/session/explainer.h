@@ -32,8 +32,6 @@ class SideBySide;
 
 inline constexpr std::string_view kWhyPanel = "why";
 inline constexpr std::string_view kSideBySidePanel = "compare";
-// While the links play, the front end applies "why tick" at this interval.
-inline constexpr int kLinkTickMillis = 3'000;
 
 class Explainer {
  public:
@@ -64,6 +62,8 @@ class Explainer {
   // -- Queries
   bool is_open() const { return is_open_; }
   bool has_work() const;
+  // While the links play, the front end applies "why tick" after this time, which suffices to read the current one.
+  int link_millis() const;
   const scene::WhyModel& model() const { return model_; }
   // The panels that replace the user's layout, from the top; usually none.
   const std::vector<std::string>& featured_panels() const { return featured_; }

@@ -7,6 +7,7 @@
 #include "explain/program_failure.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/play_pace.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/show/program_tracer.h"
 #include "sim/world_lookups.h"
@@ -151,6 +152,12 @@ void Explainer::feature_link(const explain::WhyLink& link) {
   }
   const bool has_code = !link.file.empty() || !host_.world().config().program.empty();
   if (has_code && featured_.front() != "source") featured_.emplace_back("source");
+}
+
+int Explainer::link_millis() const {
+  if (!link_ || *link_ >= model_.answer.links.size()) return reading_millis({});
+  const explain::WhyLink& link = model_.answer.links[*link_];
+  return reading_millis(link.sentence + " " + link.test);
 }
 
 std::string Explainer::play_next_link() {

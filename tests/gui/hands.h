@@ -128,7 +128,7 @@ class WindowDriver {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_NE(menu, nullptr) << "no menu is open for " << text.toStdString();
     for (QAction* action : menu->actions()) {
-      if (!action->text().contains(text)) continue;
+      if (!action->text().remove(u'&').contains(QString(text).remove(u'&'))) continue;
       QTest::mouseClick(menu, Qt::LeftButton, Qt::NoModifier,
                         menu->actionGeometry(action).center());
       return end_act();

@@ -109,12 +109,23 @@ Json step(PageSession& session, const Json& question) {
   return stand_json(session);
 }
 
-// One tick of Play. "goes_on" is false at a breakpoint and at the end.
+// One tick of Play. "goes_on" is false at a breakpoint, and "wait" is the time until the next tick in milliseconds. A
+// page that gives no "speed" keeps time itself, and counts the "phases".
 Json tick(PageSession& session, const Json& question) {
-  const bool goes_on = session.play_tick(question.value("phases", std::size_t{1}));
-  session.end_play();
+  std::optional<int> wait;
+  if (question.contains("speed") || session.detail() != scene::StepGranularity::Engineer) {
+    session.play_pace().set_speed(question.value("speed", gui::kNormalPlaySpeed));
+    wait = session.play_tick();
+    session.end_play();
+  } else {
+    const std::size_t from = session.position();
+    const std::size_t phases = question.value("phases", std::size_t{1});
+    const bool done = session.execute("continue steps " + std::to_string(phases));
+    if (done && session.position() != from && !session.interpreter().break_met()) wait = 0;
+  }
   Json out = stand_json(session);
-  out["goes_on"] = goes_on;
+  out["goes_on"] = wait.has_value();
+  out["wait"] = wait.value_or(0);
   return out;
 }
 

@@ -63,7 +63,7 @@ Json explainer_json(const PageSession& session) {
           {"working", explainer.has_work()},
           {"featured", explainer.featured_panels()},
           {"of_violation", explainer.explains_violation()},
-          {"tick_after", explainer.model().is_playing ? gui::kLinkTickMillis : 0}};
+          {"tick_after", explainer.model().is_playing ? explainer.link_millis() : 0}};
 }
 
 }  // namespace orrery::browser

@@ -26,15 +26,13 @@ constexpr double kCheckListHeight = 150;  // units: pixels at 100 %
 constexpr long long kLargestStepped = 1LL << 62;
 constexpr std::size_t kMaxCheckBoxes = 9;
 
-bool is_default_option(const FormField& field, const FormOption& option) {
-  return q(field.value).split(u',').contains(q(option.value));
-}
-
 }  // namespace
 
-FormDialog::FormDialog(Form form, Session* session, const Theme* theme, QWidget* parent)
+FormDialog::FormDialog(Form form, FormValues values, Session* session, const Theme* theme,
+                       QWidget* parent)
     : QDialog(parent),
       form_(std::move(form)),
+      values_(std::move(values)),
       session_(session),
       theme_(theme),
       preview_(new WrappedLabel(theme, Face::Mono, Color::Text, this)),
@@ -96,14 +94,14 @@ QWidget* FormDialog::make_editor(const FormField& field) {
     case FormField::Kind::Toggle: break;
   }
   auto* box = new QCheckBox(q(field.label), this);
-  box->setChecked(!field.value.empty());
+  box->setChecked(!value_of(field).isEmpty());
   connect(box, &QCheckBox::toggled, this,
           [this, &field](bool on) { set_value(field.name, on ? u"1"_s : QString()); });
   return box;
 }
 
 QWidget* FormDialog::make_line_edit(const FormField& field) {
-  auto* line = new QLineEdit(q(field.value), this);
+  auto* line = new QLineEdit(value_of(field), this);
   line->setPlaceholderText(q(field.placeholder));
   line->setTextMargins(2, 2, 2, 2);
   connect(line, &QLineEdit::textChanged, this,
@@ -132,7 +130,7 @@ QWidget* FormDialog::make_combo_box(const FormField& field) {
     box->setItemData(box->count() - 1, q(option.hint), Qt::ToolTipRole);
   }
   box->view()->setMinimumWidth(box->view()->sizeHintForColumn(0));
-  box->setCurrentIndex(box->findData(q(field.value)));
+  box->setCurrentIndex(box->findData(value_of(field)));
   connect(box, &QComboBox::currentIndexChanged, this,
           [this, &field, box] { set_value(field.name, box->currentData().toString()); });
   return box;
@@ -154,7 +152,7 @@ QWidget* FormDialog::make_check_boxes(const FormField& field) {
     auto* box = new QCheckBox(q(option.label), group);
     box->setObjectName(q(option.value));
     box->setToolTip(q(option.hint));
-    box->setChecked(is_default_option(field, option));
+    box->setChecked(value_of(field).split(u',').contains(q(option.value)));
     connect(box, &QCheckBox::toggled, this, collect);
     const int index = grid->count();
     grid->addWidget(box, index / kBoxesPerRow, index % kBoxesPerRow);
@@ -173,7 +171,7 @@ QWidget* FormDialog::make_check_list(const FormField& field) {
     item->setData(Qt::UserRole, q(option.value));
     item->setToolTip(q(option.hint));
     item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
-    item->setSelected(is_default_option(field, option));
+    item->setSelected(value_of(field).split(u',').contains(q(option.value)));
     item->setCheckState(item->isSelected() ? Qt::Checked : Qt::Unchecked);
   }
   connect(list, &QListWidget::itemSelectionChanged, this, [this, &field, list] {
@@ -186,6 +184,11 @@ QWidget* FormDialog::make_check_list(const FormField& field) {
     set_value(field.name, chosen.join(u','));
   });
   return list;
+}
+
+QString FormDialog::value_of(const FormField& field) const {
+  const auto given = values_.find(field.name);
+  return q(given == values_.end() ? field.value : given->second);
 }
 
 void FormDialog::set_value(const std::string& name, const QString& value) {
@@ -223,15 +226,12 @@ void FormDialog::submit() {
   if (!commands || session_->is_busy()) return;
   hide();
   const QPointer<FormDialog> alive(this);
-  for (const std::string& command : *commands) {
-    const bool succeeded = session_->execute(q(command));
-    if (alive == nullptr) return;
-    if (succeeded) continue;
-    error_->setText(session_->error_message());
-    refresh();
-    return show();
-  }
-  accept();
+  const bool succeeded = session_->Controller::attempt(*commands);
+  if (alive == nullptr) return;
+  if (succeeded) return accept();
+  error_->setText(session_->error_message());
+  refresh();
+  show();
 }
 
 }  // namespace orrery::gui

@@ -16,9 +16,11 @@ namespace orrery::gui {
 // It deletes itself when it is closed. Each field's widget has the field's name as its object name.
 class FormDialog : public QDialog {
  public:
-  FormDialog(Form form, Session* session, const Theme* theme, QWidget* parent);
+  // `values` replace the defaults of their fields.
+  FormDialog(Form form, FormValues values, Session* session, const Theme* theme, QWidget* parent);
 
   const Form& form() const { return form_; }
+  const FormValues& values() const { return values_; }
   // The commands that the form will run, one a line, or the reason why it cannot be submitted.
   QString preview() const { return preview_->text(); }
   // The error of the command that failed, if any.
@@ -39,6 +41,7 @@ class FormDialog : public QDialog {
   QWidget* make_combo_box(const FormField& field);
   QWidget* make_check_boxes(const FormField& field);
   QWidget* make_check_list(const FormField& field);
+  QString value_of(const FormField& field) const;
   void set_value(const std::string& name, const QString& value);
   void refresh();
   void submit();

@@ -269,10 +269,14 @@ bool ConsolePanel::has_long_answer() const {
 
 void ConsolePanel::show_summary() {
   const std::vector<ConsoleLine>& lines = session_->console();
-  const auto command = std::ranges::find(lines.rbegin(), lines.rend(), ConsoleLine::Kind::Command,
-                                         &ConsoleLine::kind);
-  if (command == lines.rend())
+  const auto oldest = lines.rend() - static_cast<std::ptrdiff_t>(first_of_run_);
+  const auto command =
+      std::ranges::find(lines.rbegin(), oldest, ConsoleLine::Kind::Command, &ConsoleLine::kind);
+  if (command == oldest) {
+    summary_->set_color(Color::Muted);
+    summary_->setToolTip({});
     return summary_->setText(phrase("Every click appears here as a command"));
+  }
   const ConsoleLine& last = lines.back();
   const bool failed = last.kind == ConsoleLine::Kind::Error;
   const QString result = last.text.section(u'\n', failed ? 0 : -1, failed ? 0 : -1).simplified();
@@ -300,8 +304,11 @@ void ConsolePanel::restyle() {
 // A hidden transcript is written when it opens, because one click can print hundreds of lines.
 void ConsolePanel::follow_console() {
   const std::size_t count = session_->console().size();
+  const RunId run = session_->current_run().id;
+  if (std::exchange(current_run_, run) != run) first_of_run_ = known_;
   if (std::exchange(known_, count) > count) {
     shown_ = 0;
+    first_of_run_ = 0;
     log_->clear();
   }
   if (shows_transcript()) append_new();

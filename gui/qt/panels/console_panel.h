@@ -103,6 +103,8 @@ class ConsolePanel : public BackgroundWidget {
   bool shows_help_ = false;  // the last command's output is a page to read
   std::size_t shown_ = 0;    // lines of the session's console that are in log_
   std::size_t known_ = 0;    // its length at its last change
+  RunId current_run_ = 0;
+  std::size_t first_of_run_ = 0;  // earlier lines are about another run
 };
 
 }  // namespace orrery::gui

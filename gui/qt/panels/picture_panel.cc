@@ -341,7 +341,7 @@ bool PicturePanel::act_on(int item) {
   refresh();
   if (item < 0 || item >= static_cast<int>(picture_.items.size())) return false;
   const Item one = picture_.items[static_cast<std::size_t>(item)];
-  if (one.view_action.empty()) return !one.command.empty() && session_->execute(q(one.command));
+  if (one.view_action.empty()) return !one.command.empty() && session_->attempt(q(one.command));
   change_view(one.view_action);
   return true;
 }
@@ -360,7 +360,7 @@ void PicturePanel::mousePressEvent(QMouseEvent* event) {
   // Selecting may redraw the picture, so the item's index is no longer valid.
   if (clicked.ref.kind == Ref::Kind::Nothing) focused_ = -1;
   change_view(clicked.view_action);
-  if (clicked.is_button) session_->execute(q(clicked.command));
+  if (clicked.is_button) session_->attempt(q(clicked.command));
 }
 
 void PicturePanel::mouseMoveEvent(QMouseEvent* event) {
@@ -443,7 +443,7 @@ void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
     menu.addSection(q(choices.title));
     add_choices(menu, choices.rows, *theme_, take);
   } else if (!item.command.empty()) {
-    menu.addAction(q(item.command), this, [this, item] { session_->execute(q(item.command)); });
+    menu.addAction(q(item.command), this, [this, item] { session_->attempt(q(item.command)); });
   }
   menu.addSeparator();
   add_choices(menu, value_choices(session_->world(), item.ref), *theme_, take);

@@ -40,7 +40,7 @@ void WhyDriver::schedule() {
   const Explainer& explainer = session_->explainer();
   if (explainer.has_work()) slice_.start(session_->is_busy() ? kBusyMillis : 0);
   if (!explainer.model().is_playing) return playback_.stop();
-  if (!playback_.isActive()) playback_.start(kLinkTickMillis);
+  if (!playback_.isActive()) playback_.start(explainer.link_millis());
 }
 
 }  // namespace orrery::gui

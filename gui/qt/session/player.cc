@@ -1,62 +1,59 @@
 #include "gui/qt/session/player.h"
 
 #include <algorithm>
-#include <array>
+
+#include <QElapsedTimer>
 
 namespace orrery::gui {
 
-namespace {
-
-struct PlayPace {
-  int narrated_ms;  // milliseconds between two narrated steps
-  int phases;       // milliseconds between two ticks of `at_once` phases
-  std::size_t at_once;
-};
-
-constexpr std::array<PlayPace, 3> kPlayPaces{{{2400, 250, 1}, {1200, 40, 4}, {500, 40, 60}}};
-
-}  // namespace
-
 Player::Player(Session* session, QObject* parent) : QObject(parent), session_(session) {
-  connect(&timer_, &QTimer::timeout, this, &Player::turn);
-}
-
-int Player::pause() const {
-  const PlayPace& pace = kPlayPaces[static_cast<std::size_t>(pace_)];
-  return session_->detail() == scene::StepGranularity::Engineer ? pace.phases : pace.narrated_ms;
+  connect(&timer_, &QTimer::timeout, this, &Player::tick);
+  // A tick sets its own interval afterward, so this one is for the user's commands.
+  connect(session_, &Session::cursor_moved, this, [this] {
+    if (is_playing()) timer_.start(session_->play_pace().millis_after_command());
+  });
 }
 
 void Player::toggle() {
   if (is_playing()) return stop();
-  timer_.start(pause());
+  session_->play_pace().forget_shown();
+  timer_.start(session_->play_pace().millis_after_command());
   Q_EMIT changed();
-  turn();
+  tick();
 }
 
 void Player::play_until(std::size_t position) {
   stop();
+  if (session_->position() >= position) return;
   end_ = position;
-  if (session_->position() < position) toggle();
+  toggle();
 }
 
 void Player::stop() {
   if (!is_playing()) return;
-  end_.reset();
+  end_ = SIZE_MAX;
   timer_.stop();
   session_->end_play();
   Q_EMIT changed();
 }
 
-void Player::set_pace(int pace) {
-  pace_ = std::clamp(pace, 0, static_cast<int>(kPlayPaces.size()) - 1);
-  if (is_playing()) timer_.start(pause());
+void Player::set_speed(int speed) {
+  session_->play_pace().set_speed(speed);
+  if (is_playing()) timer_.start(session_->play_pace().millis_after_command());
+  Q_EMIT speed_changed();
 }
 
-void Player::turn() {
-  if (session_->is_busy()) return;
-  timer_.setInterval(pause());
-  const bool goes_on = session_->play_tick(kPlayPaces[static_cast<std::size_t>(pace_)].at_once);
-  if (!goes_on || (end_ && session_->position() >= *end_)) stop();
+void Player::tick() {
+  // Leaves time to repaint on a machine that cannot keep up.
+  constexpr qint64 kLeastMillis = 10;
+  if (!is_playing() || session_->is_busy() || (is_choosing_ && is_choosing_())) return;
+  QElapsedTimer spent;
+  spent.start();
+  const std::optional<int> millis = session_->play_tick(end_);
+  if (!millis) return stop();
+  // A long tick handles events, and one of them may have been Pause.
+  if (is_playing())
+    timer_.start(static_cast<int>(std::max(kLeastMillis, *millis - spent.elapsed())));
 }
 
 }  // namespace orrery::gui

@@ -1,8 +1,10 @@
-// Drives Play from a Qt timer, at a pace that can be read. Controller::play_tick() decides what each tick does and when
-// Play stops.
+// Drives Play from a Qt timer. Controller::play_tick() decides what each tick does, how long its picture stays and when
+// Play stops. The user's commands do not stop it.
 #pragma once
 
-#include <optional>
+#include <cstdint>
+#include <functional>
+#include <utility>
 
 #include <QObject>
 #include <QTimer>
@@ -22,21 +24,24 @@ class Player : public QObject {
   void play_until(std::size_t position);
   void stop();
   bool is_playing() const { return timer_.isActive(); }
-  // 0 = slow, 1, 2 = fast
-  void set_pace(int pace);
-  int pace() const { return pace_; }
+  // An index into kPlaySpeeds.
+  void set_speed(int speed);
+  int speed() const { return session_->play_pace().speed(); }
+  // Play makes no step while this is true, so that the user acts on the moment that they saw.
+  void wait_while(std::function<bool()> is_choosing) { is_choosing_ = std::move(is_choosing); }
+  // Does what the timer would do next.
+  void tick();
 
  Q_SIGNALS:
+  // Play has started or stopped.
   void changed();
+  void speed_changed();
 
  private:
-  void turn();
-  int pause() const;  // units: milliseconds
-
   Session* session_;
   QTimer timer_;
-  int pace_ = 1;
-  std::optional<std::size_t> end_;  // where to stop
+  std::function<bool()> is_choosing_;
+  std::size_t end_ = SIZE_MAX;  // where to stop
 };
 
 }  // namespace orrery::gui

@@ -78,8 +78,8 @@ bool Session::take(const scene::Choice& choice) {
     Q_EMIT drafted(line);
     return true;
   }
-  if (!input_.is_holding()) return execute(line);
-  input_.submit(line, [this, line] { execute(line); });
+  if (!input_.is_holding()) return attempt(line);
+  input_.submit(line, [this, line] { attempt(line); });
   return true;
 }
 

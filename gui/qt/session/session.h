@@ -48,6 +48,7 @@ class Session : public QObject, public Controller {
   bool execute_quietly(const QString& line) {
     return Controller::execute_quietly(line.toStdString());
   }
+  bool attempt(const QString& line) { return Controller::attempt({line.toStdString()}); }
   Result<void> open(const QString& path, Stepping stepping = Stepping::Script) {
     return open(QStringList{path}, stepping);
   }

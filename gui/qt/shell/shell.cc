@@ -6,12 +6,15 @@
 #include <QTreeView>
 
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/qt/shell/armed_crash_bar.h"
+#include "gui/qt/shell/focus_frame.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/session/explainer.h"
@@ -33,7 +36,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   add_all(column, {headline_, banner_});
   column->addWidget(dock_area_, 1);
   auto* bars = new_column(nullptr, 8, {8, 0, 8, 8});
-  add_all(bars, {timeline_, console_});
+  add_all(bars, {new ArmedCrashBar(session, theme, this), timeline_, console_});
   column->addLayout(bars);
   make_picture_panels();
   make_why_panel();
@@ -74,11 +77,39 @@ void WindowShell::connect_parts() {
   // Queued, because the dock area also hides a panel while it moves it.
   on_events(why_, {QEvent::Hide}, [this] {
     QMetaObject::invokeMethod(this, &WindowShell::follow_closed_panels, Qt::QueuedConnection);
+    if (why_->hasFocus())
+      QMetaObject::invokeMethod(this, &WindowShell::keep_focus_of_why, Qt::QueuedConnection);
   });
+  on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit_bars(); });
+  // Queued, because hiding the console inside a change of focus would start another.
+  connect(qApp, &QApplication::focusChanged, this, &WindowShell::fit_bars, Qt::QueuedConnection);
+}
+
+void WindowShell::set_presenting(bool is_presenting) {
+  is_presenting_ = is_presenting;
+  fit_bars();
+}
+
+void WindowShell::fit_bars() {
+  // Below this height, the timeline would leave the picture less than two thirds of the window.
+  constexpr double kTimelineFrom = 600;  // units: pixels at 100 %
+  timeline_->setVisible(!is_presenting_ || height() >= whole(*theme_, kTimelineFrom));
+  console_->setVisible(!is_presenting_ || console_->isAncestorOf(window()->focusWidget()));
 }
 
 void WindowShell::toggle_why() {
-  why_->isVisible() ? session_->explainer().close() : raise_panel(q(kWhyPanel));
+  if (why_->isVisible()) return session_->explainer().close();
+  focus_before_why_ = QApplication::focusWidget();
+  raise_panel(q(kWhyPanel));
+  why_->setFocus(Qt::OtherFocusReason);
+}
+
+// Qt gives the focus of a hidden panel to whichever widget comes next.
+void WindowShell::keep_focus_of_why() {
+  if (!isVisible()) return;
+  if (why_->isVisible()) return why_->setFocus();
+  const bool can_return = focus_before_why_ != nullptr && focus_before_why_->isVisible();
+  (can_return ? focus_before_why_.data() : main_part())->setFocus();
 }
 
 void WindowShell::compare_with(const QString& branch) {
@@ -111,7 +142,8 @@ std::vector<QWidget*> WindowShell::focus_ring() const {
     QWidget* front = stack->front.isEmpty() ? nullptr : panel(stack->front);
     if (front != nullptr && !front->isHidden()) ring.push_back(front);
   }
-  ring.insert(ring.end(), {timeline_, console_});
+  if (!timeline_->isHidden()) ring.push_back(timeline_);
+  ring.push_back(console_);
   return ring;
 }
 
@@ -129,14 +161,28 @@ void WindowShell::focus_next_panel() {
   const auto at = std::ranges::find_if(
       ring, [focus](const QWidget* one) { return one == focus || one->isAncestorOf(focus); });
   QWidget* next = at == ring.end() || at + 1 == ring.end() ? ring.front() : *(at + 1);
+  next->show();
   next->setFocus(Qt::TabFocusReason);
+  frame_focus();
+}
+
+void WindowShell::frame_focus() {
+  for (QWidget* part = QApplication::focusWidget(); part != nullptr; part = part->parentWidget()) {
+    if (part == timeline_ || part == console_ || qobject_cast<PanelStack*>(part) != nullptr)
+      return frame_while_focused(part, theme_);
+  }
+}
+
+void WindowShell::focus_console() {
+  console_->show();
+  window()->activateWindow();
+  console_->line()->setFocus();
 }
 
 void WindowShell::type_in_console(const QString& text) {
   CommandLine* line = console_->line();
   line->setText(text);
-  line->window()->activateWindow();
-  line->setFocus();
+  focus_console();
   const qsizetype from = text.indexOf(u' ') + 1;
   qsizetype to = text.indexOf(u" --"_s);
   if (to < 0) to = text.endsWith(u" &"_s) ? text.size() - 2 : text.size();

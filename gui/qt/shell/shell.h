@@ -35,6 +35,8 @@ class WindowShell : public QWidget {
   const LayoutSpec& current_layout() const { return *layout_; }
   // Undoes the user's changes to the current layout.
   void reset_layout();
+  // For a lecture: hides the console until it is used, and the timeline if the picture needs its room.
+  void set_presenting(bool is_presenting);
   // The layouts that the user has rearranged, by name.
   QVariantMap saved_layouts() const;
   // Skips invalid entries.
@@ -77,6 +79,10 @@ class WindowShell : public QWidget {
   QWidget* main_part();
   // Cycles through the visible panels in reading order, then the timeline and the console.
   void focus_next_panel();
+  // Frames the part that has the focus, for as long as it has it.
+  void frame_focus();
+  // Gives the focus to the console's line, which the Lecture layout shows only then.
+  void focus_console();
   // Shows FILE:LINE in the Source panel.
   void show_source(const QString& place);
   // Puts a command into the console for editing, and selects its arguments.
@@ -90,6 +96,8 @@ class WindowShell : public QWidget {
  private:
   // -- shell.cc
   void connect_parts();
+  void fit_bars();
+  void keep_focus_of_why();
   std::vector<QWidget*> focus_ring() const;
   // -- shell_layouts.cc
   HasPanel has_panel() const;
@@ -122,6 +130,8 @@ class WindowShell : public QWidget {
   LabPanel* lab_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
   PicturePanel* why_ = nullptr;
+  QPointer<QWidget> focus_before_why_;
+  bool is_presenting_ = false;
   const LayoutSpec* layout_ = &layouts().front();
   std::map<const LayoutSpec*, DockLayout> plans_;  // of the layouts that are not shown
   std::set<const LayoutSpec*> rearranged_;         // by the user

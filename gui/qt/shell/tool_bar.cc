@@ -55,10 +55,12 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
       theme_(theme),
       reverse_(new Button(theme, Button::Kind::Plain, Icon::Restart, phrase("Reverse"), this)),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Back"), this)),
+      play_(new Button(theme, Button::Kind::Plain, Icon::Play, phrase("Play"), this)),
+      speed_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       step_(new Button(theme, Button::Kind::Primary, Icon::Step, phrase("Step"), this)),
       granularity_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
-      continue_(new Button(theme, Button::Kind::Plain, Icon::Play, phrase("Continue"), this)),
-      run_to_(new Button(theme, Button::Kind::Link, Icon::Down, phrase("Play, or run to"), this)),
+      continue_(new Button(theme, Button::Kind::Plain, Icon::Goal, phrase("Continue"), this)),
+      run_to_(new Button(theme, Button::Kind::Link, Icon::Down, phrase("Run to"), this)),
       request_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Request"), this)),
       request_menu_(new QMenu(this)),
       views_(new Switch(theme, switcher_titles(), this)),
@@ -66,14 +68,18 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
       row_(new_row(this, kToolSpacing, {kToolBarMargin, 7, kToolBarMargin, 8})) {
   granularity_->set_opens(true);
   request_->set_opens(true);
+  speed_->set_opens(true);
+  play_->setToolTip(phrase("Play or pause (Space)"));
+  speed_->setToolTip(phrase("The speed of Play (Ctrl+[ and Ctrl+])"));
   reverse_->setToolTip(phrase("Reverse continue: run backward to a breakpoint (Shift+F5)"));
   back_->setToolTip(phrase("Back (Ctrl+F10)"));
   step_->setToolTip(phrase("Step (F10)"));
   continue_->setToolTip(phrase("Continue: run forward to the next breakpoint (F5)"));
   granularity_->setToolTip(phrase("Step granularity: how far Step and Back go"));
-  add_all(row_, {reverse_, back_, step_, granularity_, continue_, run_to_});
+  add_all(row_, {reverse_, back_, play_, speed_, step_, granularity_, continue_, run_to_});
   add_form_buttons();
   for (Button* button : buttons()) button->set_compact(true);
+  speed_->set_compact(true);
   for (int i = 0; i < views_->count(); ++i) views_->part(i)->set_compact(true);
   row_->addStretch();
   row_->addWidget(views_);
@@ -114,15 +120,21 @@ Button* ToolBar::form_button(const QString& id) {
 
 // In the order in which they give up their labels.
 std::vector<Button*> ToolBar::buttons() const {
-  std::vector<Button*> all{run_to_, reverse_, granularity_, back_, continue_};
+  std::vector<Button*> all{run_to_, reverse_, granularity_, play_, back_, continue_};
   all.insert(all.end(), forms_.rbegin(), forms_.rend());
   all.insert(all.end(), {request_, step_});
   return all;
 }
 
 void ToolBar::show_playing(bool playing) {
-  continue_->set_label(playing ? Icon::Pause : Icon::Play,
-                       playing ? phrase("Pause") : phrase("Continue"));
+  play_->set_label(playing ? Icon::Pause : Icon::Play, playing ? phrase("Pause") : phrase("Play"));
+  play_->set_kind(playing ? Button::Kind::Primary : Button::Kind::Plain);
+}
+
+void ToolBar::show_speed(const PlaySpeed& speed) {
+  speed_->set_label(Icon::None, q(speed.label));
+  speed_->setAccessibleName(phrase("Speed %1").arg(q(speed.label)));
+  fit();
 }
 
 // The button is as wide as its longest name, so that a change of layout moves nothing.
@@ -137,36 +149,43 @@ bool ToolBar::overflows() const {
     const int wide = std::max(button->sizeHint().width(), button->minimumWidth());
     if (!button->isHidden()) needed += wide + kToolSpacing;
   }
+  if (!speed_->isHidden()) needed += speed_->sizeHint().width() + kToolSpacing;
   return needed + search_->least_width() > width();
+}
+
+void ToolBar::show_all_labels() {
+  for (Button* button : buttons()) button->set_bare(button == run_to_);
+  granularity_->set_label(Icon::None, granularity_->text());
+  granularity_->setMinimumWidth(whole(*theme_, 88));
+  // Wide enough for "Pause", so that the button stays under the pointer.
+  play_->setMinimumWidth(whole(*theme_, 86));
+  show_form_icons(*request_, forms_, true);
+  search_->set_bare(false);
 }
 
 // Gives up one label after another until the rest fits. Every hidden button also has a menu item.
 void ToolBar::fit() {
   for (Button* button : buttons()) {
-    button->setVisible(!is_searching_ || button == back_ || button == step_);
+    button->setVisible(!is_searching_ || button == back_ || button == play_ || button == step_);
   }
+  speed_->setVisible(!is_searching_);
   if (is_searching_) return;
-  for (Button* button : buttons()) button->set_bare(button == run_to_);
-  granularity_->set_label(Icon::None, granularity_->text());
-  granularity_->setMinimumWidth(whole(*theme_, 88));
-  show_form_icons(*request_, forms_, true);
-  search_->set_bare(false);
+  show_all_labels();
   if (overflows()) search_->set_bare(true);
   for (Button* button : buttons()) {
     if (!overflows()) return;
     // The labs call the remaining buttons by their labels, so icons go first if that is enough.
-    if (button == back_) {
+    if (button == play_ || button == back_ || button == continue_) {
       show_form_icons(*request_, forms_, false);
       if (!overflows()) return;
       show_form_icons(*request_, forms_, true);
     }
     button->set_bare(true);
-    if (button != granularity_) continue;
-    button->set_label(Icon::Down, button->text());
     button->setMinimumWidth(0);
+    if (button == granularity_) button->set_label(Icon::Down, button->text());
   }
-  for (Button* button :
-       {forms_[2], forms_[1], forms_[0], reverse_, request_, run_to_, granularity_}) {
+  for (Button* button : {reverse_, forms_[2], forms_[1], forms_[0], request_, run_to_, granularity_,
+                         speed_, continue_}) {
     if (overflows()) button->hide();
   }
 }

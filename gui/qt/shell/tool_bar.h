@@ -22,10 +22,13 @@ class ToolBar : public QWidget {
 
   Button* reverse() { return reverse_; }
   Button* back() { return back_; }
+  // Play and Pause.
+  Button* play() { return play_; }
+  Button* speed() { return speed_; }
   Button* step() { return step_; }
   Button* granularity() { return granularity_; }
   Button* continue_button() { return continue_; }
-  // Opens Play and the targets of "Run to".
+  // Opens the targets of "Run to".
   Button* run_to() { return run_to_; }
   Button* request() { return request_; }
   QMenu* request_menu() { return request_menu_; }
@@ -36,6 +39,7 @@ class ToolBar : public QWidget {
   SearchBox* search() { return search_; }
 
   void show_playing(bool playing);
+  void show_speed(const PlaySpeed& speed);
   void show_granularity(const QString& name);
 
  Q_SIGNALS:
@@ -48,12 +52,15 @@ class ToolBar : public QWidget {
  private:
   void add_form_buttons();
   void fit();
+  void show_all_labels();
   std::vector<Button*> buttons() const;
   bool overflows() const;
 
   const Theme* theme_;
   Button* reverse_;
   Button* back_;
+  Button* play_;
+  Button* speed_;
   Button* step_;
   Button* granularity_;
   Button* continue_;

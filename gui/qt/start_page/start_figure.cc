@@ -102,6 +102,13 @@ void StartFigure::set_wide(bool is_wide) {
   cluster_->setFixedHeight(whole(*theme_, figure_.definition().height));
 }
 
+void StartFigure::grow_by(int pixels) {
+  constexpr double kLeastHeight = 200;  // units: pixels at 100 %
+  cluster_->setFixedHeight(std::clamp(cluster_->maximumHeight() + pixels,
+                                      whole(*theme_, kLeastHeight),
+                                      whole(*theme_, figure_.definition().height)));
+}
+
 // The figure computes all consequences at once. Playing them means going back and revisiting each event.
 void StartFigure::act(const std::function<Result<void>()>& action) {
   const std::size_t from = timeline().position();
@@ -145,6 +152,7 @@ void StartFigure::refresh(bool moves) {
 }
 
 void StartFigure::draw(bool moves) {
+  figure_.set_height(cluster_->height() * 100.0 / theme_->scale());
   cluster_->show_picture(figure_.draw(cluster_->width(), theme_->metrics()).front().picture, moves);
 }
 

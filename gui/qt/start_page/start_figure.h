@@ -25,6 +25,8 @@ class StartFigure : public BackgroundWidget {
 
   // Puts the caption beside the cluster, or below it.
   void set_wide(bool is_wide);
+  // Makes the cluster this many pixels higher, or lower if negative, within what the figure allows.
+  void grow_by(int pixels);
   // Whether a click's consequences are played event by event. Otherwise the figure shows their end at once.
   void set_animated(bool is_animated) { is_animated_ = is_animated; }
 

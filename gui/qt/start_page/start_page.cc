@@ -49,7 +49,6 @@ StartPage::StartPage(const Theme* theme, QWidget* parent)
   column_->addWidget(map_, 1);
   map_->hide();
   show_record({});
-  fit();
 }
 
 QWidget* StartPage::make_front() {
@@ -139,11 +138,13 @@ void StartPage::show_record(const Bookmarks& record) {
   invite(record);
   show_recent(record.files);
   shelf_->show_done(record.done);
+  fit();
 }
 
 void StartPage::show_labs(bool is_shown) {
   front_->setVisible(!is_shown);
   map_->setVisible(is_shown);
+  fit();
   if (!is_shown) return invitations_.front()->setFocus();
   if (!labs().empty()) labs().front()->setFocus();
 }
@@ -228,6 +229,11 @@ void StartPage::fit() {
   const bool is_wide = fits_width(kUsesBeside);
   uses_->setDirection(is_wide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
   figure_->set_wide(fits_width(kCaptionBeside));
+  if (!is_wide || front_->isHidden()) return;
+  // The cluster gives up height, so that all ways into Orrery are on a laptop's screen.
+  for (QLayout* layout : {figure_->layout(), front_->layout(), static_cast<QLayout*>(column_)})
+    layout->invalidate();
+  figure_->grow_by(viewport()->height() - column_->totalHeightForWidth(viewport()->width()));
 }
 
 }  // namespace orrery::gui

@@ -1,8 +1,10 @@
 #include "gui/scene/actions/failpoint_options.h"
 
+#include <algorithm>
 #include <array>
 
 #include "base/text.h"
+#include "script/language/text/ascii.h"
 
 namespace orrery::scene {
 namespace {
@@ -67,6 +69,19 @@ constexpr auto kFailpointMeanings = std::to_array<FailpointMeaning>({
     {"other", "afterIsMemberExist", "When a request arrives"},
 });
 
+// Null for a point that is not one of etcd's failpoints.
+const FailpointMeaning* find_failpoint_meaning(std::string_view point) {
+  for (const FailpointMeaning& one : kFailpointMeanings) {
+    if (one.name == point) return &one;
+  }
+  return nullptr;
+}
+
+std::string as_clause(std::string label) {
+  label.front() = script::lower_case(label.front());
+  return label;
+}
+
 }  // namespace
 
 std::vector<FormOption> failpoint_activities() {
@@ -87,6 +102,24 @@ std::vector<FormOption> failpoint_options(std::string_view activity) {
     if (one.activity == activity) out.push_back({one.name, text("{} ({})", one.meaning, one.name)});
   }
   return out;
+}
+
+std::string describe_armed_crash(const sim::ArmedCrash& armed) {
+  const std::string subject = text("n{} will crash", armed.crash.member);
+  const FailpointMeaning* known = find_failpoint_meaning(armed.point);
+  if (known == nullptr) return text("{} at {}", subject, armed.point);
+  if (known->activity == "raft" || known->activity == "apply")
+    return text("{} {}", subject, as_clause(known->meaning));
+  // The other meanings rely on their activity, as in "Before its start is on disk".
+  const std::vector<FormOption> activities = failpoint_activities();
+  const auto activity = std::ranges::find(activities, known->activity, &FormOption::value);
+  return text("{} {}, {}", subject, as_clause(activity->label), as_clause(known->meaning));
+}
+
+bool is_on_write_path(std::string_view point) {
+  const FailpointMeaning* known = find_failpoint_meaning(point);
+  if (known == nullptr || point == "beforeApplyOneConfChange") return false;
+  return known->activity == "raft" || known->activity == "apply" || known->activity == "commit";
 }
 
 }  // namespace orrery::scene

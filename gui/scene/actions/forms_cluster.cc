@@ -79,7 +79,7 @@ FormLines workload_lines(FormReader& read) {
 }
 
 constexpr std::array kClusterForms{
-    FormRow{"cluster", "New cluster", "Replaces this run with a new cluster.", "Create",
+    FormRow{"cluster", "New cluster", "Opens a new cluster beside this run.", "Create",
             cluster_fields, cluster_lines},
     FormRow{"workload", "Sample workload", "Writes Kubernetes-style keys and starts watchers.",
             "Load", workload_fields, workload_lines},

@@ -12,29 +12,31 @@ namespace orrery::scene {
 namespace {
 
 void crash_fields(const FormContext& context, Form& form) {
-  form.fields = {
-      member_field(context, MemberState::Up),
-      {.name = "keep",
-       .label = "Writes not yet fsynced",
-       .kind = FieldKind::One,
-       .options = {{"", "Are lost (power failure)"},
-                   {"all", "Survive (process crash)"},
-                   {"torn 1", "One sector survives (torn write)"}}},
-      crash_point_field(failpoint_activities(), "When", "Now"),
+  form.fields = {member_field(context, MemberState::Up),
+                 {.name = "keep",
+                  .label = "Writes not yet fsynced",
+                  .kind = FieldKind::One,
+                  .options = {{"", "Are lost (power failure)"},
+                              {"all", "Survive (process crash)"},
+                              {"torn 1", "One sector survives (torn write)"}}},
+                 crash_point_field(failpoint_activities(), "When", "Now")};
+  form.fields.back().hint = "The crash is armed, and waits until the member reaches the failpoint";
+  for (const FormOption& activity : failpoint_activities()) {
+    const std::vector<FormOption> points = failpoint_options(activity.value);
+    form.fields.push_back({.name = activity.value,
+                           .label = "At the failpoint",
+                           .kind = FieldKind::One,
+                           .value = points.front().value,
+                           .options = points,
+                           .depends_on = "point",
+                           .depends_values = {activity.value}});
+  }
+  form.fields.push_back(only_when(
       {.name = "restart",
        .label = "Then restart it",
        .kind = FieldKind::Toggle,
-       .hint = "The cluster runs until the member has replayed its WAL and there is a leader"}};
-  for (const FormOption& activity : failpoint_activities()) {
-    const std::vector<FormOption> points = failpoint_options(activity.value);
-    form.fields.insert(form.fields.end() - 1, {.name = activity.value,
-                                               .label = "At the failpoint",
-                                               .kind = FieldKind::One,
-                                               .value = points.front().value,
-                                               .options = points,
-                                               .depends_on = "point",
-                                               .depends_values = {activity.value}});
-  }
+       .hint = "The cluster runs until the member has replayed its WAL and there is a leader"},
+      "point", {""}));
 }
 
 std::string chosen_failpoint(FormReader& read) {
@@ -47,7 +49,8 @@ std::string chosen_failpoint(FormReader& read) {
 FormLines crash_lines(FormReader& read) {
   std::string command = "crash " + read.one("member");
   if (const std::string keep = read.one("keep"); !keep.empty()) command += " keep " + keep;
-  if (const std::string point = chosen_failpoint(read); !point.empty()) command += " at " + point;
+  if (const std::string point = chosen_failpoint(read); !point.empty())
+    return {text("{} at {} --arm", command, point)};
   if (!read.is_on("restart")) return {command};
   return {command, "restart " + read.one("member"), "settle election"};
 }

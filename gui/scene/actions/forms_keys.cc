@@ -8,8 +8,10 @@
 #include "gui/scene/actions/failpoint_options.h"
 #include "gui/scene/actions/forms_parts.h"
 #include "gui/scene/queries/member_status.h"
+#include "script/console/client_submission.h"
 #include "script/console/commands/compaction.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::scene {
 namespace {
@@ -191,11 +193,35 @@ void watch_fields(const FormContext& context, Form& form) {
   add_request_fields(context, form, true);
 }
 
+// The name that this watch command gives its watch; empty if the command will be refused.
+std::string name_of_new_watch(const sim::World& world, const std::string& line) {
+  const auto command = script::parse_command_text("", line);
+  if (!command) return {};
+  const auto submit = script::submission_of(command->body, world);
+  const std::string* name = submit ? client::new_watch_name(submit->command) : nullptr;
+  return name == nullptr ? "" : *name;
+}
+
+bool is_compacted_at(const sim::World& world, const std::string& member,
+                     const std::string& revision) {
+  const std::uint32_t no = script::member_number(world, member);
+  const server::VolatileState* memory = no == 0 ? nullptr : sim::find_running(world, no);
+  const auto start = whole_number<std::int64_t>(revision);
+  return memory != nullptr && start && *start < memory->store.compact_revision();
+}
+
 FormLines watch_lines(FormReader& read) {
-  std::string command = "watch " + key_range_text(read);
-  command += optional_flag("rev", read.number("revision", 1));
-  if (read.is_on("slow")) command += " --slow";
-  return {request_text(read, command)};
+  const std::string range = key_range_text(read);
+  const std::string revision = read.number("revision", 1);
+  const std::string watch =
+      request_text(read, text("watch {}{}{}", range, optional_flag("rev", revision),
+                              read.is_on("slow") ? " --slow" : ""));
+  const bool waits = !read.is_on("slow") && !read.is_on("background");
+  if (!waits || !is_compacted_at(read.world(), read.one("member"), revision)) return {watch};
+  // etcd creates such a watch, and cancels it only when the watcher tries to catch up.
+  const std::string name = name_of_new_watch(read.world(), watch);
+  if (name.empty()) return {watch};
+  return {watch, text("until {}.canceled within 10s", name)};
 }
 
 // The batch limit is fixed once a member has compacted.

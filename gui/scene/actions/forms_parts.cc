@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/trace/lease_names.h"
+#include "gui/scene/actions/form_memory.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/member_status.h"
@@ -174,7 +175,7 @@ std::vector<FormOption> lease_options(const FormContext& context) {
 
 void add_request_fields(const FormContext& context, Form& form, bool may_step) {
   FormField endpoint = member_field(context, MemberState::Up);
-  endpoint.label = "Send to";
+  endpoint.label = kEndpointLabel;
   form.fields.push_back(std::move(endpoint));
   if (context.has_auth()) {
     form.fields.push_back(login_field(context));

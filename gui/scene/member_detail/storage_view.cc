@@ -138,11 +138,12 @@ class StoragePainter {
     draw_entries(column(lists, true), false);
     draw_changes(column(lists, false), false);
     if (!is_roomy() || is_ghost()) return;
-    const Point middle(band.centre().x(), lists.top() + px(kStorageLine + kStorageRow / 2));
+    // Between the headings. Beside a row, it would seem to join that entry to that revision.
+    const Point middle(band.centre().x(), lists.top() + px(kStorageLine / 2));
     canvas_.arrow(middle - Point(px(10), 0), middle + Point(px(10), 0));
     const std::string next = scene_.hides_commit ? "" : apply_flow(*memory_);
     canvas_.picture().item(
-        {.area = Rect::around(middle, px(12)),
+        {.area = Rect::around(middle, px(kStorageLine / 2)),
          .name = "Committed entries are applied to the store" + (next.empty() ? "" : ": " + next)});
   }
 

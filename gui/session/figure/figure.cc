@@ -449,7 +449,8 @@ FigurePane Figure::draw_pane(std::size_t pane, double width, const scene::Metric
   const FigureRun& shown = state_.runs[side_of(pane)];
   scene::Scene input = shown.scene_of(view.member);
   input.metrics = metrics;
-  input.viewport_size = scene::Size(width, definition_->height * metrics.percent / 100.0);
+  input.viewport_size =
+      scene::Size(width, height_.value_or(definition_->height) * metrics.percent / 100.0);
   input.visible = scene::Rect({}, input.viewport_size);
   input.view = state_.views[pane];
   const std::string title = definition_->sides.empty() ? row.title : definition_->sides[pane];

@@ -85,6 +85,9 @@ class Figure {
   // The run that the time slider moves and that "Open in the debugger" continues.
   const FigureRun& run() const { return state_.runs.front(); }
 
+  // Replaces the definition's height of each view, in pixels at 100 %.
+  void set_height(double height) { height_ = height; }
+
   // -- For checking a definition
   // The line of the caption that the last block chose, 0 if it has none, or an error that says why none held.
   const Result<std::uint32_t>& chosen_caption() const { return chosen_caption_; }
@@ -141,6 +144,7 @@ class Figure {
   ControlState after_step_;       // so that the next step need not replay the earlier ones
   std::string item_description_;  // of the item that was just clicked
   Result<std::uint32_t> chosen_caption_ = 0U;
+  std::optional<double> height_;
 };
 
 // The width at which stills are drawn and assertions about pictures are checked, in pixels.

@@ -95,8 +95,9 @@ class LabPlaythrough : public ::testing::TestWithParam<const char*> {
       auto* popup = qobject_cast<QMenu*>(QApplication::activePopupWidget());
       ASSERT_NE(popup, nullptr);
       const auto actions = popup->actions();
-      const auto found = std::ranges::find_if(
-          actions, [&](const QAction* action) { return action->text().startsWith(entry); });
+      const auto found = std::ranges::find_if(actions, [&](const QAction* action) {
+        return action->text().remove(u'&').startsWith(entry);
+      });
       ASSERT_NE(found, actions.end()) << entry.toStdString() << " is not in the menu";
       QTest::mouseClick(popup, Qt::LeftButton, Qt::NoModifier,
                         popup->actionGeometry(*found).center());

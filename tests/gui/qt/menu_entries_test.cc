@@ -19,11 +19,16 @@ using testing::WindowDriver;
 // The words of the entries that lead to it, from the bar on.
 using EntryPath = QStringList;
 
+// An entry gets its access letter when its menu first opens.
+QString label_of(const QAction* entry) {
+  return entry->text().remove(u'&');
+}
+
 void gather_entries(const QList<QAction*>& entries, const EntryPath& before,
                     std::vector<EntryPath>& out) {
   for (const QAction* entry : entries) {
     if (entry->isSeparator() || !entry->isEnabled()) continue;
-    const EntryPath path = before + EntryPath{entry->text()};
+    const EntryPath path = before + EntryPath{label_of(entry)};
     if (entry->menu() == nullptr) {
       out.push_back(path);
       continue;
@@ -60,7 +65,7 @@ class MenuEntries : public ::testing::Test {
     for (QDialog* dialog : window.findChildren<QDialog*>()) dialog->close();
     if (window.tour().isVisible()) window.tour().end();
     window.player().stop();
-    window.player().set_pace(1);
+    window.player().set_speed(kNormalPlaySpeed);
   }
 
   // Starts from a view and a theme that the entry can change.
@@ -86,7 +91,7 @@ class MenuEntries : public ::testing::Test {
                     q(static_cast<int>(window.view())),
                     q(static_cast<int>(window.theme().mode())),
                     q(window.theme().scale()),
-                    q(window.player().pace()),
+                    q(window.player().speed()),
                     q(static_cast<int>(window.player().is_playing())),
                     q(session.console().size()),
                     q(session.position()),
@@ -111,7 +116,7 @@ class MenuEntries : public ::testing::Test {
   bool click_through(const EntryPath& path) {
     const QMenuBar* bar = driver_->window().menuBar();
     const auto named = [](const QList<QAction*>& entries, const QString& label) -> QAction* {
-      const auto at = std::ranges::find(entries, label, &QAction::text);
+      const auto at = std::ranges::find(entries, label, label_of);
       return at == entries.end() ? nullptr : *at;
     };
     QAction* entry = named(bar->actions(), path.front());
@@ -171,6 +176,7 @@ class MenuEntries : public ::testing::Test {
 
 TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
   begin_again(WindowView::Overview, Theme::Mode::Light);
+  ASSERT_TRUE(driver_->window().open(testing::lab_path("01-first-watch")));  // for its commands
   std::vector<EntryPath> all;
   gather_entries(driver_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);

@@ -95,20 +95,40 @@ TEST_F(OpenRuns, OpeningACounterexampleOrALabKeepsTheCurrentRunOpen) {
   EXPECT_FALSE(window().guide().isVisible());
 }
 
-TEST_F(OpenRuns, QuittingAsksAboutEveryEditedRunAndCancelKeepsThemAll) {
+TEST_F(OpenRuns, QuittingListsTheEditedRunsInOneQuestionAndCancelKeepsThemAll) {
   window().ask_before_losing();
   user_.enter(u"put a 1"_s);
   user_.press(Qt::Key_N, Qt::ControlModifier);
   user_.enter(u"put b 2"_s);
   user_.press(Qt::Key_Q, Qt::ControlModifier);
-  reply(u"Don't save"_s);
+  ASSERT_NE(question(), nullptr);
+  EXPECT_TRUE(question()->text().contains(u"last: put a 1"_s)) << question()->text().toStdString();
+  EXPECT_TRUE(question()->text().contains(u"last: put b 2"_s));
   reply(u"Cancel"_s);
   EXPECT_TRUE(window().isVisible());
   EXPECT_EQ(std::ranges::count(session().open_runs(), true, &OpenRun::is_edited), 2);
   window().close();
-  reply(u"Don't save"_s);
-  reply(u"Don't save"_s);
+  reply(u"Discard all"_s);
   EXPECT_FALSE(window().isVisible());
+}
+
+TEST_F(OpenRuns, SaveAllWritesEveryEditedRunBeforeQuitting) {
+  window().ask_before_losing();
+  std::map<QString, Digest> digests;
+  for (const QString& file : {u"a.orrery"_s, u"b.orrery"_s}) {
+    user_.press(Qt::Key_N, Qt::ControlModifier);
+    user_.enter(u"save "_s + file);
+    user_.enter(u"put file "_s + file);
+    digests[file] = session().world().digest();
+  }
+  window().close();
+  reply(u"Save all"_s);
+  EXPECT_FALSE(window().isVisible());
+  for (const auto& [file, digest] : digests) {
+    Session again;
+    ASSERT_TRUE(again.open(file));
+    EXPECT_EQ(again.world().digest(), digest);
+  }
 }
 
 class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<std::uint64_t> {
@@ -117,7 +137,8 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
   static bool is_offered(const QAction* action) {
     static const QRegularExpression skipped(
         u"^(All commands|Sample workload|Open|Recent|Save|Export|Share|External|Quit|Start page)"_s);
-    return !action->isSeparator() && action->isEnabled() && !action->text().contains(skipped);
+    return !action->isSeparator() && action->isEnabled() &&
+           !action->text().remove(u'&').contains(skipped);
   }
 
   void trigger_any(QMenu* menu) {

@@ -35,7 +35,7 @@ QMenu* menu_of(MainWindow& window, const QString& title) {
 
 void gather(const QMenu& menu, QStringList& out) {
   for (const QAction* action : menu.actions()) {
-    out << action->text().section(u'\t', 0, 0);
+    out << action->text().remove(u'&').section(u'\t', 0, 0);
     if (action->menu() != nullptr) gather(*action->menu(), out);
   }
 }

@@ -60,7 +60,7 @@ TEST(PlainTerms, TheCrashFormExplainsEveryFailpointInShortLists) {
       EXPECT_TRUE(option.label.ends_with(text(" ({})", option.value)));
       const auto commands =
           *form_commands(form, {{"point", field.name}, {field.name, option.value}});
-      EXPECT_TRUE(commands.front().ends_with(" at " + option.value));
+      EXPECT_TRUE(commands.front().ends_with(" at " + option.value + " --arm"));
       EXPECT_EQ(*form_commands(form, {{"point", option.value}}), commands);
     }
   }

@@ -1,0 +1,88 @@
+// Runs the commands of a button or a form, and takes them back if one fails. A typed command keeps what it has done,
+// because scripts and lab records replay it that way.
+#include <utility>
+
+#include "gui/session/controller.h"
+
+namespace orrery::gui {
+
+struct Controller::SavePoint {
+  // Replaying a lab's record must not repeat what was taken back.
+  struct LabRecording {
+    course::LabRecord record;
+    CursorPosition noted;
+    bool has_operations = false;
+    std::vector<script::Command> earlier;
+    std::vector<std::string> repeated;
+  };
+
+  RunId run = 0;
+  course::FileSession session;
+  std::vector<CursorPosition> undo_stack;
+  std::optional<RunVersion> saved;
+  std::string replacement;
+  bool has_strayed = false;
+  std::optional<LabRecording> lab = {};
+};
+
+Controller::SavePoint Controller::save_point() const {
+  const RunDocument& now = document();
+  SavePoint out{.run = now.id,
+                .session = session(),
+                .undo_stack = now.undo_stack,
+                .saved = now.saved,
+                .replacement = now.replacement,
+                .has_strayed = now.has_strayed};
+  if (const Lesson* lab = now.lesson.get())
+    out.lab = {lab->record, lab->noted, lab->has_operations, lab->earlier, lab->repeated};
+  return out;
+}
+
+bool Controller::attempt(const std::vector<std::string>& lines) {
+  if (is_busy()) return false;
+  SavePoint before = save_point();
+  const script::Interpreter& was = before.session.interpreter();
+  for (const std::string& line : lines) {
+    if (execute(line)) continue;
+    // The user wants to see where they stopped the command or where their `always` failed, and what external clients
+    // have been told cannot be taken back.
+    const bool stays = work_.is_stopped() || interpreter().live().branch().has_value() ||
+                       interpreter().monitor().user_violations() > was.monitor().user_violations();
+    const bool has_changed = document().id != before.run ||
+                             version_of(interpreter()) != version_of(was) ||
+                             stand() != stand_of(was.timeline());
+    if (has_changed && !stays) roll_back(std::move(before));
+    return false;
+  }
+  return true;
+}
+
+void Controller::roll_back(SavePoint point) {
+  std::string reason = std::move(error_message_);
+  if (document().id != point.run) {
+    close_run(document().id, Unsaved::Discard);
+  } else {
+    const Place before = place();
+    session() = std::move(point.session);
+    document().undo_stack = std::move(point.undo_stack);
+    document().saved = std::move(point.saved);
+    document().replacement = std::move(point.replacement);
+    if (point.lab && lesson() != nullptr) {
+      lesson()->record = std::move(point.lab->record);
+      lesson()->noted = std::move(point.lab->noted);
+      lesson()->has_operations = point.lab->has_operations;
+      lesson()->earlier = std::move(point.lab->earlier);
+      lesson()->repeated = std::move(point.lab->repeated);
+    }
+    branched_ = false;
+    is_another_run_ = true;
+    moved(before);
+    document().has_strayed = point.has_strayed;
+    announce_runs();
+  }
+  error_message_ = "The run is unchanged, because this failed: " + reason;
+  say(LineKind::Error, error_message_);
+  notify(Change::Console);
+}
+
+}  // namespace orrery::gui

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "base/text.h"
 #include "explain/intervention.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/list_format.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
@@ -57,6 +59,26 @@ std::string revision_text(const client::Call& call) {
   return header == nullptr ? "" : text("is answered at revision {}", header->revision);
 }
 
+// ", but misses /t/1 and /t/2": what a read returned says nothing about the keys that it left out.
+std::string missed_keys_text(const client::Call& here, const client::Call& there) {
+  constexpr std::size_t kMaxKeys = 3;
+  if (!here.answer || !there.answer) return {};
+  const auto* own = get_if<rpc::RangeResponse>(&here.answer->response);
+  const auto* other = get_if<rpc::RangeResponse>(&there.answer->response);
+  if (own == nullptr || other == nullptr || own->kvs.empty()) return {};
+  std::set<Blob> returned;
+  for (const mvccpb::KeyValue& kv : own->kvs) returned.insert(kv.key);
+  std::vector<std::string> keys;
+  for (const mvccpb::KeyValue& kv : other->kvs) {
+    if (!returned.contains(kv.key)) keys.push_back(narration::shown_key(kv.key));
+  }
+  if (const std::size_t all = keys.size(); all > kMaxKeys) {
+    keys.resize(kMaxKeys);
+    keys.push_back(text("{} more", all - kMaxKeys));
+  }
+  return keys.empty() ? "" : ", but misses " + narration::format_list(keys);
+}
+
 std::string_view complaint_about(const client::Call& call) {
   if (!call.answer) return "get no response";
   if (call.answer->error) return "fail";
@@ -76,7 +98,8 @@ std::optional<RankedDifference> ranked_difference(const client::Call& here,
                                      .member = here.via}};
   };
   if (const std::string own = result_text(here), other = result_text(there); own != other) {
-    return worded(here.answer && there.answer ? Clarity::Result : Clarity::Unanswered, own, other);
+    return worded(here.answer && there.answer ? Clarity::Result : Clarity::Unanswered,
+                  own + missed_keys_text(here, there), other);
   }
   const std::string own = revision_text(here);
   const std::string other = revision_text(there);

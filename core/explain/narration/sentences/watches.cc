@@ -26,12 +26,13 @@ std::optional<WatcherKey> served(const StepScene& s) {
   return retries ? std::optional(s.was->victims.round.to_try.begin()->first) : std::nullopt;
 }
 
-// Sets {c} to the watcher's client. Returns false if there is no watcher.
+// Sets {c} to the watcher's client, and {watcher} for the evidence. Returns false if there is no watcher.
 bool names_owner(const StepScene& s, const std::optional<WatcherKey>& watcher_key,
                  SentenceValues& v) {
   if (!watcher_key) return false;
   const server::StreamLane* stream = s.is->streams.find(watcher_key->stream.value());
   v.set("c", stream == nullptr ? "a client" : server::to_text(stream->client));
+  v.set("watcher", watch::to_text(*watcher_key));
   if (stream != nullptr) v.about().client = stream->client.no;
   return true;
 }

@@ -14,13 +14,6 @@
 namespace orrery::gui {
 namespace {
 
-// The member that a fault hit in the step before `position`, or 0.
-std::uint32_t member_hit_at(const sim::Timeline& timeline, std::size_t position) {
-  if (position == 0) return 0;
-  const scene::StepMark last = scene::mark_of(timeline.action_before(position));
-  return last.kind == scene::StepKind::Fault ? last.owner : 0;
-}
-
 bool has_request_since(const sim::Timeline& timeline, std::size_t position) {
   for (std::size_t at = position + 1; at <= timeline.position(); ++at) {
     if (holds_alternative<sim::Submit>(timeline.action_before(at))) return true;
@@ -227,6 +220,7 @@ void Controller::moved(const Place& before, Route route) {
     index_.follow();
   }
   if (is_another_run) pinned_ = false;
+  if (!is_same_branch) earlier_subject_ = {};
   forget_derived();
   // A breakpoint often stops at a minor step, and the headline must be about the line that it links to.
   narrates_exact_step_ = interpreter().break_met();
@@ -247,15 +241,8 @@ void Controller::moved(const Place& before, Route route) {
 
 // Uses only the timeline, so that every route to a step and the saved run give the same screen.
 void Controller::show_step_alone() {
-  // Without the recent steps, stepping back through one member's work would show another member at each heartbeat.
-  constexpr std::size_t kRecentSteps = 16;
-  const sim::World before = world_before(timeline());
-  if (!pinned_) base_ = before;
+  if (!pinned_) base_ = world_before(timeline());
   explainer_->follow_cursor();
-  follower_ = {};
-  for (std::size_t at = position() - std::min(position(), kRecentSteps) + 1; at < position(); ++at)
-    follower_.follow_action(timeline().action_before(at));
-  follow_members(before, position());
 }
 
 void Controller::show_steps_since(const Place& before, Route route) {
@@ -263,14 +250,6 @@ void Controller::show_steps_since(const Place& before, Route route) {
   const std::size_t from = timeline().branch() == before.branch ? before.position : branch().fork;
   if (route == Route::Skip && position() > from + 1) skipped_from_ = from;
   explainer_->follow_cursor();
-  follow_members(before.world, cursor_narration().position);
-}
-
-// An action that ends with a fault, such as a compaction with a crash point, is about the member that it hit.
-void Controller::follow_members(const sim::World& before, std::size_t step) {
-  const std::uint32_t hit = member_hit_at(timeline(), position());
-  follower_.follow(before, world(), hit != 0 ? hit : default_member(world()));
-  if (step != 0 && hit == 0) follower_.follow_action(timeline().action_before(step));
 }
 
 // A key press must not act on a message that has since been delivered. Requests are numbered along their branch.
@@ -292,7 +271,7 @@ void Controller::forget_timeline() {
   ++run_changes_;
   timelines_ = interpreter().timelines();
   index_.reset();
-  follower_ = {};
+  earlier_subject_ = {};
   explainer_->reset();
 }
 
@@ -359,14 +338,14 @@ void Controller::unpin_base() {
 }
 
 std::uint32_t Controller::shown_member() const {
-  return chosen_member() != 0 ? chosen_member() : default_member(world());
+  return chosen_member() != 0 ? chosen_member() : scene::default_member(world());
 }
 
 std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
                                      std::uint32_t pinned) const {
-  const std::uint32_t of_link = explainer_->shown_member();
-  if (of_link != 0 && of_link <= world().member_count()) return of_link;
-  return follower_.member_for(topic, world(), {default_member(world()), pinned, selected});
+  scene::MemberChoice choice{pinned, selected};
+  if (explainer_->overrides_selection()) choice = {};
+  return scene::member_for(topic, cursor_narration().evidence, world(), choice);
 }
 
 }  // namespace orrery::gui

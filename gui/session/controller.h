@@ -18,6 +18,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "course/file_session.h"
@@ -205,11 +206,11 @@ class Controller : public scene::RunFacts {
   const scene::StepIndex& steps() const { return index_.steps(); }
   // The member that was last selected, directly or through one of its items; 0 if none.
   std::uint32_t chosen_member() const { return selection_.chosen_member(world()); }
-  // The member that single-member panels show: the chosen one, else one with watchers, else the leader.
+  // The member that commands and forms default to: the chosen one, else one with watchers, else the leader.
   std::uint32_t shown_member() const;
   // The member that was itself selected, as opposed to one of its items; 0 if none. select({}) unpins it.
   std::uint32_t pinned_member() const { return selection_.pinned_member(world()); }
-  // The member that a view of the Debugger layout shows. The web app keeps its own selection and passes it in.
+  // The member that a view shows: the chosen one, else the headline's. The web app keeps its own selection and passes it in.
   std::uint32_t member_for(scene::MemberTopic topic) const {
     return member_for(topic, selected(), pinned_member());
   }
@@ -311,7 +312,6 @@ class Controller : public scene::RunFacts {
   void move_quietly(std::size_t position, Route route);
   void show_step_alone();
   void show_steps_since(const Place& before, Route route);
-  void follow_members(const sim::World& before, std::size_t step);
   Route route_of(const script::Command& command, const std::string& line) const;
   bool forget_old_timeline();
   void forget_timeline();
@@ -321,6 +321,7 @@ class Controller : public scene::RunFacts {
 
   // -- controller_time.cc
   CursorNarration narrate_cursor() const;
+  std::uint32_t subject_before(std::size_t step) const;
   void follow_summary();
   void narrate_again();
 
@@ -355,7 +356,6 @@ class Controller : public scene::RunFacts {
   Selection selection_;
   PlayPace play_pace_;
   mutable RunIndex index_{*this};
-  scene::MemberFollower follower_;
   std::unique_ptr<Explainer> explainer_;
 
   std::unique_ptr<course::FileSession> left_;      // the student's own run, after the lab moved on
@@ -378,6 +378,8 @@ class Controller : public scene::RunFacts {
   // Where the last command began, if the headline reports its main event; cleared likewise.
   std::optional<std::size_t> skipped_from_;
   mutable std::optional<CursorNarration> cursor_narration_;
+  // The last result of subject_before(), which many heartbeats in a row share: a step and its member.
+  mutable std::pair<std::size_t, std::uint32_t> earlier_subject_;
 };
 
 }  // namespace orrery::gui

@@ -85,8 +85,23 @@ void Controller::end_play() {
 }
 
 const CursorNarration& Controller::cursor_narration() const {
-  if (!cursor_narration_) cursor_narration_ = narrate_cursor();
-  return *cursor_narration_;
+  if (cursor_narration_) return *cursor_narration_;
+  CursorNarration& out = cursor_narration_.emplace(narrate_cursor());
+  // Otherwise the panels would turn to another member at each heartbeat and tick.
+  const bool is_passing = out.telling.sentence.rank == narration::Rank::Quiet &&
+                          !narrates_exact_step_ && explainer_->headline_link() == nullptr;
+  if (is_passing || out.evidence.subject == 0) out.evidence.subject = subject_before(out.position);
+  return out;
+}
+
+std::uint32_t Controller::subject_before(std::size_t step) const {
+  constexpr narration::Rank kLimit = narration::Rank::Detail;
+  const std::size_t earlier = branch_summary().stop_before(step, kLimit);
+  if (earlier != earlier_subject_.first) {
+    earlier_subject_ = {
+        earlier, narration_of_step(timeline(), branch_summary(), earlier, kLimit).evidence.subject};
+  }
+  return earlier_subject_.second;
 }
 
 CursorNarration Controller::narrate_cursor() const {
@@ -98,6 +113,7 @@ CursorNarration Controller::narrate_cursor() const {
       sentence.why = scene::with_quotes(link->test);
     if (scene::is_alarming(*link)) sentence.tone = narration::Tone::Lost;
     sentence.text = scene::with_quotes(link->sentence);
+    out.evidence = explainer_->evidence_of(*link);
     return out;
   }
   const Rank limit = narrates_exact_step_ ? Rank::Quiet : limit_of(detail_);

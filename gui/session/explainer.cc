@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/link_evidence.h"
 #include "gui/scene/why/why_topic.h"
 #include "gui/session/controller.h"
 #include "gui/session/side_by_side.h"
@@ -194,7 +195,7 @@ void Explainer::follow_cursor() {
 void Explainer::follow_selection(const scene::Ref& item) {
   selected_at_ = host_.stand();
   if (std::exchange(selected_, item) == item && item.kind != scene::Ref::Kind::Member) return;
-  if (item.member != 0) member_ = 0;
+  if (item.member != 0) is_link_newer_ = false;
   if (!is_open_) return;
   is_stale_ = !is_held_;
   changed();
@@ -232,6 +233,11 @@ const explain::WhyLink* Explainer::headline_link() const {
   if (link_ && model_.answer.links[*link_].step == host_.position())
     return &model_.answer.links[*link_];
   return harm_ && harm_->at == host_.stand() ? &harm_->answer.links.back() : nullptr;
+}
+
+narration::Evidence Explainer::evidence_of(const explain::WhyLink& link) const {
+  const bool is_harm = harm_ && &link == &harm_->answer.links.back();
+  return explain::evidence_of_link(host_.timeline(), is_harm ? harm_->answer : model_.answer, link);
 }
 
 bool Explainer::explains_violation() const {

@@ -65,12 +65,14 @@ class Explainer {
   // While the links play, the front end applies "why tick" after this time, which suffices to read the current one.
   int link_millis() const;
   const scene::WhyModel& model() const { return model_; }
-  // The panels that replace the user's layout, from the top; usually none.
+  // The panels that replace the user's layout, for arrange_featured(); usually none.
   const std::vector<std::string>& featured_panels() const { return featured_; }
   // The link that the headline reports, or null.
   const explain::WhyLink* headline_link() const;
-  // The member that the chosen link is about, or 0.
-  std::uint32_t shown_member() const { return headline_link() == nullptr ? 0 : member_; }
+  // requires: it is headline_link(), or a link of the model's answer
+  narration::Evidence evidence_of(const explain::WhyLink& link) const;
+  // Whether the user chose the headline's link after they last chose a member.
+  bool overrides_selection() const { return is_link_newer_ && headline_link() != nullptr; }
   // Whether the open answer is about a violation, which makes the violation's banner redundant.
   bool explains_violation() const;
   // Adds the answer to the scene of a panel, and the other run if that is the side-by-side panel.
@@ -125,7 +127,7 @@ class Explainer {
   std::optional<Harm> harm_;
 
   std::optional<std::size_t> link_;  // the last one that the user chose
-  std::uint32_t member_ = 0;
+  bool is_link_newer_ = false;       // than the selection
   std::vector<std::string> featured_;
   std::unique_ptr<SideBySide> other_;
   sim::BranchId branch_ = 0;  // the user's, as `other_` knows it

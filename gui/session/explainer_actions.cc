@@ -10,7 +10,6 @@
 #include "gui/session/play_pace.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/show/program_tracer.h"
-#include "sim/world_lookups.h"
 
 namespace orrery::gui {
 namespace {
@@ -32,29 +31,16 @@ std::string panel_of(const explain::WhyLink& link) {
   return link.panel.empty() ? "cluster" : link.panel;
 }
 
-// Selects the key whose record or index differs, so that both sides show its row and the newest revisions.
-void reveal_key(const explain::StateDifference& difference, scene::Scene& scene) {
-  const std::size_t open = difference.path.find('[');
-  const std::size_t close = difference.path.rfind(']');
-  if (difference.panel != "revisions" || open >= close || close == std::string::npos) return;
-  if (scene.selected.kind != scene::Ref::Kind::Revision) {
-    scene.selected = {.kind = scene::Ref::Kind::Revision,
-                      .member = difference.member,
-                      .text = difference.path.substr(open + 1, close - open - 1)};
+// The link's own view, and those that draw what it does not. More than three would be too small to read.
+std::vector<std::string> views_of(const explain::WhyLink& link,
+                                  const narration::Evidence& evidence) {
+  constexpr std::size_t kMaxViews = 3;
+  std::vector<std::string> out{panel_of(link)};
+  for (const scene::NeededView& view :
+       scene::missing_views(evidence, out, scene::PartialViews::DoNotCount)) {
+    if (out.size() < kMaxViews) out.emplace_back(view.name);
   }
-  const server::VolatileState* state = sim::find_running(scene.now, scene.member);
-  if (state != nullptr && !scene.view.column) scene.view.column = state->store.current_revision();
-}
-
-// Of several members, the one that ran the faulty line has the damage.
-std::uint32_t member_of(const explain::WhyLink& link, const explain::WhyAnswer& answer) {
-  const std::vector<std::uint32_t>& members = link.about.members;
-  for (const explain::WhyLink& one : answer.links) {
-    if (one.role != explain::LinkRole::FaultyLine || one.about.members.empty()) continue;
-    const std::uint32_t damaged = one.about.members.front();
-    if (std::ranges::count(members, damaged) > 0) return damaged;
-  }
-  return members.empty() ? 0 : members.front();
+  return out;
 }
 
 scene::WhyModel::Tests tests_after(std::string_view verb, scene::WhyModel::Tests before) {
@@ -127,7 +113,7 @@ std::string Explainer::show_link(std::size_t index) {
   const explain::WhyLink& link = model_.answer.links[index];
   is_held_ = true;
   link_ = index;
-  member_ = member_of(link, model_.answer);
+  is_link_newer_ = true;
   feature_link(link);
   const std::string command = link.step == host_.position() ? "" : text("jump {}", link.step);
   changed();
@@ -143,7 +129,7 @@ void Explainer::feature_link(const explain::WhyLink& link) {
   const bool shows_difference = difference && link.role == explain::LinkRole::FaultyLine;
   const std::string view = comparable_view(
       shows_difference && !difference->panel.empty() ? difference->panel : panel_of(link));
-  featured_ = {panel_of(link)};
+  featured_ = views_of(link, evidence_of(link));
   if (answer.with_fix && link.step > answer.with_fix->fork && !view.empty()) {
     if (!other_ || other_->switch_command() != answer.with_fix->command)
       other_ = std::make_unique<SideBySide>(host_, *answer.with_fix, answer);
@@ -193,7 +179,7 @@ std::string Explainer::what_if(std::size_t step) {
   if (!is_request && !view.empty()) other_->show_view(view);
   is_held_ = true;
   link_ = model_.answer.links.size() - 1;
-  member_ = member_of(outcome, model_.answer);
+  is_link_newer_ = true;
   featured_ = {std::string(kSideBySidePanel)};
   const std::string command = outcome.step == host_.position() ? "" : text("jump {}", outcome.step);
   changed();
@@ -232,7 +218,6 @@ void Explainer::complete(scene::Scene& scene, std::string_view panel) {
                                 other_->switch_command() == answer.with_fix->command &&
                                 answer.first_difference->step == host_.position();
   other_->show_difference(is_at_difference ? answer.first_difference : std::nullopt);
-  if (is_at_difference) reveal_key(*answer.first_difference, scene);
   scene.other_run = &other_->follow();
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "gui/scene/queries/inspect.h"
-#include "gui/scene/queries/member_status.h"
 
 namespace orrery::gui {
 namespace {
@@ -47,23 +46,6 @@ void Selection::show(const scene::Ref& ref) {
     member_ = ref.member;
   }
   if (ref.kind == scene::Ref::Kind::Member || ref == scene::Ref()) pinned_member_ = ref.member;
-}
-
-std::uint32_t default_member(const sim::World& world) {
-  std::uint32_t shown = 1;
-  int best = 0;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    // Watchers live on one member, which is often a follower. On any other, two of the four views would be empty.
-    const server::VolatileState& state = world.member(no).running();
-    const int rank =
-        1 + (scene::live_watcher_count(&state) == 0 ? 0 : 2) + (state.raft.is_leader() ? 1 : 0);
-    if (rank > best) {
-      shown = no;
-      best = rank;
-    }
-  }
-  return shown;
 }
 
 }  // namespace orrery::gui

@@ -39,7 +39,4 @@ class Selection {
   std::uint32_t pinned_member_ = 0;
 };
 
-// The member that panels show while none is chosen: one with watchers, else the leader.
-std::uint32_t default_member(const sim::World& world);
-
 }  // namespace orrery::gui

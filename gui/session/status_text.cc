@@ -59,8 +59,10 @@ CursorNarration narration_of_step(const sim::Timeline& timeline,
   const sim::World before = sim::Timeline(timeline).world_at(at - 1);
   sim::World after = before;
   sim::walk_on(timeline, at - 1, after);
-  CursorNarration out{.telling = narration::narrate(before, timeline.action_before(at), after),
-                      .position = at};
+  CursorNarration out{
+      .telling = narration::narrate(before, timeline.action_before(at), after),
+      .position = at,
+      .evidence = narration::evidence_of_step(before, timeline.action_before(at), after)};
   const auto& ranks = branch_summary.ranks();
   for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
     if (ranks[i] != narration::Rank::Quiet) ++out.smaller;

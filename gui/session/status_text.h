@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "explain/narration/branch_summary.h"
+#include "explain/narration/evidence.h"
 #include "script/console/command_outcome.h"
 
 namespace orrery::gui {
@@ -33,6 +34,7 @@ struct CursorNarration {
   narration::StepNarration telling;
   std::size_t position = 0;  // of the narrated step
   std::size_t smaller = 0;   // minor steps before it, not counting heartbeats and ticks
+  narration::Evidence evidence = {};
 };
 
 struct SmallerStep {

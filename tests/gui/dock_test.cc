@@ -83,6 +83,11 @@ class SavedLayout : public ::testing::Test {
     window->show();
     window->show_view(WindowView::Debugger);
     WindowDriver::settle();
+    // The cluster is new, so most panels are empty.
+    DockArea* dock_area = window->shell().dock_area();
+    for (const std::string& name : std::vector(dock_area->placement().folded))
+      dock_area->raise_panel(q(name));
+    WindowDriver::settle();
     return window;
   }
 

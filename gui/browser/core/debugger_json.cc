@@ -9,6 +9,7 @@
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/session/panel_menu.h"
+#include "gui/session/panel_placement.h"
 #include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
 #include "script/language/text/duration.h"
@@ -58,7 +59,7 @@ Json next_steps_json(const sim::World& world) {
 Json members_shown_json(const PageSession& session, const Json& question) {
   const scene::Ref selected = ref_of(question.value("chosen", Json()));
   const std::uint32_t pinned = question.value("pinned", 0U);
-  Json out{{"server-log", session.member_for(scene::MemberTopic::Other, selected, pinned)}};
+  Json out{{"server-log", session.member_for(scene::MemberTopic::Store, selected, pinned)}};
   // A program's lines are few, and are read across members.
   if (!session.world().config().program.empty()) out["server-log"] = pinned;
   for (const scene::PictureRow& row : scene::picture_rows())
@@ -74,6 +75,21 @@ Json panels(PageSession& session, const Json& question) {
           {"members", session.world().member_count()},
           {"members_shown", members_shown_json(session, question)},
           {"shown_member", session.shown_member()}};
+}
+
+Json placement(PageSession& session, const Json& question) {
+  using Names = std::vector<std::string>;
+  const gui::PanelPlacement placed =
+      gui::place_panels(session, {.front = question.value("front", Names()),
+                                  .empty = question.value("empty", Names()),
+                                  .kept = question.value("kept", Names()),
+                                  .is_fixed = question.value("fixed", false),
+                                  .member = question.value("member", 0U)});
+  return {{"folded", placed.folded},
+          {"guest", placed.guest},
+          {"room", placed.room},
+          {"offer", placed.offer},
+          {"offered_panel", placed.offered_panel}};
 }
 
 Json server_log(PageSession& session, const Json& question) {
@@ -176,15 +192,12 @@ Json panel_menu(PageSession& session, const Json& question) {
   return {{"groups", std::move(groups)}};
 }
 
-constexpr std::array kDebuggerFacts{FactRow{"check", check_slice},
-                                    FactRow{"outdated", outdated_selection},
-                                    FactRow{"panel_menu", panel_menu},
-                                    FactRow{"source_action", source_action},
-                                    FactRow{"source_link", source_link},
-                                    FactRow{"panels", panels},
-                                    FactRow{"server_log", server_log},
-                                    FactRow{"search", search},
-                                    FactRow{"form", form}};
+constexpr std::array kDebuggerFacts{
+    FactRow{"check", check_slice},       FactRow{"outdated", outdated_selection},
+    FactRow{"panel_menu", panel_menu},   FactRow{"source_action", source_action},
+    FactRow{"source_link", source_link}, FactRow{"panels", panels},
+    FactRow{"placement", placement},     FactRow{"server_log", server_log},
+    FactRow{"search", search},           FactRow{"form", form}};
 
 }  // namespace
 

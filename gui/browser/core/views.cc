@@ -9,6 +9,7 @@
 #include "gui/browser/core/browser_text_measurer.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/base/animation.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/base/panel_help.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
@@ -46,11 +47,15 @@ std::uint32_t member_of(const PageSession& session, const Json& question) {
 }
 
 Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeasurer& measurer) {
-  const scene::Size viewport_size(question.at("width").get<double>(),
-                                  question.at("height").get<double>());
+  scene::Size viewport_size(question.at("width").get<double>(),
+                            question.at("height").get<double>());
+  // A folded panel has no size, and asks only whether it is still empty.
+  if (viewport_size.width() == 0 && viewport_size.height() == 0)
+    viewport_size = scene::kSmallestPanel;
   Scene scene{.now = session.world(), .before = session.base()};
   scene.selected = ref_of(question.value("chosen", Json()));
   scene.member = member_of(session, question);
+  scene.evidence = session.cursor_narration().evidence;
   scene.detail = session.detail();
   const auto view = question.at("view").get<std::string>();
   const auto action = question.value("view_action", std::string());

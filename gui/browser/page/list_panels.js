@@ -39,6 +39,7 @@ class ListPanel extends Panel {
     // Replacing equal rows would drop the focus and the scroll position.
     if (data === null || JSON.stringify(data) === this.shown) return;
     this.shown = JSON.stringify(data);
+    this.isEmpty = ['breakpoints', 'pinned'].includes(this.name) && this.shown === '[]';
     const hadFocus = this.body.contains(document.activeElement);
     this.body.replaceChildren(...this.build(data));
     if (hadFocus) this.body.focus({ preventScroll: true });

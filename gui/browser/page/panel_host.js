@@ -10,6 +10,8 @@ const kSidePanels = ['lab', 'narration', 'why'];
 const kMostStacksBelow1280 = 3;
 // Of the width of the other panels.
 const kWhyShare = 0.42;
+/** @type {Placement} */
+const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '' };
 
 class Panel {
   /**
@@ -84,6 +86,15 @@ class PanelHost {
     this.raised = [];
     /** @type {string[]} The panels that replace the layout for a link of Why? or for side by side, from the top. */
     this.featured = [];
+    /** What the core has folded, and the view that it shows for the headline (gui/session/panel_placement.h). */
+    this.placement = kNoPlacement;
+    /** @type {Set<string>} The panels that were opened by hand, which neither fold nor give way. */
+    this.opened = new Set();
+    this.chips = make('div', { id: 'folded', hidden: true });
+    at('panels').after(this.chips);
+    this.offer = make('button', { type: 'button', id: 'evidence', className: 'link', hidden: true });
+    this.offer.onclick = () => (this.placement.offered_panel ? this.reveal(this.placement.offered_panel) : this.followHeadline());
+    at('moment').before(this.offer);
     this.isMaximized = false;
     this.rendered = '';
     this.requests = 0;
@@ -118,6 +129,8 @@ class PanelHost {
     this.layout = layout;
     this.focus = focus ?? this.focus;
     this.added.clear();
+    this.opened = new Set([layout.focus]);
+    this.placement = kNoPlacement;
     // Where the panels share one stack, Source and Storage open at the panel that they are named after.
     this.raised = [layout.name, layout.focus];
     this.isMaximized = false;
@@ -138,9 +151,17 @@ class PanelHost {
     const name = this.panels.has(wanted) ? wanted : (await this.ask('debugger', wanted))?.focus;
     if (!name || !this.layout) return;
     if (kSidePanels.includes(name)) this.side.add(name);
-    else if (!PanelHost.namesIn(this.tree()).includes(name)) this.added.add(name);
+    else if (!PanelHost.namesIn(this.arranged()).includes(name)) this.added.add(name);
     this.raised = [...this.raised.filter((one) => one !== name), name];
+    this.opened.add(name);
+    const { folded, guest, room } = this.placement;
+    this.placement = { ...this.placement, folded: folded.filter((one) => one !== name), ...[guest, room].includes(name) ? { guest: '', room: '' } : {} };
     this.render();
+  }
+
+  followHeadline() {
+    this.run.pin(0);
+    this.run.choose(null);
   }
 
   /**
@@ -153,6 +174,7 @@ class PanelHost {
     if (showsWhy) this.side.add('why');
     else this.side.delete('why');
     this.featured = known;
+    this.placement = kNoPlacement;
     // Where the panels share one stack, the list of links stays in front, unless What if? has opened side by side.
     this.raised.push(showsWhy && String(known) !== 'compare' ? 'why' : known[0]);
     this.render();
@@ -171,14 +193,38 @@ class PanelHost {
   /** @type {(node: LayoutNode) => string[]} */
   static namesIn = (node) => PanelHost.stacksIn(node).flatMap(({ panels }) => panels);
 
-  /** @returns {LayoutNode} The layout with the user's additions, folded to fit the window. */
+  /**
+   * @param {LayoutNode} node
+   * @returns {LayoutNode[]} The node without its folded panels and with the guest, unless nothing is left of it.
+   */
+  placed(node) {
+    const { folded, guest, room } = this.placement;
+    if (node.kind !== 'stack') {
+      const parts = node.parts.flatMap((part) => this.placed(part));
+      return parts.length ? [{ ...node, parts }] : [];
+    }
+    const panels = node.panels.length === 1 && folded.includes(node.panels[0]) ? [] : [...node.panels];
+    if (guest && node.panels.includes(room)) panels.push(guest);
+    return panels.length ? [{ ...node, panels }] : [];
+  }
+
+  /** @returns {LayoutNode} What is on screen. */
   tree() {
+    const arranged = this.arranged();
+    return this.placed(arranged)[0] ?? arranged;
+  }
+
+  /** @returns {LayoutNode} The layout with the user's additions, with tabs where it does not fit the window. */
+  arranged() {
     const { root, host } = structuredClone(/** @type {Layout} */ (this.layout));
     /** @type {(panels: string[], share: number) => LayoutNode} */
     const stack = (panels, share) => ({ kind: 'stack', share, panels, parts: [] });
     const [own, side] = root.parts;
-    // The view needs more height than the few lines of code below it.
-    const featured = this.featured.map((name, i) => stack([name], i === 0 ? 3 : 2));
+    // As arrange_featured() in gui/session/panel_placement.h.
+    const inFirstRow = this.featured.length > 2 ? 2 : 1;
+    /** @type {LayoutNode[]} */
+    const featured = [this.featured.slice(0, inFirstRow), this.featured.slice(inFirstRow)].filter((names) => names.length)
+      .map((names, i) => ({ kind: 'row', share: i === 0 ? 3 : 2, panels: [], parts: names.map((name) => stack([name], 1)) }));
     /** @type {LayoutNode} */
     const main = featured.length ? { kind: 'column', share: own.share, panels: [], parts: featured } : own;
     const stacks = PanelHost.stacksIn(main);
@@ -212,7 +258,18 @@ class PanelHost {
       if (hadFocus) (focused.isConnected ? focused : at('panels').querySelector('button'))?.focus({ preventScroll: true });
     }
     for (const stack of PanelHost.stacksIn(tree)) this.showFront(stack);
+    this.showChips();
     this.run.tell('view');
+  }
+
+  showChips() {
+    const { folded, offer } = this.placement;
+    Object.assign(this.offer, { textContent: offer, hidden: !offer });
+    if (this.chips.dataset.panels === String(folded)) return;
+    this.chips.dataset.panels = String(folded);
+    this.chips.hidden = !folded.length;
+    this.chips.replaceChildren(make('span', {}, 'Empty, so folded:'), ...folded.map((name) => (
+      make('button', { type: 'button', id: `chip-${name}`, onclick: () => this.reveal(name) }, this.panels.get(name)?.title ?? name))));
   }
 
   /**
@@ -243,6 +300,7 @@ class PanelHost {
 
   /** @param {LayoutNode} stack */
   frontOf({ panels }) {
+    if (panels.includes(this.placement.guest)) return this.placement.guest;
     return this.raised.filter((name) => panels.includes(name)).at(-1) ?? panels[0];
   }
 
@@ -266,24 +324,27 @@ class PanelHost {
     if (request !== this.requests || !answer?.breakpoints) return;
     // An external program has other panels than etcd.
     if (this.layout && this.layout.has_program !== answer.has_program) await this.showLayout(this.layout.name);
-    await Promise.all([...this.panels.values()].filter((panel) => panel.isVisible).map((panel) => panel.refresh(answer)));
-    this.shrinkEmpty(at('panels'));
+    // Only its picture tells when a folded panel has something to show.
+    await Promise.all([...this.panels.values()].filter((panel) => panel.isVisible || this.placement.folded.includes(panel.name))
+      .map((panel) => panel.refresh(answer)));
+    if (request === this.requests) await this.place(answer);
   }
 
-  /**
-   * An empty part gives its space to its neighbors, unless they are empty too.
-   * @param {Element} area
-   * @returns {boolean} Whether the whole area is empty.
-   */
-  shrinkEmpty(area) {
-    if (area.matches('.stack')) {
-      // Choosing a tab must not move the layout.
-      const panels = [...this.panels.values()].filter(({ body }) => body.parentElement === area);
-      return panels.length === 1 && panels[0].isEmpty;
-    }
-    const parts = [...area.children];
-    const empty = parts.filter((part) => this.shrinkEmpty(part));
-    for (const part of parts) part.classList.toggle('shrunk', empty.includes(part) && empty.length < parts.length);
-    return empty.length === parts.length;
+  /** @param {PanelsAnswer} answer */
+  async place({ members_shown: members }) {
+    if (!this.layout) return;
+    const request = this.requests;
+    const stacks = PanelHost.stacksIn(this.arranged());
+    const front = stacks.map(({ panels }) => this.raised.filter((name) => panels.includes(name)).at(-1) ?? panels[0]);
+    const alone = stacks.filter(({ panels }) => panels.length === 1).map(({ panels }) => panels[0]);
+    const empty = alone.filter((name) => this.panels.get(name)?.isEmpty && !this.opened.has(name));
+    const kept = [...this.opened, ...stacks.flatMap(({ panels }) => panels).filter((name) => !front.includes(name))];
+    const fixed = this.side.has('lab') || stacks.length === 1;
+    /** @type {Placement | null} */
+    const placement = this.featured.length ? kNoPlacement
+      : await this.run.wait(this.run.core.ask('placement', { front, empty, kept, fixed, member: members.revisions }));
+    if (request !== this.requests || !placement?.folded || JSON.stringify(placement) === JSON.stringify(this.placement)) return;
+    this.placement = placement;
+    this.render();
   }
 }

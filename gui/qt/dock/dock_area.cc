@@ -12,6 +12,7 @@
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/dock/folded_panels.h"
 #include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
@@ -20,14 +21,10 @@ namespace {
 constexpr double kGap = 8;
 constexpr double kLeastWidth = 150;
 constexpr double kLeastPinnedWidth = 290;
-constexpr double kEmptyWidth = 250;
-constexpr double kEmptyHeight = 92;
 constexpr double kLeastHeight = 84;
 constexpr double kSidebarRatio = 0.36;  // its width relative to the views beside it
 constexpr double kEdge = 0.25;          // share of a card's size in which a drop splits it
 constexpr QSize kWindowSize(560, 420);
-
-constexpr const char* kIsEmptyProperty = "isEmpty";
 
 // The row or column that the splitter divides.
 Area& divided_area(Area& root, const Splitter& seam) {
@@ -92,7 +89,11 @@ Spot spot_in_card(const PanelStack& card, QPoint inside) {
 }  // namespace
 
 DockArea::DockArea(const Theme* theme, QWidget* parent)
-    : QWidget(parent), theme_(theme), mark_(new DropMark(theme, this)) {
+    : QWidget(parent),
+      theme_(theme),
+      chips_(new FoldedPanels(
+          theme, [this](const QString& name) { raise_panel(name); }, this)),
+      mark_(new DropMark(theme, this)) {
   setMouseTracking(true);
   on_events(this, {QEvent::Resize}, [this] { show_cards(); });
 }
@@ -112,29 +113,56 @@ void DockArea::set_link(const QString& name, const HeaderLink& link) {
   if (std::exchange(faces_.at(name).link, link) != link) show_header(name);
 }
 
-void DockArea::set_empty(const QString& name, bool is_empty) {
-  QWidget* widget = faces_.at(name).widget;
-  if (widget->property(kIsEmptyProperty).toBool() == is_empty) return;
-  widget->setProperty(kIsEmptyProperty, is_empty);
+void DockArea::set_placement(const PanelPlacement& placement) {
+  const PanelPlacement old = std::exchange(placement_, placement);
+  if (old.folded == placement.folded && old.guest == placement.guest && old.room == placement.room)
+    return;
   dragged_.reset();
-  if (isVisible()) show_cards();
+  follow_plan();
 }
 
-bool DockArea::is_empty(const Area& area) const {
+bool DockArea::is_folded(const QString& name) const {
+  const Area* stack = find_stack(plan_.root, name);
+  return stack != nullptr && stack->panels.size() == 1 && !opened_.contains(name) &&
+         std::ranges::count(placement_.folded, name.toStdString()) > 0;
+}
+
+void DockArea::keep_open(const QString& name) {
+  opened_.insert(name);
+  if (name == q(placement_.room)) placement_.guest = placement_.room = {};
+}
+
+// Before the user acts on the guest, it becomes a tab of its room.
+void DockArea::keep_guest() {
+  const QString guest = q(std::exchange(placement_.guest, {}));
+  const QString room = q(std::exchange(placement_.room, {}));
+  if (!guest.isEmpty() && find_stack(plan_.root, room) != nullptr)
+    put(plan_, guest, {.panel = room});
+}
+
+bool DockArea::is_hidden(const Area& area) const {
   return std::ranges::all_of(stacks_in(area), [this](const Area* stack) {
-    const QWidget* alone =
-        stack->panels.size() == 1 ? faces_.at(stack->panels.front()).widget.data() : nullptr;
-    return alone != nullptr && alone->property(kIsEmptyProperty).toBool();
+    return is_folded(stack->front) && stack->front != q(placement_.room);
   });
 }
 
-// A part without a share gets its minimum size.
-void DockArea::shrink_empty_parts(Area& area) const {
-  if (is_empty(area)) return;
+// Rows and columns stay even with one part, so that a splitter's path leads to the same one in the layout.
+void DockArea::apply_placement(Area& area) const {
+  std::erase_if(area.parts, [this](const Area& part) { return is_hidden(part); });
+  for (Area& part : area.parts) apply_placement(part);
+  const QString guest = q(placement_.guest);
+  if (guest.isEmpty() || area.front != q(placement_.room)) return;
+  if (is_folded(area.front)) area.panels.clear();
+  area.panels << guest;
+  area.front = guest;
+}
+
+std::vector<Area*> DockArea::shown_parts(Area& area) const {
+  std::vector<Area*> out;
   for (Area& part : area.parts) {
-    if (is_empty(part)) part.share = 0;
-    shrink_empty_parts(part);
+    if (!is_hidden(part)) out.push_back(&part);
   }
+  return out;
 }
 
 void DockArea::show_header(const QString& name) {
@@ -143,7 +171,8 @@ void DockArea::show_header(const QString& name) {
 }
 
 QRect DockArea::content_bounds() const {
-  return rect().adjusted(gap(), gap(), -gap(), -gap());
+  return rect().adjusted(gap(), gap(), -gap(),
+                         -gap() - (chips_->isHidden() ? 0 : chips_->height() + 2));
 }
 
 int DockArea::gap() const {
@@ -152,11 +181,8 @@ int DockArea::gap() const {
 
 Least DockArea::least() const {
   return [this](const Area& stack) {
-    if (is_empty(stack)) return QSize(whole(*theme_, kEmptyWidth), whole(*theme_, kEmptyHeight));
     const bool is_pinned = !stack.front.isEmpty() && faces_.at(stack.front).is_pinned;
-    return QSize(whole(*theme_, is_pinned ? kLeastPinnedWidth
-
-                                          : kLeastWidth),
+    return QSize(whole(*theme_, is_pinned ? kLeastPinnedWidth : kLeastWidth),
                  whole(*theme_, kLeastHeight));
   };
 }
@@ -172,6 +198,7 @@ PanelStack* DockArea::card_of(const QString& name) const {
 
 void DockArea::set_plan(DockLayout plan) {
   plan_ = std::move(plan);
+  placement_ = {};
   maximized_.clear();
   follow_plan();
 }
@@ -198,6 +225,7 @@ void DockArea::follow_plan() {
   update();
   // Reparenting a widget takes the focus from it.
   if (focus != nullptr && focus->isVisible() && !focus->hasFocus()) focus->setFocus();
+  Q_EMIT plan_changed();
 }
 
 const Area* DockArea::pinned_stack() const {
@@ -210,7 +238,7 @@ const Area* DockArea::pinned_stack() const {
 Area DockArea::shown_root() const {
   if (find_stack(plan_.root, maximized_) == nullptr) {
     Area out = plan_.root;
-    shrink_empty_parts(out);
+    if (!is_hidden(out)) apply_placement(out);
     return out;
   }
   const Area* pinned = pinned_stack();
@@ -232,13 +260,15 @@ void DockArea::put_away() {
 }
 
 void DockArea::show_cards() {
-  Area shown = shown_root();
+  std::vector<FoldedPanels::Chip> chips;
+  for (const std::string& name : placement_.folded) {
+    if (maximized_.isEmpty() && is_folded(q(name)))
+      chips.push_back({q(name), faces_.at(q(name)).title});
+  }
+  chips_->show_chips(chips, rect());
+  const Area shown = shown_root();
   const DockGeometry geometry = lay_out_plan(shown, content_bounds(), gap(), least());
   seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Splitter>();
-  std::erase_if(seams_, [&](const Splitter& seam) {
-    const auto first = divided_area(shown, seam).parts.begin() + seam.before;
-    return first[0].share == 0 || first[1].share == 0;
-  });
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
   for (std::size_t i = 0; i < cards_.size(); ++i) {
@@ -279,6 +309,8 @@ PanelStack* DockArea::make_card(QWidget* parent) {
 // -- actions
 
 void DockArea::raise_panel(const QString& name) {
+  if (name == q(placement_.guest)) keep_guest();
+  keep_open(name);
   if (plan_.windows.contains(name)) {
     if (windows_.contains(name)) windows_.at(name)->raise();
     return;
@@ -310,11 +342,17 @@ void DockArea::find_sidebar_place(const QString& name) {
 
 void DockArea::toggle_maximized(const QString& name) {
   if (plan_.windows.contains(name)) return toggle_floating(name);
+  if (name == q(placement_.guest)) keep_guest();
   maximized_ = maximized_ == name ? QString() : name;
   follow_plan();
 }
 
 void DockArea::close_panel(const QString& name) {
+  // A guest that the user has closed does not come back by itself.
+  if (name == q(placement_.guest)) {
+    keep_guest();
+    keep_open(name);
+  }
   maximized_.clear();
   if (plan_.windows.contains(name)) plan_ = plan();
   take_out(plan_, name);
@@ -323,6 +361,8 @@ void DockArea::close_panel(const QString& name) {
 }
 
 void DockArea::toggle_floating(const QString& name) {
+  if (name == q(placement_.guest)) keep_guest();
+  keep_open(name);
   maximized_.clear();
   if (plan_.windows.erase(name) > 0) {
     bring(plan_, name, host_);
@@ -337,6 +377,8 @@ void DockArea::toggle_floating(const QString& name) {
 }
 
 void DockArea::move_panel(const QString& name, const Spot& spot) {
+  if (name == q(placement_.guest) || spot.panel == q(placement_.guest)) keep_guest();
+  keep_open(name);
   maximized_.clear();
   put(plan_, name, spot);
   follow_plan();
@@ -410,6 +452,7 @@ void DockArea::drop(const QString& panel, QPoint place) {
   const QRect window(place - QPoint(60, gap()), kWindowSize);
   if (plan_.windows.contains(panel)) return windows_.at(panel)->move(window.topLeft());
   maximized_.clear();
+  if (panel == q(placement_.guest)) keep_guest();
   float_away(plan_, panel, window);
   follow_plan();
   Q_EMIT rearranged();
@@ -442,20 +485,19 @@ void DockArea::mouseMoveEvent(QMouseEvent* event) {
   Area moved = shown_root();
   move_seam(moved, *dragged_, dragged_->is_upright ? way.x() : way.y(), content_bounds(), gap(),
             least());
-  // The parts with content divide their total share again, and the empty ones keep theirs.
-  Area& area = divided_area(plan_.root, *dragged_);
+  // The shown parts divide their total share again, and the folded ones keep theirs.
+  Area* area = &plan_.root;
+  for (const int part : dragged_->way) area = shown_parts(*area)[static_cast<std::size_t>(part)];
+  const std::vector<Area*> resized = shown_parts(*area);
   const std::vector<Area>& sized = divided_area(moved, *dragged_).parts;
-  std::vector<std::size_t> resized;
   double shares = 0;
   double pixels = 0;
   for (std::size_t i = 0; i < sized.size(); ++i) {
-    if (is_empty(sized[i]) && !is_empty(area)) continue;
-    resized.push_back(i);
-    shares += area.parts[i].share;
+    shares += resized[i]->share;
     pixels += sized[i].share;
   }
-  for (Area& part : area.parts) part.share *= pixels / shares;
-  for (const std::size_t i : resized) area.parts[i].share = sized[i].share;
+  for (Area& part : area->parts) part.share *= pixels / shares;
+  for (std::size_t i = 0; i < sized.size(); ++i) resized[i]->share = sized[i].share;
   show_cards();
 }
 

@@ -3,13 +3,18 @@
 // on screen. Panels that are not visible are hidden widgets and draw nothing.
 #pragma once
 
+#include <set>
+
 #include <QMenu>
 
 #include "gui/qt/dock/dock_geometry.h"
 #include "gui/qt/dock/dock_layout.h"
 #include "gui/qt/dock/panel_stack.h"
+#include "gui/session/panel_placement.h"
 
 namespace orrery::gui {
+
+class FoldedPanels;
 
 class DockArea : public QWidget {
   Q_OBJECT
@@ -20,8 +25,17 @@ class DockArea : public QWidget {
   void add(const QString& name, const PanelFace& face);
   void set_subtitle(const QString& name, const QString& subtitle);
   void set_link(const QString& name, const HeaderLink& link);
-  // An empty panel that is alone in its stack shrinks to a notice. The layout keeps its size for when it has content.
-  void set_empty(const QString& name, bool is_empty);
+
+  // Folds panels into chips, and shows the guest in its room. The layout keeps their places and sizes.
+  void set_placement(const PanelPlacement& placement);
+  const PanelPlacement& placement() const { return placement_; }
+  bool is_folded(const QString& name) const;
+  // The panels that the user has raised or moved. They do not fold.
+  const std::set<QString>& opened() const { return opened_; }
+  void keep_open(const QString& name);
+  void forget_opened() { opened_.clear(); }
+  // The layout as it is on screen.
+  Area shown_root() const;
 
   const std::map<QString, PanelFace>& faces() const { return faces_; }
 
@@ -48,6 +62,8 @@ class DockArea : public QWidget {
   void link_clicked(const QString& panel, QPoint place);
   // The user has moved, resized, floated or closed a panel.
   void rearranged();
+  // The panels have been placed again, for any reason.
+  void plan_changed();
   // The receiver fills the menu with the panels that can join the stack of `host`.
   void panel_menu_needed(QMenu* menu, const QString& host);
 
@@ -62,9 +78,10 @@ class DockArea : public QWidget {
 
  private:
   void follow_plan();
-  Area shown_root() const;
-  bool is_empty(const Area& area) const;
-  void shrink_empty_parts(Area& area) const;
+  bool is_hidden(const Area& area) const;
+  void apply_placement(Area& area) const;
+  std::vector<Area*> shown_parts(Area& area) const;
+  void keep_guest();
   const Area* pinned_stack() const;
   void find_sidebar_place(const QString& name);
   void show_header(const QString& name);
@@ -86,6 +103,9 @@ class DockArea : public QWidget {
   DockLayout plan_;
   QString host_;
   QString maximized_;
+  PanelPlacement placement_;
+  std::set<QString> opened_;
+  FoldedPanels* chips_;
   std::vector<PanelStack*> cards_;  // one for each stack, then spare ones
   std::size_t used_ = 0;            // cards
   std::vector<Splitter> seams_;

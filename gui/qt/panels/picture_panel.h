@@ -60,8 +60,6 @@ class PicturePanel : public QAbstractScrollArea {
   // Forces a redraw for a reason that the session does not signal.
   void stale();
   const Picture& picture();
-  // Whether the last picture had nothing to show. It does not draw a new one.
-  bool was_empty() const { return picture_.is_empty(); }
   int focused_item() const { return focused_; }
   // Selects an item as a click would. -1 clears the selection.
   void choose(int item) { focus(item); }

@@ -47,6 +47,7 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
       session_(session),
       theme_(theme),
       sentence_(new HeadlineLabel(theme, Face::BodyStrong, Color::Text, this)),
+      evidence_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       moment_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       source_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       reason_(new HeadlineLabel(theme, Face::Label, Color::Muted, this)),
@@ -59,9 +60,11 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   add_all(lines, {sentence_, reason_});
   row->addLayout(lines, 1);
   auto* buttons = new_row(nullptr, 8, {0, 3, 0, 3});
-  add_all(buttons, {moment_, source_, minor_steps_, why_});
+  add_all(buttons, {evidence_, moment_, source_, minor_steps_, why_});
   row->addLayout(buttons);
-  for (Button* link : {moment_, source_, minor_steps_}) link->set_compact(true);
+  for (Button* link : {evidence_, moment_, source_, minor_steps_}) link->set_compact(true);
+  evidence_->hide();
+  connect(evidence_, &QAbstractButton::clicked, this, &Headline::evidence_requested);
   moment_->setToolTip(phrase("The panels show a later step. Go back to this one."));
   connect(moment_, &QAbstractButton::clicked, this,
           [this] { session_->jump(session_->cursor_narration().position); });
@@ -98,6 +101,11 @@ void Headline::refresh() {
   source_->setVisible(!link.text.empty());
   source_->set_label(Icon::None, q(link.text));
   source_->setToolTip(q(link.tooltip));
+}
+
+void Headline::offer_evidence(const QString& label) {
+  evidence_->set_label(Icon::None, label);
+  evidence_->setVisible(!label.isEmpty());
 }
 
 // In a narrow window, the sentence needs all the room. Its tooltip has the reason.

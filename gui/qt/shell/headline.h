@@ -23,10 +23,14 @@ class Headline : public QWidget {
   Button* moment() { return moment_; }
   Button* source() { return source_; }
   Button* why() { return why_; }
+  Button* evidence() { return evidence_; }
+  // Links to what the sentence names and the panels do not show. An empty label hides the link.
+  void offer_evidence(const QString& label);
 
  Q_SIGNALS:
   void source_requested();
   void why_requested();
+  void evidence_requested();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -40,6 +44,7 @@ class Headline : public QWidget {
   const Theme* theme_;
   narration::Tone tone_ = narration::Tone::Neutral;
   Label* sentence_;
+  Button* evidence_;
   Button* moment_;
   Button* source_;
   Label* reason_;

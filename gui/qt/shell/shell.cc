@@ -53,6 +53,13 @@ void WindowShell::connect_parts() {
       {&Session::cursor_moved, &Session::history_changed, &Session::selection_changed,
        &Session::console_changed, &Session::explanation_changed},
       [this] { write_headers(); });
+  auto* placement = new RefreshCoalescer(
+      this, session_,
+      {&Session::cursor_moved, &Session::history_changed, &Session::selection_changed,
+       &Session::console_changed, &Session::explanation_changed, &Session::lab_changed},
+      [this] { follow_evidence(); });
+  connect(dock_area_, &DockArea::plan_changed, this, [placement] { placement->mark(); });
+  connect(headline_, &Headline::evidence_requested, this, &WindowShell::show_offered_evidence);
   for (const auto signal :
        {&Session::history_changed, &Session::runs_changed, &Session::cursor_moved}) {
     connect(session_, signal, this, &WindowShell::follow_program);
@@ -136,9 +143,9 @@ bool WindowShell::leave_overlay() {
 }
 
 std::vector<QWidget*> WindowShell::focus_ring() const {
-  const DockLayout plan = dock_area_->plan();
+  const Area shown = dock_area_->shown_root();
   std::vector<QWidget*> ring;
-  for (const Area* stack : stacks_in(plan.root)) {
+  for (const Area* stack : stacks_in(shown)) {
     QWidget* front = stack->front.isEmpty() ? nullptr : panel(stack->front);
     if (front != nullptr && !front->isHidden()) ring.push_back(front);
   }

@@ -49,9 +49,10 @@ class WindowShell : public QWidget {
   // Replaces the menu's entries with the panels that apply to the run, in groups.
   void fill_panel_menu(QMenu& menu, const std::function<void(const QString& panel)>& open);
   QString title_of(const QString& name) const { return dock_area_->faces().at(name).title; }
-  // Whether the panel is open, even as a tab in the back.
+  // Whether the panel is open, even as a tab in the back or folded.
   bool has_place_for(const QString& name) const {
-    return dock_area_->card_of(current_name(name)) != nullptr;
+    return dock_area_->card_of(current_name(name)) != nullptr ||
+           dock_area_->is_folded(current_name(name));
   }
   void raise_panel(const QString& name);
   // Raises the panel, and saves the layout with it.
@@ -109,6 +110,9 @@ class WindowShell : public QWidget {
   void follow_explainer();
   void follow_closed_panels();
   void follow_lab();
+  ShownPanels shown_panels() const;
+  void follow_evidence();
+  void show_offered_evidence();
   // -- shell_panels.cc
   void make_picture_panels();
   void make_why_panel();

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/shell.h"
 #include "gui/session/explainer.h"
 #include "sim/external_node/go_raft.h"
@@ -95,17 +96,49 @@ void WindowShell::follow_explainer() {
   featured_ = explainer.featured_panels();
   DockLayout plan = own_plan();
   covered_plan_.reset();
-  std::vector<Area> stacks;
+  std::vector<std::string> names;
   for (const std::string& name : featured_) {
-    // The view needs more height than the few lines of code below it.
-    const double share = stacks.empty() ? 1.5 : 1;
-    if (panel(q(name)) != nullptr) stacks.push_back(stack_of({current_name(q(name))}, share));
+    if (panel(q(name)) != nullptr) names.push_back(current_name(q(name)).toStdString());
   }
-  if (!stacks.empty()) {
-    covered_plan_ = std::exchange(plan, {.root = column_of(std::move(stacks))});
+  if (!names.empty()) {
+    covered_plan_ = std::exchange(plan, {.root = area_of(arrange_featured(names))});
     drop_what_is_empty(plan.root);
   }
   dock(std::move(plan));
+}
+
+// A folded panel is drawn too, because only its picture tells when it has something to show.
+ShownPanels WindowShell::shown_panels() const {
+  const DockLayout plan = dock_area_->plan();
+  const bool may_fold = !covered_plan_ && dock_area_->maximized().isEmpty();
+  ShownPanels out{.is_fixed = !may_fold || has_guide_ || rearranged_.contains(layout_),
+                  .member = session_->member_for(MemberTopic::Store)};
+  for (const QString& name : dock_area_->opened()) out.kept.push_back(name.toStdString());
+  for (const auto& [name, place] : plan.windows) out.front.push_back(name.toStdString());
+  for (const Area* stack : stacks_in(plan.root)) {
+    for (const QString& name : stack->panels)
+      (name == stack->front ? out.front : out.kept).push_back(name.toStdString());
+    if (!may_fold || stack->panels.size() != 1 || dock_area_->opened().contains(stack->front))
+      continue;
+    auto* picture = qobject_cast<PicturePanel*>(panel(stack->front));
+    if (picture != nullptr && picture->picture().is_empty())
+      out.empty.push_back(stack->front.toStdString());
+  }
+  return out;
+}
+
+void WindowShell::follow_evidence() {
+  if (session_->is_busy()) return;
+  PanelPlacement placement = place_panels(*session_, shown_panels());
+  // The explainer has chosen its panels for the same evidence.
+  if (covered_plan_) placement = {};
+  headline_->offer_evidence(q(placement.offer));
+  dock_area_->set_placement(placement);
+}
+
+void WindowShell::show_offered_evidence() {
+  const QString name = q(dock_area_->placement().offered_panel);
+  name.isEmpty() ? session_->select({}) : raise_panel(name);
 }
 
 // The user may close the explainer's panels like any other.
@@ -125,6 +158,7 @@ void WindowShell::show_layout(const LayoutSpec& layout) {
 void WindowShell::reset_layout() {
   session_->explainer().close();
   rearranged_.erase(layout_);
+  dock_area_->forget_opened();
   show_plan(default_plan({}));
 }
 
@@ -144,6 +178,7 @@ void WindowShell::feature_panel(const QString& name) {
   if (panel(name) == nullptr) return;
   if (rearranged_.contains(layout_)) return raise_panel(name);
   show_plan(default_plan(current_name(name)));
+  dock_area_->keep_open(current_name(name));
 }
 
 void WindowShell::follow_lab() {

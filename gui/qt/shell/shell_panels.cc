@@ -55,11 +55,6 @@ void WindowShell::add_panel(const QString& name, const char* title, PanelFace fa
     picture->set_name(name.toStdString());
     connect(picture, &PicturePanel::subtitle_changed, this,
             [this, name](const QString& subtitle) { dock_area_->set_subtitle(name, subtitle); });
-    // The signal may come while the panel is being painted, when it must not be resized.
-    connect(
-        picture, &PicturePanel::subtitle_changed, this,
-        [this, name, picture] { dock_area_->set_empty(name, picture->was_empty()); },
-        Qt::QueuedConnection);
   }
 }
 
@@ -113,7 +108,7 @@ void WindowShell::make_other_panels() {
   add_panel(u"pinned"_s, "Pinned values",
             {.widget = make_pinned_values_panel(session_, theme_, this), .link = add});
   PicturePanel* log = make_server_log_panel(session_, theme_, this);
-  log->follow_topic(MemberTopic::Other);
+  log->follow_topic(MemberTopic::Store);
   add_panel(u"server-log"_s, "Server log", {.widget = log});
 }
 

@@ -131,8 +131,8 @@ struct Picture {
   // Starts a group. The shapes added next belong to it.
   void begin(ShapeGroup part) { parts.push_back(std::move(part)); }
 
-  // A view is empty while the run has nothing of its kind, such as a lease. Its panel then gives its space away. A view
-  // changes its subtitle when this changes.
+  // A view is empty while the run has nothing of its kind, such as a lease. Its panel then folds into a chip.
+  // Nothing may begin another group afterwards.
   void mark_empty() { begin({.name = "empty", .quiet = true}); }
   bool is_empty() const { return !parts.empty() && parts.back().name == "empty"; }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/narration/evidence.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/step_granularity.h"
 #include "gui/scene/base/text_measurer.h"
@@ -36,7 +37,8 @@ struct Scene {
   const sim::World& now;
   const sim::World& before;  // to compare with
   Ref selected = {};
-  std::uint32_t member = 1;  // for views of one member
+  std::uint32_t member = 1;           // for views of one member
+  narration::Evidence evidence = {};  // of the sentence above the picture
   StepGranularity detail = StepGranularity::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};

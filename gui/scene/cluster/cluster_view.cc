@@ -7,8 +7,10 @@
 
 #include "base/text.h"
 #include "explain/narration/fault_summary.h"
+#include "explain/narration/list_format.h"
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/cluster/fault_lines.h"
+#include "gui/scene/queries/member_release.h"
 
 namespace orrery::scene {
 namespace {
@@ -215,7 +217,7 @@ Picture draw_cluster(const Scene& scene) {
                        "Start one with New cluster.");
     return canvas.finish({});
   }
-  const std::string version = text("etcd {}", to_text(scene.now.member(1).plan().version));
+  const std::string version = "etcd " + narration::format_list(releases_in(scene.now));
   const std::vector<FaultLine> faults = fault_lines(scene);
   if (scene.view.opened.contains("faults") && faults.size() > 1) {
     draw_fault_list(canvas, scene, faults);

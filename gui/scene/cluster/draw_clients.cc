@@ -70,7 +70,8 @@ void draw_client_card(ClusterPainter& painter, std::uint32_t no, const Rect& at)
 void assign_client_cards(ClusterPainter& painter) {
   std::vector<std::pair<int, std::uint32_t>> clients;
   for (const auto& [no, client] : painter.scene.now.clients()) {
-    clients.emplace_back(-client_relevance(painter.scene, no), no);
+    const bool is_named = painter.scene.evidence.names(narration::NamedItem::Kind::Client, no);
+    clients.emplace_back(-2 * client_relevance(painter.scene, no) - (is_named ? 5 : 0), no);
   }
   if (clients.empty()) return;
   std::ranges::sort(clients);

@@ -4,9 +4,12 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/cluster/cluster_painter.h"
+#include "gui/scene/member_detail/member_values.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/member_release.h"
 #include "gui/scene/queries/member_status.h"
 
 namespace orrery::scene {
@@ -41,6 +44,7 @@ class MemberPainter {
                             .name = full_name() + highlight.suffix(),
                             .ref = ref});
     if (layout_.detail != NoteDetail::None) draw_note();
+    draw_tags();
     for (const Vote& vote : member_.votes) draw_vote(vote);
   }
 
@@ -124,6 +128,35 @@ class MemberPainter {
     canvas_.picture().circle(at, radius, Color::Card, Color::Warn, 1.6);
     canvas_.picture().icon(member_.is_paused ? Icon::Pause : Icon::Warn, at, radius * 1.15,
                            Color::Warn);
+  }
+
+  // Releases matter while they differ, and a vote while a sentence is about it.
+  void draw_tags() {
+    using Value = narration::NamedItem::Kind;
+    const Scene& scene = painter_.scene;
+    const bool is_meant = scene.evidence.subject == member_.no || scene.evidence.subject == 0;
+    if (scene.evidence.names(Value::Release) || releases_in(scene.now).size() > 1) {
+      const std::string release = release_of(scene.now, member_.no);
+      draw_tag(Value::Release, release, text("{} runs etcd {}", name_, release), layout_.radius);
+    }
+    if (scene.evidence.names(Value::Vote) && is_meant && !is_down()) {
+      const std::string vote = vote_text(scene.now, scene.running(member_.no)->raft);
+      draw_tag(Value::Vote, vote, text("{} {} in term {}", name_, vote, member_.term),
+               -layout_.radius);
+    }
+  }
+
+  void draw_tag(narration::NamedItem::Kind value, const std::string& label, std::string name,
+                double offset) {
+    const double width =
+        std::min(canvas_.text_width(label, Face::SmallStrong) + px(9), canvas_.width());
+    const Rect at(std::clamp(place_.centre.x() - width / 2, 0.0, canvas_.width() - width),
+                  std::max(0.0, place_.centre.y() + offset - px(6.5)), width, px(13));
+    begin(offset > 0 ? "release" : "own vote");
+    canvas_.outline(at, Color::Card, Color::Muted, 1, false);
+    canvas_.write(at, label, Color::Text, Face::SmallStrong, Align::Centre);
+    canvas_.picture().item(
+        {.area = at, .name = std::move(name), .ref = value_ref(member_.no, value)});
   }
 
   static Color vote_color(const Vote& vote) {

@@ -77,6 +77,18 @@ std::uint64_t column_window_end(const Scene& scene, std::uint64_t touched, std::
   return std::min(std::max<std::uint64_t>(end, count), last);
 }
 
+// Both ends of each range that the sentence names, and all of a range that fits.
+std::vector<std::uint64_t> named_indexes(const Scene& scene, std::size_t columns) {
+  std::vector<std::uint64_t> out;
+  for (const narration::NamedItem& one : scene.evidence.items) {
+    if (one.kind != narration::NamedItem::Kind::Entries) continue;
+    out.insert(out.end(), {one.last, one.number});
+    for (std::uint64_t at = one.number + 1; at < one.last && one.last - one.number < columns; ++at)
+      out.push_back(at);
+  }
+  return out;
+}
+
 void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
   for (LogRow& row : rows) {
     if (row.log.running() != nullptr) row.effects = recent_effects(*row.log.running(), first);
@@ -115,6 +127,7 @@ void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
     choose_matching(count, window_end_);
   }
   std::vector<std::uint64_t> pinned_indexes;
+  if (!scene_.view.column) pinned_indexes = named_indexes(scene_, count);
   if (!scene_.view.column && followed_ != nullptr) pinned_indexes.push_back(touched);
   if (!scene_.view.column && typed_index) pinned_indexes.push_back(*typed_index);
   pinned_indexes.push_back(selected);

@@ -196,6 +196,15 @@ std::int64_t RevisionWindow::followed_revision(std::int64_t columns) {
   return std::min(cursor + columns / 2, job()->revision + 1);
 }
 
+// The revision that the sentence names takes precedence over the one that the step wrote.
+std::int64_t RevisionWindow::window_end(std::int64_t columns) {
+  const std::int64_t end = std::min(followed_revision(columns), last_possible_);
+  const narration::NamedItem* named = scene_.evidence.find(narration::NamedItem::Kind::Revision);
+  if (named == nullptr) return end;
+  const auto revision = static_cast<std::int64_t>(named->number);
+  return revision > end - columns && revision <= end ? end : revision + (columns - 1) / 2;
+}
+
 void RevisionWindow::offer(const Blob& key) {
   if (matches_filter(key, filter_) && offered_.insert(key).second) order_.push_back(key);
 }
@@ -276,7 +285,7 @@ void RevisionWindow::offer_stored_keys(std::size_t max_rows) {
 }
 
 void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
-  const std::int64_t followed = followed_revision(columns);
+  const std::int64_t followed = window_end(columns);
   last_ = std::min(std::max(scene_.view.column.value_or(followed), columns + 1), last_possible_);
   first_ = std::max<std::int64_t>(2, last_ - columns + 1);
   const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
@@ -290,14 +299,33 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   first_row_ = std::min(scrolled, order_.size() - std::min(order_.size(), rows));
   const std::size_t end = std::min(order_.size(), first_row_ + rows);
   for (std::size_t i = first_row_; i < end; ++i) rows_.push_back(make_row(order_[i]));
-  // The selected key takes the last row if it would be out of sight.
-  if (links_.keys.empty() || rows < 2 || !matches_filter(links_.keys.front(), filter_)) return;
-  const Blob& selected = links_.keys.front();
-  if (std::ranges::find(rows_, selected, &KeyLine::key) != rows_.end()) return;
-  KeyLine row = make_row(selected);
-  if (row.index == nullptr && !row.earlier && row.records.empty()) return;
-  if (rows_.size() == rows) rows_.pop_back();
-  rows_.push_back(std::move(row));
+  reveal_keys(rows);
+}
+
+// The selected key and the named ones take the last rows if they would be out of sight.
+void RevisionWindow::reveal_keys(std::size_t rows) {
+  std::vector<Blob> wanted;
+  if (!links_.keys.empty()) wanted.push_back(links_.keys.front());
+  for (const narration::NamedItem& one : scene_.evidence.items) {
+    if (one.kind == narration::NamedItem::Kind::Key && !scene_.view.row)
+      wanted.emplace_back(one.text);
+  }
+  const auto is_spare = [&](const KeyLine& row) {
+    return std::ranges::count(wanted, row.key) == 0;
+  };
+  for (const Blob& key : wanted) {
+    if (!matches_filter(key, filter_) || std::ranges::count(rows_, key, &KeyLine::key) > 0)
+      continue;
+    KeyLine row = make_row(key);
+    if (row.index == nullptr && !row.earlier && row.records.empty()) continue;
+    if (rows_.size() == rows) {
+      // The first row has the key that the step wrote.
+      const auto spare = std::find_if(rows_.rbegin(), rows_.rend() - 1, is_spare);
+      if (spare == rows_.rend() - 1) return;
+      rows_.erase(spare.base() - 1);
+    }
+    rows_.push_back(std::move(row));
+  }
 }
 
 RecordState RevisionWindow::state_of(const Blob& key, std::int64_t revision) const {

@@ -86,6 +86,8 @@ class RevisionWindow {
   void read_from_disk();
   void find_missing_writes();
   std::int64_t followed_revision(std::int64_t columns);
+  std::int64_t window_end(std::int64_t columns);
+  void reveal_keys(std::size_t rows);
   void scan_window(std::size_t per_revision);
   void offer(const Blob& key);
   void offer_touched_keys(std::size_t max_rows);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/revision_window.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -83,6 +84,12 @@ std::string generations_text(const mvcc::KeyIndex& index) {
   return joined(out, " ");
 }
 
+bool has_any_revision(const sim::World& world) {
+  return std::ranges::any_of(sim::all_running(world), [](const server::VolatileState* memory) {
+    return memory->store.current_revision() > 1;
+  });
+}
+
 class RevisionPainter {
  public:
   explicit RevisionPainter(const Scene& scene)
@@ -105,6 +112,7 @@ class RevisionPainter {
         {Rect(px(10), px(5), left_ - px(18), px(22)), "filter", scene_.view.filter, "Filter keys"},
         prefix_.empty() ? "" : key_text(prefix_));
     draw_footer();
+    if (window_.rows().empty() && !has_any_revision(scene_.now)) canvas_.picture().mark_empty();
     return canvas_.finish(subtitle());
   }
 
@@ -265,6 +273,13 @@ class RevisionPainter {
       }
       canvas_.write(cell(revision), std::to_string(revision), is_new ? Color::Accent : Color::Muted,
                     is_new || is_related ? Face::DenseStrong : Face::Dense, Align::Centre);
+      // A sentence may name a revision of which no record is left.
+      if (scene_.evidence.names(narration::NamedItem::Kind::Revision,
+                                static_cast<std::uint64_t>(revision))) {
+        canvas_.picture().item({.area = cell(revision).adjusted(px(3), px(1), -px(3), -px(1)),
+                                .name = text("Revision {}", revision),
+                                .ref = revision_ref(scene_.member, revision, "")});
+      }
     }
   }
 
@@ -569,7 +584,7 @@ class RevisionPainter {
 }  // namespace
 
 Picture draw_revisions(const Scene& scene) {
-  return RevisionPainter(scene).draw();
+  return compares_revisions(scene) ? draw_compared_revisions(scene) : RevisionPainter(scene).draw();
 }
 
 }  // namespace orrery::scene

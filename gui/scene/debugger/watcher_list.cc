@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/key_labels.h"
 #include "sim/world_lookups.h"
 
@@ -99,6 +100,7 @@ class WatcherLister {
 
   WatcherList list(std::size_t max_rows) {
     find_updates();
+    find_named();
     count_sections();
     for (const auto& [watcher_key, line] : relevant_lines_) add(line, true);
     const bool reads_all = !filter_.empty() || links_.range || !links_.keys.empty();
@@ -137,6 +139,19 @@ class WatcherLister {
               .first->second;
       line.relevance = std::min(line.relevance, relevance);
     }
+  }
+
+  void find_named() {
+    const narration::NamedItem* named = scene_.evidence.find(narration::NamedItem::Kind::Watcher);
+    if (named == nullptr || named->member != scene_.member) return;
+    const auto watcher_key = parse_watcher_key(named->text);
+    const watch::Watcher* watcher = watcher_key ? watches_.find(*watcher_key) : nullptr;
+    if (watcher == nullptr) return;
+    WatcherLine& line =
+        relevant_lines_.try_emplace(*watcher_key, WatcherLine{*watcher_key, watcher, watcher})
+            .first->second;
+    line.relevance = std::min(line.relevance, WatcherRelevance::Selected);
+    line.is_named = true;
   }
 
   // The store counts its two groups. The rest, which is usually nothing, has to be looked for.
@@ -244,6 +259,8 @@ WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, Watch
     const auto quiet = std::ranges::stable_partition(
         lines, [](const WatcherLine& one) { return one.relevance != WatcherRelevance::None; });
     std::ranges::stable_sort(lines.begin(), quiet.begin(), {}, &WatcherLine::relevance);
+    std::stable_partition(lines.begin(), quiet.begin(),
+                          [](const WatcherLine& one) { return one.is_named; });
     const auto selected = std::find_if(lines.begin(), quiet.begin(), [&](const WatcherLine& one) {
       return links.has_watcher(one.watcher_key, *one.watcher);
     });

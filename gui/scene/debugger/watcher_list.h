@@ -41,6 +41,7 @@ struct WatcherLine {
   const watch::Watcher* watcher = nullptr;  // if it was removed, as it was before
   const watch::Watcher* old = nullptr;
   WatcherRelevance relevance = WatcherRelevance::None;
+  bool is_named = false;  // by the sentence
 
   bool touched() const { return relevance < WatcherRelevance::Selected; }
 };

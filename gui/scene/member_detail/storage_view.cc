@@ -12,6 +12,7 @@
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/member_detail/after_crash.h"
 #include "gui/scene/member_detail/flow_labels.h"
+#include "gui/scene/member_detail/member_values.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
@@ -67,8 +68,10 @@ class StoragePainter {
     canvas_.picture().round(memory, Color::Page, Color::Line, 1, px(8));
     canvas_.picture().round(disk, Color::Faint, Color::None, 1, px(8));
     draw_memory(memory);
-    if (is_roomy()) canvas_.write(title_line(disk), "Disk", Color::Text, Face::LabelStrong);
-    const Rect files = disk.adjusted(0, is_roomy() ? px(22) : 0, 0, 0);
+    const bool has_title =
+        is_roomy() || scene_.evidence.names(narration::NamedItem::Kind::ConsistentIndex);
+    if (has_title) draw_disk_title(title_line(disk));
+    const Rect files = disk.adjusted(0, has_title ? px(22) : 0, 0, 0);
     draw_entries(column(files, true), true);
     draw_changes(column(files, false), true);
     if (is_roomy() && after_ == nullptr) draw_flows(memory, disk);
@@ -118,6 +121,14 @@ class StoragePainter {
     return top - px(4);
   }
 
+  void draw_disk_title(const Rect& line) {
+    const double end = canvas_.write(line, "Disk", Color::Text, Face::LabelStrong);
+    if (scene_.hides_commit || (after_ != nullptr && !after_->refusal.empty())) return;
+    const std::uint64_t index =
+        after_ != nullptr ? after_->store_has : memory_->consistent_on_disk.value();
+    draw_member_values(canvas_, scene_, from_x(line, end + px(8)), {consistent_index_value(index)});
+  }
+
   void draw_memory(const Rect& band) {
     Rect title = title_line(band);
     if (memory_ == nullptr) {
@@ -130,8 +141,12 @@ class StoragePainter {
         is_ghost() ? "Back to the running member" : text("If n{} crashed now", scene_.member);
     canvas_.link(title, canvas_.fitting({label, is_ghost() ? "Back" : label}, title.width() / 2),
                  {.name = label, .view_action = "toggle crash"});
-    canvas_.write(title, is_ghost() ? "Memory: all of it would be gone" : "Memory",
-                  is_ghost() ? Color::Bad : Color::Text, Face::LabelStrong);
+    const double end =
+        canvas_.write(title, is_ghost() ? "Memory: all of it would be gone" : "Memory",
+                      is_ghost() ? Color::Bad : Color::Text, Face::LabelStrong);
+    if (!is_ghost())
+      draw_member_values(canvas_, scene_, from_x(title, end + px(8)),
+                         values_in_memory(scene_, *memory_));
     const double calls = px(kStorageRow) * static_cast<double>(call_rows());
     draw_calls(Rect(title.left(), title.bottom(), band.width() - px(16), px(kStorageRow)));
     const Rect lists = band.adjusted(0, px(23) + calls, 0, 0);

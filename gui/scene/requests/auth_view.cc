@@ -4,6 +4,7 @@
 #include <map>
 
 #include "base/text.h"
+#include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/requests/auth_axis.h"
 #include "gui/scene/requests/request_rows.h"
@@ -66,6 +67,12 @@ void draw_auth_question(Canvas& canvas, const Scene& scene, const AuthSubject& s
     draw_pill(canvas, line, single_line(verdict.text), verdict.color);
     item.name += " " + single_line(verdict.text);
   }
+  // It lies below the question's item, which selects the request.
+  if (scene.evidence.names(narration::NamedItem::Kind::Permission)) {
+    canvas.picture().item({.area = cell_of(item.area, item.area.left() - canvas.px(4), line.left()),
+                           .name = text("The permission check on n{}", scene.member),
+                           .ref = value_ref(scene.member, narration::NamedItem::Kind::Permission)});
+  }
   canvas.picture().item(std::move(item));
 }
 
@@ -94,8 +101,9 @@ void draw_member_auths(Canvas& canvas, const AuthSubject& subject, Rect line) {
         is_odd ? canvas.fitting({label, brief}, line.width() - canvas.px(18), Face::DenseStrong)
                : brief,
         is_odd ? Color::Bad : Color::Muted);
-    canvas.picture().item(
-        {.area = at, .name = label, .ref = {.kind = Ref::Kind::Member, .member = one.member}});
+    canvas.picture().item({.area = at,
+                           .name = label,
+                           .ref = value_ref(one.member, narration::NamedItem::Kind::AuthRevision)});
   }
 }
 
@@ -152,18 +160,24 @@ Rect draw_auth_footer(Canvas& canvas, const Scene& scene, const std::string& hid
   return line;
 }
 
+bool is_unused(const auth::AuthStore& store) {
+  return store.users().empty() && store.roles().empty();
+}
+
+Picture draw_unused_auth(const Scene& scene) {
+  return draw_empty_view(scene, "No user and no role yet.",
+                         "Request > Users and roles has an example.", "auth is disabled");
+}
+
 Picture draw_auth_store(RequestFacts& facts, const Scene& scene, std::uint32_t member) {
   Canvas canvas(scene);
   const auth::AuthStore& store = scene.running(member)->auth;
   const AuthSubject subject = auth_subject(facts, scene, member);
-  if (store.users().empty() && store.roles().empty() && !members_disagree(subject)) {
-    return draw_empty_view(scene, "No user and no role yet.",
-                           "Request > Users and roles has an example.", "auth is disabled");
-  }
+  if (is_unused(store) && !members_disagree(subject)) return draw_unused_auth(scene);
   draw_auth_question(canvas, scene, subject, request_ref(facts, scene, subject.request));
   Rect area(Point(0, canvas.px(28)),
             Point(canvas.width(), canvas.height() - canvas.px(kRequestFooter + 2)));
-  if (members_disagree(subject)) {
+  if (members_disagree(subject) || scene.evidence.names(narration::NamedItem::Kind::AuthRevision)) {
     draw_member_auths(canvas, subject, canvas.line_at(area.top(), canvas.px(20)));
     area = area.adjusted(0, canvas.px(23), 0, 0);
   }
@@ -186,6 +200,8 @@ Picture draw_auth(RequestFacts& facts, const Scene& scene) {
   if (!facts.is_ready())
     return draw_indexing(facts, scene, memory != nullptr && memory->auth.users().empty());
   if (memory != nullptr) return draw_auth_store(facts, scene, scene.member);
+  const server::VolatileState* other = sim::find_furthest(scene.now);
+  if (other != nullptr && is_unused(other->auth)) return draw_unused_auth(scene);
   Canvas canvas(scene);
   const double bottom = canvas.height() - canvas.px(kRequestFooter);
   canvas.empty_state(Rect(0, 0, canvas.width(), bottom), text("n{} is down.", scene.member),

@@ -135,13 +135,18 @@ class LeasesPainter {
     }
     std::erase_if(rows_, [&](const LeaseRow& row) { return !passes_filter(row); });
     mark_rows();
-    std::ranges::stable_sort(rows_, {}, [](const LeaseRow& row) {
+    std::ranges::stable_sort(rows_, {}, [this](const LeaseRow& row) {
       const std::int64_t order = row.lease == nullptr
                                      ? -static_cast<std::int64_t>(row.history->ended_step)
                                      : row.lease->expiry.value_or(Nanos(0)).value();
-      return std::tuple(!row.highlight.touched, !row.highlight.related, row.lease == nullptr,
-                        order);
+      return std::tuple(!is_named(row), !row.highlight.touched, !row.highlight.related,
+                        row.lease == nullptr, order);
     });
+  }
+
+  bool is_named(const LeaseRow& row) const {
+    return scene_.evidence.names(narration::NamedItem::Kind::Lease,
+                                 static_cast<std::uint64_t>(row.id.value()));
   }
 
   void mark_rows() {
@@ -307,7 +312,7 @@ class LeasesPainter {
     const Rect keys = cell_of(band, keys_, status_ - px(6));
     if (!needs_key_list(row)) canvas_.write(keys, keys_text(row, keys.width() - 1), color);
     canvas_.write(cell_of(band, status_, band.right() - px(5)), status_text(row), Color::Muted);
-    const Ref ref = row.lease == nullptr
+    const Ref ref = row.lease == nullptr && !is_named(row)
                         ? request_ref(facts_, scene_, row.history->revocation)
                         : Ref{.kind = Ref::Kind::Lease,
                               .member = member_,

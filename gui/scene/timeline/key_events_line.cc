@@ -505,15 +505,37 @@ class LandmarkPainter {
     return is_cut ? std::string(explain::to_text(link.role)) : link.label;
   }
 
-  // The links of Why? are numbered as in its list, and take the row of labels. Close ones move apart.
+  // Close links move apart.
+  std::vector<double> link_places(const std::vector<explain::WhyLink>& links) const {
+    const double radius = 9 * factor_;
+    std::vector<double> out;
+    out.reserve(links.size());
+    for (const explain::WhyLink& link : links)
+      out.push_back(
+          std::max(scale_.x_of(link.step), (out.empty() ? -radius : out.back()) + 2 * radius + 1));
+    return out;
+  }
+
+  // The cursor stays behind the links that it has reached, even if they have moved.
+  double cursor_x() const {
+    double x = scale_.x_of(timeline_.position());
+    if (scene_.why == nullptr) return x;
+    const std::vector<explain::WhyLink>& links = scene_.why->answer.links;
+    const std::vector<double> places = link_places(links);
+    for (std::size_t i = 0; i < links.size() && links[i].step <= timeline_.position(); ++i)
+      x = std::max(x, places[i] + (links[i].step < timeline_.position() ? 9 * factor_ : 0));
+    return std::min(x, scene_.viewport_size.width() - 10);
+  }
+
+  // The links of Why? are numbered as in its list, and take the row of labels.
   void draw_links(const WhyModel& why) {
     const std::vector<explain::WhyLink>& links = why.answer.links;
     if (!links.empty()) labels_.clear();
     const double radius = 9 * factor_;
     const double height = measurer_.height(Face::Label);
-    double x = -radius;
+    const std::vector<double> places = link_places(links);
     for (std::size_t i = 0; i < links.size(); ++i) {
-      x = std::max(scale_.x_of(links[i].step), x + 2 * radius + 1);
+      const double x = places[i];
       if (x + radius > scene_.viewport_size.width()) return;
       draw_link_number(picture_, why, i, {x, middle_}, radius);
       picture_.item({.area = Rect::around({x, middle_}, radius + 1),
@@ -537,7 +559,7 @@ class LandmarkPainter {
   }
 
   void draw_cursor() {
-    const Point now(scale_.x_of(timeline_.position()), middle_);
+    const Point now(cursor_x(), middle_);
     picture_.circle(now, 10, Color::Accent);
     // The cursor covers the check mark of a call that has just succeeded, so it shows the mark itself.
     const bool covers_check = std::ranges::any_of(events_.calls, [&](const narration::Bar& bar) {

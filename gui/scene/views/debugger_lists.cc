@@ -35,6 +35,7 @@ Picture draw_empty_list(const Scene& scene, const std::string& explanation) {
       margin / 2 + wrapper.height(explanation, Face::Dense, width) <= picture.size.height();
   wrapper.write({margin, margin / 2}, width, explanation, Color::Muted,
                 fits ? Face::Dense : Face::Small);
+  picture.mark_empty();
   return picture;
 }
 

@@ -259,6 +259,7 @@ class SideBySidePainter {
             .before = other_.before,
             .selected = scene_.selected,
             .member = std::min(scene_.member, now.member_count()),
+            .evidence = scene_.evidence,
             .detail = scene_.detail,
             .metrics = scene_.metrics,
             .viewport_size = size,

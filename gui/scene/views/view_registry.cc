@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/assert.h"
+#include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
 #include "gui/scene/views/side_by_side_view.h"
@@ -15,12 +16,12 @@ using DrawView = Picture (*)(const RunFacts&, const Scene&);
 
 template <Picture (*kDraw)(const Scene&)>
 Picture of_scene(const RunFacts&, const Scene& scene) {
-  return kDraw(scene);
+  return with_marks(kDraw(scene), scene);
 }
 
 template <Picture (*kDraw)(RequestFacts&, const Scene&)>
 Picture of_requests(const RunFacts& run, const Scene& scene) {
-  return kDraw(run.requests(), scene);
+  return with_marks(kDraw(run.requests(), scene), scene);
 }
 
 // A view of a part of etcd, which an external program does not have.
@@ -33,7 +34,8 @@ Picture of_etcd(const RunFacts& run, const Scene& scene) {
 
 template <Picture (*kDraw)(const Scene&)>
 Picture of_storage(const RunFacts&, const Scene& scene) {
-  return scene.now.config().program.empty() ? kDraw(scene) : draw_program_storage(scene);
+  return with_marks(scene.now.config().program.empty() ? kDraw(scene) : draw_program_storage(scene),
+                    scene);
 }
 
 constexpr PictureRow of_cluster(const char* name, const char* title, DrawView draw) {
@@ -41,12 +43,16 @@ constexpr PictureRow of_cluster(const char* name, const char* title, DrawView dr
 }
 
 constexpr PictureRow of_member(const char* name, const char* title, DrawView draw,
-                               MemberTopic topic = MemberTopic::Other) {
+                               MemberTopic topic = MemberTopic::Store) {
   return {.name = name, .title = title, .draw = draw, .of_one = true, .topic = topic};
 }
 
 Picture metrics_of(const RunFacts& run, const Scene& scene) {
-  return draw_metrics(scene, run.series());
+  return with_marks(draw_metrics(scene, run.series()), scene);
+}
+
+Picture messages_of(const RunFacts& run, const Scene& scene) {
+  return with_marks(draw_message_sequence(run, scene), scene);
 }
 
 Picture evidence_of(const RunFacts& run, const Scene& scene) {
@@ -61,9 +67,9 @@ Picture crash_outcome_of(const Scene& scene) {
 
 constexpr std::array kPictureRows{
     of_cluster("cluster", "Cluster", of_scene<draw_cluster>),
-    of_cluster("messages", "Messages", draw_message_sequence),
+    of_cluster("messages", "Messages", messages_of),
     of_cluster("raft-logs", "Raft logs", of_scene<draw_raft_logs>),
-    of_member("revisions", "Revisions", of_etcd<of_scene<draw_revisions>>, MemberTopic::Store),
+    of_member("revisions", "Revisions", of_etcd<of_scene<draw_revisions>>),
     of_member("watchers", "Watcher groups", of_etcd<of_scene<draw_watchers>>,
               MemberTopic::Watchers),
     of_member("interval-tree", "Interval tree", of_etcd<of_scene<draw_interval_tree>>,
@@ -72,12 +78,12 @@ constexpr std::array kPictureRows{
     of_member("disk", "Disk", of_etcd<of_scene<draw_disk>>),
     of_member("pages", "Pages", of_etcd<of_scene<draw_pages>>),
     of_cluster("metrics", "Metrics", of_etcd<metrics_of>),
-    of_member("compare", "Side by side", draw_side_by_side, MemberTopic::Store),
+    of_member("compare", "Side by side", draw_side_by_side),
     of_member("frames", "Frames", of_etcd<of_scene<draw_frames>>, MemberTopic::Watchers),
     of_member("old-watch", "v2 watch", of_etcd<of_scene<draw_old_watch>>),
     of_cluster("events", "Events", of_requests<draw_events>),
     of_cluster("request-trace", "Request trace", of_requests<draw_request_trace>),
-    of_member("auth", "Auth", of_etcd<of_requests<draw_auth>>, MemberTopic::Store),
+    of_member("auth", "Auth", of_etcd<of_requests<draw_auth>>),
     of_cluster("transaction", "Transaction", of_etcd<of_requests<draw_transaction>>),
     of_cluster("leases", "Leases", of_etcd<of_requests<draw_leases>>),
     of_cluster("clients", "Clients", of_scene<draw_clients>),

@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "gui/scene/queries/followed_member.h"
+#include "gui/scene/queries/evidence_views.h"
 #include "gui/scene/views/run_facts.h"
 #include "gui/scene/views/views.h"
 
@@ -18,7 +18,7 @@ struct PictureRow {
   const char* title;  // "Raft logs"
   Picture (*draw)(const RunFacts& run, const Scene& scene);
   bool of_one = false;                     // shows only the selected member
-  MemberTopic topic = MemberTopic::Other;  // in the Debugger, it follows the steps that touch this
+  MemberTopic topic = MemberTopic::Store;  // decides which member that is
 };
 
 std::span<const PictureRow> picture_rows();

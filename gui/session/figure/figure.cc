@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/base/picture_svg.h"
+#include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/status_text.h"
 #include "script/language/expression/expression.h"
@@ -249,12 +252,14 @@ void Figure::idle() {
 }
 
 void Figure::seek(std::size_t position) {
+  shows_narration_ = true;
   state_.runs.front().seek(std::min(position, branch_of(run().timeline()).length()));
   for (scene::ViewState& view : state_.views) scene::apply_view_action(view, "follow");
   item_description_.clear();
 }
 
 Result<void> Figure::play(const FigureBlock& block, const Argument& argument) {
+  shows_narration_ = false;
   const sim::BranchId branch = run().timeline().branch();
   const std::uint64_t timelines = run().timelines();
   for (FigureRun& one : state_.runs) one.begin_block();
@@ -336,17 +341,74 @@ Result<std::uint32_t> Figure::choose_caption(const FigureBlock& block, const Arg
   });
   std::vector<std::string> failures;
   for (const FigureCaption& caption : block.captions) {
-    const auto sentence = Figure(*this).perform_all(caption.assertions, argument).and_then([&] {
-      return filled(with_argument(caption.source, argument));
+    Figure trial = *this;
+    // `shows` is about the picture that the reader will see, which the evidence chooses.
+    const Result<void> holds = trial.place_caption(caption, argument).and_then([&] {
+      return Figure(trial).perform_all(caption.assertions, argument);
     });
+    const auto sentence =
+        holds.and_then([&] { return trial.filled(with_argument(caption.source, argument)); });
     if (sentence) {
-      state_.captions.push_back({run().timeline().position(), *sentence});
+      state_.captions.push_back(std::move(trial.state_.captions.back()));
+      state_.captions.back().text = *sentence;
       return caption.source.number;
     }
     failures.push_back(sentence.error().detail);
   }
   if (failures.empty()) return 0U;
   return fail(Errc::Expectation, joined(failures, "\n"));
+}
+
+// Adds the caption's evidence, without its text.
+Result<void> Figure::place_caption(const FigureCaption& caption, const Argument& argument) {
+  PlacedCaption placed{run().timeline().position(), "",
+                       std::vector<CaptionEvidence>(state_.runs.size())};
+  for (const FigureLine& line : caption.about) {
+    for (std::size_t side = 0; side < state_.runs.size(); ++side) {
+      if (line.side.value_or(side) != side) continue;
+      const auto read =
+          read_caption_evidence(with_argument(line.source, argument),
+                                state_.runs[side].timeline().world(), placed.evidence[side]);
+      if (!read) return read;
+    }
+  }
+  state_.captions.push_back(std::move(placed));
+  for (const FigureLine& line : caption.about) {
+    if (auto marked = require_marked(line, argument); !marked) return marked;
+  }
+  return {};
+}
+
+// Two runs are compared because one lacks something, so an item needs to be in only one of them.
+Result<void> Figure::require_marked(const FigureLine& about, const Argument& argument) const {
+  std::map<std::string, bool> is_marked;
+  std::string shown;
+  for (std::size_t pane = 0; pane < pane_count(); ++pane) {
+    const std::size_t side = side_of(pane);
+    if (about.side.value_or(side) != side) continue;
+    CaptionEvidence own;
+    (void)read_caption_evidence(with_argument(about.source, argument),
+                                state_.runs[side].timeline().world(), own);
+    const FigurePane drawn = still_pane(pane);
+    shown += drawn.title + "\n" + drawn.picture.text_twin() + "\n";
+    for (std::size_t i = 0; i < own.spellings.size(); ++i) {
+      const narration::NamedItem& item = own.evidence.items[i];
+      is_marked[own.spellings[i]] |=
+          drawn.title.ends_with(", " + own.spellings[i]) ||
+          !scene::items_showing(drawn.picture, item, own.evidence).empty();
+    }
+  }
+  for (const auto& [spelling, marked] : is_marked) {
+    if (!marked)
+      return not_found_in({about.source.file, about.source.number, spelling}, "the picture", shown);
+  }
+  return {};
+}
+
+const Figure::PlacedCaption* Figure::placed_caption() const {
+  const auto found =
+      std::ranges::find(state_.captions, run().timeline().position(), &PlacedCaption::position);
+  return found == state_.captions.end() ? nullptr : &*found;
 }
 
 Result<std::string> Figure::filled(const script::SourceLine& caption) const {
@@ -373,9 +435,8 @@ const FigureBlock* Figure::click_block(std::uint32_t member) const {
 
 std::string Figure::caption() const {
   if (!item_description_.empty()) return item_description_;
-  const auto found =
-      std::ranges::find(state_.captions, run().timeline().position(), &PlacedCaption::position);
-  return found == state_.captions.end() ? run().narrated() : found->text;
+  const PlacedCaption* placed = placed_caption();
+  return placed == nullptr ? run().narrated().telling.sentence.text : placed->text;
 }
 
 std::vector<FigureControl> Figure::controls() const {
@@ -443,23 +504,50 @@ std::vector<FigurePane> Figure::draw(double width, const scene::Metrics& metrics
   return out;
 }
 
+// The last view gives way to one that the caption needs.
+std::string Figure::view_of(std::size_t pane) const {
+  std::vector<std::string> views;
+  for (const FigureView& one : definition_->views)
+    views.emplace_back(scene::picture_row(one.name).name);
+  const std::size_t index = pane % views.size();
+  const PlacedCaption* placed = placed_caption();
+  if (placed == nullptr || index + 1 < views.size()) return views[index];
+  // Both runs show the same view.
+  for (const CaptionEvidence& one : placed->evidence) {
+    if (!one.view.empty()) return one.view;
+  }
+  for (const CaptionEvidence& one : placed->evidence) {
+    const auto missing = scene::missing_views(one.evidence, views, scene::PartialViews::Count);
+    if (!missing.empty()) return std::string(missing.front().name);
+  }
+  return views[index];
+}
+
 FigurePane Figure::draw_pane(std::size_t pane, double width, const scene::Metrics& metrics) const {
   const FigureView& view = definition_->views[pane % definition_->views.size()];
-  const scene::PictureRow& row = scene::picture_row(view.name);
+  const scene::PictureRow& row = scene::picture_row(view_of(pane));
   const FigureRun& shown = state_.runs[side_of(pane)];
-  scene::Scene input = shown.scene_of(view.member);
+  narration::Evidence evidence;
+  if (const PlacedCaption* placed = placed_caption()) {
+    evidence = placed->evidence[side_of(pane)].evidence;
+  } else if (shows_narration_) {
+    evidence = shown.narrated().evidence;
+  }
+  scene::Scene input = shown.scene_of(view.member, row.topic, evidence);
   input.metrics = metrics;
   input.viewport_size =
       scene::Size(width, height_.value_or(definition_->height) * metrics.percent / 100.0);
   input.visible = scene::Rect({}, input.viewport_size);
   input.view = state_.views[pane];
   const std::string title = definition_->sides.empty() ? row.title : definition_->sides[pane];
-  return {row.of_one ? text("{}, n{}", title, input.member) : title, row.draw(shown, input)};
+  const bool is_of_one = row.of_one && !(row.name == std::string_view("revisions") &&
+                                         scene::compares_revisions(input));
+  return {is_of_one ? text("{}, n{}", title, input.member) : title, row.draw(shown, input)};
 }
 
-scene::Picture Figure::still_picture(std::size_t pane) const {
+FigurePane Figure::still_pane(std::size_t pane) const {
   const double width = pane_count() == 1 ? kStillWidth : std::floor((kStillWidth - kPaneGap) / 2);
-  return draw_pane(pane, width, {.measurer = &scene::svg_measurer()}).picture;
+  return draw_pane(pane, width, {.measurer = &scene::svg_measurer()});
 }
 
 }  // namespace orrery::gui

@@ -14,6 +14,7 @@
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/text_measurer.h"
 #include "gui/session/figure/figure_definition.h"
+#include "gui/session/figure/figure_evidence.h"
 #include "gui/session/figure/figure_run.h"
 
 namespace orrery::gui {
@@ -96,6 +97,7 @@ class Figure {
   struct PlacedCaption {
     std::size_t position = 0;
     std::string text;
+    std::vector<CaptionEvidence> evidence = {};  // by run
   };
 
   struct State {
@@ -130,12 +132,17 @@ class Figure {
   Result<void> choose(const script::SourceLine& tooltip, std::size_t side);
   Result<void> require_shown(const script::SourceLine& label, std::size_t side) const;
   Result<std::uint32_t> choose_caption(const FigureBlock& block, const Argument& argument);
+  Result<void> place_caption(const FigureCaption& caption, const Argument& argument);
+  Result<void> require_marked(const FigureLine& about, const Argument& argument) const;
+  const PlacedCaption* placed_caption() const;
   Result<std::string> filled(const script::SourceLine& caption) const;
   Result<bool> is_offered(const FigureBlock& block, const Argument& argument = {}) const;
   std::size_t side_of(std::size_t pane) const { return state_.runs.size() > 1 ? pane : 0; }
   std::size_t pane_count() const { return state_.views.size(); }
+  std::string view_of(std::size_t pane) const;
   FigurePane draw_pane(std::size_t pane, double width, const scene::Metrics& metrics) const;
-  scene::Picture still_picture(std::size_t pane) const;
+  FigurePane still_pane(std::size_t pane) const;
+  scene::Picture still_picture(std::size_t pane) const { return still_pane(pane).picture; }
 
   std::shared_ptr<const FigureDefinition> definition_;
   std::shared_ptr<const Figure> opening_;
@@ -145,6 +152,8 @@ class Figure {
   std::string item_description_;  // of the item that was just clicked
   Result<std::uint32_t> chosen_caption_ = 0U;
   std::optional<double> height_;
+  // The reader moves through the steps, so the views follow their sentences.
+  bool shows_narration_ = false;
 };
 
 // The width at which stills are drawn and assertions about pictures are checked, in pixels.

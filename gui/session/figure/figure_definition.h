@@ -15,12 +15,22 @@ namespace orrery::gui {
 
 struct FigureView {
   std::string name;
-  std::uint32_t member = 0;  // 0 = the one with watchers, else the leader
+  std::uint32_t member = 0;  // 0 = the caption's
 };
 
 // A line of a block. Commands are parsed when they run, after {value} and {member} are replaced.
 struct FigureLine {
-  enum class Kind : std::uint8_t { Command, View, Choose, If, Caption, Expect, Shows, Prints };
+  enum class Kind : std::uint8_t {
+    Command,
+    View,
+    Choose,
+    If,
+    Caption,
+    Expect,
+    Shows,
+    Prints,
+    About
+  };
   Kind kind = Kind::Command;
   script::SourceLine source;        // without its keyword, except for a command and `expect`
   std::optional<std::size_t> side;  // the run that it applies to; all if empty
@@ -29,6 +39,7 @@ struct FigureLine {
 struct FigureCaption {
   script::SourceLine source;
   std::vector<FigureLine> assertions = {};
+  std::vector<FigureLine> about = {};  // its evidence, which the picture must show
 };
 
 struct FigureBlock {

@@ -5,8 +5,6 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/invariant_status.h"
-#include "gui/session/selection.h"
-#include "gui/session/status_text.h"
 #include "script/console/lab_questions.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
@@ -55,6 +53,7 @@ void FigureRun::follow_timeline() {
     sampler_ = {};
     requests_ = {};
   }
+  narrated_.reset();
   steps_.update(timeline());
   branch_summary_.follow(timeline(), SIZE_MAX);
 }
@@ -65,6 +64,7 @@ void FigureRun::seek(std::size_t position) {
   const bool is_backward = position < timeline().position();
   const std::string line = text("jump {}", position);
   session_.execute(*script::parse_command_text("", line), line);
+  narrated_.reset();
   if (is_backward) base_ = world_before(timeline());
 }
 
@@ -80,8 +80,9 @@ Result<std::string> FigureRun::filled(std::string_view sentence) const {
   return script::fill_in_values(session_.interpreter(), sentence);
 }
 
-std::string FigureRun::narrated() const {
-  return narration_at_cursor(timeline(), branch_summary_).telling.sentence.text;
+const CursorNarration& FigureRun::narrated() const {
+  if (!narrated_) narrated_ = narration_at_cursor(timeline(), branch_summary_);
+  return *narrated_;
 }
 
 std::size_t FigureRun::beginning() const {
@@ -90,12 +91,14 @@ std::size_t FigureRun::beginning() const {
   return found == marks.end() ? 0 : std::min(found->position, timeline().position());
 }
 
-scene::Scene FigureRun::scene_of(std::uint32_t member) const {
+scene::Scene FigureRun::scene_of(std::uint32_t member, scene::MemberTopic topic,
+                                 const narration::Evidence& evidence) const {
   const sim::World& world = timeline().world();
   return {.now = world,
           .before = base_,
           .selected = selected_,
-          .member = member != 0 && member <= world.member_count() ? member : default_member(world),
+          .member = scene::member_for(topic, evidence, world, {.pinned = member}),
+          .evidence = evidence,
           .detail = scene::StepGranularity::Student,
           .steps = &steps_};
 }

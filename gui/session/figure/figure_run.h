@@ -4,14 +4,17 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "course/file_session.h"
 #include "gui/scene/base/scene.h"
+#include "gui/scene/queries/evidence_views.h"
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/scene/views/run_facts.h"
+#include "gui/session/status_text.h"
 
 namespace orrery::gui {
 
@@ -36,15 +39,16 @@ class FigureRun : public scene::RunFacts {
   const std::string& printed() const { return printed_; }
   const std::string& last_output() const { return last_output_; }
   // The debugger's sentence about the step at the cursor.
-  std::string narrated() const;
+  const CursorNarration& narrated() const;
   // The position of `mark begin`, else 0.
   std::size_t beginning() const;
   // Changes when a command such as `cluster` replaces the timeline.
   std::uint64_t timelines() const { return timelines_; }
   // The run as the debugger opens it.
   Result<std::string> saved_text() const { return session_.saved_text(); }
-  // Member 0 is the one with watchers, else the leader.
-  scene::Scene scene_of(std::uint32_t member) const;
+  // The view's own member comes first, then the evidence's. Member 0 is none.
+  scene::Scene scene_of(std::uint32_t member, scene::MemberTopic topic,
+                        const narration::Evidence& evidence) const;
 
   const sim::Timeline& timeline() const override { return session_.interpreter().timeline(); }
   const narration::BranchSummary& branch_summary() const override { return branch_summary_; }
@@ -65,6 +69,7 @@ class FigureRun : public scene::RunFacts {
 
   scene::StepIndex steps_;
   narration::BranchSummary branch_summary_;
+  mutable std::optional<CursorNarration> narrated_;
   mutable scene::Sampler sampler_;
   mutable scene::RequestFacts requests_;
   mutable scene::HashCache hashes_;

@@ -46,6 +46,7 @@ TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
 }
 
 TEST_F(Workspace, APanelIsMaximizedAndRestored) {
+  run({"until leader != none", "watch a --prefix", "put a 1"});
   const QSize before = view(u"watchers"_s).size();
   click(card(u"watchers"_s).maximize_button());
   EXPECT_GT(view(u"watchers"_s).width(), 1400);
@@ -57,7 +58,7 @@ TEST_F(Workspace, APanelIsMaximizedAndRestored) {
 }
 
 TEST_F(Workspace, TheMemberChooserPinsPerMemberPanelsOrLetsThemFollowTheSteps) {
-  run({"until leader != none"});
+  run({"until leader != none", "put a 1"});
   choose_from_link(u"revisions"_s, u"n3"_s);
   EXPECT_EQ(session().shown_member(), 3U);
   EXPECT_EQ(card(u"interval-tree"_s).link()->text(), u"n3, pinned"_s);

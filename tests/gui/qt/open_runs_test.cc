@@ -152,6 +152,11 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
     action->menu() != nullptr ? trigger_any(action->menu()) : action->trigger();
   }
 
+  void click_link(const QString& panel) {
+    window().shell().raise_panel(panel);
+    window().shell().dock_area()->card_of(panel)->link()->click();
+  }
+
   // Takes an item from a menu of the bar or of the shell, and completes the form, command or menu that it opens.
   void act(bool uses_file_menu) {
     const std::uint64_t choice = random_(uses_file_menu ? 12 : 10);
@@ -161,8 +166,8 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
     user_.settle();
     switch (menus.at(choice)) {
       case -1: shell.timeline()->branches()->click(); break;
-      case -2: shell.dock_area()->card_of(u"pinned"_s)->link()->click(); break;
-      case -3: shell.dock_area()->card_of(u"breakpoints"_s)->link()->click(); break;
+      case -2: click_link(u"pinned"_s); break;
+      case -3: click_link(u"breakpoints"_s); break;
       case -4: session().jump(random_(session().position() + 1)); break;
       default: trigger_any(window().menuBar()->actions()[menus.at(choice)]->menu());
     }

@@ -1,4 +1,5 @@
 // Tests with real fonts how the window uses its space: empty panels, cut text, forms, the panel menu and the timeline.
+#include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/explainer.h"
@@ -61,15 +62,46 @@ TEST_F(WindowSpace, NoTextIsCutBesideWhyOnAStudentsProgram) {
     expect_no_cut_text_in(*find_layout(layout)->layout);
 }
 
-TEST_F(WindowSpace, AnEmptyPanelGivesItsSpaceAwayUntilItHasContent) {
+TEST_F(WindowSpace, AnEmptyPanelFoldsIntoAChipUntilItHasContentOrIsClicked) {
   shell().show_layout(*find_layout("requests")->layout);
   run({"until leader != none", "role add r"});
-  ASSERT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() == 92; }));
+  ASSERT_TRUE(QTest::qWaitFor([&] { return chip(u"leases"_s) != nullptr; }));
+  EXPECT_FALSE(view(u"leases"_s).isVisible());
   const int auth = card(u"auth"_s).height();
   run({"lease grant 60"});
-  EXPECT_TRUE(QTest::qWaitFor([&] { return card(u"leases"_s).height() > 150; }));
+  EXPECT_TRUE(QTest::qWaitFor([&] { return view(u"leases"_s).isVisible(); }));
   EXPECT_LT(card(u"auth"_s).height(), auth);
-  EXPECT_EQ(card(u"transaction"_s).height(), 92);
+  ASSERT_NE(chip(u"transaction"_s), nullptr);
+  click(chip(u"transaction"_s));
+  run({"put a 1"});
+  EXPECT_TRUE(view(u"transaction"_s).isVisible());
+  EXPECT_TRUE(shell().saved_layouts().isEmpty());
+}
+
+TEST_F(WindowSpace, ALeaseTakesAFoldedPanelsRoomUnlessTheUserHasArrangedTheLayout) {
+  shell().show_layout(*find_layout("debugger")->layout);
+  run({"until leader != none", "lease grant 60"});
+  EXPECT_TRUE(view(u"leases"_s).isVisible());
+  keep_picture();
+  run({"put a 1"});
+  EXPECT_FALSE(view(u"leases"_s).isVisible());
+  shell().dock_area()->close_panel(u"next-steps"_s);
+  run({"lease grant 60"});
+  EXPECT_FALSE(view(u"leases"_s).isVisible());
+  EXPECT_EQ(shell().headline()->evidence()->text(), u"Show Leases"_s);
+  click(shell().headline()->evidence());
+  EXPECT_TRUE(view(u"leases"_s).isVisible());
+}
+
+TEST_F(WindowSpace, APinnedMemberStaysAndTheHeadlinesMemberIsOneClickAway) {
+  shell().show_layout(*find_layout("storage")->layout);
+  run({"until leader != none"});
+  session().select({.kind = Ref::Kind::Member, .member = 1});
+  run({"crash n2"});
+  EXPECT_EQ(view(u"disk"_s).member(), 1U);
+  EXPECT_EQ(shell().headline()->evidence()->text(), u"Show n2"_s);
+  click(shell().headline()->evidence());
+  EXPECT_EQ(view(u"disk"_s).member(), 2U);
 }
 
 TEST_F(WindowSpace, NoChoiceSquashesAForm) {

@@ -27,7 +27,18 @@ class Workspace : public ::testing::Test {
   MainWindow& window() { return user_.window(); }
   Session& session() { return user_.session(); }
   WindowShell& shell() { return window().shell(); }
-  PanelStack& card(const QString& name) { return *shell().dock_area()->card_of(name); }
+  // Clicks the panel's chip first if it is folded.
+  PanelStack& card(const QString& name) {
+    if (shell().dock_area()->is_folded(name)) user_.click(chip(name));
+    return *shell().dock_area()->card_of(name);
+  }
+  // Null unless the panel is folded.
+  QWidget* chip(const QString& name) {
+    for (QWidget* one : shell().dock_area()->findChildren<QWidget*>(name + u"-chip"_s)) {
+      if (one->isVisible()) return one;
+    }
+    return nullptr;
+  }
   PicturePanel& view(const QString& name) {
     return *qobject_cast<PicturePanel*>(shell().panel(name));
   }

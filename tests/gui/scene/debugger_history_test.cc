@@ -12,7 +12,6 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/cluster/cluster_model.h"
 #include "gui/scene/debugger/log_window.h"
-#include "gui/scene/queries/followed_member.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/views.h"
@@ -28,10 +27,8 @@ class DebuggerHistory : public ::testing::Test {
   const sim::Timeline& timeline() const { return console_.interpreter.timeline(); }
 
   void run(std::string_view lines) {
-    const sim::World before = world();
     console_.run(lines);
     steps_.update(timeline());
-    follower_.follow(before, world(), 1);
   }
 
   Scene scene(Size viewport_size = {580, 305}) const {
@@ -43,14 +40,9 @@ class DebuggerHistory : public ::testing::Test {
     return draw_landmarks(timeline(), summary_, steps_, scene({1250, 62}));
   }
 
-  std::uint32_t member_for(MemberTopic topic, const MemberChoice& choice = {}) const {
-    return follower_.member_for(topic, world(), choice);
-  }
-
   script::TestConsole console_ = script::elected();
   StepIndex steps_;
   narration::BranchSummary summary_;
-  MemberFollower follower_;
 };
 
 TEST_F(DebuggerHistory, TheTimelineFoldsAWorkloadAndLabelsTheFaults) {
@@ -84,48 +76,6 @@ TEST_F(DebuggerHistory, AFaultsLabelShowsTheStepAtWhichTheFaultBegan) {
   run(text("jump {}", crash + 2));
   EXPECT_TRUE(script::has(overview(), "n2 crashed at step " + with_commas(crash))) << overview();
   EXPECT_TRUE(script::has(draw_watchers(scene()).text_twin(), paused));
-}
-
-TEST_F(DebuggerHistory, TheStoreViewFollowsTheApplyingMemberAndWatcherViewsStayOnTheWatchedOne) {
-  run("watch a --via n2\nsettle");
-  run("put a 1 &");
-  int applies = 0;
-  for (int step = 0; step < 200 && applies < 3; ++step) {
-    const sim::World before = world();
-    run("step phase");
-    for (std::uint32_t no = 1; no <= 3; ++no) {
-      if (before.member(no).running().applied == world().member(no).running().applied) continue;
-      ++applies;
-      EXPECT_EQ(member_for(MemberTopic::Store), no);
-    }
-    EXPECT_EQ(member_for(MemberTopic::Watchers), 2U);
-  }
-  EXPECT_EQ(applies, 3);
-}
-
-TEST_F(DebuggerHistory, PinningAMemberFixesBothViewsButSelectingAnEntryMovesOnlyTheStoreView) {
-  run("watch a --via n2\nsettle");
-  run("crash n3");
-  EXPECT_EQ(member_for(MemberTopic::Store), 3U);
-  EXPECT_EQ(member_for(MemberTopic::Store, {.pinned = 1}), 1U);
-  EXPECT_EQ(member_for(MemberTopic::Watchers, {.pinned = 1}), 1U);
-  const MemberChoice entry{.selected = {Ref::Kind::Entry, 1, 2}};
-  EXPECT_EQ(member_for(MemberTopic::Store, entry), 1U);
-  EXPECT_EQ(member_for(MemberTopic::Watchers, entry), 2U);
-}
-
-// The store view shows the member that the headline is about, even if the step did not change that member's store.
-TEST_F(DebuggerHistory, TheStoreViewShowsTheMemberThatServedAReadOrExpiredALease) {
-  const auto follow_headline = [&] {
-    follower_.follow_action(timeline().action_before(timeline().position()));
-    return member_for(MemberTopic::Store);
-  };
-  run("put a 1\nsettle\npartition n2\nput a 2\nget a --consistency=s --via n2");
-  EXPECT_EQ(follow_headline(), 2U);
-  run("fire n1 tick");
-  EXPECT_EQ(follow_headline(), 2U) << "a tick is not about a store";
-  run("heal\nsettle\nlease grant 2\nsettle\nuntil count(n3.leases) == 0 within 5s");
-  EXPECT_EQ(follow_headline(), 3U);
 }
 
 // A store that was never compacted has the compact revision -1.

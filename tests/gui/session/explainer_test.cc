@@ -49,6 +49,7 @@ class WhyInTheWindow : public ::testing::Test {
                        .before = on_.base(),
                        .selected = on_.selected(),
                        .member = on_.member_for(scene::MemberTopic::Store),
+                       .evidence = on_.cursor_narration().evidence,
                        .viewport_size = size,
                        .view = view_,
                        .steps = &on_.steps()};

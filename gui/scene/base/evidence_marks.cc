@@ -1,0 +1,116 @@
+#include "gui/scene/base/evidence_marks.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "base/text.h"
+
+namespace orrery::scene {
+namespace {
+
+using narration::NamedItem;
+
+bool ref_shows(const Ref& ref, const NamedItem& named) {
+  using enum NamedItem::Kind;
+  switch (named.kind) {
+    case Member:
+      return ref.kind == Ref::Kind::Member && ref.member == named.number && ref.text.empty();
+    case Client: return ref.kind == Ref::Kind::Client && ref.number == named.number;
+    case Entries:
+      return ref.kind == Ref::Kind::Entry && ref.number >= named.number && ref.number <= named.last;
+    case Key: return ref.kind == Ref::Kind::Revision && ref.text == named.text;
+    case Revision: return ref.kind == Ref::Kind::Revision && ref.number == named.number;
+    case Watcher:
+      return ref.kind == Ref::Kind::Watcher && ref.member == named.member && ref.text == named.text;
+    case Lease: return ref.kind == Ref::Kind::Lease && ref.number == named.number;
+    case Message: return ref.kind == Ref::Kind::Message && ref.text == named.text;
+    case Permission:
+    case AuthRevision:
+    case ConsistentIndex:
+    case Vote:
+    case Release: break;
+  }
+  return ref == value_ref(ref.member, named.kind);
+}
+
+// Keeps one item for each member: the first that ranks highest.
+template <class Rank>
+void keep_best(std::vector<std::size_t>& found, const Picture& picture, const Rank& rank) {
+  std::ranges::stable_sort(found, std::ranges::greater(),
+                           [&](std::size_t at) { return rank(picture.items[at]); });
+  std::set<std::uint32_t> members;
+  std::erase_if(
+      found, [&](std::size_t at) { return !members.insert(picture.items[at].ref.member).second; });
+}
+
+// Every member has an entry 7 and a vote. Those of the named members are meant, if the picture has them.
+void keep_named_members(std::vector<std::size_t>& found, const Picture& picture,
+                        const narration::Evidence& evidence) {
+  const auto is_of_other = [&](std::size_t at) {
+    return !evidence.names(NamedItem::Kind::Member, picture.items[at].ref.member);
+  };
+  if (!std::ranges::all_of(found, is_of_other)) std::erase_if(found, is_of_other);
+}
+
+void draw_mark(Picture& picture, const Item& item, double scale) {
+  const bool is_round = item.ref.kind == Ref::Kind::Member && item.ref.text.empty() &&
+                        std::abs(item.area.width() - item.area.height()) < 0.01;
+  const double reach = (is_round ? 3.5 : 1.5) * scale;
+  const Rect inside = Rect(Point(), picture.size).adjusted(1, 1, -1, -1);
+  const Rect at = item.area.adjusted(-reach, -reach, reach, reach).intersected(inside);
+  if (at.empty()) return;
+  picture.add({.kind = is_round ? Shape::Kind::Ellipse : Shape::Kind::Round,
+               .at = at,
+               .pen = Color::Accent,
+               .width = 1.8,
+               .radius = 6 * scale});
+}
+
+}  // namespace
+
+Ref value_ref(std::uint32_t member, NamedItem::Kind value) {
+  return {.kind = Ref::Kind::Member,
+          .member = member,
+          .text = text("value {}", static_cast<int>(value))};
+}
+
+std::vector<std::size_t> items_showing(const Picture& picture, const NamedItem& named,
+                                       const narration::Evidence& evidence) {
+  using enum NamedItem::Kind;
+  std::vector<std::size_t> out;
+  for (std::size_t at = 0; at < picture.items.size(); ++at) {
+    const Item& item = picture.items[at];
+    if (!item.area.empty() && ref_shows(item.ref, named)) out.push_back(at);
+  }
+  if (named.kind == Member) {
+    // Its votes and badges refer to the member too.
+    keep_best(out, picture, [](const Item& one) { return one.area.width() * one.area.height(); });
+  } else if (named.kind == Key) {
+    keep_best(out, picture, [](const Item& one) { return one.ref.number; });
+  } else if (named.kind == Entries || named.kind == Vote || named.kind == Release) {
+    keep_named_members(out, picture, evidence);
+  }
+  return out;
+}
+
+Picture with_marks(Picture picture, const Scene& scene) {
+  std::set<std::size_t> marked;
+  for (const NamedItem& named : scene.evidence.items) {
+    for (const std::size_t at : items_showing(picture, named, scene.evidence)) marked.insert(at);
+  }
+  // A mark moves with its item, and does not travel to another one.
+  std::multiset<std::string> names;
+  for (const std::size_t at : marked) {
+    Item& item = picture.items[at];
+    const std::string name = text("mark {} {} {} {}", static_cast<int>(item.ref.kind),
+                                  item.ref.member, item.ref.number, item.ref.text);
+    picture.begin({.name = text("{} {}", name, names.count(name)), .quiet = true});
+    names.insert(name);
+    draw_mark(picture, item, scene.metrics.percent / 100.0);
+    item.name += kNamedSuffix;
+  }
+  return picture;
+}
+
+}  // namespace orrery::scene

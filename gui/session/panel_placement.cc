@@ -1,0 +1,82 @@
+#include "gui/session/panel_placement.h"
+
+#include <algorithm>
+#include <array>
+#include <ranges>
+
+#include "base/text.h"
+#include "gui/session/controller.h"
+
+namespace orrery::gui {
+namespace {
+
+// In each layout, the panel that is missed least while a guest covers it.
+constexpr auto kSparePanels =
+    std::to_array<std::string_view>({"interval-tree", "transaction", "pages", "messages"});
+
+bool is_listed(const std::vector<std::string>& panels, std::string_view panel) {
+  return std::ranges::count(panels, panel) > 0;
+}
+
+// The lists of breakpoints and pinned values are too small for a view.
+std::string room_for_guest(const ShownPanels& shown, const std::vector<std::string>& folded) {
+  for (const std::string& panel : folded | std::views::reverse) {
+    if (scene::find_picture_row(panel) != nullptr) return panel;
+  }
+  const auto spare = std::ranges::find_if(kSparePanels, [&](std::string_view one) {
+    return is_listed(shown.front, one) && !is_listed(shown.kept, one);
+  });
+  return spare == kSparePanels.end() ? std::string() : std::string(*spare);
+}
+
+// Whether the user's choice keeps a view on another member than the headline is about.
+bool hides_subject(const ShownPanels& shown, const PanelPlacement& placement,
+                   const CursorNarration& headline) {
+  const narration::Evidence& evidence = headline.evidence;
+  if (evidence.subject == 0 || headline.telling.sentence.rank == narration::Rank::Quiet)
+    return false;
+  if (shown.member == evidence.subject || shown.member == evidence.compared_with) return false;
+  return std::ranges::any_of(shown.front, [&](const std::string& panel) {
+    const scene::PictureRow* row = scene::find_picture_row(panel);
+    return row != nullptr && row->of_one && !is_listed(placement.folded, panel);
+  });
+}
+
+}  // namespace
+
+PanelPlacement place_panels(const Controller& controller, const ShownPanels& shown) {
+  PanelPlacement out;
+  if (shown.empty.size() < shown.front.size()) out.folded = shown.empty;
+  const CursorNarration& headline = controller.cursor_narration();
+  const bool may_cover = !shown.is_fixed && controller.world().config().program.empty();
+  const bool is_bad_news = headline.telling.sentence.tone == narration::Tone::Lost;
+  const std::string room = may_cover ? room_for_guest(shown, out.folded) : "";
+  for (const scene::NeededView& view :
+       scene::missing_views(headline.evidence, shown.front, scene::PartialViews::Count)) {
+    const bool has_room = out.guest.empty() && !room.empty() && !is_listed(shown.kept, view.name);
+    if (has_room && (!view.is_routine || is_bad_news)) {
+      out.guest = view.name;
+      out.room = room;
+    } else if (out.offer.empty()) {
+      out.offer = text("Show {}", scene::picture_row(view.name).title);
+      out.offered_panel = view.name;
+    }
+  }
+  if (out.offer.empty() && hides_subject(shown, out, headline))
+    out.offer = text("Show n{}", headline.evidence.subject);
+  return out;
+}
+
+// The first row is higher, because the last panel is usually a few lines of code.
+LayoutNode arrange_featured(const std::vector<std::string>& panels) {
+  const std::size_t in_first_row = panels.size() > 2 ? 2 : 1;
+  LayoutNode out{.kind = LayoutNode::Kind::Column};
+  for (std::size_t i = 0; i < panels.size(); ++i) {
+    if (i == 0 || i == in_first_row)
+      out.parts.push_back({.kind = LayoutNode::Kind::Row, .share = i == 0 ? 3 : 2});
+    out.parts.back().parts.push_back({.panels = {panels[i]}});
+  }
+  return out;
+}
+
+}  // namespace orrery::gui

@@ -133,11 +133,11 @@ TEST(Figure, ShowsACaptionOnlyWhereItHolds) {
   ASSERT_TRUE(figure.use(0));
   EXPECT_EQ(figure.caption(), "Second: 3.");
   ASSERT_TRUE(figure.use(0));
-  EXPECT_EQ(figure.caption(), figure.run().narrated());
+  EXPECT_EQ(figure.caption(), figure.run().narrated().telling.sentence.text);
   figure.seek(first);
   EXPECT_EQ(figure.caption(), "First.");
   figure.seek(first - 1);
-  EXPECT_EQ(figure.caption(), figure.run().narrated());
+  EXPECT_EQ(figure.caption(), figure.run().narrated().telling.sentence.text);
 }
 
 TEST(Figure, RewindsToItsBeginningAndActsInThePast) {

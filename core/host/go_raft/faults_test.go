@@ -17,6 +17,9 @@ func TestEachFaultIsReportedWithItsLines(t *testing.T) {
 			"returned without unlocking",
 		"apply-locked": "@apply: deadlock: the tester's call of Snapshot waits at @Snapshot for rf.mu, which " +
 			"applyLocked locked at @applyLocked; applyLocked waits to send on rf.applyCh at @apply",
+		"nap": "@napSleep: deadlock: ticker waits at @tick for rf.mu, which nap locked at @napLock; nap sleeps at @napSleep",
+		"skip-after-snapshot": "@apply: applyCh: entries must be applied in order; expected index 2, but got 3 after a " +
+			"snapshot up to index 1, which was sent at @early",
 		"closed-loop": "@closed: endless loop: this loop in closedLoop has run",
 		"locked-loop": "@spin: endless loop: ticker waits at @tick for rf.mu, which lockedLoop locked at @lockedLoop, " +
 			"and has been in the loop at @spin",

@@ -83,8 +83,25 @@ func (s *source) shortText(node ast.Node) string {
 
 var signal = regexp.MustCompile(`^(true|false|nil|[0-9]+|struct ?\{\}\{\})$`)
 
+// callsIn returns the names of the functions and methods that are called, also in arguments.
+func callsIn(part ast.Node) (names []string) {
+	contains(part, func(node ast.Node) bool {
+		if call, ok := node.(*ast.CallExpr); ok {
+			switch callee := call.Fun.(type) {
+			case *ast.Ident:
+				names = append(names, callee.Name)
+			case *ast.SelectorExpr:
+				names = append(names, callee.Sel.Name)
+			}
+		}
+		return false
+	})
+	return names
+}
+
 // describe adds a part of a statement to the site. The cases of a select are joined with "or".
 func (s *source) describe(part ast.Node, site *program.Site) {
+	site.Calls = append(site.Calls, callsIn(part)...)
 	wait := ""
 	contains(part, func(node ast.Node) bool {
 		switch n := node.(type) {
@@ -98,10 +115,7 @@ func (s *source) describe(part ast.Node, site *program.Site) {
 				wait = "waits to receive from " + s.shortText(n.X)
 			}
 		case *ast.CallExpr:
-			if function, ok := n.Fun.(*ast.Ident); ok {
-				site.Calls = append(site.Calls, function.Name)
-			} else if method, ok := n.Fun.(*ast.SelectorExpr); ok {
-				site.Calls = append(site.Calls, method.Sel.Name)
+			if method, ok := n.Fun.(*ast.SelectorExpr); ok {
 				switch method.Sel.Name {
 				case "Lock", "RLock", "Unlock", "RUnlock":
 					site.Lock = s.shortText(method.X)

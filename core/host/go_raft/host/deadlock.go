@@ -152,7 +152,7 @@ func (l *life) checkChain(g *goroutine) {
 
 // blocksApplyCh reports whether a goroutine sends on applyCh while the reader waits for a lock that the sender holds.
 func (l *life) blocksApplyCh(g *goroutine) bool {
-	site := l.manifest.Sites[g.site]
+	site := l.manifest.Sites[l.waitingAt(g).site]
 	isSending := appliesByName(site) && !strings.Contains(site.Wait, " or ") && g.resume == 0
 	return isSending && l.readerWaitsFor(g)
 }
@@ -166,8 +166,9 @@ func (l *life) reportBlockedHolder(holder *goroutine, waiters []*goroutine) {
 	if l.readerWaitsFor(holder) {
 		waiters = []*goroutine{l.reader}
 	}
-	l.stop(holder.site, "deadlock: %s; %s %s at %s", l.chainText(waiters), l.nameOf(holder), l.activity(holder),
-		l.positionAndCaller(holder.location))
+	at := l.waitingAt(holder)
+	l.stop(at.site, "deadlock: %s; %s %s at %s", l.chainText(waiters), l.nameOf(holder), l.activity(holder),
+		l.positionAndCaller(at))
 }
 
 func (l *life) chainText(waiters []*goroutine) string {
@@ -178,8 +179,9 @@ func (l *life) chainText(waiters []*goroutine) string {
 		if h.holder == g {
 			holder = "the same goroutine"
 		}
+		at := l.waitingAt(g)
 		parts = append(parts, fmt.Sprintf("%s waits at %s for %s, which %s locked at %s", l.nameOf(g),
-			l.positionAndCaller(g.location), l.lockName(g.site), holder, l.positionAndCaller(h.location)))
+			l.positionAndCaller(at), l.lockName(at.site), holder, l.positionAndCaller(h.location)))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -187,12 +189,13 @@ func (l *life) chainText(waiters []*goroutine) string {
 func (l *life) reportStuckCall(call testerCall) {
 	site, kind, parts := 0, "deadlock", []string(nil)
 	for _, g := range l.liveGoroutines() {
+		at := l.waitingAt(g).site
 		if g.first != 0 && l.manifest.Sites[g.first].Function == call.method && site == 0 {
-			if site = g.site; g.loop != 0 && l.now-g.spun < checkEvery {
+			if site = at; g.loop != 0 && l.now-g.spun < checkEvery {
 				site, kind = g.loop, "endless loop"
 			}
 		}
-		if part := fmt.Sprintf("%s %s at %s", l.nameOf(g), l.activity(g), l.position(g.site)); g.site != 0 &&
+		if part := fmt.Sprintf("%s %s at %s", l.nameOf(g), l.activity(g), l.position(at)); g.site != 0 &&
 			len(parts) < 6 && !slices.Contains(parts, part) {
 			parts = append(parts, part)
 		}
@@ -214,20 +217,21 @@ func (l *life) liveGoroutines() []*goroutine {
 
 // activity says what a blocked goroutine waits for.
 func (l *life) activity(g *goroutine) string {
+	site := l.waitingAt(g).site
 	switch h, isHeld := l.holdOf(g.lock); {
 	case g.resume != 0:
 		return "is paused " + l.placeOf(g)
 	case g.calling != "":
 		return fmt.Sprintf("waits for %s's reply to %s", memberName(g.peer), g.calling)
 	case isHeld:
-		return fmt.Sprintf("waits for %s, which %s locked at %s", l.lockName(g.site), l.nameOf(h.holder),
+		return fmt.Sprintf("waits for %s, which %s locked at %s", l.lockName(site), l.nameOf(h.holder),
 			l.positionAndCaller(h.location))
 	case g.lock != 0:
-		return "waits for " + l.lockName(g.site)
+		return "waits for " + l.lockName(site)
 	case g.loop == g.site:
 		return "is in a busy wait"
-	case l.manifest.Sites[g.site].Wait != "":
-		return l.manifest.Sites[g.site].Wait
+	case l.manifest.Sites[site].Wait != "":
+		return l.manifest.Sites[site].Wait
 	}
 	return "is blocked"
 }

@@ -55,6 +55,30 @@ func (p *process) positionAndCaller(at location) string {
 	return p.position(at.site)
 }
 
+// waitingAt returns where a blocked goroutine waits. In time.Sleep(timeout()), the last statement that it began is the
+// helper's, which has returned since.
+func (p *process) waitingAt(g *goroutine) location {
+	canWait := func(site program.Site) bool {
+		switch {
+		case g.calling != "":
+			return slices.Contains(site.Calls, "Call")
+		case g.lock != 0:
+			return slices.Contains(site.Calls, "Lock") || slices.Contains(site.Calls, "RLock") || site.Wait != ""
+		}
+		return site.Wait != "" || g.resume != 0 || g.loop == g.site
+	}
+	at := g.location
+	for range at.calls {
+		if canWait(p.manifest.Sites[at.site]) {
+			return at
+		}
+		if at.site = p.callerAt(at); at.site == 0 {
+			break
+		}
+	}
+	return g.location
+}
+
 type goroutine struct {
 	address, id uint32
 	first       int

@@ -195,6 +195,9 @@ func (l *life) install(index int, snapshot []byte) {
 		l.learn(i+1, command)
 	}
 	l.lastApplied, l.afterSnapshot = index, " after a snapshot up to index "+strconv.Itoa(index)
+	if l.sendSite != 0 { // The snapshot may be the message that came at the wrong time.
+		l.afterSnapshot += ", which was sent at " + l.position(l.sendSite)
+	}
 }
 
 // learn reports a new entry to Orrery, which compares the members' entries, or compares an old one with itself.

@@ -83,11 +83,11 @@ func (l *life) goroutineList() []map[string]string {
 	}
 	live := l.liveGoroutines()
 	for _, g := range live[:min(len(live), mostGoroutinesShown)] {
-		state := l.activity(g)
-		if l.failed && g == l.running && state == "is blocked" {
-			state = "runs"
+		state, site := l.activity(g), l.waitingAt(g).site
+		if l.failed && g == l.running && (state == "is blocked" || site != g.site) {
+			state, site = "runs", g.site
 		}
-		list = append(list, map[string]string{"name": l.nameOf(g), "state": state, "at": l.position(g.site)})
+		list = append(list, map[string]string{"name": l.nameOf(g), "state": state, "at": l.position(site)})
 	}
 	if more := len(live) - len(list); more > 0 {
 		list = append(list, map[string]string{"name": fmt.Sprintf("%d more", more), "state": "", "at": ""})

@@ -41,6 +41,7 @@ var faultNamed = map[string]func(*Raft){
 	"leak": leak, "respawn": respawn, "rpc-flood": rpcFlood, "recurse": recurse, "hoard": hoard,
 	"out-of-range": outOfRange, "fatal": fatal, "unlock-twice": unlockTwice,
 	"skip": skip, "repeat": repeat, "change": change, "wrong-snapshot": wrongSnapshot, "compact": compact,
+	"nap": nap, "skip-after-snapshot": skipAfterSnapshot,
 	"retry": retry, "read": read, "own-lock": ownLock, "draw": func(*Raft) { fmt.Println(rand.Int()) },
 }
 
@@ -78,6 +79,22 @@ func applyLocked(rf *Raft) {
 	for index := 1; index < 9; index++ {
 		rf.apply(index, "x")
 	}
+}
+
+func long() time.Duration {
+	return time.Hour
+}
+
+func nap(rf *Raft) {
+	rf.mu.Lock()       // @napLock
+	time.Sleep(long()) // @napSleep
+}
+
+func skipAfterSnapshot(rf *Raft) {
+	snapshot := []byte("1\n[null,\"a\"]\n")
+	rf.applyCh <- raftapi.ApplyMsg{SnapshotValid: true, SnapshotIndex: 1, Snapshot: snapshot} // @early
+	time.Sleep(time.Millisecond)
+	rf.apply(3, "c")
 }
 
 func closedLoop(rf *Raft) {

@@ -29,7 +29,7 @@ if(ORRERY_PYTHON3)
   lab_program_test(teaching_examples teaching_examples.py Quick)
   # The same for more labs, languages and programs.
   lab_program_test(lab_hand_outs hand_outs.py)
-  lab_program_test(lab_ladder_sweep ladder.py key 23-vote 23-saved)
+  lab_program_test(lab_ladder_sweep ladder.py key 23-vote 23-saved 24-order-by-any-log 24-order-by-length)
   lab_program_test(lab_idle_programs_sweep idle.py 23)
   lab_program_test(lab_programs_not_yet_sweep not_yet.py 25)
   lab_program_test(lab_starter_points_sweep starter_points.py)

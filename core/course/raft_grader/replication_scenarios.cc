@@ -51,6 +51,14 @@ void let_stale_member_campaign(Scenario& s, Node candidate, Node voter) {
   if (s.try_elect(candidate, {voter})) s.await(s.put(candidate));
 }
 
+// Nothing is repaired afterward, because lab 24 does not ask for that yet.
+void expect_no_votes(Scenario& s, Node candidate, Node voter, std::string_view flaw) {
+  s.expect(!s.try_elect(candidate, {voter}),
+           text("Expected n{0} to refuse its vote to n{1}, whose log is less up-to-date because "
+                "{2} (section 5.4.1), but n{1} became the leader without a committed entry.",
+                voter, candidate, flaw));
+}
+
 // Counts the round trips between a member and the others until it applies an entry. Messages that travel together
 // count once, so pipelining costs nothing.
 int round_trips_to_repair(Scenario& s, Node node) {
@@ -135,6 +143,22 @@ void late_heartbeat_replies(Scenario& s) {
   s.run(5 * kMillisecond);
   for (const Node node : followers) s.release(node, leader);
   expect_uncommitted(s, call, leader, 1);
+}
+
+void vote_for_shorter_log(Scenario& s) {
+  const Node behind = s.all_but({s.warm_up()}).back();
+  s.keep_only(s.all_but({behind}));
+  const Node leader = s.write(s.all_but({behind}));
+  s.begin_test();
+  expect_no_votes(s, behind, s.all_but({behind, leader}).front(), "it is shorter");
+}
+
+void vote_for_earlier_term(Scenario& s) {
+  const Node old = s.warm_up();
+  strand(s, old, 6);
+  const Node leader = s.write(s.all_but({old}));
+  s.begin_test();
+  expect_no_votes(s, old, s.all_but({old, leader}).front(), "it ends in an earlier term");
 }
 
 void duplicate_acknowledgments(Scenario& s) {

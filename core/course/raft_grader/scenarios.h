@@ -33,6 +33,8 @@ void concurrent_writes(Scenario& s);
 void follower_is_down(Scenario& s);
 void leader_without_majority(Scenario& s);
 void late_heartbeat_replies(Scenario& s);
+void vote_for_shorter_log(Scenario& s);
+void vote_for_earlier_term(Scenario& s);
 void duplicate_acknowledgments(Scenario& s);
 void redirect(Scenario& s);
 void message_count(Scenario& s);

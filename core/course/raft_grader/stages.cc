@@ -159,6 +159,8 @@ constexpr std::array kReplicationChecks{
     Check{"majority", scenarios::late_heartbeat_replies},
     Check{"redirect", scenarios::redirect},
     Check{"few", scenarios::message_count},
+    Check{"order", scenarios::vote_for_shorter_log, 3, {"away", "majority"}},
+    Check{"order", scenarios::vote_for_earlier_term, 3, {"away", "majority"}},
 };
 
 // -- Lab 25

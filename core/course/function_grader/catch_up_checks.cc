@@ -1,5 +1,6 @@
 // Checks a student's function that catches up an unsynced watcher from the store's history.
 #include <array>
+#include <utility>
 
 #include "base/text.h"
 #include "course/function_grader/task.h"
@@ -37,9 +38,9 @@ class WatchFixture {
     store.open_stream(kStream);
   }
 
-  WatcherKey add(std::int64_t from) {
+  WatcherKey add(std::int64_t from, std::string_view key = "a") {
     rpc::WatchCreateRequest request;
-    request.key = Blob("a");
+    request.key = Blob(key);
     request.start_revision = from;
     return {kStream, store.watch(kStream, request, kNow, Guards()).value_or(-1)};
   }
@@ -69,31 +70,93 @@ class WatchFixture {
     return out.empty() ? "nothing" : out;
   }
 
+  // Lets the client read, and runs the member's loops until they are idle. Returns what the watcher has received.
+  std::string read_to_the_end(WatcherKey watcher_key) {
+    std::vector<std::string> out;
+    for (int i = 0; i < 12; ++i) {
+      catch_up();
+      while (const auto batch = store.receive(kStream)) {
+        if (batch->watch_id != watcher_key.id) continue;
+        for (const watch::Event& event : *batch->events)
+          out.push_back(std::to_string(event.kv.mod_revision));
+      }
+      retry_victims();
+    }
+    return out.empty() ? "nothing" : joined(out, ", ");
+  }
+
   WatchStore store;
+
+ private:
+  void retry_victims() {
+    for (watch::VictimRound round = store.take_victims(); !round.done();) {
+      if (round.has_retry()) {
+        store.retry_one(round, Guards());
+      } else if (round.has_settle()) {
+        store.settle(round, kNow, Guards());
+      } else {
+        store.put_back(round);
+      }
+    }
+  }
 };
+
+// Serves the round's next watcher.
+std::string wrong_result(WatchStore& store, watch::SyncRound& round, watch::SendKind right,
+                         std::string_view situation) {
+  if (round.done()) return "The function removed more than one watcher from the round.";
+  const watch::Sent expected{round.sends.front().who, right};
+  const watch::Sent sent = store.send_one(round, Guards());
+  if (sent == expected) return "";
+  if (sent.kind == right) return text("{}. The function returned another watcher.", situation);
+  return text("{}. Expected the result \"{}\", but the function returned \"{}\" (requirement {}).",
+              situation, to_text(right), to_text(sent.kind),
+              right == watch::SendKind::Gone ? 1 : 6);
+}
+
+std::string delivery_results() {
+  WatchFixture fixture({.event_slots = 1});
+  fixture.add(5, "b");
+  fixture.add(5);
+  fixture.add(5);
+  watch::SyncRound round = fixture.round();
+  using enum watch::SendKind;
+  for (const auto& [kind, situation] : {std::pair{NothingToSend, "A watcher has missed no event"},
+                                        {Delivered, "A watcher's events fit in the channel"},
+                                        {ChannelFull, "A watcher's channel is full"}}) {
+    std::string failure = wrong_result(fixture.store, round, kind, situation);
+    if (!failure.empty()) return failure;
+  }
+  return "";
+}
 
 std::string missed_events() {
   WatchFixture fixture;
   fixture.add(3);
   fixture.catch_up();
   const std::string delivered = fixture.pending_revisions();
-  if (delivered == "3, 4, 5, 6") return "";
+  if (delivered == "3, 4, 5, 6") return delivery_results();
   return text(
       "A watcher watches key a from revision 3, and the key was written at revisions 2 to 6. "
       "Expected the watcher to receive revisions 3, 4, 5, 6, but it received {}.",
       delivered);
 }
 
-std::string in_sync() {
+std::string in_sync_on(std::string_view key, std::string_view missed) {
   WatchFixture fixture;
-  const WatcherKey watcher_key = fixture.add(3);
+  const WatcherKey watcher_key = fixture.add(3, key);
   fixture.catch_up();
   const Watcher& watcher = *fixture.store.find(watcher_key);
   if (watcher.place == Place::Synced && watcher.min_revision == kNow + 1) return "";
   return text(
-      "A watcher has caught up at revision 6. Expected it to be synced and wait for revision 7, "
-      "but it is {} and waits for revision {}.",
-      to_text(watcher.place), watcher.min_revision);
+      "A watcher that has missed {} is served at revision 6. Expected it to be synced, with "
+      "min_revision 7, but it is {}, with min_revision {}.",
+      missed, to_text(watcher.place), watcher.min_revision);
+}
+
+std::string in_sync() {
+  const std::string failure = in_sync_on("a", "four events");
+  return failure.empty() ? in_sync_on("b", "no event") : failure;
 }
 
 std::string cut_batch() {
@@ -108,20 +171,21 @@ std::string cut_batch() {
       delivered);
 }
 
+// Only what the client receives counts, so the watcher may become a victim or stay unsynced.
 std::string full_channel() {
-  WatchFixture fixture({.event_slots = 1});
-  fixture.add(5);
-  const WatcherKey second = fixture.add(5);
-  fixture.catch_up();
-  const Watcher& watcher = *fixture.store.find(second);
-  const bool waits =
-      !fixture.store.victims().empty() && fixture.store.victims().back().contains(second);
-  if (watcher.place == Place::Victim && waits) return "";
-  return text(
-      "A watcher's channel was full when revisions 5 and 6 were to be sent. Expected the watcher "
-      "to become a victim and its events to be kept for a retry, but its state is {} and its "
-      "events {}.",
-      to_text(watcher.place), waits ? "were kept" : "were lost");
+  for (const std::uint64_t batch : {1'000U, 2U}) {
+    WatchFixture fixture({.event_slots = 1, .revisions_per_batch = batch});
+    fixture.add(6);
+    const WatcherKey second = fixture.add(2);
+    const std::string received = fixture.read_to_the_end(second);
+    if (received == "2, 3, 4, 5, 6") continue;
+    return text(
+        "A watcher's channel was full when {} to be sent. Once its client read again, expected it "
+        "to receive revisions 2 to 6, each once, but it received {}. Check the min_revision and "
+        "the pending events that it is left with.",
+        batch == 2 ? "a partial batch, revisions 2 and 3, was" : "revisions 2 to 6 were", received);
+  }
+  return "";
 }
 
 // Restoring a snapshot resynchronizes every watcher, including those that start at a future revision.
@@ -138,15 +202,44 @@ std::string future_watcher() {
       watcher.min_revision);
 }
 
+// The starter code handles this, and a solution must keep that line.
+std::string compacted_watcher() {
+  WatchFixture fixture;
+  fixture.add(3);
+  watch::SyncRound round = fixture.store.choose_unsynced(kNow, 5, Guards());
+  if (fixture.store.send_one(round, Guards()).kind == watch::SendKind::NoticeSent) return "";
+  return "A watcher's history was compacted. Expected send_notice() to cancel it, as in the "
+         "starter "
+         "code.";
+}
+
+// A round can list a watcher that an earlier round has served in the meantime.
+std::string served_watcher() {
+  WatchFixture fixture;
+  fixture.add(3);
+  watch::SyncRound late = fixture.round();
+  watch::SyncRound early = late;
+  fixture.store.send_one(early, Guards());
+  if (!fixture.store.unsynced().empty()) return "";  // that costs another point
+  return wrong_result(fixture.store, late, watch::SendKind::Gone,
+                      "A watcher of the round is no longer unsynced");
+}
+
 std::string gone_watcher() {
   WatchFixture fixture;
   const WatcherKey first = fixture.add(3);
   fixture.add(4);
   watch::SyncRound round = fixture.round();
   (void)fixture.store.cancel(first, Guards());
+  std::string failure = wrong_result(fixture.store, round, watch::SendKind::Gone,
+                                     "A watcher of the round was canceled");
+  if (!failure.empty()) return failure;
   for (int i = 0; i < 10 && !round.done(); ++i) fixture.store.send_one(round, Guards());
   const std::string delivered = fixture.pending_revisions();
-  if (round.done() && delivered == "4, 5, 6") return "";
+  if (round.done() && delivered == "4, 5, 6") {
+    failure = served_watcher();
+    return failure.empty() ? compacted_watcher() : failure;
+  }
   return text(
       "The first of two watchers was canceled. Expected the second watcher to receive revisions 4, "
       "5, 6, but it received {}.",
@@ -236,30 +329,36 @@ expect w1.events == 0
 std::span<const GradedPoint> catch_up_points() {
   static const std::array checks{
       GradedPoint{.rule = "A watcher hears of what it has missed",
-                  .says = "An unsynced watcher receives the events that it missed",
+                  .says = "Deliver the watcher's events, if there are any, and return the result "
+                          "(requirements 2 and 6)",
                   .cases = missed_events,
                   .story = kPast},
       GradedPoint{.rule = "Who has heard of everything waits for the next revision",
-                  .says = "A watcher that has caught up waits for the next revision",
+                  .says = "The watcher is then synced up to round.current_revision (requirement 3)",
                   .cases = in_sync,
                   .story = kNewStore},
       GradedPoint{.rule = "Of a batch that was cut the rest follows",
-                  .says = "The rest of a truncated batch is sent later",
+                  .says = "After a partial batch, the watcher stays unsynced for the next round "
+                          "(requirement 3)",
                   .cases = cut_batch,
                   .story = kLongPast,
                   .has_long_story = true},
       GradedPoint{.rule = "Whose channel is full loses nothing",
-                  .says = "A watcher whose channel is full loses no events",
+                  .says = "If the channel is full, no event is lost or repeated (requirement 5)",
                   .cases = full_channel,
                   .story = kFullChannel},
-      GradedPoint{.rule = "Who begins later keeps its beginning",
-                  .says = "A watcher on a future revision keeps its start revision",
-                  .cases = future_watcher,
-                  .story = kFuture},
-      GradedPoint{.rule = "Who has gone is passed over",
-                  .says = "A canceled watcher is skipped",
-                  .cases = gone_watcher,
-                  .story = kPast},
+      GradedPoint{
+          .rule = "Who begins later keeps its beginning",
+          .says =
+              "A watcher that starts at a future revision keeps its min_revision (requirement 4)",
+          .cases = future_watcher,
+          .story = kFuture},
+      GradedPoint{
+          .rule = "Who has gone is passed over",
+          .says =
+              "A watcher that no longer exists or is no longer unsynced is skipped (requirement 1)",
+          .cases = gone_watcher,
+          .story = kPast},
       GradedPoint{.rule = "A client that watches from the past hears of each change once",
                   .says = "A client that watches from a past revision receives each event once",
                   .story = kPast},

@@ -90,7 +90,12 @@ std::string recreated_key() {
   (void)key.tombstone({4, 0});
   key.put({4, 1});
   key.put({5, 0});
-  return first_with(Flaw::Missing, key, {{4, {{4, 0}, {4, 1}}}});
+  std::string failure = first_with(Flaw::Missing, key, {{4, {{4, 0}, {4, 1}}}});
+  std::vector<Revision> kept;
+  key.survivors(4, {}, kept);
+  if (!failure.empty() || std::ranges::is_sorted(kept)) return failure;
+  return text("Expected the kept revisions in ascending order, but they are {}.",
+              revisions_text(kept));
 }
 
 std::string not_yet() {
@@ -155,35 +160,36 @@ expect w1.events == 1
 
 std::span<const GradedPoint> survivors_points() {
   static const std::array checks{
-      GradedPoint{.rule = "The value that a reader sees at the revision stays",
-                  .says = "The value that is visible at the compaction revision is kept",
-                  .cases = value_between,
-                  .story = kValues},
       GradedPoint{
-          .rule = "Values that were replaced by then go",
-          .says = "Values that were overwritten at or before the compaction revision are removed",
-          .cases = older_values,
-          .story = kReplaced,
-          .look = keeps_too_much},
+          .rule = "The value that a reader sees at the revision stays",
+          .says = "The value that is visible at the compaction revision is kept (requirement 1)",
+          .cases = value_between,
+          .story = kValues},
+      GradedPoint{.rule = "Values that were replaced by then go",
+                  .says = "Values that were overwritten at or before the compaction revision are "
+                          "removed (requirement 3)",
+                  .cases = older_values,
+                  .story = kReplaced,
+                  .look = keeps_too_much},
       GradedPoint{
           .rule = "A deletion at the revision itself stays: a watch from there must hear of it",
           .says = "A tombstone at the compaction revision is kept, because a watch from there must "
-                  "receive it",
+                  "receive it (requirement 2)",
           .cases = deletion_there,
           .story = kDeletion},
-      GradedPoint{
-          .rule = "A key that was deleted before leaves nothing",
-          .says = "A key that was deleted before the compaction revision is removed entirely",
-          .cases = deletion_before,
-          .story = kDeletedBefore,
-          .look = keeps_too_much},
-      GradedPoint{
-          .rule = "Deleted and created again in one revision: both stay",
-          .says = "If a key is deleted and created again in one revision, both records are kept",
-          .cases = recreated_key,
-          .story = kDeletion},
+      GradedPoint{.rule = "A key that was deleted before leaves nothing",
+                  .says = "A key that was deleted before the compaction revision is removed "
+                          "entirely (requirement 3)",
+                  .cases = deletion_before,
+                  .story = kDeletedBefore,
+                  .look = keeps_too_much},
+      GradedPoint{.rule = "Deleted and created again in one revision: both stay",
+                  .says = "If a key is deleted and created again in one revision, both records are "
+                          "kept (requirements 1, 2 and 4)",
+                  .cases = recreated_key,
+                  .story = kDeletion},
       GradedPoint{.rule = "What comes after the revision is none of its business",
-                  .says = "Revisions after the compaction revision are untouched",
+                  .says = "Revisions after the compaction revision are untouched (requirement 3)",
                   .cases = not_yet,
                   .story = kValues},
       GradedPoint{.rule = "Behind a compaction a watch hears of the deletion, and reads are true",

@@ -55,7 +55,8 @@ std::string search_must_not_find(const std::string& unwanted, const Ranges& rang
 }
 
 std::string begins_before() {
-  return search_must_find({"az"}, {"az", "bz", "cd"});
+  const std::string failure = search_must_find({"az"}, {"az", "bz", "cd"});
+  return failure.empty() ? search_must_find({"az"}, {"az", "nz", "oz"}) : failure;
 }
 
 std::string begins_behind() {
@@ -170,32 +171,34 @@ std::array<GradedPoint, kCount> with_search_required(std::array<GradedPoint, kCo
 
 std::span<const GradedPoint> search_points() {
   static const std::array checks = with_search_required(std::array{
-      GradedPoint{.rule = "Ranges that begin before the node's are found",
-                  .says = "Ranges that begin before the tree node's range are found",
-                  .cases = begins_before,
-                  .story = kWatched},
+      GradedPoint{
+          .rule = "Ranges that begin before the node's are found",
+          .says = "Ranges that begin before the tree node's range are found (requirement 1)",
+          .cases = begins_before,
+          .story = kWatched},
       GradedPoint{.rule = "Ranges that begin behind the node's are found",
-                  .says = "Ranges that begin after the tree node's range are found",
+                  .says = "Ranges that begin after the tree node's range are found (requirement 1)",
                   .cases = begins_behind,
                   .story = kBehind},
       GradedPoint{.rule = "A range that has ended is not found",
-                  .says = "A range that ends before the key is not found",
+                  .says = "A range that ends before the key is not found (requirement 1)",
                   .cases = ended,
                   .story = kWatched},
-      GradedPoint{.rule = "A range that has ended hides no other",
-                  .says = "A range that ends before the key does not hide other matches",
-                  .cases = hides_another,
-                  .story = kWatched},
+      GradedPoint{
+          .rule = "A range that has ended hides no other",
+          .says = "A range that ends before the key does not hide other matches (requirement 1)",
+          .cases = hides_another,
+          .story = kWatched},
       GradedPoint{.rule = "A range that begins behind the key is not found",
-                  .says = "A range that begins after the key is not found",
+                  .says = "A range that begins after the key is not found (requirement 1)",
                   .cases = not_begun},
       GradedPoint{.rule = "What has ended altogether is left alone",
-                  .says = "A subtree that ends before the key is skipped",
+                  .says = "A subtree that ends before the key is skipped (requirement 2)",
                   .cases = near_the_end,
                   .story = late_key_scenario,
                   .look = check_nodes_visited},
       GradedPoint{.rule = "What begins behind the key is left alone",
-                  .says = "A subtree that begins after the key is skipped",
+                  .says = "A subtree that begins after the key is skipped (requirement 2)",
                   .cases = near_the_beginning,
                   .story = early_key_scenario,
                   .look = check_nodes_visited},

@@ -59,7 +59,32 @@ std::string free_vote() {
     std::string failure = compare_logs(own, theirs, true);
     if (!failure.empty()) return failure;
   }
-  return "";
+  State voter = member_with({1, 1}, 4);
+  voter.election_elapsed = 3;
+  (void)ask(voter, request(2, voter, {1, 1}), true);
+  if (voter.election_elapsed == 0) return "";
+  return "n1 granted its vote to n2. Expected it to reset raft.election_elapsed to 0, but it did "
+         "not.";
+}
+
+// A member that has heard from the leader of its term need not have voted in it.
+std::string known_leader() {
+  State voter = member_with({1, 1}, 4);
+  voter.role = raft::Follower{.leader = NodeId(2)};
+  const std::string failure = ask(voter, request(3, voter, {1, 1}), false);
+  if (failure.empty()) return "";
+  return text("n1 has not voted, but knows that n2 leads term 4. When n3 requested its vote, {}.",
+              failure);
+}
+
+std::string refusal_is_no_vote() {
+  State voter = member_with({1, 1}, 4, 2);
+  (void)ask(voter, request(3, voter, {1, 1}), false);
+  if (voter.vote == NodeId(2)) return known_leader();
+  return text(
+      "n1 had voted for n2 in term 4, and rejected n3. Expected raft.vote to stay n2, but "
+      "it is n{}.",
+      voter.vote.value());
 }
 
 std::string one_vote() {
@@ -70,7 +95,7 @@ std::string one_vote() {
   State restarted = member_with({1, 1}, 4, 2);
   failure = ask(restarted, request(3, restarted, {1, 1}), false);
   return failure.empty()
-             ? ""
+             ? refusal_is_no_vote()
              : text("n1 has voted for n2 in term 4. When n3 requested its vote, {}.", failure);
 }
 
@@ -93,14 +118,26 @@ std::string longer_log() {
   return compare_logs({1, 1, 2, 2}, {1, 1, 2}, false);
 }
 
+// The answer must be that to a real vote, which other points check.
+std::string stale_pre_vote() {
+  if (!longer_log().empty()) return "";
+  State voter = member_with({1, 1, 2, 2}, 4);
+  const std::string failure = ask(voter, request(3, voter, {1, 1, 2}, MessageType::PreVote), false);
+  if (failure.empty()) return "";
+  return text("n3's log lacks n1's last entry. When n3 requested a pre-vote, {}.", failure);
+}
+
 std::string pre_vote() {
   State voter = member_with({1, 1}, 4, 2);
+  voter.election_elapsed = 3;
   const std::string failure = ask(voter, request(3, voter, {1, 1}, MessageType::PreVote), true);
   if (!failure.empty()) {
     return text("n1 has voted for n2 in term 4. When n3 requested a pre-vote for term 5, {}.",
                 failure);
   }
-  if (voter.vote == NodeId(2)) return "";
+  if (voter.vote == NodeId(2) && voter.election_elapsed != 3)
+    return "Expected a pre-vote to leave raft.election_elapsed unchanged, but n1 reset it.";
+  if (voter.vote == NodeId(2)) return stale_pre_vote();
   return text(
       "n1 had voted for n2 in term 4. Expected n3's pre-vote request for term 5 to leave that "
       "unchanged, but votedFor became n{}.",
@@ -226,30 +263,34 @@ run 5ms
 std::span<const GradedPoint> vote_points() {
   static const std::array checks{
       GradedPoint{.rule = "A free vote goes to whoever asks with a good log",
-                  .says = "A member that has not voted grants its vote to an up-to-date candidate",
+                  .says = "A member that has not voted grants its vote to an up-to-date candidate "
+                          "(requirements 1 and 2)",
                   .cases = free_vote,
                   .story = kElection},
       GradedPoint{.rule = "One vote in a term",
-                  .says = "A member votes for at most one candidate per term",
+                  .says = "A member votes for at most one candidate per term (requirement 1)",
                   .cases = one_vote,
                   .story = kTwoCandidates,
                   .look = second_vote},
-      GradedPoint{.rule = "The same candidate gets the same answer again",
-                  .says = "A repeated request from the same candidate gets the same reply",
-                  .cases = same_candidate,
-                  .story = kLostAnswer},
+      GradedPoint{
+          .rule = "The same candidate gets the same answer again",
+          .says = "A repeated request from the same candidate gets the same reply (requirement 1)",
+          .cases = same_candidate,
+          .story = kLostAnswer},
       GradedPoint{.rule = "Of two logs the one with the later last term is better",
-                  .says = "The log with the later last term is more up to date",
+                  .says = "The log with the later last term is more up to date (requirement 2)",
                   .cases = later_term_first,
                   .story = long_old_log_scenario},
-      GradedPoint{.rule = "Of equal last terms the longer log is better",
-                  .says = "With equal last terms, the longer log is more up to date",
-                  .cases = longer_log,
-                  .story = lagging_candidate_scenario},
-      GradedPoint{.rule = "Who says that it would vote has not voted",
-                  .says = "Granting a pre-vote does not cast a vote",
-                  .cases = pre_vote,
-                  .story = kPreVoteScript},
+      GradedPoint{
+          .rule = "Of equal last terms the longer log is better",
+          .says = "With equal last terms, the longer log is more up to date (requirement 2)",
+          .cases = longer_log,
+          .story = lagging_candidate_scenario},
+      GradedPoint{
+          .rule = "Who says that it would vote has not voted",
+          .says = "A PreVote is decided by the logs alone, and changes no state (requirement 3)",
+          .cases = pre_vote,
+          .story = kPreVoteScript},
       GradedPoint{.rule = "A new leader has every write that a client was told of",
                   .says = "A new leader has every acknowledged write",
                   .story = long_old_log_scenario},

@@ -17,7 +17,7 @@ void on_vote_request(State& raft, const Io& io, const Message& m) {
   const bool granted = (raft.vote == m.from || is_free || asks_only) &&
                        raft.log.is_up_to_date({m.log_term, m.index});
   answer_vote(raft, io, m, granted);
-  if (granted && !asks_only) {
+  if (granted && m.type == MessageType::Vote) {
     raft.vote = m.from;
     raft.election_elapsed = 0;
   }

@@ -6,6 +6,7 @@
 //   round.sends.front()            the next watcher: .who identifies it, .events holds its missed events (possibly
 //                                  none), and .more_revision is the first revision that did not fit in this batch,
 //                                  or 0 if all did
+//                                  .events acts as a pointer to a std::vector<Event>, as in events->empty()
 //   round.sends.drop_front(1)      removes that watcher from the round
 //   round.current_revision         the store's revision when the events were read
 //   watchers_.edit(who)            the watcher, or nullptr if its client has canceled it
@@ -15,7 +16,8 @@
 //                                  puts the events on the watch channel. If the channel is full, it sends nothing and
 //                                  returns SendKind::ChannelFull
 //   make_victim(who, *watcher, {events, more_revision}, round.has_victims)
-//                                  moves the watcher to the victims with these pending events, for a later retry
+//                                  moves the watcher to the victims with these pending events, for a later retry.
+//                                  After that retry, the watcher continues from its min_revision
 //   move(who, *watcher, Place::Synced)
 //                                  moves the watcher to the synced group
 //
@@ -25,7 +27,7 @@
 //   3. The watcher is then synced up to round.current_revision. After a partial batch it has only the revisions before
 //      more_revision, and stays unsynced for the next round.
 //   4. A watcher that starts at a future revision keeps its min_revision.
-//   5. If the channel is full, no event may be lost.
+//   5. If the channel is full, no event may be lost or repeated.
 //   6. Return {who, kind}, where kind is the result of deliver() or SendKind::NothingToSend.
 //
 // Grade it with: orrery grade watcher-groups catch_up.cc

@@ -124,6 +124,31 @@ TEST(GuideOfALab, AfterAnAnswerPlaysTheOutcomeStepByStepAndThenShowsTheVerdict) 
   EXPECT_FALSE(is_seen(&guide.verdict()));
 }
 
+TEST(GuideOfALab, KeepsTheVerdictAndANewHintInViewOnASmallScreen) {
+  Student student;
+  student.window().resize(1366, 730);
+  student.open_lab("33-stale-cache");
+  student.go_on_to_task();
+  Guide& guide = student.guide();
+  const auto seen_of = [](const QWidget* widget) { return widget->visibleRegion().boundingRect(); };
+  EXPECT_EQ(seen_of(&guide.verdict()).top(), 0);
+  EXPECT_GE(seen_of(&guide.verdict()).height(), std::min(guide.verdict().height(), 120));
+
+  for (int i = 0; i < 2; ++i) {
+    student.session().lab_player().show_hint();
+    student.settle();
+    EXPECT_EQ(seen_of(guide.hints()).bottom(), guide.hints()->rect().bottom()) << i;
+  }
+
+  // Long output opens the console.
+  for (const char* line : {"help reconcile", "reconcile cache", "reconcile cache"})
+    student.enter(q(line));
+  student.settle();
+  ASSERT_EQ(student.lab().task->state, TaskState::State::Done);
+  EXPECT_EQ(seen_of(&guide.verdict()).top(), 0);
+  EXPECT_GE(seen_of(&guide.verdict()).height(), std::min(guide.verdict().height(), 120));
+}
+
 TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
   Student student;
   student.go_on_to_task();

@@ -286,7 +286,8 @@ class Guide {
 
   goal() {
     const { task, given, conditions, worth, why_open: whyOpen, held_at: heldAt } = this.lab;
-    const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.' };
+    const done = this.lab.too_much.length ? 'The goal holds, but the exceeded limit costs points.' : 'Task complete.';
+    const states = { free: 'This task is not graded. Continue when you are ready.', done };
     const back = task === 'undone' ? make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, `Back to step ${heldAt}`) : '';
     if (!this.hasGoal) return [];
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },

@@ -61,10 +61,13 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   connect(session_, &Session::cursor_moved, this, [this] {
     if (isVisible() && session_->lab().is_open()) show_text(session_->lab());
   });
-  connect(proof_, &AnswerReveal::changed, this, &Guide::refresh);
+  connect(proof_, &AnswerReveal::changed, this, [this] {
+    refresh();
+    show_what_to_do();
+  });
   // Wrapped texts reach their heights in several passes, and the console can take room at any time.
   connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] {
-    if (session_->lab().waits_for_answer()) show_what_to_do();
+    if (session_->lab().waits_for_answer() || earlier_->isHidden()) show_what_to_do();
   });
   spoke_at_ = session_->stand();
   spoken_ = session_->lab().text_counter;
@@ -106,11 +109,16 @@ void Guide::lay_out() {
   setFocusProxy(continue_);
 }
 
-// The goal may take all but the room for the button and two lines of text. A short guide does without its title.
+// The goal may take all but the room for the button and two lines of text. A short guide does without its title,
+// and its goal gives way to a verdict or a hint.
 void Guide::fit() {
-  title_->setVisible(!place_->isHidden() && !title_->text().isEmpty() &&
-                     height() >= whole(*theme_, 360));
-  goal_->fit(width(), std::max(height() / 3, height() - whole(*theme_, 124)));
+  const bool is_short = height() < whole(*theme_, 360);
+  title_->setVisible(!place_->isHidden() && !title_->text().isEmpty() && !is_short);
+  int goal_height = std::max(height() / 3, height() - whole(*theme_, 124));
+  const bool has_hint = !hints_->isHidden() && !session_->lab().hints.empty();
+  if (is_short && (has_hint || !verdict_->isHidden()))
+    goal_height = was_done_ ? whole(*theme_, 34) : height() / 3;
+  goal_->fit(width(), goal_height);
 }
 
 void Guide::go_on() {
@@ -142,12 +150,7 @@ void Guide::follow_lab() {
         Qt::QueuedConnection);
   }
   refresh();
-  if (std::exchange(hints_shown_, lab.hints.size()) < lab.hints.size() && !is_new) {
-    QTimer::singleShot(0, this, [this] {
-      const int bottom = hints_->geometry().bottom() + 8;
-      scroll_->verticalScrollBar()->setValue(bottom - scroll_->viewport()->height());
-    });
-  }
+  if (std::exchange(hints_shown_, lab.hints.size()) < lab.hints.size()) show_what_to_do();
   if (!is_new) return;
   show_what_to_do();
   // Queued, because the session clears the selection after it has announced a new part.
@@ -202,6 +205,12 @@ void Guide::refresh() {
   const bool is_proven = proof_->is_done();
   if (is_proven) verdict_->show_verdict(*proof_->answered());
   verdict_->setVisible(is_proven);
+  // The verdict is read before the passage that follows it, or together with the closing text.
+  const int verdict_row = was_done_ ? 2 : 0;
+  if (to_do_->indexOf(verdict_) != verdict_row) {
+    to_do_->removeWidget(verdict_);
+    to_do_->insertWidget(verdict_row, verdict_);
+  }
   question_->refresh(*proof_);
   const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
   task_->refresh(is_expected ? proof_->answered()->text() : QString());
@@ -280,6 +289,10 @@ void Guide::show_what_to_do() {
   // Deferred until the new texts are laid out.
   QTimer::singleShot(0, this, [this] {
     if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *verdict_, *task_);
+    if (hints_->isVisible() && !session_->lab().hints.empty()) {
+      const int bottom = hints_->geometry().bottom() + 8;
+      return scroll_->verticalScrollBar()->setValue(bottom - scroll_->viewport()->height());
+    }
     if (question_->isVisible() && !question_->choices().empty()) {
       scroll_to(*scroll_, *question_, *question_->choices().back());
       return scroll_->ensureWidgetVisible(question_->choices().back(), 0, 2);
@@ -287,7 +300,8 @@ void Guide::show_what_to_do() {
     const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
     // With hints, the passage beside the goal is what to read first.
     const bool starts_task = next == task_ && !was_done_ && session_->lab().hint_count > 0;
-    if (next->isVisible() && !starts_task) return scroll_to(*scroll_, *next, *next);
+    const bool has_verdict = next == task_ && verdict_->isVisible();
+    if (next->isVisible() && !starts_task && !has_verdict) return scroll_to(*scroll_, *next, *next);
     scroll_->verticalScrollBar()->setValue(0);
   });
 }

@@ -1,5 +1,7 @@
 #include "gui/qt/lab_guide/task_card.h"
 
+#include <algorithm>
+
 #include <QPainter>
 
 #include "gui/qt/controls/background_widget.h"
@@ -18,7 +20,10 @@ QString goal_state(const OpenLab& lab) {
   switch (lab.task->state) {
     case TaskState::State::Free:
       return phrase("This task is not checked. Continue when you are ready.");
-    case TaskState::State::Done: return phrase("Done: this is what the task asks for.");
+    case TaskState::State::Done:
+      return std::ranges::all_of(lab.task->conditions, &course::GoalCondition::holds)
+                 ? phrase("Done: this is what the task asks for.")
+                 : phrase("The goal holds, but the exceeded limit costs points.");
     case TaskState::State::Undone:
     case TaskState::State::Open: break;
   }

@@ -10,6 +10,7 @@
 #include "course/open_goal.h"
 #include "course/question_scores.h"
 #include "course/record_integrity.h"
+#include "course/rewind_rule.h"
 #include "script/console/show/unmet_goals.h"
 
 namespace orrery::course {
@@ -71,6 +72,13 @@ void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions
       continue;
     }
     if (!counts && out.points > before) --out.points;
+    if (has_left_setup(course)) {
+      out.lost.push_back({text("{} does not count, because the run does not continue from the "
+                               "task's start.",
+                               one.goal_text()),
+                          0});
+      continue;
+    }
     if (!done) done = last_step_meeting(run, same_run ? from : 0, conditions.all);
     const std::string late =
         *done == 0 ? "" : text(" The goal held at step {}, but not afterward.", *done);

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/lab_editions.h"
+#include "course/rewind_rule.h"
 #include "course/scoring/goal_text.h"
 #include "platform/files.h"
 #include "script/console/show/unmet_goals.h"
@@ -264,6 +265,9 @@ std::vector<GoalCondition> LabProgress::checklist() {
     out.push_back(
         {to_text(limit), over_limit(limit, student_.interpreter().timeline(), from).empty()});
   }
+  if (has_left_setup(*this)) {
+    out.push_back({"The run continues from the task's start: restart the part", false});
+  }
   return out;
 }
 
@@ -283,6 +287,7 @@ bool LabProgress::has_hints() const {
 
 bool LabProgress::holds(const script::Expression& condition) {
   script::Interpreter& run = student_.interpreter();
+  if (has_left_setup(*this)) return false;
   std::vector<std::string> violated = run.monitor().violated(run.timeline(), condition);
   // The interpreter also counts an `always` that fails after the cursor, but a try that was taken back must not block
   // the goal.
@@ -296,7 +301,7 @@ bool LabProgress::holds(const script::Expression& condition) {
 }
 
 std::string LabProgress::left_undone() {
-  if (is_reached()) return {};
+  if (is_reached()) return joined(over_limits(), " ");
   const Part& part = parts_[part_];
   if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
   std::string missing;

@@ -7,6 +7,7 @@
 
 #include "base/json.h"
 #include "base/json_string.h"
+#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/syntax/script.h"
@@ -111,16 +112,48 @@ Result<std::vector<script::Command>> commands_in(const std::string& place,
   return out;
 }
 
-// Reads one field of an attempt. Errors: command lines that do not parse.
+// Spreadsheets and JSON tools write the number 2 as "2" or 2.0.
+Result<std::uint32_t> count_in_record(const std::string& place, std::string_view written) {
+  const std::string plain = plain_fact(written);
+  const std::size_t point = std::min(plain.find('.'), plain.size());
+  const auto out = whole_number<std::uint32_t>(std::string_view(plain).substr(0, point));
+  if (out && plain.find_first_not_of('0', point + 1) == std::string::npos) return *out;
+  return fail(Errc::Syntax, text("{}: expected a whole number, found {}", place, excerpt(plain)));
+}
+
+Result<std::uint32_t> count_field(const std::string& file, const std::string& name,
+                                  const Json& value) {
+  if (value.is_null()) return 0U;
+  if (value.is_boolean()) return value.get<bool>() ? 1U : 0U;
+  return count_in_record(text("{}: \"{}\"", file, name),
+                         value.is_string() ? value.get<std::string>() : json_text(value));
+}
+
+// The same tools turn a student number into a JSON number.
+std::string text_field(const Json& value) {
+  if (value.is_string()) return plain_fact(value.get<std::string>());
+  if (!value.is_number()) return {};
+  std::string out = json_text(value);
+  if (out.ends_with(".0")) out.resize(out.size() - 2);
+  return out;
+}
+
+// Reads one field of an attempt or of its part. Errors: a number or command lines that do not parse.
 Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
-                       const std::string& file, Attempt& out) {
-  if (fact.what == "reached") out.is_reached = json_count(object, name) != 0;
-  if (fact.what == "worlds") out.worlds = plain_fact(json_string_field(object, name));
-  if (fact.what == "release") out.release = plain_fact(json_string_field(object, name));
-  if (fact.what == "edition")
-    out.edition = std::max(static_cast<std::uint32_t>(json_count(object, name)), 1U);
-  if (fact.what == "end") out.end = end_in(json_string_field(object, name));
-  if (fact.what == "checksum") out.checksum = plain_fact(json_string_field(object, name));
+                       const std::string& file, PartRecord& part, Attempt& out) {
+  const Json& value = *json_member(object, name);
+  if (is_one_of(fact.what, {"reached", "edition", "tried", "hints"})) {
+    const auto count = count_field(file, name, value);
+    if (!count) return fail(count.error());
+    if (fact.what == "reached") out.is_reached = *count != 0;
+    if (fact.what == "edition") out.edition = std::max(*count, 1U);
+    if (fact.what == "tried") part.tried = *count;
+    if (fact.what == "hints") part.hints = *count;
+  }
+  if (fact.what == "worlds") out.worlds = text_field(value);
+  if (fact.what == "release") out.release = text_field(value);
+  if (fact.what == "end") out.end = end_in(text_field(value));
+  if (fact.what == "checksum") out.checksum = text_field(value);
   if (fact.what != "lines") return {};
   auto commands = commands_in(text("{}: {}", file, name), json_string_field(object, name));
   if (!commands) return fail(commands.error());
@@ -135,31 +168,35 @@ std::string why_no_record(const std::string& file, const Json& parsed) {
       parsed.is_discarded() ? ", but the text is incomplete, invalid or nested too deeply" : "");
 }
 
+Result<void> check_record_format(const std::string& file, const Json& object) {
+  const Json* written = json_member(object, kFormatName);
+  if (written == nullptr) return {};
+  const auto format = count_field(file, kFormatName, *written);
+  if (!format) return fail(format.error());
+  if (*format <= kFormat) return {};
+  return fail(Errc::Syntax, text("{}: this saved lab session was written by a newer Orrery "
+                                 "(format {}); this release reads formats up to {}",
+                                 file, *format, kFormat));
+}
+
 Result<RecordText> read_json(const std::string& file, std::string_view input) {
   const Json object = parse_json(valid_utf8(input));
   if (!object.is_object()) return fail(Errc::Syntax, why_no_record(file, object));
+  if (const auto known = check_record_format(file, object); !known) return fail(known.error());
   RecordText out;
   std::map<std::pair<std::string, std::size_t>, std::map<std::size_t, Attempt>> attempts;
   for (const auto& [name, value] : object.items()) {
     if (name == "student") {
-      out.student = plain_fact(json_string_field(object, name));
+      out.student = text_field(value);
       continue;
-    }
-    if (name == kFormatName && json_count(object, name) > kFormat) {
-      return fail(Errc::Syntax, text("{}: this saved lab session was written by a newer Orrery "
-                                     "(format {}); this release reads formats up to {}",
-                                     file, json_count(object, name), kFormat));
     }
     const auto fact = record_fact(name);
     if (!fact) {
       out.more[name] = json_text(value);
       continue;
     }
-    PartRecord& part = out.labs[fact->lab][fact->part];
-    if (fact->what == "tried") part.tried = static_cast<std::uint32_t>(json_count(object, name));
-    if (fact->what == "hints") part.hints = static_cast<std::uint32_t>(json_count(object, name));
-    const auto taken =
-        take_fact(*fact, object, name, file, attempts[{fact->lab, fact->part}][fact->before]);
+    const auto taken = take_fact(*fact, object, name, file, out.labs[fact->lab][fact->part],
+                                 attempts[{fact->lab, fact->part}][fact->before]);
     if (!taken) return fail(taken.error());
   }
   for (auto& [part, all] : attempts) {
@@ -180,7 +217,9 @@ class ScriptReader {
     auto script = script::read_script(file, input);
     if (!script) return fail(script.error());
     for (script::ScriptBlock& block : script->blocks) {
-      for (const std::string& comment : block.comments) on_line(comment);
+      for (const std::string& comment : block.comments) {
+        if (const auto taken = on_line(file, comment); !taken) return fail(taken.error());
+      }
       if (part_ == 0) {
         return fail(
             Errc::Syntax,
@@ -196,7 +235,7 @@ class ScriptReader {
   }
 
  private:
-  void on_line(const std::string& line) {
+  Result<void> on_line(const std::string& file, const std::string& line) {
     const std::string comment = plain_fact(line);
     const auto fact = [&](std::string_view name) -> std::optional<std::string> {
       if (!comment.starts_with(name)) return std::nullopt;
@@ -211,10 +250,13 @@ class ScriptReader {
     if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = worlds});
     if (const auto release = fact(kRelease)) attempt().release = *release;
     if (const auto edition = fact(kEdition)) {
-      attempt().edition = std::max(whole_number<std::uint32_t>(*edition).value_or(1), 1U);
+      const auto number = count_in_record(text("{}: \"# Edition\"", file), *edition);
+      if (!number) return fail(number.error());
+      attempt().edition = std::max(*number, 1U);
     }
     if (const auto end = fact(kEndMarker)) attempt().end = end_in(*end);
     if (const auto checksum = fact(kChecksum)) attempt().checksum = *checksum;
+    return {};
   }
 
   Attempt& attempt() {

@@ -6,6 +6,7 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/rewind_rule.h"
 #include "script/console/syntax/command_table.h"
 
 namespace orrery::course {
@@ -89,7 +90,7 @@ Result<void> check_allowed(const script::CommandBody& body,
   const std::string line = script::to_text(body);
   const std::vector<std::string_view> words = split_fields(line);
   for (const std::string& what : forbidden) {
-    if (!uses(words, carries_command, what)) continue;
+    if (what == kRewind || !uses(words, carries_command, what)) continue;
     return fail(Errc::InvalidState,
                 text("this task does not allow `{}`; reach the goal in another way", what));
   }

@@ -4,6 +4,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/hint_requests.h"
 #include "course/question_scores.h"
 #include "course/scoring/answer_form.h"
 #include "gui/session/controller.h"
@@ -112,12 +113,7 @@ void LabPlayer::note_answer(const std::string& description) {
 void LabPlayer::offer_hints() {
   lab().hints = lesson().course.hints();
   lab().hint_count = lab().hints.size();
-  std::size_t requested = 0;
-  const course::PartRecord record = lesson().attempts_at(lab().at);
-  for (const course::Attempt& one : record.attempts) {
-    for (const script::Command& line : one.commands)
-      requested += course::is_command(line.body, {"hint"}) ? 1U : 0U;
-  }
+  const std::size_t requested = course::hints_given(lesson().attempts_at(lab().at));
   lab().hints.resize(std::min(requested, lab().hint_count));
 }
 
@@ -128,6 +124,7 @@ bool LabPlayer::show_hint() {
   lab().hints.push_back(lesson().course.hints()[lab().hints.size()]);
   note_pending();
   lesson().record.add("hint");
+  keep_record();
   host_.notify(Controller::Change::Lab);
   return true;
 }

@@ -7,6 +7,8 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
 #include "tests/cli/program.h"
 #include "tests/net/programs.h"
 
@@ -43,7 +45,7 @@ TEST(LabProgram, ThePartFlagStartsAtThatPartAndRejectsOneOutOfRange) {
     EXPECT_NE(
         result.out.find("Done: this is what the task asks for. `continue` goes to the next part."),
         std::string::npos);
-    EXPECT_NE(result.out.find("Part 4 of 4: A silent watch"), std::string::npos);
+    EXPECT_NE(result.out.find("Part 4 of 4: A watch during a partition"), std::string::npos);
     EXPECT_TRUE(result.out.ends_with("\n1\n")) << result.out;
   }
   const ProcessResult none = orrery("lab 1 --part 9");
@@ -67,6 +69,44 @@ TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
       last.out.ends_with("\n`orrery grade 1 " + record + "` shows your score for the whole lab.\n"))
       << last.out;
   ::unlink(record.c_str());
+}
+
+TEST(LabProgram, AGoalThatHoldsOverTheLimitIsNotCalledDone) {
+  const ProcessResult result =
+      orrery("lab 13 --part 2",
+             "del app/ --prefix\nput app/color blue\nput app/limit 10\nput app/owner ann\n");
+  EXPECT_NE(result.out.find("the exceeded limit costs points"), std::string::npos) << result.out;
+  EXPECT_EQ(result.out.find("Done:"), std::string::npos) << result.out;
+}
+
+TEST(LabProgram, TheListOfRevisionsHasTheRecordsThatACompactionKept) {
+  const ProcessResult result = orrery("lab 13 --part 3", "answer 2\n");
+  EXPECT_NE(result.out.find("3  \"cat\" = \"2\" (kept by the compaction at 4)"), std::string::npos)
+      << result.out;
+}
+
+TEST(LabProgram, ALabWithCodeSaysSoAndSoDoesItsGrade) {
+  const std::string record = scratch("code.crank");
+  for (const std::string lab : {"10", "11", "25"}) {
+    const ProcessResult begun = orrery(text("lab {} --record {}", lab, record), "step\n");
+    EXPECT_NE(begun.out.find("also has a programming task"), std::string::npos) << begun.out;
+  }
+  EXPECT_NE(orrery("grade 25 " + record).out.find("`orrery grade 25 -- PROGRAM` (15 points)"),
+            std::string::npos);
+  EXPECT_EQ(orrery("lab 1", "step\n").out.find("programming task"), std::string::npos);
+  ::unlink(record.c_str());
+}
+
+TEST(LabProgram, TheClassReportCountsEachHintOnce) {
+  const platform::TempDirectory folder;
+  const std::string lab = text("lab 1 --record {}/cara.record", folder.folder());
+  orrery(lab, "answer 1\nhint\nhint\n");
+  orrery(lab, "hint\nhint\nhint\nhint\nput hello x\n");
+  const std::string csv = scratch("hints.csv");
+  orrery(text("grade 1 --class {} --csv {}", folder.folder(), csv));
+  // The part has two points and was begun twice.
+  EXPECT_NE(platform::read_file(csv).value_or("").find(",2,2,3,"), std::string::npos);
+  ::unlink(csv.c_str());
 }
 
 TEST(LabProgram, EachTaskIsReportedDoneWhenItsGoalHolds) {

@@ -10,6 +10,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/authoring/check_lab.h"
+#include "course/authoring/text_checks.h"
 #include "course/faulty_line.h"
 #include "course/grade.h"
 #include "course/lab_record_format.h"
@@ -37,7 +38,7 @@ points 5
 forbid crash --bug
 hint Look at {leader}.
 hint Write.
-hint `put a x`, then `put b x`.
+hint `put a x` stores one of them.
 put a x
 put b x
 goal leader.exists("a") as {leader} has a
@@ -151,7 +152,6 @@ TEST_F(LabGoals, AnOldAttemptKeepsAVariantThatFailsOnTodaysServer) {
 TEST_F(LabGoals, TheCheckFindsBadHintsGoalsAndTexts) {
   using testing::HasSubstr;
   EXPECT_EQ(mistakes_with("Write.", "Write."), "");
-  EXPECT_THAT(mistakes_with(", then `put b x`", ""), HasSubstr("last hint lose a point"));
   EXPECT_THAT(mistakes_with("put b y", "put b x"), HasSubstr("wrong attempt gets all points"));
   EXPECT_THAT(mistakes_with("put b y", "put b x & ; put b y & ; settle"),
               HasSubstr("meets the goal on its way"));
@@ -180,8 +180,81 @@ TEST_F(LabGoals, TheCheckTestsASecondSolutionAndWhatHappensOnTheWay) {
   EXPECT_THAT(with("wrong put a x ; expect leader.keys == 0"), HasSubstr("fails"));
   EXPECT_THAT(with("wrong expect leader == " + at_task().as_at_start("{leader}")),
               HasSubstr("(with --student"));
-  EXPECT_THAT(mistakes_with("then `put b x`", "`put b x`, `crash n1`"),
-              HasSubstr("does not allow"));
+  EXPECT_THAT(with("right put b x ; put a x ; crash n1"), HasSubstr("does not allow"));
+}
+
+TEST_F(LabGoals, TheCheckNotesHintsThatQuoteTheWholeSolution) {
+  const auto notes_with = [&](std::string_view old_text, const std::string& new_text) {
+    std::string scenario(kGoalLab);
+    write(lab_.folder, scenario.replace(scenario.find(old_text), old_text.size(), new_text));
+    const LabReport report = check_lab(lab_, 0);
+    return joined(report.mistakes, "\n") + joined(report.notes, "\n");
+  };
+  const auto quotes_all = testing::HasSubstr("the hints quote the whole solution");
+  EXPECT_THAT(notes_with("Write.", "Write."), testing::Not(quotes_all));
+  EXPECT_THAT(notes_with("stores one of them", "and `put b x`"), quotes_all);
+  EXPECT_THAT(notes_with("Write.", "Begin with `put b x`."), quotes_all);
+}
+
+TEST(LabTitle, GivesAwayAWordThatOnlyTheRightChoiceHas) {
+  const script::Ask ask{.question = "How many members must have the entry?",
+                        .choices = {"the leader", "a majority of the members", "all three"},
+                        .right = 2,
+                        .explanation = ""};
+  EXPECT_EQ(answer_given_away("Commit by majority", ask), "majority");
+  EXPECT_EQ(answer_given_away("The leader and its members", ask), "");
+}
+
+class LabShortcuts : public LabGoals {
+ protected:
+  std::string found_in(std::string_view setup, std::string_view task) const {
+    write(lab_.folder,
+          text("cluster 1\nsettle\n{}\ntask Do it.\nhint A.\nhint B.\nhint C.\n{}\n", setup, task));
+    return joined(check_lab(lab_, 0).mistakes, "\n");
+  }
+};
+
+TEST_F(LabShortcuts, DeletingTheDataIsFoundUnlessAGoalChecksIt) {
+  const char* setup = "put keep 1\nput old 1";
+  const std::string task = "forbid rewind\ntxn if then del old\ngoal not n1.exists(\"old\")";
+  EXPECT_THAT(found_in(setup, task + " as Gone"), testing::HasSubstr("deleting the data meets"));
+  EXPECT_EQ(found_in(setup, task + " and n1.exists(\"keep\") as Gone"), "");
+}
+
+TEST_F(LabShortcuts, SwitchingAuthOffIsFoundUnlessItIsForbidden) {
+  const char* setup = "user add root:pw\nuser grant-role root root\nuser add bob:pw\nauth enable";
+  const std::string task =
+      "user grant-role bob root --user root:pw\ngoal n1.can_read(\"bob\", \"a\") as bob may read";
+  EXPECT_THAT(found_in(setup, "forbid rewind\n" + task), testing::HasSubstr("switching auth off"));
+  EXPECT_EQ(found_in(setup, "forbid rewind auth\n" + task), "");
+}
+
+TEST_F(LabShortcuts, ARunThatLeavesTheSetupCountsUnlessRewindIsForbidden) {
+  const char* setup = "put a 1\nmark sound\nsettle\ncrash n1";
+  const std::string task = "restart n1\nrun 2s\ngoal n1.exists(\"a\") as n1 has a";
+  EXPECT_THAT(found_in(setup, task), testing::HasSubstr("undoing the setup meets"));
+  EXPECT_EQ(score_of_lines({"jump sound", "put b 1"}), "1/1");
+
+  EXPECT_EQ(found_in(setup, "forbid rewind\n" + task), "");
+  EXPECT_EQ(score_of_lines({"jump sound", "put b 1"}), "0/1");
+  EXPECT_EQ(score_of_lines({"cluster 1", "settle", "put a 1"}), "0/1");
+  EXPECT_EQ(score_of_lines({"jump sound", "put b 1", "again", "restart n1", "run 2s"}), "1/1");
+}
+
+TEST_F(LabGoals, ARecordsNumbersMayBeWrittenAsTextOrWithADecimalPoint) {
+  const auto read = [](std::string_view edition) {
+    const auto record = LabRecord::read(
+        "r.json",
+        text(R"({{"keys 1 lines": "put a x", "keys 1 worlds": 4711, "keys 1 edition": {}}})",
+             edition),
+        "keys");
+    return record ? text("{} {}", record->editions().front(), record->worlds())
+                  : record.error().detail;
+  };
+  for (const char* two : {"2", "2.0", "\"2\"", "\" 2.00\""}) EXPECT_EQ(read(two), "2 4711") << two;
+  for (const char* other : {"2.5", "-2", "\"two\"", "[2]"})
+    EXPECT_THAT(read(other), testing::HasSubstr("\"keys 1 edition\": expected a whole number"));
+  EXPECT_FALSE(LabRecord::read("r", "# Part 1\n# Edition: two\nput a x\n", "keys"));
 }
 
 TEST_F(LabGoals, APartIsWorthRetryingOnlyForItsTaskOrAnUnansweredQuestion) {
@@ -232,7 +305,8 @@ TEST_P(BuiltInLab, PassesTheLabCheckInStudentsVariants) {
   const std::size_t variants = std::getenv("ORRERY_LONG") == nullptr ? 2 : 50;
   const LabReport report = check_lab(GetParam(), variants);
   EXPECT_EQ(joined(report.mistakes, "\n"), "");
-  EXPECT_THAT(report.notes, testing::Each(testing::Not(testing::HasSubstr("no second solution"))));
+  for (const char* fault : {"no second solution", "the whole solution", "gives away the answer"})
+    EXPECT_THAT(report.notes, testing::Each(testing::Not(testing::HasSubstr(fault))));
 }
 
 INSTANTIATE_TEST_SUITE_P(Labs, BuiltInLab, testing::ValuesIn(labs_in(ORRERY_SOURCE_DIR "/labs")),

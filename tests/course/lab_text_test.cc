@@ -1,4 +1,4 @@
-// Checks that every lab has a view for each part and a closing review. lab_goals_test.cc plays the hints.
+// Checks that every lab has a view for each part and a closing review.
 #include <algorithm>
 #include <string>
 #include <vector>

@@ -6,6 +6,7 @@
 //
 // Commit 7076e10b did the same for records/first-edition, in the variants of three students.
 // Commit 02beace4 did so for records/second-edition, from the last hints and the `wrong` lines, with random answers.
+// Commit e95ddf3a did so for records/before-shortcuts. loose.json has attempts that later editions judge differently.
 #include <regex>
 #include <string>
 
@@ -89,6 +90,19 @@ TEST_P(SecondEditionRecords, KeepTheirPoints) {
   }
 }
 
+class BeforeShortcutsRecords : public OldRecords {};
+
+TEST_P(BeforeShortcutsRecords, KeepTheirPoints) {
+  for (const std::string name : {"right", "loose"}) {
+    EXPECT_EQ(points_today(lab_, name, old_file(name + ".json", "before-shortcuts")),
+              points_then(lab_, name, "before-shortcuts"));
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, BeforeShortcutsRecords,
+                         testing::Values(2, 3, 7, 8, 9, 10, 11, 12, 13, 14, 16, 17, 19, 22, 23, 26,
+                                         27, 30, 31, 32),
+                         testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Labs, SecondEditionRecords, testing::Range(1, 33),
                          testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Labs, FirstEditionRecords, testing::Range(1, 30),

@@ -49,6 +49,12 @@ async function clickCommand(command) {
   await click('#send');
 }
 
+/** @param {string} line One that no hint quotes, because it is the student's own decision. */
+async function typeDecision(line) {
+  await click('#line');
+  await type(line);
+}
+
 /** @param {string} choice */
 async function predict(choice) {
   await page.clickUntil(has('.choices button[aria-pressed]:enabled'), '#continue');
@@ -97,7 +103,8 @@ const byMouse = {
     for (let i = 0; i < 40 && !await page.ask(has('#goal.done')); ++i) await click('#step');
   },
   async fillBuffers() {
-    for (const command of ['pause slow', 'repeat 200']) await clickCommand(command);
+    await typeDecision('pause slow');
+    await clickCommand('repeat 200');
   },
   async cancelWatch() {
     await click('#actions button', 'Compact');
@@ -106,7 +113,8 @@ const byMouse = {
     await click('#resume');
   },
   async compactSafely() {
-    for (const command of ['compact 180', 'resume stuck', 'resume frozen', 'run 2s']) await clickCommand(command);
+    await typeDecision('compact 180');
+    for (const command of ['resume stuck', 'resume frozen', 'run 2s']) await clickCommand(command);
   },
 };
 

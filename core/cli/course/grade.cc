@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/course/grade_modes.h"
+#include "cli/course/programming_task.h"
 #include "cli/course/raft_submission.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
@@ -35,7 +36,7 @@ std::string how_to_see(const course::LostPoint& lost, const std::string& lab, st
   return out + text(" --step {}", lost.step);
 }
 
-std::string describe_grade(const course::Grade& grade, const std::string& lab,
+std::string describe_grade(const course::Grade& grade, const course::Lab& lab,
                            const std::string& record) {
   std::string out;
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
@@ -43,9 +44,10 @@ std::string describe_grade(const course::Grade& grade, const std::string& lab,
     out += text("Part {}: {} of {}  {}\n", i + 1, part.points, part.max_points, part.name);
     for (const course::LostPoint& lost : part.lost) {
       out += text("  - {}\n    To see it: {}\n", lost.why,
-                  how_to_see(lost, lab, i, part.attempt, record));
+                  how_to_see(lost, lab.name, i, part.attempt, record));
     }
   }
+  if (const std::string note = programming_task_note(lab); !note.empty()) out += note + "\n";
   return out + text("{} of {} points\n", grade.points(), grade.max_points());
 }
 
@@ -92,10 +94,13 @@ int grade_one(const GradeOptions& options, const course::Lab& lab, const std::st
     }
   }
   if (options.json) {
-    print_json(json_of(*grade, lab.name, file));
+    OrderedJson json = json_of(*grade, lab.name, file);
+    if (const std::string note = programming_task_note(lab); !note.empty())
+      json["programming_task"] = note;
+    print_json(json);
   } else {
     out(text("{}{}\n", title, file.empty() ? "" : ", " + file));
-    out(course::fitted(describe_grade(*grade, lab.name, file), terminal_style()));
+    out(course::fitted(describe_grade(*grade, lab, file), terminal_style()));
   }
   return grade->points() == grade->max_points() ? kHolds : kDoesNotHold;
 }

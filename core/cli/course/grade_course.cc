@@ -24,10 +24,8 @@ constexpr std::string_view kAllLabs = "all";
 course::ExpectedWork work_of_any_lab() {
   course::ExpectedWork out{.function = "a lab's function", .has_program = true};
   for (const course::Lab& one : course::all_labs()) out.lab_names.push_back(one.name);
-  for (const course::function_grader::Task& task : course::function_grader::all_tasks()) {
-    out.lab_names.emplace_back(task.name);
+  for (const course::function_grader::Task& task : course::function_grader::all_tasks())
     out.beside_program.push_back(task.file());
-  }
   return out;
 }
 

@@ -7,18 +7,21 @@
 #include "cli/commands.h"
 #include "cli/course/lab_evidence.h"
 #include "cli/course/lab_list.h"
+#include "cli/course/programming_task.h"
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
 #include "course/faulty_line.h"
 #include "course/grade.h"
+#include "course/hint_requests.h"
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/lab_review.h"
 #include "course/open_goal.h"
 #include "course/question_scores.h"
+#include "course/rewind_rule.h"
 #include "course/scoring/answer_form.h"
 #include "course/tracks.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -68,6 +71,7 @@ class Lesson {
     const std::string& name = course_.parts()[part].name;
     out(text("{}\nPart {} of {}{}\n", heading_with_position(course_), part + 1,
              course_.parts().size(), name.empty() ? "" : ": " + name));
+    if (part == 0) print_programming_task();
     say(course_.parts()[part].paragraphs);
     keep();
     record_.begin(part, course_.worlds(), course_.edition());
@@ -78,6 +82,7 @@ class Lesson {
     skipped_ = 0;
     is_task_shown_ = false;
     over_ = 0;
+    is_done_over_limit_ = false;
     was_done_ = false;
     leads_there_ = true;
     open_goal_ = {};
@@ -104,7 +109,7 @@ class Lesson {
     is_done_ = course_.is_reached();
     checklist_ = course_.checklist();
     if (course_.has_hints()) print_checklist();
-    if (!part.forbidden.empty()) say({"Not allowed in this task: " + joined(part.forbidden, ", ")});
+    print_forbidden(part);
     if (!part.reading.empty()) say({"Read: " + part.reading});
     if (!part.hints.empty()) {
       out("\nYour turn: `step story` runs to the next event, and `run 1s` lets time pass. `hint` "
@@ -120,6 +125,18 @@ class Lesson {
           "solution,\n`again` restarts this part, `continue` skips it; `help` lists the "
           "commands, `quit` exits.\n");
     }
+  }
+
+  static void print_forbidden(const course::Part& part) {
+    std::vector<std::string> words = part.forbidden;
+    if (std::erase(words, course::kRewind) > 0) words.emplace_back("changing the setup's steps");
+    if (!words.empty()) say({"Not allowed in this task: " + joined(words, ", ")});
+  }
+
+  void print_programming_task() const {
+    const auto lab = course::find_lab(platform::folder_of(course_.file()), {});
+    const std::string note = lab ? programming_task_note(*lab) : "";
+    if (!note.empty()) say({note});
   }
 
   void set_the_scene(const course::LabScene& scene) {
@@ -299,6 +316,7 @@ class Lesson {
     if (!looks_back_) print_unmet_goals();
     looks_back_ = false;
     if (!course_.is_last()) return begin(course_.part() + 1);
+    if (!was_done_) print_programming_task();
     out("This was the last part. Type `again` to restart it, or `quit` to exit.\n");
     return kHolds;
   }
@@ -324,6 +342,13 @@ class Lesson {
         open_goal_.held_at));
   }
 
+  // The record counts each hint once, however often it is read.
+  bool repeats_hint(const script::Command& command) const {
+    if (!course::is_command(command.body, {"hint"})) return false;
+    return hints_shown_ == course_.parts()[course_.part()].hints.size() ||
+           hints_shown_ < course::hints_given(earlier_);
+  }
+
   // Records the line, and announces when the task is done.
   void follow(const script::Command& command) {
     const bool is_answer = course::is_command(command.body, {"answer"}) && !is_unanswered();
@@ -337,7 +362,7 @@ class Lesson {
                           (onward != nullptr && onward->captures().empty());
     const auto body =
         script::without_passwords(command.body, course_.session().interpreter().world());
-    if (!moves_on && body) keep_line(line_of(*body));
+    if (!moves_on && body && !repeats_hint(command)) keep_line(line_of(*body));
     if (!moves_on) note_end(command.body, body ? script::to_text(*body) : "");
     keep_typed();
     if (!moves_on) print_progress(command);
@@ -347,7 +372,10 @@ class Lesson {
     }
     over_ = over.size();
     if (is_done_) return;
-    if (course_.is_reached()) return announce_done();
+    const bool is_reached = course_.is_reached();
+    if (is_reached && over.empty()) return announce_done();
+    if (std::exchange(is_done_over_limit_, is_reached) != is_reached && is_reached)
+      out("The goal holds, but the exceeded limit costs points.\n");
     if (!moves_on) print_open_goal(command);
     print_score(command);
   }
@@ -369,6 +397,7 @@ class Lesson {
     out(". This was the last part.\n");
     const auto page = platform::read_file(platform::folder_of(course_.file()) + "lab.md");
     say(course::review_in(page.value_or("")));
+    print_programming_task();
     if (!grade_.empty()) out(text("`{}` shows your score for the whole lab.\n", grade_));
   }
 
@@ -432,6 +461,7 @@ class Lesson {
   std::size_t over_ = 0;        // limits, and said
   bool is_done_ = false;        // its completion has been announced
   bool was_done_ = false;       // before `again`, too
+  bool is_done_over_limit_ = false;
   bool is_warned_ = false;
   bool leads_there_ = true;  // replaying the part's lines reaches the same state
 };

@@ -56,6 +56,25 @@ std::string term_by_member(const script::Interpreter& run, std::string_view labe
   return text("{}: {}\n", label, joined(values, ", "));
 }
 
+// The records from before the compaction revision that are still some key's value there.
+std::string kept_records_text(const server::VolatileState& memory) {
+  const std::int64_t compacted = memory.store.compact_revision();
+  if (compacted <= 1) return {};
+  rpc::RangeRequest everything;
+  everything.key = everything.range_end = Blob(std::string(1, '\0'));
+  everything.revision = compacted;
+  auto found = memory.store.range(memory.backend, everything);
+  if (!found) return {};
+  std::ranges::stable_sort(found->kvs, {}, &rpc::KeyValue::mod_revision);
+  std::string out;
+  for (const rpc::KeyValue& one : found->kvs) {
+    if (one.mod_revision >= compacted) break;
+    out += text("{:>5}  {} = {} (kept by the compaction at {})\n", one.mod_revision,
+                quoted(one.key.view()), quoted(one.value.view()), compacted);
+  }
+  return out;
+}
+
 // `show` has a store's history only in the backend's notation, without the values.
 std::string revisions_text(const sim::World& world, std::uint32_t member) {
   if (member > world.member_count() || !world.member(member).up()) return {};
@@ -65,6 +84,7 @@ std::string revisions_text(const sim::World& world, std::uint32_t member) {
       memory.store.events_in(memory.backend, first, memory.store.current_revision() + 1);
   std::string out =
       text("Revisions of n{}, from {} to {}:\n", member, first, memory.store.current_revision());
+  out += kept_records_text(memory);
   if (!events) return out;
   for (const auto& event : *events) {
     const std::string key = quoted(event.kv.key.view());

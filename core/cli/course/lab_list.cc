@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/course/programming_task.h"
 #include "cli/print.h"
 #include "course/lab_completion.h"
 #include "course/lab_progress.h"
@@ -31,8 +32,9 @@ Result<std::string> listed_lab(const course::TrackLab& one, std::size_t position
   const std::size_t done = parts_done_in(one.lab, *course);
   const std::string all = count_text(parts, "part");
   const std::vector<std::string> needs = course::prerequisites_of(one);
-  return text("{:>3}. {} ({}){}\n     orrery lab {} (or {})\n", position, one.title,
+  return text("{:>3}. {} ({}{}){}\n     orrery lab {} (or {})\n", position, one.title,
               done == 0 ? all : text("{} of {} done", done, all),
+              programming_task_note(one.lab).empty() ? "" : ", and code to write",
               needs.empty() ? "" : ", after " + joined(needs, ", "), one.lab.name, one.lab.number);
 }
 

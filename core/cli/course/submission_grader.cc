@@ -5,6 +5,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "cli/course/programming_task.h"
 #include "cli/course/raft_submission.h"
 #include "course/function_grader/submission.h"
 #include "course/gradebook/reference_solution.h"
@@ -113,7 +114,8 @@ const course::SubmittedProgram& outermost(const std::vector<course::SubmittedPro
 course::ExpectedWork expected_work(const course::Lab& lab) {
   const course::function_grader::Task* task = function_of(lab);
   course::ExpectedWork out{.function = task == nullptr ? "" : task->file(),
-                           .has_program = course::raft_grader::find_stage(lab.number) != nullptr};
+                           .has_program = course::raft_grader::find_stage(lab.number) != nullptr,
+                           .lab = lab.record_name()};
   for (const course::Lab& one : course::all_labs()) out.lab_names.push_back(one.name);
   return out;
 }
@@ -187,12 +189,14 @@ Result<void> SubmissionGrader::read_code_scores() {
 }
 
 std::string SubmissionGrader::total_text() const {
+  const std::string note = counts_code_ ? "" : programming_task_note(*lab_);
+  if (!note.empty())
+    return text("The total includes only the student's recorded lab commands.\n{}\n", note);
   if (code_name().empty()) return {};
   const std::string code = stage_ == nullptr ? code_name() : "the program";
   if (counts_record_ && counts_code_)
     return text("The total includes the student's recorded lab commands and {}.\n", code);
-  return text("The total includes only {}.\n",
-              counts_code_ ? code : "the student's recorded lab commands");
+  return text("The total includes only {}.\n", code);
 }
 
 GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission& one) const {

@@ -34,7 +34,7 @@ class SubmissionGrader {
   // The points available to a student who has submitted nothing.
   std::size_t max_points() const;
 
-  // A line that says what the total includes. Empty for a lab without code.
+  // Says what the total includes. Empty for a lab without code.
   std::string total_text() const;
 
  private:

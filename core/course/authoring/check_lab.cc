@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "course/authoring/mistake_checks.h"
 #include "course/authoring/outcome_checks.h"
+#include "course/authoring/shortcut_search.h"
 #include "course/authoring/text_checks.h"
 #include "course/faulty_line.h"
 #include "course/grade.h"
@@ -78,6 +79,7 @@ class Checker {
       if (!way) return fail(way.error());
       attempts.push_back(attempts_at(course_.parts()[part], *way));
       check_outcomes(attempts.back(), *way);
+      if (is_as_written()) look_for_shortcuts(attempts.back());
     }
     if (const auto graded = grade_attempts(starts_, attempts); !graded) return graded;
     for (std::size_t part = 0; part < report_.parts; ++part) {
@@ -110,6 +112,16 @@ class Checker {
       findings_of_style().push_back(script::fail_at(place, untrue).value().detail);
   }
 
+  void look_at_title(const script::TextPlace& place, const script::Ask& ask) {
+    const std::string& title = course_.parts()[solving_].name;
+    const std::string word = answer_given_away(title, ask);
+    if (word.empty()) return;
+    const std::string note =
+        text("the title \"{}\" gives away the answer: only the right choice has the word \"{}\"",
+             title, word);
+    report_.notes.push_back(script::fail_at(place, note).value().detail);
+  }
+
   void look_at_scene(const LabScene& scene, script::Interpreter& run, Way& way) {
     if (holds_alternative<script::Say>(scene.command.body)) {
       for (const script::Piece& one : scene.outcome.pieces)
@@ -121,6 +133,7 @@ class Checker {
       return mistake(scene.command.place,
                      "expected `reveal` below this question, before the next one");
     }
+    if (is_as_written()) look_at_title(scene.command.place, *ask);
     way.right.push_back("answer " + answer_to(*ask, true));
     way.incorrect_answers.push_back("answer " + answer_to(*ask, false));
     if (ask->query.empty()) report_.incorrect_answers += ask->choices.size() - 1;
@@ -129,6 +142,7 @@ class Checker {
   // Plays the part up to the student's turn, and returns what a student types to solve it.
   Result<Way> solve(std::size_t at) {
     Way way;
+    solving_ = at;
     auto start = starts_.of(at, [&](const LabScene& scene, script::Interpreter& run) {
       look_at_scene(scene, run, way);
     });
@@ -155,12 +169,9 @@ class Checker {
   // requires: the course is at the student's turn in this part
   std::vector<TestAttempt> attempts_at(const Part& part, const Way& way) {
     std::vector<TestAttempt> out = default_attempts(course_, way, place_of(part));
-    if (!part.hints.empty() && !(part.goals.empty() && part.trials.empty())) {
-      out.push_back({TestAttempt::Kind::Hint, place_of(part), way.right});
-      for (const std::string& line : code_spans(course_.hints().back())) {
-        if (script::parse_command_text("", line)) out.back().lines.push_back(line);
-      }
-    }
+    if (is_as_written() && !(part.goals.empty() && part.trials.empty()))
+      std::ranges::move(hint_attempts(course_.hints(), way, place_of(part)),
+                        std::back_inserter(out));
     for (std::size_t i = part.first; i < part.behind; ++i) {
       if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "wrong")) {
         out.push_back(written_attempt(TestAttempt::Kind::Incorrect, *line, way));
@@ -190,6 +201,14 @@ class Checker {
     report_.notes.push_back(script::fail_at(place_of(part), note).value().detail);
   }
 
+  // requires: the course is at the student's turn in the part of these attempts
+  void look_for_shortcuts(const std::vector<TestAttempt>& attempts) {
+    for (const std::string& finding : shortcut_findings(course_, attempts)) {
+      const std::string what = text("part {}: {}", course_.part() + 1, finding);
+      findings_of_style().push_back(script::fail_at(attempts.front().place, what).value().detail);
+    }
+  }
+
   TestAttempt written_attempt(TestAttempt::Kind kind, const script::Arguments& written,
                               const Way& way) {
     TestAttempt out{kind, written.place(), {}};
@@ -208,7 +227,8 @@ class Checker {
 
   std::vector<std::string>& findings_for(TestAttempt::Kind kind) {
     using enum TestAttempt::Kind;
-    if (kind == Omission) return report_.notes;
+    // A hint that lists the solution is only noted, because `lab new` used to write such hints.
+    if (kind == Omission || kind == Hint) return report_.notes;
     const bool needs_luck = kind == Stepping || kind == Rewound;
     return needs_luck ? findings_of_style() : report_.mistakes;
   }
@@ -251,6 +271,7 @@ class Checker {
   TaskStarts starts_;
   LabProgress course_;                            // at the start of the task that is being checked
   std::vector<const script::Command*> commands_;  // valid during check_all()
+  std::size_t solving_ = 0;                       // the part whose setup is being played
   LabReport report_;
 };
 

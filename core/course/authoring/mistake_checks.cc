@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "course/authoring/text_checks.h"
 #include "course/lab_record.h"
 #include "explain/narration/step_granularity.h"
 #include "script/console/syntax/parser.h"
@@ -132,11 +133,31 @@ std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& 
                                           const script::TextPlace& place) {
   using enum TestAttempt::Kind;
   const Part& part = course.parts()[course.part()];
+  // Leases expire and calls time out within this wait.
+  const auto waits = followed_by(followed_by(way.incorrect_answers, "settle"), "run 20s");
   std::vector<TestAttempt> out{{Solution, place, solution_without(way, nullptr)},
                                {Idle, place, followed_by(way.incorrect_answers, "step 1")},
-                               {Waiting, place, followed_by(way.incorrect_answers, "settle")}};
+                               {Waiting, place, waits}};
   if (part.goals.empty()) return out;
   out.push_back({Stepping, place, followed_by_clicks(way.right, course)});
+  return out;
+}
+
+std::vector<TestAttempt> hint_attempts(const std::vector<std::string>& hints, const Way& way,
+                                       const script::TextPlace& place) {
+  std::vector<TestAttempt> out;
+  std::vector<std::string> all = way.right;
+  for (const std::string& hint : hints) {
+    std::vector<std::string> lines = way.right;
+    for (const std::string& line : code_spans(hint)) {
+      if (!script::parse_command_text("", line)) continue;
+      lines.push_back(line);
+      all.push_back(line);
+    }
+    if (lines != way.right)
+      out.push_back({TestAttempt::Kind::Hint, place, followed_by(lines, "run 5s")});
+  }
+  if (out.size() > 1) out.push_back({TestAttempt::Kind::Hint, place, followed_by(all, "run 5s")});
   return out;
 }
 
@@ -175,7 +196,7 @@ Result<void> grade_attempts(const TaskStarts& starts,
                             std::vector<std::vector<TestAttempt>>& attempts) {
   const std::size_t rounds = max_attempts(attempts);
   for (std::size_t round = 0; round < rounds; ++round) {
-    // The last hint often repeats the solution.
+    // Attempts can coincide, such as a `wrong` line and an omission.
     const auto first_alike = [&](std::size_t part) {
       return std::ranges::find(attempts[part], attempts[part][round].lines, &TestAttempt::lines);
     };
@@ -210,7 +231,8 @@ std::string finding_of(const TestAttempt& attempt) {
   };
   switch (attempt.kind) {
     case Solution: return when(!why.empty(), "the reference solution loses a point: " + why);
-    case Hint: return when(!why.empty(), "the commands in the last hint lose a point: " + why);
+    case Hint:
+      return when(is_full, "the hints quote the whole solution; leave the student a decision");
     case Alternative: return when(!why.empty(), "this right attempt loses a point: " + why);
     case Idle:
       return when(got.points != 0, "a student who answers wrongly and takes one step " + score);

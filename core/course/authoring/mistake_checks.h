@@ -1,5 +1,5 @@
 // Makes up the attempts that students would make at a lab's part, and grades them as records. They find goals that
-// award points for a wrong solution, and hints that do not lead to the goal.
+// award points for a wrong solution, and hints that give the solution away.
 #pragma once
 
 #include <cstddef>
@@ -25,9 +25,9 @@ struct Way {
 struct TestAttempt {
   enum class Kind : std::uint8_t {
     Solution,     // must get all points
-    Hint,         // the commands of the last hint; must get all points
+    Hint,         // the commands that the hints quote, and waiting; should lose points
     Idle,         // wrong answers and one step; must get none
-    Waiting,      // wrong answers and `settle`; must get none
+    Waiting,      // wrong answers, `settle` and a long wait; must get none
     Stepping,     // right answers and many steps; must lose points
     Incorrect,    // right answers and a `wrong` line; must lose points
     Rewound,      // the same, but going back to a step at which the goals held; must lose points
@@ -44,6 +44,9 @@ struct TestAttempt {
 // The attempts that follow from the solution. `course` is at the student's turn, and `place` is the task's.
 std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& way,
                                           const script::TextPlace& place);
+// One attempt for each hint that quotes commands, and one for all of them together.
+std::vector<TestAttempt> hint_attempts(const std::vector<std::string>& hints, const Way& way,
+                                       const script::TextPlace& place);
 // One attempt for each line of the solution that does more than inspect or let time pass.
 std::vector<TestAttempt> omissions(const Way& way);
 

@@ -23,7 +23,7 @@ where it first appears, and use at most 60 words per paragraph.
 
 ## Part 2: a second part
 
-Explain the idea here. The commands belong in the third hint.
+Explain the idea here. The third hint names the commands, but not their arguments.
 )";
 
 constexpr std::string_view kScript =
@@ -47,9 +47,10 @@ reveal
 task Make all three members store hello = world1.
 points 3
 limit operations 3
+forbid rewind
 hint Look at which members are running.
 hint Write through a running member, and bring the crashed one back.
-hint `put hello world1 --via=n2`, `restart n1`, then `settle`.
+hint `restart MEMBER` starts a member, and `put KEY VALUE --via=MEMBER` writes through one.
 put hello world1 --via=n2
 restart n1
 settle
@@ -69,7 +70,7 @@ points 2
 forbid crash
 hint Look at the messages that bring a write to n3.
 hint Keep AppendEntries from reaching n3 before you write.
-hint `hold n1->n3 MsgApp`, `put hello world1`, then `settle`.
+hint `hold LINK TYPE` keeps the messages of one type from arriving, and `settle` waits until the cluster is idle.
 hold n1->n3 MsgApp
 put hello world1
 settle

@@ -28,7 +28,7 @@ Result<void> play_as_student(LabProgress& course, const std::string& line) {
 
 std::string unexpected_outcome(LabProgress course, const TestAttempt& attempt) {
   using enum TestAttempt::Kind;
-  const bool is_solution = attempt.kind == Hint || attempt.kind == Alternative;
+  const bool is_solution = attempt.kind == Alternative;
   if (!is_solution && std::ranges::none_of(attempt.lines, is_expect_line)) return {};
   for (auto at = attempt.lines.begin(); at != attempt.lines.end(); ++at) {
     const std::string& line = *at;

@@ -9,7 +9,7 @@
 
 namespace orrery::course {
 
-// Plays a last hint, a `right` line or a `wrong` line, and returns the first thing that goes otherwise than written:
+// Plays a `right` line or a `wrong` line, and returns the first thing that goes otherwise than written:
 // an `expect` fails, a solution has a command that fails or is forbidden, or the closing text is untrue after it.
 // Empty if nothing does. requires: `course` is at the student's turn
 std::string unexpected_outcome(LabProgress course, const TestAttempt& attempt);

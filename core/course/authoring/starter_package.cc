@@ -27,7 +27,7 @@ std::string_view verb_of(std::string_view line) {
 
 using Commands = std::vector<const script::Command*>;
 
-// A lab's third hint lists the commands of its solution.
+// A lab's third hint names the commands of its solution, and in older labs it is the solution.
 constexpr std::size_t kHintsWithoutSolution = 2;
 
 // An assertion often states what a question asks for. One that lets time pass is part of the setup.

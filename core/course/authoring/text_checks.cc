@@ -164,6 +164,14 @@ class TextChecker {
   std::vector<std::string> findings_;
 };
 
+// Compares beginnings, so that "commit" is found in "committed".
+bool mentions(const std::string& written, const std::string& word) {
+  constexpr std::size_t kStem = 5;
+  return std::ranges::any_of(prose_tokens(written), [&](const std::string& one) {
+    return one.substr(0, kStem) == word.substr(0, kStem);
+  });
+}
+
 // Whether the words from `at` on state that a member leads.
 bool says_leads(const std::vector<std::string>& words, std::size_t at) {
   const auto word = [&](std::size_t i) { return i < words.size() ? words[i] : std::string(); };
@@ -191,6 +199,18 @@ std::string untrue_in(const std::string& shown, script::Interpreter& run) {
     if (!says_leads(words, at) || fill_in_values(run, text("{{{}.role}}", words[at])) == "leader")
       continue;
     return text("{} is not a leader here, but the text says: {}", words[at], trimmed(shown));
+  }
+  return {};
+}
+
+std::string answer_given_away(const std::string& title, const script::Ask& ask) {
+  constexpr std::size_t kShortestTerm = 5;  // shorter words are mostly articles and prepositions
+  if (ask.right == 0 || ask.right > ask.choices.size()) return {};
+  for (const std::string& word : prose_tokens(title)) {
+    const auto has_it = [&](const std::string& choice) { return mentions(choice, word); };
+    if (word.size() >= kShortestTerm && !has_it(ask.question) &&
+        has_it(ask.choices[ask.right - 1]) && std::ranges::count_if(ask.choices, has_it) == 1)
+      return word;
   }
   return {};
 }

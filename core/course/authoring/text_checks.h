@@ -23,6 +23,9 @@ std::vector<std::string> text_findings(const Part& part,
 // What is untrue or unfilled in a text that the student sees in this state. Empty if nothing is.
 std::string untrue_in(const std::string& shown, script::Interpreter& run);
 
+// A word of the title that is in the question's right choice and in no other. Empty if there is none.
+std::string answer_given_away(const std::string& title, const script::Ask& ask);
+
 // The texts between backticks.
 std::vector<std::string> code_spans(const std::string& text);
 

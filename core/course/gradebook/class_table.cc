@@ -9,6 +9,7 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/hint_requests.h"
 #include "course/record_integrity.h"
 
 namespace orrery::course {
@@ -207,7 +208,7 @@ CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) 
     CohortPart part{.points = grade.parts[i].points,
                     .max_points = grade.parts[i].max_points,
                     .tried = done.tried,
-                    .hints = done.hints,
+                    .hints = hints_given(done) + done.hints,
                     .typed = typed_in(record.commands_of(i, grade.parts[i].attempt)),
                     .predictions = grade.parts[i].predictions};
     for (const LostPoint& one : grade.parts[i].lost) {

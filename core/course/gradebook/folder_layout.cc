@@ -53,6 +53,10 @@ std::vector<std::string> tokens_of(std::string_view name) {
   return out;
 }
 
+bool is_short_number(const std::string& token) {
+  return token.size() <= 2 && script::is_digit(token.front());
+}
+
 std::string first_segment(const std::string& path) {
   const std::size_t slash = path.find('/');
   return stem_of(std::string_view(path).substr(0, slash), slash != std::string::npos);
@@ -92,10 +96,14 @@ std::vector<std::string> FolderLayout::personal_tokens(std::string_view name) co
     return std::ranges::count(common, one) > 0;
   };
   has_neutral = std::erase_if(out, is_common) > 0 || has_neutral;
-  const auto is_version = [](const std::string& one) {
-    return one.size() <= 2 && script::is_digit(one.front());
-  };
-  if (has_neutral && std::ranges::all_of(out, is_version)) out.clear();
+  if (has_neutral && std::ranges::all_of(out, is_short_number)) out.clear();
+  return out;
+}
+
+std::vector<std::string> FolderLayout::name_in(const std::string& path) const {
+  std::vector<std::string> out = personal_tokens(first_segment(path));
+  const auto is_word = [](const std::string& one) { return !is_short_number(one); };
+  if (std::ranges::any_of(out, is_word)) std::erase_if(out, is_short_number);
   return out;
 }
 

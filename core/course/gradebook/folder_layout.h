@@ -32,6 +32,9 @@ class FolderLayout {
   // The paths are relative to the folder.
   bool holds_group(std::string_view folder, const std::vector<LayoutFile>& files) const;
 
+  // The words of a path's first segment that can name a student, without the numbers of labs and versions.
+  std::vector<std::string> name_in(const std::string& path) const;
+
  private:
   struct Entry;
 

@@ -11,6 +11,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/function_grader/task.h"
 #include "course/gradebook/folder_layout.h"
 #include "course/lab_record_format.h"
 #include "platform/archive/unpack.h"
@@ -58,6 +59,7 @@ struct Found {
   std::string own_path = {};  // without what the platform added
   std::string student = {};   // the ID in a record
   bool has_work = true;       // false for a valid record without any commands
+  bool is_of_other_lab = false;
 };
 
 // Goes through folders, and through archives as if they were folders.
@@ -292,10 +294,57 @@ void classify(Found& one, const std::string& function) {
   }
 }
 
+// Files get renamed, so the function that the text mentions decides before the name does.
+bool is_other_function(const SubmittedFile& file, const std::string& function) {
+  bool is_other = false;
+  for (const function_grader::Task& task : function_grader::all_tasks()) {
+    const bool is_it =
+        file.bytes.find(task.function) != std::string::npos || file.path.ends_with(task.file());
+    if (is_it && task.file() == function) return false;
+    is_other = is_other || is_it;
+  }
+  return is_other;
+}
+
+// `programs` are the folders that hold a Raft node, whose C++ is not in Orrery's namespace.
+bool is_other_code(const Found& one, const ExpectedWork& expected,
+                   const std::set<std::string>& programs) {
+  const SubmittedFile& file = one.file;
+  const bool is_source = is_one_of(ending_of(file.path), {"cc", "cpp", "cxx"});
+  if (!is_source && one.kind != WorkKind::Function) return false;
+  const bool is_node = programs.contains(platform::folder_of(file.path)) &&
+                       file.bytes.find("namespace orrery") == std::string::npos;
+  return (is_node && !expected.has_program) || is_other_function(file, expected.function);
+}
+
+bool is_other_record(const SubmittedFile& file, const ExpectedWork& expected) {
+  const auto record = read_record(file.path, file.bytes);
+  return record && has_parts(*record) && std::ranges::all_of(record->labs, [&](const auto& lab) {
+           return lab.first != expected.lab &&
+                  std::ranges::count(expected.lab_names, lab.first) > 0;
+         });
+}
+
+// Students keep a whole course in one folder. What they did in other labs says nothing about who they are.
+void mark_other_labs(std::vector<Found>& found, const ExpectedWork& expected) {
+  if (expected.lab.empty()) return;
+  std::set<std::string> programs;
+  for (const Found& one : found) {
+    if (one.file.path.ends_with("/start")) programs.insert(platform::folder_of(one.file.path));
+  }
+  for (Found& one : found) {
+    if (one.kind == WorkKind::Record) one.is_of_other_lab = is_other_record(one.file, expected);
+    if (!is_other_code(one, expected, programs)) continue;
+    one.kind = WorkKind::None;
+    one.error = "it belongs to another lab";
+    one.is_of_other_lab = true;
+  }
+}
+
 // A header or an editor's settings.json is no sign of a second author.
 LayoutFile layout_file(const Found& one, std::string path) {
   if (path.ends_with("/start.txt")) return {std::move(path), WorkKind::Program};
-  const bool is_evidence = one.has_work && ending_of(path) != "h";
+  const bool is_evidence = one.has_work && !one.is_of_other_lab && ending_of(path) != "h";
   return {std::move(path), is_evidence ? one.kind : WorkKind::None, one.student};
 }
 
@@ -448,6 +497,23 @@ void complete_program(Owned& owned, const ExpectedWork& expected, Download& down
   }
 }
 
+// Takes another lab's files out of a directory without folders, such as anna-lab10.json beside anna-lab9.json. A
+// student whose only file is for another lab keeps a row.
+void set_aside_other_labs(std::vector<Found>& found, const FolderLayout& layout,
+                          Download& download) {
+  std::set<std::vector<std::string>> authors{{}};
+  for (const Found& one : found) {
+    if (one.kind != WorkKind::None && !one.is_of_other_lab)
+      authors.insert(layout.name_in(one.file.path));
+  }
+  std::erase_if(found, [&](const Found& one) {
+    const bool is_loose = one.is_of_other_lab && one.file.path.find('/') == std::string::npos;
+    if (!is_loose || !authors.contains(layout.name_in(one.file.path))) return false;
+    download.unassigned.push_back(one.file.path + ": it belongs to another lab");
+    return true;
+  });
+}
+
 std::vector<Found> classified(Finder finder, const ExpectedWork& expected, Download& download) {
   download.encoding = finder.encoding();
   download.scratch = finder.extracted();
@@ -456,6 +522,7 @@ std::vector<Found> classified(Finder finder, const ExpectedWork& expected, Downl
     one.own_path = one.file.path;
     classify(one, expected.function);
   }
+  mark_other_labs(out, expected);
   return out;
 }
 
@@ -475,8 +542,11 @@ Result<Download> read_download(const std::string& place, const ExpectedWork& exp
   Download out;
   std::vector<Found> found = classified(std::move(finder), expected, out);
   std::vector<std::string> neutral = expected.lab_names;
-  neutral.push_back(expected.function.substr(0, expected.function.find('.')));
-  for (auto& [_, owned] : by_owner(std::move(found), FolderLayout(neutral), out.platform)) {
+  for (const function_grader::Task& task : function_grader::all_tasks())
+    neutral.emplace_back(task.name);
+  const FolderLayout layout(std::move(neutral));
+  set_aside_other_labs(found, layout, out);
+  for (auto& [_, owned] : by_owner(std::move(found), layout, out.platform)) {
     complete_program(owned, expected, out);
     // ILIAS adds a spreadsheet of its own, for example.
     const bool is_stray = out.platform != Platform::None && owned.owner.platform == Platform::None;

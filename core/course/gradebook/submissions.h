@@ -40,6 +40,7 @@ struct StudentSubmission {
 struct ExpectedWork {
   std::string function = {};  // the file that students write ("vote.cc"); empty = none
   bool has_program = false;
+  std::string lab = {};  // its name in records; empty = the work on every lab is wanted
   std::vector<std::string> lab_names = {};  // a file named after a lab is not named after a student
   std::vector<std::string> beside_program =
       {};  // files of other labs that a program's folder may hold

@@ -104,6 +104,31 @@ class SubmittedFiles : public testing::Test {
   std::string home_;
 };
 
+TEST_F(SubmittedFiles, OfOtherLabsNeverBecomeStudents) {
+  const auto record_for = [](std::string_view lab) { return text("# Lab: {}\nput a 1\n", lab); };
+  write("anna/course.record", record_for("voting"));
+  write("anna/mvcc.record", record_for("revisions"));
+  write("anna/vote.cc", "void on_vote_request();");
+  write("anna/search.cc", "Turn turn_at();");
+  write("anna/compaction.cpp", "void KeyIndex::survivors();");
+  write("anna/mine/start", "./node");
+  write("anna/mine/node.cc", "int main();");
+  write("ben-lab3.record", record_for("voting"));
+  write("ben-lab13.record", record_for("revisions"));
+  write("carla.record", record_for("revisions"));
+  write("survivors.cc", "void KeyIndex::survivors();");
+
+  const auto all = read_download(
+      home_, {.function = "vote.cc", .lab = "voting", .lab_names = {"voting", "revisions"}});
+
+  std::vector<std::string> rows;
+  for (const StudentSubmission& one : all.value().students)
+    rows.push_back(text("{} {}", one.owner.name, one.functions.size()));
+  EXPECT_EQ(joined(rows, ", "), "anna 1, ben-lab3 0, carla 0");
+  EXPECT_EQ(joined(all->unassigned, "; "),
+            "ben-lab13.record: it belongs to another lab; survivors.cc: it belongs to another lab");
+}
+
 TEST_F(SubmittedFiles, AreRecognizedByTheirContent) {
   write("anna.json", kRecord);
   write("anna.cc", "int x;");

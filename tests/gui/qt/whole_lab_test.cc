@@ -116,15 +116,19 @@ class WholeLab : public ::testing::Test {
     return nullptr;
   }
 
-  void watch_by_form(int revision) {
-    click(user_.window().tools().request());
-    choose(u"Watch"_s);
+  void spin_revision(const QString& direction, int times) {
     ASSERT_NE(form(), nullptr);
     for (QToolButton* button :
          form()->findChild<QLineEdit*>(u"revision"_s)->findChildren<QToolButton*>()) {
-      if (button->defaultAction()->text() != u"Increase"_s) continue;
-      for (int i = 0; i < revision; ++i) click(button);
+      if (button->defaultAction()->text() != direction) continue;
+      for (int i = 0; i < times; ++i) click(button);
     }
+  }
+
+  void watch_by_form(int revision) {
+    click(user_.window().tools().request());
+    choose(u"Watch"_s);
+    ASSERT_NO_FATAL_FAILURE(spin_revision(u"Increase"_s, revision));
     click(form()->submit_button());
   }
 
@@ -222,8 +226,10 @@ TEST_F(WholeLab, Lab9IsCompletedByMouseAlone) {
   ASSERT_TRUE(QTest::qWaitFor([&] { return is_done(); }, 60'000));
 
   ASSERT_NO_FATAL_FAILURE(click_to_task());
-  for (const char* command : {"compact 180", "resume stuck", "resume frozen", "run 2s"})
-    run_link(q(command));
+  click(user_.window().tools().form_button(u"compact"_s));
+  ASSERT_NO_FATAL_FAILURE(spin_revision(u"Decrease"_s, 29));
+  click(form()->submit_button());
+  for (const char* command : {"resume stuck", "resume frozen", "run 2s"}) run_link(q(command));
   ASSERT_TRUE(is_done());
   click(guide().continue_button());
   expect_full_points();

@@ -220,7 +220,7 @@ Result<void> check_forbidden(const Arguments& arguments) {
   const std::string all = arguments.text("TEXT");
   const std::vector<std::string_view> words = split_fields(all);
   const auto unknown = std::ranges::find_if(words, [](std::string_view word) {
-    return !word.starts_with("--") && find_command(word) == nullptr;
+    return !word.starts_with("--") && word != "rewind" && find_command(word) == nullptr;
   });
   if (!words.empty() && unknown == words.end()) return {};
   return fail_at(arguments.place(),
@@ -344,7 +344,9 @@ constexpr std::array kLabCommands{
                .check = check_points},
     CommandRow{.name = "forbid",
                .usage = "TEXT",
-               .help = "refuses these commands and flags during a lab task",
+               .help = "refuses these commands and flags during a lab task. With the word "
+                       "`rewind`, the goals count only in a run that continues from the task's "
+                       "start",
                .example = "forbid cluster --bug",
                .act = state,
                .check = check_forbidden},

@@ -175,6 +175,10 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   if (steps == 0) on.stay_idle(until - on.world().now().value());
   on.note(text("{}, the clock shows {}{}", count_text(steps, "step"), clock_text(on.world().now()),
                steps == 0 && due ? "; the next step is due at " + clock_text(*due) : ""));
+  if (*stop == RunStop::NothingLeft && on.world().now() < until) {
+    on.note(text("nothing is pending, and only a step moves the clock; `perform wait {}ns` is one",
+                 until.value()));
+  }
   return {};
 }
 

@@ -49,6 +49,16 @@ std::vector<ReceivedEvent> received_by(const client::Client& client, std::uint64
   return out;
 }
 
+std::int64_t notified_revision(const client::Watch& watch) {
+  std::int64_t out = 0;
+  for (const rpc::WatchResponse& one : watch.responses) {
+    const bool is_progress =
+        one.events.empty() && !one.created && !one.canceled && one.compact_revision == 0;
+    if (is_progress) out = std::max(out, one.header.revision);
+  }
+  return out;
+}
+
 // The watch, poll or program that a name refers to.
 struct Follower {
   std::vector<ReceivedEvent> received;
@@ -195,9 +205,10 @@ Value response_term(const CallHistory& calls, std::string_view name,
 Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which) {
   if (name == "holds" || name == "token") return hold_term(world, name, which);
   const client::Watch* watch = find_watch(world, which).watch;
-  if (name == "pool" || name.starts_with("buffered")) {
+  if (name == "pool" || name == "progress_revision" || name.starts_with("buffered")) {
     if (watch == nullptr) return fail(Errc::NotFound, text("there is no watch {}", which));
     if (name == "pool") return Value(pool_of(world, which));
+    if (name == "progress_revision") return Value(notified_revision(*watch));
     return counted(name == "buffered" ? watch->buffered_events : watch->buffered_bytes);
   }
   // `until` evaluates this after every step, so avoid copying the events.

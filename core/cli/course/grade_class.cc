@@ -136,7 +136,7 @@ int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) 
       write_requested({{options.gradescope, course::gradescope_results(row)},
                        {options.junit, course::junit_report(course->title(), {row})}});
   if (!written) return stopped(written.error());
-  out(without_controls(text("{}\n{}", course->title(), report_of(row))));
+  out(without_controls(text("{}\n{}{}", course->title(), grader->total_text(), report_of(row))));
   return row.error.empty() && row.points() == row.max_points() ? kHolds : kDoesNotHold;
 }
 

@@ -26,8 +26,10 @@ def record(cells: list[str]) -> None:
 def confirm(options: argparse.Namespace, cells: list[str]) -> bool:
     """Runs one row, prints its result, and returns whether it passed."""
     bug, script, affected, control, runs = cells[:5]
+    tested, *others = affected.split("+")
     runs = str(options.runs or runs)
-    command = [options.orrery, "confirm", str(MUSEUM / f"{script}.crank"), "--etcd", f"v{affected}"]
+    command = [options.orrery, "confirm", str(MUSEUM / f"{script}.crank"), "--etcd", f"v{tested}"]
+    command += [f"--with=v{other}" for other in others]
     command += ["--fixed", f"v{control}", "--runs", runs, "--jobs", str(options.jobs)]
     ran = subprocess.run(command, capture_output=True, text=True, check=False)
     summary = ran.stdout.splitlines()[-1] if ran.stdout else "no result"
@@ -37,7 +39,7 @@ def confirm(options: argparse.Namespace, cells: list[str]) -> bool:
     if not passed or options.verbose:
         print(ran.stderr + ran.stdout, flush=True)
     if options.record and ran.returncode in (0, 1):
-        record([bug, script, affected, control, runs, *counts])
+        record([bug, script, affected, control, runs, *counts, *cells[RESULT_COLUMNS:]])
     return passed
 
 
@@ -52,7 +54,7 @@ def main() -> int:
     parser.add_argument("--verbose", action="store_true", help="print the output of rows that pass, too")
     options = parser.parse_args()
     rows = [line.split("\t") for line in TABLE.read_text().splitlines() if not line.startswith("#")]
-    rows = [row for row in rows if len(row) == RESULT_COLUMNS and (not options.scripts or row[1] in options.scripts)]
+    rows = [row for row in rows if len(row) >= RESULT_COLUMNS and (not options.scripts or row[1] in options.scripts)]
     results = [confirm(options, row) for row in rows]
     print(f"{sum(results)} of {len(rows)} bugs confirmed")
     return 0 if rows and all(results) else 1

@@ -158,15 +158,16 @@ void add_confirm(ProgramCommands& all) {
       ->required();
   command->add_option(
       "--etcd", options.etcd,
-      "Path of the etcd binary to test, or a release such as v3.5.16. If you name a release, "
-      "Go must be installed, because Orrery compiles that release with failpoints enabled. For a "
+      "Path of the etcd binary to test, or a release such as v3.5.16. Orrery builds a "
+      "release with Go, with failpoints enabled. One before v3.5.0 comes from conda-forge instead, "
+      "through micromamba, mamba or conda. For a "
       "bug in the catalog, --etcd and --fixed default to the releases on which it was confirmed");
   command->add_option("--fixed", options.fixed,
                       "A second etcd binary or release, in which the bug should be fixed");
   command
       ->add_option("--with", options.with,
-                   "An etcd binary for members that the script starts as another release, which "
-                   "then need not be built. May be repeated")
+                   "An etcd binary or release for members that the script starts as another minor "
+                   "version. May be repeated")
       ->allow_extra_args(false);
   command->add_option("--go-test", options.go_test,
                       "If the bug is confirmed, write a test for etcd's end-to-end suite to this "
@@ -175,6 +176,9 @@ void add_confirm(ProgramCommands& all) {
       ->check(CLI::Range(1, 10'000));
   command->add_option("--jobs", options.jobs, "Number of runs to execute in parallel (default: 1)")
       ->check(CLI::Range(1, 32));
+  command->add_option("--ports", options.ports,
+                      "Listen only on the ports FIRST-LAST, four for each member of each job "
+                      "(default: any free ports)");
   command->add_option("--report", options.report,
                       "Keep logs, data directories and a Markdown summary in this new folder");
   command->footer(

@@ -10,7 +10,6 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
-#include "compat/release.h"
 #include "course/file_session.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "host/confirm/etcd_binary.h"
@@ -48,17 +47,19 @@ Result<void> write_responses(const std::string& folder, const Observations& all)
 
 // etcd preallocates 128 MB of WAL per member, so only the first run with each verdict keeps its data directories.
 void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
-                const ConfirmOptions& options, const std::string& folder) {
+                const std::vector<PortRange>& ports, const ConfirmOptions& options,
+                const std::string& folder) {
   series.runs.assign(options.runs, {.verdict = RunResult::Verdict::None, .reason = "not started"});
   std::atomic<std::uint32_t> next = 0;
   std::mutex mutex;
   std::set<RunResult::Verdict> kept;
-  const auto work = [&](const ConfirmPlan* plan) {
+  const auto work = [&](std::size_t job) {
     for (std::uint32_t i = next++; i < options.runs && !platform::Interrupt::came(); i = next++) {
       const std::string place = text("{}/{}/run-{}", folder, series.role, i + 1);
       const auto made = platform::make_folder(place);
-      const RunResult result = made ? run_on_real_etcd(*plan, series.commands, place)
-                                    : RunResult{.reason = made.error().detail};
+      const RunResult result =
+          made ? run_on_real_etcd(plans[job], series.commands, place, ports[job])
+               : RunResult{.reason = made.error().detail};
       const std::scoped_lock lock(mutex);
       series.runs[i] = result;
       if (const auto written = write_responses(place, result.seen); made && !written) {
@@ -71,15 +72,30 @@ void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
   };
   std::vector<std::jthread> workers;
   workers.reserve(plans.size());
-  for (const ConfirmPlan& plan : plans) workers.emplace_back(work, &plan);
+  for (std::size_t job = 0; job < plans.size(); ++job) workers.emplace_back(work, job);
+}
+
+std::uint32_t job_count(const ConfirmOptions& options) {
+  return std::max(1U, std::min(options.jobs, options.runs));
+}
+
+int oldest_minor_in(const std::vector<RunSeries>& all) {
+  int oldest = kFirstModuleMinor;
+  for (const RunSeries& series : all) {
+    for (const MemberCommand& one : series.commands)
+      oldest = std::min(oldest, minor_of(one.version));
+  }
+  return oldest;
 }
 
 // Makes a plan for each worker. Copies of one plan would share Blobs, whose reference counts are not atomic.
-Result<std::vector<ConfirmPlan>> plans_for_workers(const script::Script& script,
-                                                   const ConfirmOptions& options) {
+// `first` was made before the binaries were known, so it may rely on calls that they lack.
+Result<std::vector<ConfirmPlan>> plans_for_workers(const script::Script& script, ConfirmPlan first,
+                                                   int oldest_minor, std::uint32_t jobs) {
   std::vector<ConfirmPlan> plans;
-  while (plans.empty() || plans.size() < std::min(options.jobs, options.runs)) {
-    auto plan = plan_of(script);
+  if (oldest_minor == kFirstModuleMinor) plans.push_back(std::move(first));
+  while (plans.size() < jobs) {
+    auto plan = plan_of(script, oldest_minor);
     if (!plan) return fail(plan.error());
     plans.push_back(std::move(*plan));
   }
@@ -96,23 +112,54 @@ Result<std::string> report_folder(const std::string& requested_path) {
   return std::filesystem::absolute(requested_path).string();
 }
 
-// A build takes minutes, so the user learns of all of them before the first, and of a wrong path at once.
-Result<void> announce_builds(const ConfirmOptions& options, const ConfirmPlan& plan,
-                             const std::vector<EtcdBinary>& others, const std::string& scratch) {
-  std::set<std::string> builds;
-  for (const std::string& name : {options.etcd, options.fixed}) {
-    if (name.empty()) continue;
-    const auto etcd = is_release_name(name) ? EtcdBinary{.path = {}, .version = name.substr(1)}
-                                            : find_etcd(name, scratch);
+// A release is not fetched yet, so that the user learns of a wrong path at once.
+Result<EtcdBinary> named_binary(const std::string& name, const std::string& scratch) {
+  if (is_release_name(name)) return EtcdBinary{.path = {}, .version = name.substr(1)};
+  return find_etcd(name, scratch);
+}
+
+// That of --etcd, and then that of --fixed if there is one.
+Result<std::vector<BinaryChoice>> binary_choices(const ConfirmOptions& options,
+                                                 const ConfirmPlan& plan,
+                                                 const std::string& scratch) {
+  std::vector<EtcdBinary> others;
+  for (const std::string& name : options.with) {
+    auto etcd = named_binary(name, scratch);
     if (!etcd) return fail(etcd.error());
-    for (std::string& build : builds_for(plan.starts, *etcd, others))
-      builds.insert(std::move(build));
+    others.push_back(std::move(*etcd));
   }
-  if (builds.empty()) return {};
-  const std::vector<std::string> names(builds.begin(), builds.end());
-  err(text("orrery: to build with Go before the first run, a few minutes each: {}\n",
-           joined(names, ", ")));
-  return {};
+  std::vector<BinaryChoice> all;
+  for (const std::string& name : {options.etcd, options.fixed}) {
+    if (name.empty() && !all.empty()) continue;
+    const auto etcd = named_binary(name, scratch);
+    if (!etcd) return fail(etcd.error());
+    // The control of a mixed cluster replaces the members that ran --etcd, whatever its own minor version is.
+    const bool replaces = plan.is_mixed && !all.empty();
+    const int minor = replaces ? all.front().stands_for : tested_minor(plan.starts, *etcd);
+    all.push_back({.tested = *etcd, .stands_for = minor, .others = others});
+  }
+  return all;
+}
+
+// A build takes minutes and a download uses the network, so the user learns of all of them before the first.
+void announce_uncached(const ConfirmPlan& plan, const std::vector<BinaryChoice>& choices) {
+  std::set<std::string> programs;
+  for (const BinaryChoice& choice : choices) {
+    for (std::string& one : uncached_programs(plan.starts, choice)) programs.insert(std::move(one));
+  }
+  std::vector<std::string> downloads;
+  std::vector<std::string> builds;
+  for (const std::string& one : programs) {
+    (minor_of(one) < kFirstModuleMinor ? downloads : builds).push_back(one);
+  }
+  if (!downloads.empty()) {
+    err(text("orrery: to download from conda-forge before the first run: {}\n",
+             joined(downloads, ", ")));
+  }
+  if (!builds.empty()) {
+    err(text("orrery: to build with Go before the first run, a few minutes each: {}\n",
+             joined(builds, ", ")));
+  }
 }
 
 // Without --exact, the etcd under test replaces any patch release of its minor version.
@@ -121,7 +168,7 @@ void announce_replaced_releases(const ConfirmPlan& plan, const EtcdBinary& teste
   for (const real::Step& step : plan.steps) {
     const auto* start = get_if<real::StartMember>(&step.what);
     if (start == nullptr || commands.at(start->start).argv.front() != tested.path) continue;
-    const std::string named = server::release_of(plan.starts.at(start->start).release);
+    const std::string named = version_of(plan.starts.at(start->start));
     if (named == tested.version || step.text.find(named) == std::string::npos) continue;
     err(text("orrery: line {} runs {}, the etcd under test; add --exact to run {}\n", step.line,
              tested.version, named));
@@ -130,27 +177,22 @@ void announce_replaced_releases(const ConfirmPlan& plan, const EtcdBinary& teste
 
 Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const ConfirmPlan& plan,
                                          const std::string& scratch) {
-  std::vector<EtcdBinary> others;
-  for (const std::string& name : options.with) {
-    if (is_release_name(name)) {
-      return fail(Errc::InvalidArgument,
-                  text("--with {}: expected the path of an etcd binary", name));
-    }
-    auto etcd = find_etcd(name, scratch);
-    if (!etcd) return fail(etcd.error());
-    others.push_back(std::move(*etcd));
-  }
-  const auto announced = announce_builds(options, plan, others, scratch);
-  if (!announced) return fail(announced.error());
+  auto choices = binary_choices(options, plan, scratch);
+  if (!choices) return fail(choices.error());
+  announce_uncached(plan, *choices);
   std::vector<RunSeries> all;
-  for (const auto& [role, name] : {std::pair("etcd", options.etcd), {"fixed", options.fixed}}) {
-    if (name.empty() && !all.empty()) continue;
-    const auto etcd = find_etcd(name, scratch);
-    if (!etcd) return fail(etcd.error());
-    const auto commands = member_commands(plan.starts, *etcd, others, scratch);
+  for (BinaryChoice& choice : *choices) {
+    if (choice.tested.path.empty()) {
+      auto etcd = find_etcd("v" + choice.tested.version, scratch);
+      if (!etcd) return fail(etcd.error());
+      choice.tested = std::move(*etcd);
+    }
+    const auto commands = member_commands(plan.starts, choice, scratch);
     if (!commands) return fail(commands.error());
-    announce_replaced_releases(plan, *etcd, *commands);
-    all.push_back({.role = role, .version = etcd->version, .commands = *commands});
+    announce_replaced_releases(plan, choice.tested, *commands);
+    all.push_back({.role = all.empty() ? "etcd" : "fixed",
+                   .version = series_name(plan, choice.tested.version, *commands),
+                   .commands = *commands});
   }
   return all;
 }
@@ -176,7 +218,11 @@ Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
   for (const std::string_view line : lines_in(table)) {
     const std::vector<std::string_view> cells = split_fields(line, "\t");
     if (cells.size() < 4 || cells[1] != stem) continue;
-    options.etcd = text("v{}", cells[2]);
+    // A mixed cluster is recorded as "3.2.21+3.3.15".
+    const std::size_t plus = cells[2].find('+');
+    options.etcd = text("v{}", cells[2].substr(0, plus));
+    if (plus != std::string_view::npos)
+      options.with.push_back(text("v{}", cells[2].substr(plus + 1)));
     if (options.fixed.empty()) options.fixed = text("v{}", cells[3]);
     return options;
   }
@@ -219,11 +265,12 @@ Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan
 int confirm_script(const ConfirmOptions& options) {
   const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
-  const auto plans = plans_for_workers(*script, options);
-  if (!plans) return status_of_error(plans.error());
-  const ConfirmPlan& plan = plans->front();
-  const auto go_test = go_test_for(options, plan);
+  auto first = plan_of(*script);
+  if (!first) return status_of_error(first.error());
+  const auto go_test = go_test_for(options, *first);
   if (!go_test) return stopped(go_test.error());
+  const auto ports = port_ranges_for(options.ports, job_count(options), first->members);
+  if (!ports) return stopped(ports.error());
   const platform::DeferredHangup hangup;
   const platform::Interrupt interrupt;
   const platform::TempDirectory scratch;
@@ -231,14 +278,18 @@ int confirm_script(const ConfirmOptions& options) {
     return stopped(platform::failed("create", "a temporary folder").value());
   const auto folder = options.report.empty() ? scratch.folder() : report_folder(options.report);
   if (!folder) return stopped(folder.error());
-  auto all = series_of(options, plan, scratch.folder());
+  auto all = series_of(options, *first, scratch.folder());
   if (!all) return status_of_error(all.error());
+  const auto plans =
+      plans_for_workers(*script, std::move(*first), oldest_minor_in(*all), job_count(options));
+  if (!plans) return status_of_error(plans.error());
+  const ConfirmPlan& plan = plans->front();
   if (const auto saved = write_responses(*folder, plan.model); !saved)
     return stopped(saved.error());
   // gRPC shuts down with its last channel and logs errors if it is restarted at once. This one never connects.
   const net::GrpcClient keeps_grpc_running("127.0.0.1:0");
   for (RunSeries& series : *all) {
-    run_series(series, *plans, options, *folder);
+    run_series(series, *plans, *ports, options, *folder);
     const auto refused =
         std::ranges::find(series.runs, RunResult::Verdict::Unmapped, &RunResult::verdict);
     if (refused != series.runs.end()) {

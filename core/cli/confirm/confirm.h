@@ -13,12 +13,13 @@
 namespace orrery::cli {
 
 struct ConfirmOptions {
-  std::string file;   // a script, or a bug of the museum
-  std::string etcd;   // a binary, or a release to build; a bug of the museum has a default
-  std::string fixed;  // the same for a release with the fix; empty = no control runs
-  std::vector<std::string> with;  // binaries for the script's other releases
+  std::string file;               // a script, or a bug of the museum
+  std::string etcd;               // a binary or a release; a bug of the museum has a default
+  std::string fixed;              // the same for a release with the fix; empty = no control runs
+  std::vector<std::string> with;  // the same for the script's other releases
   std::uint32_t runs = 10;
   std::uint32_t jobs = 1;  // runs at a time
+  std::string ports;       // "FIRST-LAST"; empty = any free ones
   std::string report;      // a new folder; empty = keep nothing
   std::string go_test;     // the file to which a confirmed script is exported; empty = none
 };

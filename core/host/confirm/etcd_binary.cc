@@ -7,6 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "host/confirm/conda_release.h"
 #include "host/confirm/failpoints.h"
 #include "host/confirm/processes.h"
 #include "platform/files.h"
@@ -30,22 +31,6 @@ import (
 
 func main() { etcdmain.Main(os.Args) }
 )";
-
-// Returns what the program printed.
-Result<std::string> output_of(const std::vector<std::string>& argv, const std::string& folder) {
-  const platform::TempDirectory place(folder);
-  const std::string log = place.folder() + "/output";
-  const auto passed = run_to_end(
-      {.argv = argv, .log = log, .folder = folder, .variables = {"CGO_ENABLED=0", "GOWORK=off"}});
-  if (!passed) return fail(passed.error());
-  const std::string output(trimmed(platform::read_file(log).value_or("")));
-  if (*passed) return output;
-  constexpr std::size_t kTail = 1000;
-  return fail(Errc::Unavailable,
-              text("`{}` failed: {}", joined(argv, " "),
-                   output.empty() ? "is the program installed and executable?"
-                                  : output.substr(output.size() - std::min(output.size(), kTail))));
-}
 
 Result<void> run_each(const std::vector<std::vector<std::string>>& commands,
                       const std::string& folder) {
@@ -116,29 +101,39 @@ Result<void> build_etcdutl(const std::string& release, const std::string& work) 
 }
 
 bool is_go_module(const std::string& release) {
-  const auto parts = split_fields(release, "v.");
-  return parts[0] == "3" && leading_number(parts[1]) >= 5;
+  return minor_of(release) >= kFirstModuleMinor;
 }
 
 std::string cached_path(const std::string& program, const std::string& release) {
   std::string cache = platform::variable("XDG_CACHE_HOME");
   if (cache.empty()) cache = platform::variable("HOME") + "/.cache";
-  return std::filesystem::absolute(text("{}/orrery/etcd/{}-{}{}", cache, program, release,
-                                        program == "etcd" ? "-" + failpoints_checksum() : ""));
+  const std::string folder = std::filesystem::absolute(cache + "/orrery/etcd");
+  if (!is_go_module(release)) return text("{}/conda-{}/{}", folder, release, program);
+  return text("{}/{}-{}{}", folder, program, release,
+              program == "etcd" ? "-" + failpoints_checksum() : "");
+}
+
+// Returns an empty string if there is no such file.
+std::string program_beside(const EtcdBinary& etcd, const std::string& program) {
+  const std::filesystem::path beside = std::filesystem::path(etcd.path).replace_filename(program);
+  return beside.has_parent_path() && platform::file_exists(beside) ? beside.string() : "";
 }
 
 // `program` is "etcd" or "etcdutl".
 Result<std::string> cached_release(const std::string& program, const std::string& release) {
   const bool is_server = program == "etcd";
-  if (!is_go_module(release)) {
-    return fail(Errc::Unsupported,
-                text("cannot build etcd {}: only v3.5.0 and later can be built as "
-                     "Go modules; give the path of an etcd binary instead",
-                     release));
+  if (!release.starts_with("v3.")) {
+    return fail(
+        Errc::Unsupported,
+        text("cannot get etcd {}: expected a release of etcd 3, or the path of a binary", release));
   }
   const std::string binary = cached_path(program, release);
   const std::string folder = platform::folder_of(binary);
   if (platform::file_exists(binary)) return binary;
+  if (!is_go_module(release)) {
+    const auto installed = install_from_conda(release, std::filesystem::path(binary).parent_path());
+    return installed ? Result<std::string>(binary) : fail(installed.error());
+  }
   auto done = platform::make_folder(folder);
   if (!done) return fail(done.error());
   platform::err(text("orrery: building {} {}{} in {}; this takes a few minutes\n", program, release,
@@ -162,14 +157,18 @@ bool is_release_name(std::string_view name) {
          std::ranges::all_of(parts, [](auto part) { return whole_number(part).has_value(); });
 }
 
-bool needs_build(const std::string& program, const std::string& release) {
-  return is_release_name(release) && is_go_module(release) &&
+int minor_of(std::string_view version) {
+  return leading_number<int>(version.substr(version.find('.') + 1));
+}
+
+bool is_uncached(const std::string& program, const std::string& release) {
+  return is_release_name(release) && release.starts_with("v3.") &&
          !platform::file_exists(cached_path(program, release));
 }
 
-bool has_etcdutl_beside(const EtcdBinary& etcd) {
-  const std::filesystem::path beside = std::filesystem::path(etcd.path).replace_filename("etcdutl");
-  return beside.has_parent_path() && platform::file_exists(beside);
+bool needs_etcdutl_build(const EtcdBinary& etcd) {
+  return is_go_module(etcd.version) && program_beside(etcd, "etcdutl").empty() &&
+         is_uncached("etcdutl", "v" + etcd.version);
 }
 
 Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch) {
@@ -192,15 +191,18 @@ Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch
                     .version = std::string(lines_in(*output).front().substr(kLabel.size()))};
 }
 
-Result<std::string> find_etcdutl(const EtcdBinary& etcd) {
-  if (has_etcdutl_beside(etcd)) {
-    return std::filesystem::path(etcd.path).replace_filename("etcdutl").string();
+Result<std::string> find_restore_tool(const EtcdBinary& etcd) {
+  const bool has_etcdutl = is_go_module(etcd.version);
+  const std::string tool = has_etcdutl ? "etcdutl" : "etcdctl";
+  if (std::string beside = program_beside(etcd, tool); !beside.empty()) return beside;
+  if (has_etcdutl && is_release_name("v" + etcd.version)) {
+    return cached_release(tool, "v" + etcd.version);
   }
-  if (is_release_name("v" + etcd.version)) return cached_release("etcdutl", "v" + etcd.version);
-  return fail(
-      Errc::Unavailable,
-      text("`snapshot restore` needs the program etcdutl; put it in the same directory as {}",
-           etcd.path));
+  // An etcd from PATH has its etcdctl there too.
+  if (!has_etcdutl && etcd.path.find('/') == std::string::npos) return tool;
+  return fail(Errc::Unavailable,
+              text("`snapshot restore` needs the program {}; put it in the same directory as {}",
+                   tool, etcd.path));
 }
 
 Result<std::string> accepted_flag(const EtcdBinary& etcd, const std::string& flag,

@@ -156,6 +156,7 @@ class GoTestWriter {
 
   // The framework has two binaries: the one under test, and that of the previous minor version.
   Result<std::string> binary_and_flags(const MemberStart& start) const {
+    if (plan_.is_mixed) return beyond_framework("start a cluster of 3.2 and 3.3");
     std::set<server::Version> lines;
     for (const MemberStart& other : plan_.starts) {
       lines.insert(other.release.line);

@@ -20,24 +20,36 @@ struct MemberStart {
   bool is_exact = false;
   std::vector<std::string> flags = {};
   bool needs_etcdutl = false;
+  // A release before 3.4, such as "3.2.21". The simulator imitates it with `release` and a bug switch.
+  std::string imitated = {};
 
   friend bool operator==(const MemberStart&, const MemberStart&) = default;
 };
 
 struct MemberCommand {
   std::vector<std::string> argv;  // the binary and its flags
-  std::string etcdutl = {};       // of the same release, if it is needed
+  std::string restore_tool = {};  // etcdutl or etcdctl of the same release, if it is needed
+  std::string version = {};
 };
 
-// The programs that member_commands() would build, such as "etcd v3.6.4". If `tested` has no path, it is a release.
-std::vector<std::string> builds_for(const std::vector<MemberStart>& starts,
-                                    const EtcdBinary& tested,
-                                    const std::vector<EtcdBinary>& others);
-// Returns a command for each start, building the releases that are neither among `others` nor cached. The first
-// start is the cluster's.
+// A binary without a path is a release that has yet to be found.
+struct BinaryChoice {
+  EtcdBinary tested;
+  int stands_for = 0;  // the minor version whose starts run `tested`
+  std::vector<EtcdBinary> others = {};
+};
+
+// "3.5.16"
+std::string version_of(const MemberStart& start);
+// The minor version for which this binary stands. The first start is the cluster's.
+int tested_minor(const std::vector<MemberStart>& starts, const EtcdBinary& tested);
+
+// The programs that member_commands() would build or download, such as "etcd v3.6.4".
+std::vector<std::string> uncached_programs(const std::vector<MemberStart>& starts,
+                                           const BinaryChoice& binaries);
+// Returns a command for each start, and gets the releases that are not cached.
 Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart>& starts,
-                                                   const EtcdBinary& tested,
-                                                   const std::vector<EtcdBinary>& others,
+                                                   const BinaryChoice& binaries,
                                                    const std::string& scratch);
 
 }  // namespace orrery::cli

@@ -150,8 +150,9 @@ std::pair<sim::LinkQuality, sim::LinkQuality> PeerLinks::qualities(std::uint32_t
 }
 
 Result<std::unique_ptr<PeerProxy>> PeerProxy::start(PeerLinks& links, std::uint32_t member,
-                                                    std::uint16_t member_port) {
-  auto acceptor = net::Acceptor::listen("127.0.0.1", 0);
+                                                    std::uint16_t member_port,
+                                                    std::uint16_t own_port) {
+  auto acceptor = net::Acceptor::listen("127.0.0.1", own_port);
   if (!acceptor) return fail(acceptor.error());
   std::unique_ptr<PeerProxy> proxy(new PeerProxy(links, member, member_port));
   proxy->acceptor_ = std::move(*acceptor);

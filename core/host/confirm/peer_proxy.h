@@ -60,9 +60,10 @@ class PeerLinks {
 
 class PeerProxy {
  public:
-  // Listens on a free port of 127.0.0.1, and adds the member to `links`. requires: `links` outlives the proxy
+  // Listens on `own_port` of 127.0.0.1 (0 = any), and adds the member to `links`. requires: `links` outlives the proxy
   static Result<std::unique_ptr<PeerProxy>> start(PeerLinks& links, std::uint32_t member,
-                                                  std::uint16_t member_port);
+                                                  std::uint16_t member_port,
+                                                  std::uint16_t own_port = 0);
   PeerProxy(const PeerProxy&) = delete;
   PeerProxy& operator=(const PeerProxy&) = delete;
   ~PeerProxy();

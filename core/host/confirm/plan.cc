@@ -13,6 +13,7 @@ namespace {
 void remove_bugs(script::CommandBody& body) {
   if (auto* cluster = get_if<script::Cluster>(&body)) {
     if (cluster->preset.starts_with('v')) cluster->version = cluster->preset;
+    if (cluster->preset.starts_with("mixed")) cluster->version = "v3.4";
     cluster->preset.clear();
     cluster->bugs.clear();
   }
@@ -29,8 +30,9 @@ void remove_bugs(script::CommandBody& body) {
 }
 
 // Plays the commands without the bugs, and adds what clients see differently to the evidence if it is needed.
-void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands, bool names_bugs) {
-  Planner twin;
+void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands,
+                  const Planner& original) {
+  Planner twin(original.oldest_minor());
   for (script::Command& command : commands) {
     remove_bugs(command.body);
     // The expectations are about the bugs, so some lines fail without them.
@@ -41,7 +43,7 @@ void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands, bool
   plan.without_bugs = without.model;
   if (!holds_without_bugs) return;
   // A preset may only name the reporter's release. Its bugs then have nothing to do with the `expect`.
-  if (!names_bugs && without.model_reproduces && !plan.checked.empty()) return;
+  if (!original.names_bugs() && without.model_reproduces && !plan.checked.empty()) return;
   for (const auto& [label, lines] : without.model) {
     const auto with_bugs = plan.model.find(label);
     if (with_bugs != plan.model.end() && !net::are_same(with_bugs->second, lines)) {
@@ -53,10 +55,10 @@ void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands, bool
 
 }  // namespace
 
-Result<ConfirmPlan> plan_of(const script::Script& script) {
+Result<ConfirmPlan> plan_of(const script::Script& script, int oldest_minor) {
   const auto commands = unrolled_commands(script);
   if (!commands) return fail(commands.error());
-  Planner planner;
+  Planner planner(oldest_minor);
   for (const script::Command& command : *commands) {
     const auto done = planner.add(command);
     if (done) continue;
@@ -69,7 +71,7 @@ Result<ConfirmPlan> plan_of(const script::Script& script) {
   }
   ConfirmPlan plan = planner.finish();
   const bool shows_bug = planner.has_bugs() && plan.model_reproduces;
-  if (shows_bug) add_symptoms(plan, *commands, planner.names_bugs());
+  if (shows_bug) add_symptoms(plan, *commands, planner);
   if (!plan.checked.empty() || !plan.symptoms.empty()) return plan;
   return unmapped(
       text("{}: nothing to check: {}. End the script with an `expect` about keys, revisions, "

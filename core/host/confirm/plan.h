@@ -32,6 +32,7 @@ namespace real {
 
 struct StartCluster {
   std::vector<std::uint64_t> model_ids;  // of n1, n2, ...
+  std::vector<std::size_t> starts = {};  // of the same members; indexes into ConfirmPlan::starts
 };
 struct SendRequest {
   std::string label;  // its key in Observations
@@ -134,12 +135,14 @@ struct ConfirmPlan {
   std::vector<std::string> unmet;         // each `expect` that fails in the model, with its line
   std::vector<std::string> approximated;  // the lines that real etcd cannot follow exactly, and why
   std::string issue_url;                  // of the bug that `cluster --bug` names first
+  std::uint32_t members = 0;              // that ever run
+  bool is_mixed = false;                  // the cluster begins with two releases
   bool model_reproduces = true;           // the last `expect` holds in the model
 };
 
 // Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if a command but `expect`
-// and `until` fails in the model.
-Result<ConfirmPlan> plan_of(const script::Script& script);
+// and `until` fails in the model. A condition that needs a call which etcd 3.`oldest_minor` lacks is no evidence.
+Result<ConfirmPlan> plan_of(const script::Script& script, int oldest_minor = kFirstModuleMinor);
 
 // The terms of each member that are observed at the end of a run, and their label.
 inline constexpr std::array<std::string_view, 3> kFinalTerms{"status", "rev", "keys"};

@@ -40,6 +40,7 @@ ConfirmPlan Planner::finish() {
       plan_.model[final_label(no, term)] = {value ? script::to_text(*value) : "unknown"};
     }
   }
+  plan_.members = world().member_count();
   for (const std::string& name : watches_) {
     net::Lines& lines = plan_.model["watch " + name];
     const client::Watch* watch = script::find_watch(world(), name).watch;
@@ -138,8 +139,11 @@ real::Expect Planner::visible_part(const script::Expression& whole) {
     // Parsing the text again drops the nodes of the earlier operands.
     const script::Expression part =
         script::parse_invariant(script::to_text(operand)).value_or(operand);
-    const bool is_visible = hidden_term(part).empty();
-    (is_visible ? plan_.checked : plan_.unchecked).push_back(script::to_text(part));
+    const bool is_visible = hidden_term(part, oldest_minor_).empty();
+    const bool lacks_call = !is_visible && hidden_term(part, kFirstModuleMinor).empty();
+    (is_visible ? plan_.checked : plan_.unchecked)
+        .push_back(script::to_text(part) +
+                   (lacks_call ? text(" (etcd 3.{} has no call for it)", oldest_minor_) : ""));
     if (!is_visible) continue;
     step.conditions.push_back(part);
     evidence_held_ =

@@ -19,11 +19,15 @@ tl::unexpected<Error> unmapped(std::string reason);
 
 class Planner {
  public:
+  explicit Planner(int oldest_minor) : oldest_minor_(oldest_minor) {}
+
   Result<void> add(const script::Command& command);
   // Lets the model settle, as the real cluster will have by the time it is observed.
   ConfirmPlan finish();
   // Whether the checked conditions held at the last `expect`.
   bool evidence_held() const { return evidence_held_; }
+  // Of the real members' releases.
+  int oldest_minor() const { return oldest_minor_; }
   bool has_bugs() const { return has_bugs_; }
   // Whether the script names a bug with --bug, as opposed to getting it from a preset.
   bool names_bugs() const { return names_bugs_; }
@@ -90,6 +94,7 @@ class Planner {
 
   // -- starts, restarts and restores (planner_starts.cc)
   Result<void> start(const script::Cluster& cluster);
+  void mix_releases();
   // The release and flags with which the member last started.
   MemberStart& start_of(std::uint32_t member);
   std::size_t index_of(const MemberStart& start);
@@ -113,6 +118,7 @@ class Planner {
   // A real goroutine runs from gate to gate, so it has already done the phases that lie between them.
   Result<void> run_lane(const sim::RunLane& run, const sim::World& before);
 
+  int oldest_minor_;
   script::Interpreter model_;
   const script::Command* command_ = nullptr;
   ConfirmPlan plan_;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/strings/split.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "compat/release.h"
@@ -43,11 +44,6 @@ Result<void> Planner::start(const script::Cluster& cluster) {
   }
   const auto flags = server::etcd_arguments(cluster.flags);
   if (!flags) return fail(flags.error());
-  if (cluster.preset.starts_with("mixed")) {
-    return unmapped(
-        "a mixed-version preset is not supported, because all members start with the same etcd "
-        "binary");
-  }
   auto done = play();
   if (!done) return done;
   has_cluster_ = true;
@@ -55,14 +51,28 @@ Result<void> Planner::start(const script::Cluster& cluster) {
   if (names_bugs_) plan_.issue_url = issue_url_of(cluster.bugs.substr(0, cluster.bugs.find(',')));
   const std::string& named = cluster.preset.empty() ? cluster.version : cluster.preset;
   plan_.starts = {{.release = real_release(world().config().release(), named), .flags = *flags}};
+  if (cluster.preset.starts_with("mixed")) mix_releases();
   real::StartCluster step;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     step.model_ids.push_back(world().member(no).id().value());
+    step.starts.push_back(index_of(start_of(no)));
     has_bugs_ = has_bugs_ || !world().member(no).plan().bugs.empty();
   }
   emit(std::move(step));
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) committed_before_[no] = 1;
   return {};
+}
+
+// The last releases of 3.2 and 3.3 that conda-forge has.
+void Planner::mix_releases() {
+  MemberStart upgraded = plan_.starts.front();
+  upgraded.imitated = "3.3.15";
+  plan_.starts.front().imitated = "3.2.21";
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    if (world().member(no).plan().bugs.has(server::Bug::ApplyChecksLeasePerm))
+      starts_[no] = upgraded;
+  }
+  plan_.is_mixed = true;
 }
 
 MemberStart& Planner::start_of(std::uint32_t member) {
@@ -84,6 +94,7 @@ Result<void> Planner::take_start_options(const Start& start) {
     own.release = real_release({.line = *start.as, .patch = start.patch},
                                arguments.text(arguments.has("--preset") ? "--preset" : "--as"));
     own.is_exact = start.patch.has_value();
+    own.imitated.clear();
   }
   has_bugs_ = has_bugs_ || (!own.is_exact && start.bugs && !start.bugs->empty());
   names_bugs_ = names_bugs_ || (arguments.has("--bug") && arguments.text("--bug") != "none");

@@ -34,7 +34,7 @@ bool Planner::are_connected(std::uint32_t a, std::uint32_t b) const {
 Result<void> Planner::wait(std::string_view name, const script::Arguments& arguments) {
   script::Expression until;
   if (name == "until") until = arguments.expression("CONDITION");
-  if (const std::string term = hidden_term(until); !term.empty()) {
+  if (const std::string term = hidden_term(until, oldest_minor_); !term.empty()) {
     approximate(text("a client cannot observe `{}`, so the wait is as long as simulated", term));
     until = {};
   }

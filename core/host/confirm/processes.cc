@@ -9,9 +9,13 @@
 #include <thread>
 #include <unistd.h>
 
+#include "base/strings/split.h"
+#include "base/text.h"
 #include "platform/file_descriptor.h"
+#include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/system_layer.h"
+#include "platform/temp_directory.h"
 
 // POSIX has no header that declares it.
 extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
@@ -64,6 +68,21 @@ Result<bool> run_to_end(const Launch& what) {
   });
   if (!ended) return fail(Errc::Budget, what.argv.front() + " was stopped before it finished");
   return status == 0;
+}
+
+Result<std::string> output_of(const std::vector<std::string>& argv, const std::string& folder) {
+  const platform::TempDirectory place(folder);
+  const std::string log = place.folder() + "/output";
+  const auto passed = run_to_end(
+      {.argv = argv, .log = log, .folder = folder, .variables = {"CGO_ENABLED=0", "GOWORK=off"}});
+  if (!passed) return fail(passed.error());
+  const std::string output(trimmed(platform::read_file(log).value_or("")));
+  if (*passed) return output;
+  constexpr std::size_t kTail = 1000;
+  return fail(Errc::Unavailable,
+              text("`{}` failed: {}", joined(argv, " "),
+                   output.empty() ? "is the program installed and executable?"
+                                  : output.substr(output.size() - std::min(output.size(), kTail))));
 }
 
 bool poll_until(Nanos limit, const std::function<bool()>& condition) {

@@ -1,4 +1,4 @@
-// Starts the programs that `orrery confirm` needs (etcd and the Go tools), and waits in a way that Ctrl-C ends.
+// Starts the programs that `orrery confirm` needs (etcd, Go and conda), and waits in a way that Ctrl-C ends.
 #pragma once
 
 #include <functional>
@@ -23,6 +23,8 @@ struct Launch {
 Result<platform::Child> launch(const Launch& what);
 // Returns whether the program exited with 0.
 Result<bool> run_to_end(const Launch& what);
+// Runs the program in `folder`, and returns what it printed. Errors: Unavailable, with the end of its output.
+Result<std::string> output_of(const std::vector<std::string>& argv, const std::string& folder);
 
 // Polls until the condition holds. Returns false if the time limit passes or the user interrupts.
 bool poll_until(Nanos limit, const std::function<bool()>& condition);

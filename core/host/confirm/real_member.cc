@@ -17,11 +17,12 @@
 
 namespace orrery::cli {
 
-Result<RealMember::Port> RealMember::reserve_port() {
+Result<RealMember::Port> RealMember::bind_port(std::uint16_t number) {
   Port port{.socket = platform::open_socket(AF_INET, SOCK_STREAM, platform::SocketMode::Blocking)};
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  address.sin_port = htons(number);
   socklen_t size = sizeof address;
   auto* const name = reinterpret_cast<sockaddr*>(&address);
   const int on = 1;
@@ -35,17 +36,32 @@ Result<RealMember::Port> RealMember::reserve_port() {
   return port;
 }
 
+Result<RealMember::Port> RealMember::reserve_port(PortRange& ports) {
+  if (ports.is_any()) return bind_port(0);
+  while (ports.first <= ports.last) {
+    if (auto port = bind_port(static_cast<std::uint16_t>(ports.first++))) return port;
+  }
+  return fail(Errc::Unavailable,
+              text("too few ports up to {} are free; widen the range of --ports", ports.last));
+}
+
 Result<std::unique_ptr<RealMember>> RealMember::create(std::uint32_t no, const std::string& folder,
-                                                       PeerLinks& links) {
+                                                       PeerLinks& links, PortRange& ports) {
   std::unique_ptr<RealMember> member(new RealMember());
   member->name_ = text("n{}", no);
   member->folder_ = folder;
   for (Port* port : {&member->client_, &member->peer_, &member->gofail_}) {
-    auto reserved = reserve_port();
+    auto reserved = reserve_port(ports);
     if (!reserved) return fail(reserved.error());
     *port = std::move(*reserved);
   }
-  auto proxy = PeerProxy::start(links, no, member->peer_.number);
+  std::uint16_t proxy_port = 0;
+  if (!ports.is_any()) {
+    const auto free = reserve_port(ports);
+    if (!free) return fail(free.error());
+    proxy_port = free->number;
+  }
+  auto proxy = PeerProxy::start(links, no, member->peer_.number, proxy_port);
   if (!proxy) return fail(proxy.error());
   member->proxy_ = std::move(*proxy);
   return member;

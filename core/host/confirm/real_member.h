@@ -13,15 +13,16 @@
 
 #include "base/result.h"
 #include "host/confirm/peer_proxy.h"
+#include "host/confirm/port_range.h"
 #include "platform/sandbox/child_process.h"
 
 namespace orrery::cli {
 
 class RealMember {
  public:
-  // Reserves the ports, but starts no process. The files are FOLDER/nN.log and FOLDER/nN.etcd.
+  // Takes its ports from the front of `ports`, but starts no process. The files are FOLDER/nN.log and FOLDER/nN.etcd.
   static Result<std::unique_ptr<RealMember>> create(std::uint32_t no, const std::string& folder,
-                                                    PeerLinks& links);
+                                                    PeerLinks& links, PortRange& ports);
 
   // `argv` are the binary and the flags that are not addresses or paths.
   Result<void> start(std::vector<std::string> argv);
@@ -67,7 +68,8 @@ class RealMember {
   };
 
   RealMember() = default;
-  static Result<Port> reserve_port();
+  static Result<Port> bind_port(std::uint16_t number);
+  static Result<Port> reserve_port(PortRange& ports);
   Result<std::string> ask_http(const Port& port, std::string_view method, const std::string& path,
                                const std::string& body = {}) const;
   Result<void> set_failpoint(const std::string& name, const std::string& term);

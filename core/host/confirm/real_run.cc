@@ -30,7 +30,10 @@ constexpr Nanos kShortestWait = millis(250);
 constexpr Nanos kQuietTime = millis(500);
 constexpr Nanos kCatchUpLimit = seconds(10);
 constexpr Nanos kExitLimit = seconds(3);
+constexpr Nanos kElectionLimit = seconds(5);
 constexpr Nanos kStartLimit = seconds(30);
+
+constexpr int kFirstMinorWithMoveLeader = 3;
 
 bool makes_writes_fail(const real::Step& step) {
   const auto* fault = get_if<real::InjectFault>(&step.what);
@@ -44,8 +47,9 @@ bool is_background_request(const real::Step& step) {
 
 class RealRun {
  public:
-  RealRun(const ConfirmPlan& plan, std::vector<MemberCommand> commands, std::string folder)
-      : plan_(plan), commands_(std::move(commands)), folder_(std::move(folder)) {}
+  RealRun(const ConfirmPlan& plan, std::vector<MemberCommand> commands, std::string folder,
+          PortRange ports)
+      : plan_(plan), commands_(std::move(commands)), folder_(std::move(folder)), ports_(ports) {}
   RealRun(const RealRun&) = delete;
   RealRun& operator=(const RealRun&) = delete;
 
@@ -125,7 +129,7 @@ class RealRun {
 
   Result<RealMember*> member(std::uint32_t no) {
     if (!members_.contains(no)) {
-      auto created = RealMember::create(no, folder_, links_);
+      auto created = RealMember::create(no, folder_, links_, ports_);
       if (!created) return fail(created.error());
       if (std::ranges::any_of(plan_.steps, makes_writes_fail)) (*created)->pipe_log();
       client_.connect(no, (*created)->endpoint());
@@ -135,7 +139,7 @@ class RealRun {
   }
 
   Result<void> start(std::uint32_t no, const std::vector<std::string>& peers, bool joins,
-                     std::size_t command = 0) {
+                     std::size_t command) {
     std::vector<std::string> argv = commands_.at(command).argv;
     argv.push_back("--initial-cluster=" + joined(peers, ","));
     if (joins) argv.emplace_back("--initial-cluster-state=existing");
@@ -181,7 +185,8 @@ class RealRun {
       first_peers_.push_back(text("n{}={}", no, (*created)->peer_url()));
     }
     Result<void> done;
-    for (std::uint32_t no = 1; done && no <= count; ++no) done = start(no, first_peers_, false);
+    for (std::uint32_t no = 1; done && no <= count; ++no)
+      done = start(no, first_peers_, false, step.starts[no - 1]);
     for (std::uint32_t no = 1; done && no <= count; ++no) done = wait_until_listening(no);
     for (std::uint32_t no = 1; done && no <= count; ++no) {
       Result<rpc::StatusResponse> status = fail(Errc::Unavailable, "interrupted");
@@ -254,7 +259,7 @@ class RealRun {
     for (const std::uint32_t no : step.cluster) {
       peers.push_back(text("n{}={}", no, members_.at(no)->peer_url()));
     }
-    std::vector<std::string> argv{commands_.at(step.start).etcdutl, "snapshot", "restore",
+    std::vector<std::string> argv{commands_.at(step.start).restore_tool, "snapshot", "restore",
                                   snapshot_file(step.file),
                                   "--initial-cluster=" + joined(peers, ",")};
     argv.insert(argv.end(), step.flags.begin(), step.flags.end());
@@ -458,19 +463,38 @@ class RealRun {
     return indexes.size() <= 1;
   }
 
+  // Asks the leader to hand over to the target. Before 3.3 etcd has no such call, so the leader is paused until the
+  // others have elected one of them.
+  void move_leader(std::uint32_t from, const rpc::StatusResponse& target,
+                   std::vector<std::uint32_t> running) {
+    const auto status = terms_.status_of(from);
+    if (!status || minor_of(status->version) >= kFirstMinorWithMoveLeader) {
+      const rpc::MoveLeaderRequest move{NodeId(target.header.member_id)};
+      (void)client_.inspect(from, plan_.root, rpc::MaintenanceRequest(move));
+      return;
+    }
+    std::erase(running, from);
+    members_.at(from)->set_paused(true);
+    (void)wait_until(kElectionLimit, [&] { return terms_.leader(running) != 0; });
+    members_.at(from)->set_paused(false);
+  }
+
   // Real elections are random, but the script's later lines rely on the member that leads in the model.
   void follow_leader(const real::WaitUntil& step) {
     const auto is_free = [&](std::uint32_t no) {
       return std::ranges::count(step.caught_up, no) > 0 && members_.at(no)->is_up();
     };
     if (!is_free(step.leader)) return;
-    const bool leads = wait_until(kCatchUpLimit, [&] {
+    // Each election gives the target only an even chance.
+    const bool must_elect = std::ranges::any_of(commands_, [](const MemberCommand& one) {
+      return minor_of(one.version) < kFirstMinorWithMoveLeader;
+    });
+    const bool leads = wait_until(must_elect ? kStartLimit : kCatchUpLimit, [&] {
       const std::uint32_t now = terms_.leader(step.caught_up);
       if (now == step.leader || !is_free(step.leader)) return true;
       const auto target = terms_.status_of(step.leader);
       if (!is_free(now) || !target) return false;
-      const rpc::MoveLeaderRequest move{NodeId(target->header.member_id)};
-      (void)client_.inspect(now, plan_.root, rpc::MaintenanceRequest(move));
+      move_leader(now, *target, step.caught_up);
       return false;
     });
     if (leads) return;
@@ -648,6 +672,7 @@ class RealRun {
   const ConfirmPlan& plan_;
   std::vector<MemberCommand> commands_;
   std::string folder_;
+  PortRange ports_;  // those that no member has yet
   const real::Step* step_ = nullptr;
   Nanos
       head_start_;  // spent on a background request in the last step, which takes no simulated time
@@ -671,8 +696,8 @@ class RealRun {
 }  // namespace
 
 RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberCommand>& commands,
-                           const std::string& folder) {
-  return RealRun(plan, commands, folder).run();
+                           const std::string& folder, PortRange ports) {
+  return RealRun(plan, commands, folder, ports).run();
 }
 
 std::string observation_text(const net::Lines& lines) {

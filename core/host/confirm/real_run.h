@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "host/confirm/plan.h"
+#include "host/confirm/port_range.h"
 
 namespace orrery::cli {
 
@@ -25,7 +26,7 @@ struct RunResult {
 // `commands` has one command for each of the plan's starts. Logs and data directories are written to `folder`. No
 // process outlives the call.
 RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberCommand>& commands,
-                           const std::string& folder);
+                           const std::string& folder, PortRange ports);
 
 // An observation on one line.
 std::string observation_text(const net::Lines& lines);

@@ -33,13 +33,14 @@ Result<void> restore_real_member(RealMember& member, const std::string& name,
   argv.insert(argv.end(), {"--name=" + name, "--data-dir=" + member.data_dir(),
                            "--initial-advertise-peer-urls=" + member.peer_url()});
   const std::string log = text("{}/{}-restore.log", folder, name);
-  const auto passed = run_to_end({.argv = std::move(argv), .log = log, .folder = folder});
+  const auto passed = run_to_end(
+      {.argv = std::move(argv), .log = log, .folder = folder, .variables = {"ETCDCTL_API=3"}});
   if (!passed) return fail(passed.error());
   if (*passed) return {};
   const std::string output = platform::read_file(log).value_or("");
   const auto lines = lines_in(trimmed(output));
   return fail(Errc::Unavailable,
-              text("etcdutl failed: {}", lines.empty() ? "it printed nothing" : lines.back()));
+              text("the restore failed: {}", lines.empty() ? "it printed nothing" : lines.back()));
 }
 
 }  // namespace orrery::cli

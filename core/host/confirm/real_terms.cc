@@ -47,13 +47,20 @@ bool is_service_term(std::string_view name) {
                                   "db_size", "db_size_in_use"});
 }
 
+// The minor version that added the call or the field behind a term.
+int first_minor_with(std::string_view name) {
+  if (name == "auth_revision") return 5;
+  if (name == "alarms" || name == "db_size_in_use") return 4;
+  return course::is_one_of(name, {"hashkv", "compacted", "leases"}) ? 3 : 0;
+}
+
 Value signed_value(std::uint64_t number) {
   return {static_cast<std::int64_t>(number)};
 }
 
 }  // namespace
 
-std::string hidden_term(const script::Expression& expression) {
+std::string hidden_term(const script::Expression& expression, int minor) {
   for (const script::ExpressionNode& node : expression.nodes) {
     const auto* term = get_if<script::StateTerm>(&node.what);
     if (term == nullptr) continue;
@@ -64,7 +71,7 @@ std::string hidden_term(const script::Expression& expression) {
         (term->name == "role" && std::ranges::none_of(expression.nodes, names_other_role)) ||
         course::is_one_of(term->name, {"leader", "lead", "status", "term", "commit", "applied",
                                        "hashkv", "compacted", "auth_revision", "cluster_version"});
-    if (!is_visible) return term->name;
+    if (!is_visible || minor < first_minor_with(term->name)) return term->name;
   }
   return "";
 }
@@ -72,7 +79,8 @@ std::string hidden_term(const script::Expression& expression) {
 Result<rpc::StatusResponse> RealTerms::status_of(std::uint32_t member) const {
   auto status = ask<rpc::StatusResponse>(member, rpc::MaintenanceRequest(rpc::StatusRequest{}));
   if (!status || status->raft_applied_index >= status->raft_index) return status;
-  // Installing a snapshot advances this metric, but not the applied index that Status reports.
+  // Installing a snapshot advances this metric, but not the applied index that Status reports. Before 3.4, Status has
+  // no applied index at all.
   const auto applied = members_.at(member)->metric("etcd_server_proposals_applied_total");
   status->raft_applied_index = std::max(status->raft_applied_index, applied.value_or(0));
   return status;

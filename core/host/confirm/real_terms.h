@@ -20,8 +20,8 @@
 
 namespace orrery::cli {
 
-// The first term in the expression that only the model can evaluate, or "" if there is none.
-std::string hidden_term(const script::Expression& expression);
+// The first term in the expression that a client of etcd 3.`minor` cannot evaluate, or "" if there is none.
+std::string hidden_term(const script::Expression& expression, int minor);
 
 using RealMembers = std::map<std::uint32_t, std::unique_ptr<RealMember>>;
 

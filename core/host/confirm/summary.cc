@@ -68,7 +68,27 @@ std::vector<std::string> differences_of(const RunSeries& series) {
   return out;
 }
 
+constexpr std::string_view kAlone = " alone";
+
+// A reader would otherwise take the control for a release with the fix.
+std::string control_text(const std::vector<RunSeries>& all) {
+  if (all.size() < 2 || !all.back().version.ends_with(kAlone)) return "";
+  return text("The control is a cluster of {}, not a mixed cluster with the fix.\n",
+              all.back().version);
+}
+
 }  // namespace
+
+std::string series_name(const ConfirmPlan& plan, const std::string& tested,
+                        const std::vector<MemberCommand>& commands) {
+  if (!plan.is_mixed) return tested;
+  std::vector<std::string> versions;
+  for (const std::size_t start : get<real::StartCluster>(plan.steps.front().what).starts) {
+    const std::string& version = commands.at(start).version;
+    if (std::ranges::count(versions, version) == 0) versions.push_back(version);
+  }
+  return joined(versions, " with ") + std::string(versions.size() == 1 ? kAlone : "");
+}
 
 Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& all) {
   const RunSeries& affected = all.front();
@@ -108,7 +128,7 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
              differences_of(all.front())) +
          list_section("Expectations that fail in the simulator", plan.unmet) +
          text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
-         text("{}. {}\n", conclusion_of(plan, all).text, counts_text(all));
+         control_text(all) + text("{}. {}\n", conclusion_of(plan, all).text, counts_text(all));
 }
 
 std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,

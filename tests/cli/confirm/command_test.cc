@@ -176,16 +176,125 @@ TEST_F(ConfirmCommand, AnIssueNumberSelectsItsScriptAndTheReleasesThatConfirmedI
   EXPECT_THAT(result.output, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.37\n"));
 }
 
-TEST(MemberCommands, AGivenBinaryIsNotBuiltAndEtcd34MustBeGiven) {
-  const EtcdBinary tested{.path = "/new/etcd", .version = "3.5.21"};
-  const std::vector<MemberStart> starts{{.release = {server::Version::V3_5, 21}},
-                                        {.release = {server::Version::V3_4, 23}}};
+TEST(MemberCommands, AGivenBinaryIsUsedAndGetsOnlyTheFlagsOfItsRelease) {
+  const std::vector<MemberStart> starts{
+      {.release = {server::Version::V3_5, 21}},
+      {.release = {server::Version::V3_4, 23}},
+      {.release = {server::Version::V3_4, 23}, .imitated = "3.3.15"}};
 
-  const auto given = member_commands(starts, tested, {{"/old/etcd", "3.4.30"}}, "");
+  const auto given =
+      member_commands(starts,
+                      {.tested = {"/new/etcd", "3.5.21"},
+                       .stands_for = 5,
+                       .others = {{"/old/etcd", "3.4.30"}, {"/older/etcd", "3.3.6"}}},
+                      "");
 
   ASSERT_TRUE(given);
-  EXPECT_EQ(given->back().argv.front(), "/old/etcd");
-  EXPECT_EQ(member_commands(starts, tested, {}, "").error().code, Errc::Unavailable);
+  EXPECT_THAT(given->at(1).argv, ::testing::ElementsAre("/old/etcd", "--bcrypt-cost=4"));
+  EXPECT_THAT(given->at(2).argv, ::testing::ElementsAre("/older/etcd"));
+}
+
+TEST_F(ConfirmCommand, Etcd34RestoresASnapshotWithTheEtcdctlBesideIt) {
+  const EtcdBinary etcd{.path = write("etcd", ""), .version = "3.4.23"};
+  EXPECT_THAT(find_restore_tool(etcd).error().detail, ::testing::HasSubstr("the program etcdctl"));
+
+  const std::string etcdctl = write("etcdctl", "");
+
+  EXPECT_EQ(find_restore_tool(etcd).value_or(""), etcdctl);
+}
+
+// A conda client that installs a stand-in of any release but 3.4.23. The stand-in logs its start, and exits.
+constexpr std::string_view kCondaClient = R"sh(#!/bin/sh
+PATH=/usr/bin:/bin
+echo "$*" >>"$HOME/calls"
+for word; do case $word in */env) prefix=$word ;; etcd==*) version=${word#etcd==} ;; esac; done
+[ "$version" = 3.4.23 ] && echo 'nothing provides it' && exit 1
+mkdir -p "$prefix/bin"
+printf '#!/bin/sh\n[ "$1" = --version ] && echo "etcd Version: %s" && exit\necho "%s $*"\n' "$version" "$version" \
+  >"$prefix/bin/etcd"
+chmod +x "$prefix/bin/etcd"
+)sh";
+
+class OldRelease : public ConfirmCommand {
+ protected:
+  void add_conda_client() const {
+    std::filesystem::permissions(write("mamba", kCondaClient), std::filesystem::perms::owner_all);
+  }
+
+  net::testing::Output confirm(const std::string& arguments) const {
+    write("s.crank", "cluster 1\nput a 1\nexpect n1.rev == 2\n");
+    return net::testing::shell(
+        text("cd '{0}' && PATH='{0}' HOME='{0}' XDG_CACHE_HOME= MAMBA_EXE= CONDA_EXE= '{1}' "
+             "confirm --runs 1 {2}",
+             scratch_.folder(), ORRERY_PROGRAM, arguments));
+  }
+};
+
+TEST_F(OldRelease, IsAnnouncedAndFetchedFromCondaForgeOnce) {
+  add_conda_client();
+
+  const auto first = confirm("s.crank --etcd v3.4.7");
+  const auto second = confirm("s.crank --etcd v3.4.7");
+
+  EXPECT_THAT(first.output,
+              ::testing::StartsWith(
+                  "orrery: to download from conda-forge before the first run: etcd v3.4.7\n"));
+  EXPECT_THAT(second.output, ::testing::StartsWith("3.4.7 run 1: "));
+  const std::string calls = read("calls");
+  EXPECT_THAT(lines_in(calls), ::testing::ElementsAre(::testing::EndsWith(
+                                   "--override-channels --channel conda-forge etcd==3.4.7")));
+}
+
+TEST_F(OldRelease, WithoutAClientOrABuildTheUserLearnsWhichBinaryToGive) {
+  const auto no_client = confirm("s.crank --etcd v3.4.7");
+  add_conda_client();
+  const auto no_build = confirm("s.crank --etcd v3.4.23");
+
+  EXPECT_EQ(no_client.status, 3);
+  EXPECT_THAT(no_client.output, ::testing::HasSubstr("releases/tag/v3.4.7, and give the path"));
+  EXPECT_EQ(no_build.status, 3);
+  EXPECT_THAT(no_build.output, ::testing::HasSubstr("releases/tag/v3.4.23, and give the path"));
+  EXPECT_THAT(no_build.output, ::testing::HasSubstr("nothing provides it"));
+  EXPECT_THAT(platform::names_in(scratch_.folder() + "/.cache/orrery/etcd"), ::testing::IsEmpty());
+}
+
+TEST_F(OldRelease, AMixedClusterRunsBothReleasesAndItsControlIsNamed) {
+  add_conda_client();
+
+  const auto result = confirm("11689 --report out");
+
+  EXPECT_THAT(result.output, ::testing::HasSubstr("The control is a cluster of 3.3.15 alone"));
+  EXPECT_THAT(result.output, ::testing::HasSubstr("3.2.21 with 3.3.15: 0 of 1"));
+  EXPECT_THAT(read("out/etcd/run-1/n2.log"), ::testing::StartsWith("3.2.21 "));
+  EXPECT_THAT(read("out/etcd/run-1/n3.log"), ::testing::StartsWith("3.3.15 "));
+  EXPECT_THAT(read("out/fixed/run-1/n2.log"), ::testing::StartsWith("3.3.15 "));
+}
+
+TEST(Ports, EachJobGetsItsOwnPartOfTheRange) {
+  EXPECT_THAT(port_ranges_for("2000-2024", 2, 3).value(),
+              ::testing::ElementsAre(PortRange{2000, 2011}, PortRange{2012, 2023}));
+  EXPECT_THAT(port_ranges_for("2000-2022", 2, 3).error().detail,
+              ::testing::HasSubstr("at least 24"));
+  for (const char* wrong : {"2000", "0-99", "99-50", "65000-66000", "a-b", "-"})
+    EXPECT_FALSE(port_ranges_for(wrong, 1, 1)) << wrong;
+}
+
+TEST(Ports, AMemberSkipsAPortThatIsInUse) {
+  const platform::TempDirectory scratch;
+  PeerLinks links;
+  const auto listener = net::Acceptor::listen("127.0.0.1", 0).value();
+  PortRange only{listener->port(), listener->port()};
+  PortRange more{listener->port(), UINT16_MAX};
+
+  const auto refused = RealMember::create(1, scratch.folder(), links, only);
+  const auto created = RealMember::create(1, scratch.folder(), links, more);
+
+  EXPECT_THAT(refused.error().detail, ::testing::HasSubstr("--ports"));
+  ASSERT_TRUE(created);
+  for (const std::string& address : {(*created)->endpoint(), (*created)->peer_url()}) {
+    const std::uint64_t port = leading_number(address.substr(address.rfind(':') + 1));
+    EXPECT_TRUE(port > listener->port() && port < more.first) << address;
+  }
 }
 
 TEST_F(ConfirmCommand, AMemberThatDoesNotStartGivesNoVerdict) {
@@ -263,7 +372,8 @@ TEST_F(ConfirmCommand, EveryBuildIsAnnouncedBeforeTheFirstBegins) {
 TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
   const platform::TempDirectory scratch;
   PeerLinks links;
-  const auto created = RealMember::create(1, scratch.folder(), links);
+  PortRange any;
+  const auto created = RealMember::create(1, scratch.folder(), links, any);
   ASSERT_TRUE(created);
   RealMember& member = **created;
   EXPECT_TRUE(member.metric("etcd_server_has_leader").error().detail.ends_with("no response"));
@@ -278,7 +388,8 @@ TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
 TEST(RealMember, OutputIsStillLoggedWhileFileWritesFail) {
   const platform::TempDirectory scratch;
   PeerLinks links;
-  const auto created = RealMember::create(1, scratch.folder(), links);
+  PortRange any;
+  const auto created = RealMember::create(1, scratch.folder(), links, any);
   ASSERT_TRUE(created);
   RealMember& member = **created;
   member.pipe_log();

@@ -336,6 +336,37 @@ TEST(Plan, AnExpectThatAlsoHoldsWithoutTheBugNeedsAClientVisibleDifference) {
   EXPECT_THAT(unwatched.error().detail, HasSubstr("the same with and without the bug"));
 }
 
+TEST(Plan, AConditionWhoseCallAReleaseLacksGivesWayToWhatClientsSee) {
+  const auto script = script::read_script("s.crank",
+                                          "cluster 3 --bug auth_ops_skip_ci_save --seed 2\nsettle "
+                                          "election\nuser add root:pw\nrole add r\nauth enable\n"
+                                          "put a 1 --user root:pw\nrole grant-permission r read a "
+                                          "--user root:pw\nrun 1s\nstop n3\nrestart n3\nrun 1s\n"
+                                          "put b 1 --user root:pw --endpoints=n1\nsettle\nexpect "
+                                          "n3.auth_revision > n1.auth_revision\n");
+  ASSERT_TRUE(script);
+
+  const auto with_call = plan_of(*script, 5);
+  const auto without = plan_of(*script, 4);
+
+  ASSERT_TRUE(with_call && without);
+  EXPECT_EQ(with_call->checked.size(), 1U);
+  EXPECT_THAT(without->unchecked, ElementsAre(HasSubstr("etcd 3.4 has no call for it")));
+  EXPECT_TRUE(without->symptoms.contains(final_label(3, "rev")));
+}
+
+TEST(Plan, TheMixedPresetStartsTwoOldReleasesWhichARestartKeeps) {
+  const auto plan = planned(
+      "cluster 3 --preset mixed-3.2-3.3\nrun 3s\ncrash n3\nrestart n3\nexpect n1.rev == 1\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(get<real::StartCluster>(plan->steps[0].what).starts, ElementsAre(0U, 0U, 1U));
+  ASSERT_EQ(plan->starts.size(), 2U);
+  EXPECT_EQ(version_of(plan->starts[0]), "3.2.21");
+  EXPECT_EQ(version_of(plan->starts[1]), "3.3.15");
+  EXPECT_FALSE(go_test_of(*plan, "s.crank", "a_test.go"));
+}
+
 Result<std::string> exported(const std::string& lines) {
   return planned(lines).and_then([](const ConfirmPlan& plan) {
     return go_test_of(plan, "s.crank", "out/lost_delete_test.go");

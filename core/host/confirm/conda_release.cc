@@ -1,0 +1,71 @@
+#include "host/confirm/conda_release.h"
+
+#include <unistd.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "host/confirm/processes.h"
+#include "platform/files.h"
+#include "platform/print.h"
+#include "platform/system_calls.h"
+#include "platform/temp_directory.h"
+#include "platform/user_directories.h"
+
+namespace orrery::cli {
+namespace {
+
+// Returns an empty string if there is none.
+std::string conda_client() {
+  const std::string path = platform::variable("PATH");
+  for (const char* name : {"micromamba", "mamba", "conda"}) {
+    for (const std::string_view folder : split_fields(path, ":")) {
+      std::string program = text("{}/{}", folder, name);
+      if (folder.starts_with('/') && ::access(program.c_str(), X_OK) == 0) return program;
+    }
+  }
+  // The client is often a shell function, and these variables name the program behind it.
+  const std::string mamba = platform::variable("MAMBA_EXE");
+  return mamba.empty() ? platform::variable("CONDA_EXE") : mamba;
+}
+
+std::string own_binary_advice(const std::string& release) {
+  return text(
+      "download https://github.com/etcd-io/etcd/releases/tag/{0}, and give the path of its etcd "
+      "with --etcd or --fixed in place of {0}, or with --with if the script starts that release",
+      release);
+}
+
+}  // namespace
+
+Result<void> install_from_conda(const std::string& release, const std::string& folder) {
+  const std::string client = conda_client();
+  if (client.empty()) {
+    return fail(Errc::Unavailable,
+                text("etcd {} comes from conda-forge, but micromamba, mamba and conda are not in "
+                     "PATH. Install one of them, or {}",
+                     release, own_binary_advice(release)));
+  }
+  const std::string cache = platform::folder_of(folder);
+  if (auto made = platform::make_folder(cache); !made) return made;
+  const platform::TempDirectory work(cache);
+  if (work.folder().empty()) return platform::failed("write in", cache);
+  platform::err(
+      text("orrery: getting etcd {} from conda-forge with {}, into {}\n", release, client, folder));
+  const std::string prefix = work.folder() + "/env";
+  const auto output =
+      output_of({client, "create", "--yes", "--quiet", "--prefix", prefix, "--override-channels",
+                 "--channel", "conda-forge", "etcd==" + release.substr(1)},
+                work.folder());
+  if (!output) {
+    return fail(Errc::Unavailable,
+                text("cannot get etcd {} from conda-forge, which has only some releases. Choose "
+                     "another, or {}.\n{}",
+                     release, own_binary_advice(release), output.error().detail));
+  }
+  // Go programs need nothing else of their environment. Another `confirm` may have been quicker.
+  const bool is_moved = ::rename((prefix + "/bin").c_str(), folder.c_str()) == 0;
+  if (is_moved || platform::file_exists(folder + "/etcd")) return {};
+  return platform::failed("write", folder);
+}
+
+}  // namespace orrery::cli

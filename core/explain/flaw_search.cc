@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
 #include "explain/narration/condition_text.h"
@@ -95,6 +96,17 @@ bool describes_rule(const sim::World& before, const sim::Action& action,
   return false;
 }
 
+bool runs_handler(const sim::Action& action) {
+  const auto* run = get_if<sim::RunLane>(&action);
+  return run != nullptr && run->lane.kind == server::LaneKind::Handler;
+}
+
+// One switch makes a member propose and apply revocations like 3.2. The second is etcd #11689's other bug.
+switches::Bug described_bug(switches::Bug bug, const sim::Action& action) {
+  const bool applies = bug == switches::Bug::LeaseRevokeWithoutRootToken && !runs_handler(action);
+  return applies ? switches::Bug::ApplyChecksLeasePerm : bug;
+}
+
 bool describes_bug(const sim::World& before, const sim::Action& action,
                    const std::vector<Flaw>& flaws, FaultyExecution& out) {
   auto execution = effective_execution(before, action, flaws);
@@ -104,10 +116,30 @@ bool describes_bug(const sim::World& before, const sim::Action& action,
   out.link.line = execution->line;
   out.link.values = std::move(execution->values);
   // A bug's description begins with what its line does, and goes on to the effects, which the replays must show.
-  const std::string_view description = server::row_of(execution->bug).sentence;
+  const std::string_view description =
+      server::row_of(described_bug(execution->bug, action)).sentence;
   out.link.sentence +=
       " " + as_sentence(std::string(description.substr(0, description.find(". "))));
   return true;
+}
+
+constexpr std::size_t kMaxLookBack = 100;
+
+// The switch of etcd #11689 covers how a 3.2 member proposes a revocation and how it applies one, but etcd's fix
+// changes only the proposal. A fix that began between the two would make every member reject the entry and keep the
+// keys, which no release does. So it begins at the proposal, if the bug changed that.
+std::size_t faulty_proposal_before(const ReplaySource& source, const RunChange& fix) {
+  const Flaw flaw{.is_rule = false,
+                  .number = static_cast<std::uint16_t>(switches::Bug::LeaseRevokeWithoutRootToken)};
+  if (fix.fixed != std::vector{flaw}) return fix.fixed_from;
+  sim::Timeline timeline = source.timeline();
+  const std::vector<std::size_t> steps = executions_until(source, fix.fixed, fix.fixed_from);
+  for (const std::size_t step : steps | std::views::reverse | std::views::take(kMaxLookBack)) {
+    const sim::Action action = timeline.action_before(step);
+    if (runs_handler(action) && difference_made(timeline.world_at(step - 1), action, fix.fixed))
+      return step;
+  }
+  return fix.fixed_from;
 }
 
 }  // namespace
@@ -146,11 +178,11 @@ RunChange latest_helpful_fix(Trials& trials, const ReplaySource& source, RunChan
     (is_different(trials.result_of(fix)) ? helps : is_too_late) = middle;
   }
   fix.fixed_from = steps[helps];
+  if (!trials.is_pending()) fix.fixed_from = faulty_proposal_before(source, fix);
   return fix;
 }
 
 FaultyExecution describe_execution(const ReplaySource& source, const RunChange& fix) {
-  constexpr std::size_t kMaxLookBack = 100;
   sim::Timeline timeline = source.timeline();
   const std::vector<std::size_t> steps = executions_until(source, fix.fixed, fix.fixed_from);
   FaultyExecution out;

@@ -149,6 +149,26 @@ TEST(TwoBugs, ARunOpensWithTheOneThatDoesTheHarmAndMentionsTheOther) {
   EXPECT_THAT(answer.notes.back(), StartsWith("Another bug violates"));
 }
 
+TEST(MixedVersions, TheConsoleExplainsTheSurvivingKeyWithEtcdsOwnFix) {
+  ExplainedRun run = ExplainedRun::of_museum("A3-mixed-versions");
+
+  const WhyAnswer answer = explain_run(run.timeline()).value();
+
+  SCOPED_TRACE(to_text(answer));
+  EXPECT_THAT(links_of(answer, LinkRole::FaultyLine).at(0).file, HasSubstr("request_checks.cc"));
+  EXPECT_THAT(answer.links.back().sentence, HasSubstr("--endpoints=n3 --user=u` returns /k = v"));
+  const sim::Timeline fixed = with_branch(run.timeline(), answer.with_fix.value());
+  for (std::uint32_t no = 1; no <= 3; ++no)
+    EXPECT_EQ(fixed.world().member(no).running().store.current_revision(), 4);
+  EXPECT_THAT(run.run("why violation"), AllOf(HasSubstr("#11689"), HasSubstr("returns /k = v")));
+}
+
+TEST(MixedVersions, AUsersRevocationGoesWrongWhereItIsApplied) {
+  const WhyAnswer answer = ExplainedRun::of_museum("A3-second-path").why("violation StateEq");
+
+  EXPECT_THAT(links_of(answer, LinkRole::FaultyLine).at(0).file, HasSubstr("apply_checks.cc"));
+}
+
 TEST(StateNames, AFieldWithoutACommonNameIsGivenByItsComponent) {
   const auto clause = [](const char* path) {
     StateDifference difference;

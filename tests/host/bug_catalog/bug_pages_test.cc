@@ -46,7 +46,11 @@ class BugFigure : public testing::TestWithParam<const server::BugRow*> {};
 
 TEST_P(BugFigure, PlaysTheAnswerThatWhyGives) {
   const CatalogEntry entry = entry_of(*GetParam());
-  expect_generated(text("docs/figures/bugs/{}.figure", entry.name), bug_figure(entry));
+  const std::string path = text("docs/figures/bugs/{}.figure", entry.name);
+  const auto present = platform::read_file(ORRERY_SOURCE_DIR "/" + path);
+  if (present && !present->starts_with("# Generated"))
+    GTEST_SKIP() << "the figure is written, and figure_test checks its captions";
+  expect_generated(path, bug_figure(entry));
 }
 
 INSTANTIATE_TEST_SUITE_P(Bugs, BugFigure, testing::ValuesIn(server::bugs_by_card()),

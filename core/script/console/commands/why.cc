@@ -84,8 +84,21 @@ Result<explain::WhyAnswer> tested_answer(Interpreter& on, explain::WhyQuestion q
   return answer;
 }
 
-Result<void> print_answer(Interpreter& on, explain::WhyQuestion question, AnswerFormat format) {
-  const auto answer = tested_answer(on, std::move(question));
+// Of several violations it explains the one on which the debugger opens.
+Result<explain::WhyAnswer> answer_about(Interpreter& on, const explain::WhyTopic& topic) {
+  if (topic.kind != explain::WhyTopic::Kind::Violation || !topic.name.empty()) {
+    auto question = explain::ask_why(on.timeline(), topic);
+    return question ? tested_answer(on, *std::move(question)) : fail(question.error());
+  }
+  auto answer = explain::explain_run(on.timeline(), why_options(on), on.progress_callback());
+  if (!answer) return answer;
+  if (!answer->is_complete) return on.stopped();
+  add_program_lines(on, *answer);
+  return answer;
+}
+
+Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& answer,
+                          AnswerFormat format) {
   if (!answer) return fail(answer.error());
   if (format == AnswerFormat::Json) {
     on.print(explain::to_json(*answer));
@@ -121,7 +134,8 @@ Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
   }
   auto question = explain::ask_why(on.timeline(), {.step = step});
   if (!question) return fail(question.error());
-  if (format != AnswerFormat::Text) return print_answer(on, *std::move(question), format);
+  if (format != AnswerFormat::Text)
+    return print_answer(on, tested_answer(on, *std::move(question)), format);
   const sim::World before = on.world_at(step - 1);
   const sim::Action action = on.timeline().action_before(step);
   std::string what = text("step {}: {}", step, describe(before, action));
@@ -227,9 +241,7 @@ Result<void> why_command(Interpreter& on, const Arguments& arguments) {
   }
   const auto topic = explain::parse_topic(on.timeline(), words);
   if (!topic) return fail(topic.error());
-  auto question = explain::ask_why(on.timeline(), *topic);
-  if (!question) return fail(question.error());
-  return print_answer(on, *std::move(question), format);
+  return print_answer(on, answer_about(on, *topic), format);
 }
 
 Result<void> without_command(Interpreter& on, const Arguments& arguments) {

@@ -33,8 +33,9 @@ ORRERY_BUG(LeaseRevokeWithoutRootToken,
     .card = "A3", .issue = "#11689", .fix = "#11691", .severity = Critical,
     .affected = "3.2.0 to 3.2.30",
     .invariant = "StateEq",
-    .sentence = "A 3.2 member proposes the revocation of an expired lease without credentials, and applies "
-                "revocations without a permission check.",
+    .sentence = "A 3.2 member proposes the revocation of an expired lease without a user. 3.2 members apply that "
+                "entry, but a 3.3 member checks permissions and rejects it. With the fix it is proposed as root, and "
+                "every member deletes the keys.",
     .lines = {{V3_4, 0, 0}},
     .symptoms = {Differ, Lease},
     .preconditions = {SeveralMembers, Auth})
@@ -44,8 +45,9 @@ ORRERY_BUG(ApplyChecksLeasePerm,
     .card = "A3", .issue = "#11689", .fix = "#11691", .severity = Critical,
     .affected = "3.3 and later, in a cluster with 3.2",
     .invariant = "StateEq",
-    .sentence = "A 3.3 member checks the permission to delete a lease's keys when it applies the revocation. "
-                "Older members do not, so the same entry has two outcomes.",
+    .sentence = "A 3.2 member applies a revocation without checking that the user may delete the lease's keys. A 3.3 "
+                "member checks, so the same entry has two outcomes. The user is told the outcome on the member that "
+                "received the request.",
     .lines = {{V3_4, 0, 0}},
     .symptoms = {Differ, Lease},
     .preconditions = {SeveralMembers, Auth})
@@ -80,8 +82,9 @@ ORRERY_BUG(CompactStopsAtGenerationEndingAtRev,
     .card = "B3", .issue = "#22376", .fix = "PR #22377", .severity = Critical,
     .affected = "3.4.34 and later, 3.5.16 and later, 3.6, 3.7",
     .invariant = "WatchResumable",
-    .sentence = "If a key is deleted and re-created at the compaction revision, the compaction stops at the key's "
-                "old generation and deletes the new record.",
+    .sentence = "If a key is deleted and re-created at the compaction revision, the compaction stops at the key's old "
+                "generation and deletes the new record. That takes a delete with --from-key, because etcd refuses any "
+                "other transaction that deletes and puts one key.",
     .lines = {{V3_4, 34, kOpen}, {V3_5, 16, kOpen}, {V3_6, 0, kOpen}, {V3_7, 0, kOpen}},
     .bars = {CompactDropsTombstoneAtRev},
     .symptoms = {Lost, Stops},
@@ -291,8 +294,9 @@ ORRERY_BUG(ReadindexDroppedUntilTimeout,
     .name = "readindex_dropped_until_timeout",
     .card = "B16", .issue = "#12680", .fix = "#12762", .severity = Medium,
     .affected = "3.4.19 and before",
-    .sentence = "Reads that arrive while there is no leader, or before a new leader's first commit, are dropped, "
-                "and the client waits until it times out.",
+    .sentence = "Raft discards a ReadIndex request without a reply while there is no leader, or before a new leader's "
+                "first commit, and the server sends it only once. With the fix, the leader queues the request until "
+                "that commit, and the server repeats it every 500 ms.",
     .lines = {{V3_4, 0, 20}},
     .symptoms = {Stuck},
     .preconditions = {SeveralMembers})
@@ -414,8 +418,10 @@ ORRERY_BUG(MemberUpdateNotOverwritten,
     .card = "B26", .issue = "#19557", .fix = "#19563", .severity = High,
     .affected = "3.5.1 to 3.5.19",
     .invariant = "MemberEq",
-    .sentence = "A learner's promotion is not saved in the backend's member record. 3.5 does not read that "
-                "record, but after an upgrade to 3.6 the voter is a learner again.",
+    .sentence = "A learner's promotion is not saved in the backend's member record. 3.5 does not read that record, "
+                "but after an upgrade to 3.6 the voter is a learner again. Unlike its first release candidates, 3.6.0 "
+                "repairs the record at its start, if its last snapshot has the promotion. The fix was incomplete "
+                "until 3.5.24: a snapshot from an unfixed member still brought the wrong record (#20793).",
     .lines = {{V3_5, 1, 20}},
     .symptoms = {Members},
     .preconditions = {SeveralMembers})
@@ -445,7 +451,7 @@ ORRERY_BUG(DefragUnlockedVsSnapshot,
 
 ORRERY_BUG(SnapdbCleanupRacesApply,
     .name = "snapdb_cleanup_races_apply",
-    .card = "B28", .issue = "#18055", .fix = "PR #20657", .severity = Medium,
+    .card = "B28", .issue = "#18055", .fix = "PR #22046", .severity = Medium,
     .affected = "open; since 3.4.8",
     .invariant = "NobodyPanics",
     .sentence = "A second snapshot arrives while the first is waiting to be installed, and the cleanup deletes "

@@ -7,6 +7,7 @@
 #include "cli/print.h"
 #include "compat/bug_switches.h"
 #include "course/faq.h"
+#include "host/bug_catalog/descriptions.h"
 #include "host/bug_catalog/museum_page.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
@@ -43,8 +44,10 @@ OrderedJson json_of(const BugRow& row) {
 }
 
 std::string describe_bug(const BugRow& row) {
+  const std::string_view pending = bug_catalog::pending_fix_of(row.bug);
   std::string out = text("{}\n     --bug {}\n     issue {}, fix {}, {}; {}\n     {}\n",
-                         bug_catalog::entry_of(row).title, row.name, row.issue, row.fix,
+                         bug_catalog::entry_of(row).title, row.name, row.issue,
+                         pending.empty() ? std::string(row.fix) : text("none ({})", pending),
                          server::to_text(row.severity), row.affected, row.sentence);
   out += row.invariant.empty() ? "     no invariant detects this bug yet\n"
                                : text("     violates {}\n", row.invariant);

@@ -12,6 +12,7 @@
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "host/bug_catalog/catalog.h"
+#include "host/bug_catalog/descriptions.h"
 #include "platform/files.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
@@ -142,9 +143,9 @@ void show(const std::vector<SuspectedBug>& suspects) {
   }
   int number = 0;
   for (const SuspectedBug& one : suspects) {
-    out(text("{:>3}  {}\n     --bug {}\n     {}\n     etcd {} ({}), fixed by {}\n", ++number,
+    out(text("{:>3}  {}\n     --bug {}\n     {}\n     etcd {} ({}), {}\n", ++number,
              bug_catalog::entry_of(*one.row).title, one.row->name, one.row->sentence,
-             one.row->issue, one.row->affected, one.row->fix));
+             one.row->issue, one.row->affected, bug_catalog::fix_text(*one.row)));
     if (one.is_in_log) out("     The log has a message that this bug causes.\n");
     if (one.is_inherited)
       out("     Possible only if the cluster ran an affected release before this one.\n");
@@ -238,7 +239,7 @@ bool narrow_to_log(const SymptomAnswers& answers, std::vector<SuspectedBug>& sus
   }
   if (!has_cause || has_other_symptom) return true;
   std::erase_if(suspects, [](const SuspectedBug& one) { return !one.is_in_log; });
-  out("These bugs print the same message:\n");
+  out("These bugs cause the same message:\n");
   return true;
 }
 

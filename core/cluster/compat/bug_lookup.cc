@@ -65,7 +65,9 @@ Result<std::vector<const BugRow*>> find_bugs(std::string_view word) {
   if (const auto row = std::ranges::find(table, word, &BugRow::name); row != table.end()) {
     return std::vector{&*row};
   }
-  const auto number = issue_number_in(word);
+  auto number = issue_number_in(word);
+  // #20657 reports #18055 again. Earlier releases of Orrery listed it as the fix, so scripts may name it.
+  if (number == 20657U) number = 18055;
   std::vector<const BugRow*> out = bugs_by_card();
   std::erase_if(out, [&](const BugRow* row) {
     if (!number) return !is_same_card(row->card, word);

@@ -11,11 +11,17 @@
 namespace orrery::bug_catalog {
 namespace {
 
+constexpr std::size_t kResultColumns = 7;  // a remark may follow
+
 Confirmation confirmation_of(const std::vector<std::string_view>& cells) {
   if (cells.size() == 2) return {.sentence = text("Not confirmed: {}.", cells[1])};
-  return {.is_confirmed = true,
-          .sentence = text("Confirmed: {} of {} runs reproduced it on etcd {}, and {} of {} on {}.",
-                           cells[5], cells[4], cells[2], cells[6], cells[4], cells[3])};
+  const std::vector<std::string_view> releases = split_fields(cells[2], "+");
+  const std::string affected = joined({releases.begin(), releases.end()}, " mixed with ");
+  return {
+      .is_confirmed = true,
+      .sentence = text("Confirmed: {} of {} runs reproduced it on etcd {}, and {} of {} on {}.{}",
+                       cells[5], cells[4], affected, cells[6], cells[4], cells[3],
+                       cells.size() > kResultColumns ? text(" {}", cells.back()) : "")};
 }
 
 }  // namespace
@@ -31,13 +37,15 @@ Result<Confirmations> read_confirmations(const std::string& folder) {
     ++number;
     if (line.empty() || line.starts_with('#')) continue;
     const auto cells = split_fields(line, "\t");
-    if ((cells.size() != 2 && cells.size() != 7) || !server::parse_bugs(cells[0])) {
+    const bool is_result = cells.size() == kResultColumns || cells.size() == kResultColumns + 1;
+    if ((cells.size() != 2 && !is_result) || !server::parse_bugs(cells[0])) {
       return fail(
           Errc::Syntax,
           text(
               "{}:{}: expected 7 tab-separated columns (bug name, script, affected release, "
               "control release, runs on each, reproductions on the affected release, reproductions "
-              "on the control) or 2 (bug name, why it was not confirmed on real etcd)",
+              "on the control, and optionally a remark) or 2 (bug name, why it was not confirmed "
+              "on real etcd)",
               file, number));
     }
     out[std::string(cells[0])] = confirmation_of(cells);

@@ -4,6 +4,8 @@
 #include <array>
 
 #include "base/assert.h"
+#include "base/switches/bugs.h"
+#include "base/text.h"
 
 namespace orrery::bug_catalog {
 namespace {
@@ -13,6 +15,7 @@ using switches::Bug;
 struct DescribedBug {
   Bug bug;
   BugDescription description;
+  std::string_view pending_fix = {};
 };
 
 constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
@@ -35,7 +38,8 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
      {"A3-second-path", "A denied lease revocation still deletes keys",
       "In a cluster of 3.2 and 3.3 members, a user was denied permission to revoke a lease. The "
       "older members revoked it anyway.",
-      "data inconsistency, rolling upgrade, mixed versions, permission denied, auth"}},
+      "data inconsistency, rolling upgrade, mixed versions, permission denied, auth"},
+     "#11691 covers only the revocations that a 3.2 member proposes"},
     {Bug::CompactDropsTombstoneAtRev,
      {"B1-tombstone-dropped", "A compaction hides a delete from a watch",
       "The store was compacted at the revision of a deletion. A watch from that revision was "
@@ -48,9 +52,11 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
       "revision decreases, kill"}},
     {Bug::CompactStopsAtGenerationEndingAtRev,
      {"B3-live-value-compacted", "A compaction deletes a live value",
-      "One transaction deleted a key and wrote it again. After a compaction at that revision the "
-      "value was gone, and reading the key made the member panic.",
-      "data loss"}},
+      "One transaction deleted keys with `--from-key` and wrote them again. After a compaction at "
+      "that revision, "
+      "a read made the member panic. It restarted and looked healthy, but the keys were gone.",
+      "data loss"},
+     "PR #22377 is proposed"},
     {Bug::WatchMinrevStaleWhenSynced,
      {"B10-old-events-again", "A watch repeats old events",
       "A member was partitioned and caught up from a snapshot. Its watches then delivered events "
@@ -198,8 +204,8 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
       "election stuck"}},
     {Bug::MemberUpdateNotOverwritten,
      {"B26-learner-again", "A voter is a learner again after an upgrade",
-      "A learner was promoted in 3.5. After the upgrade to 3.6 it was a learner again, and with "
-      "several such members the upgrade failed.",
+      "A learner was promoted in 3.5. After the upgrade to 3.6 it was a learner again. With "
+      "several such members, 3.6 exited with \"too many learner members in cluster\".",
       "too many learner members in cluster"}},
     {Bug::MemberUpdateClearsLearner,
      {"B26a-url-of-a-learner", "A learner cannot be promoted after its URL changes",
@@ -208,14 +214,17 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
       "can only promote a learner member, peer URL, IsLearner"}},
     {Bug::DefragUnlockedVsSnapshot,
      {"B28-old-file-again", "A member goes back to old data after a snapshot",
-      "A member received a snapshot during a defragmentation. It reported the same applied index "
-      "as the others, but served its old keys.",
+      "A member received a snapshot during a defragmentation, and panicked with \"Page expected to "
+      "be: 5\". The same race can "
+      "leave a member running with the others' applied index but its old keys, which the script "
+      "shows.",
       "data inconsistency, race"}},
     {Bug::SnapdbCleanupRacesApply,
      {"B28a-removed-too-early", "A slow member panics on its second snapshot",
-      "A slow member received two snapshots in a row, and panicked because the file of the first "
-      "was gone.",
-      "failed to find database snapshot file, snap.db"}},
+      "A slow member received two snapshots in a row. While it was running, it panicked with "
+      "\"failed to find database snapshot file\".",
+      "failed to find database snapshot file, snap.db"},
+     "PR #22046 is proposed"},
     {Bug::TxnEndBeforePanic,
      {"B29-half-a-transaction", "Half a transaction is applied",
       "A member panicked in the middle of a transaction. After its restart, it had some of the "
@@ -297,12 +306,25 @@ constexpr auto kDescribedReports = std::to_array<BugDescription>({
      "A renewal returned a TTL, and the lease was revoked a moment later.", "keepalive, race"},
 });
 
+const DescribedBug& described(Bug bug) {
+  const auto found = std::ranges::find(kDescribedBugs, bug, &DescribedBug::bug);
+  check(found != kDescribedBugs.end(), "every bug has a row in bug_catalog/descriptions.cc");
+  return *found;
+}
+
 }  // namespace
 
 const BugDescription& description_of(Bug bug) {
-  const auto found = std::ranges::find(kDescribedBugs, bug, &DescribedBug::bug);
-  check(found != kDescribedBugs.end(), "every bug has a row in bug_catalog/descriptions.cc");
-  return found->description;
+  return described(bug).description;
+}
+
+std::string_view pending_fix_of(Bug bug) {
+  return described(bug).pending_fix;
+}
+
+std::string fix_text(const server::BugRow& row) {
+  const std::string_view pending = pending_fix_of(row.bug);
+  return pending.empty() ? text("fixed by {}", row.fix) : text("not fixed: {}", pending);
 }
 
 std::span<const BugDescription> report_descriptions() {

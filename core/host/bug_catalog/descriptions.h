@@ -4,9 +4,10 @@
 #pragma once
 
 #include <span>
+#include <string>
 #include <string_view>
 
-#include "base/switches/bugs.h"
+#include "compat/bug_switches.h"
 
 namespace orrery::bug_catalog {
 
@@ -18,6 +19,10 @@ struct BugDescription {
 };
 
 const BugDescription& description_of(switches::Bug bug);
+// What stands in place of a fix if etcd has merged none, such as "PR #22377 is proposed". Empty = it has a fix.
+std::string_view pending_fix_of(switches::Bug bug);
+// "fixed by #19188", or "not fixed: ...".
+std::string fix_text(const server::BugRow& row);
 
 // The issues that need no bug switch. Their scripts are in labs/museum/reports.
 std::span<const BugDescription> report_descriptions();

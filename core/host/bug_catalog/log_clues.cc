@@ -5,6 +5,7 @@
 
 #include "base/strings/split.h"
 #include "compat/release.h"
+#include "host/bug_catalog/log_messages.h"
 #include "script/language/text/ascii.h"
 
 namespace orrery::bug_catalog {
@@ -32,90 +33,6 @@ constexpr std::array kLoggedSymptoms{
     LoggedSymptom{server::Symptom::Lease, "requested lease not found|failed to revoke lease"},
 };
 
-struct OperatorCause {
-  std::string_view phrases;  // separated by |
-  std::string_view text;
-  server::Symptom symptom = server::Symptom::Stops;
-};
-
-// The first match counts, so the messages with which etcd exits come first.
-constexpr std::array kOperatorCauses{
-    OperatorCause{
-        "Was the raft log corrupted, truncated, or lost?|tocommit(",
-        "The usual cause is no bug: the member lost its data directory, or got an older copy of "
-        "it, "
-        "and started again under its old ID. The leader still remembers the entries that it had "
-        "acknowledged. Remove the member with `etcdctl member remove`, add it again, and start it "
-        "with an empty data directory and --initial-cluster-state=existing."},
-    OperatorCause{
-        "has already been bootstrapped",
-        "The usual cause is no bug: the member started with an empty data directory, but the "
-        "cluster knows that it has run before. Check --data-dir. If the data is lost, remove the "
-        "member, add it again, and start it with --initial-cluster-state=existing."},
-    OperatorCause{"failed to recover v3 backend from snapshot|recovering backend from snapshot "
-                  "error|failed to find database snapshot file|of the backend is missing",
-                  "The usual cause is no bug: member/snap/db was deleted, or replaced by an older "
-                  "file or by a snapshot that was copied in place of `snapshot restore`. `orrery "
-                  "open` on the data directories gives the repair steps."},
-    OperatorCause{"both member and proxy directories exist",
-                  "The usual cause is no bug: etcd once ran as a v2 proxy in this data directory. "
-                  "Move the proxy folder out of it."},
-    OperatorCause{"permanently removed from the cluster",
-                  "The usual cause is no bug: the member was removed, and started again with its "
-                  "old data directory. Add it again, and start it with an empty directory and "
-                  "--initial-cluster-state=existing."},
-    OperatorCause{
-        "member count is unequal|unmatched member while checking PeerURLs|PeerURLs: no match found",
-        "The usual cause is no bug: --initial-cluster differs from the cluster's member "
-        "list. Run `etcdctl member add` first, and use the value that it prints.",
-        server::Symptom::Members},
-    OperatorCause{"cannot fetch cluster info from peer urls",
-                  "The usual cause is no bug: the member has an empty data directory and "
-                  "--initial-cluster-state=existing, but reaches no other member. Check that they "
-                  "run, and check --initial-cluster and the peer certificates."},
-    OperatorCause{"couldn't find local name|but missing from --initial-",
-                  "The usual cause is no bug: --name and --initial-advertise-peer-urls do not "
-                  "match an entry of --initial-cluster. Make them agree."},
-    OperatorCause{"walpb: crc mismatch|wal: crc mismatch|wal: file not found|wal: max entry size "
-                  "limit exceeded|failed to read WAL, cannot be repaired|state.commit",
-                  "The usual cause is no bug: a WAL or .snap file was deleted, copied while etcd "
-                  "ran, or damaged by a power failure or a full disk. `orrery open` on the data "
-                  "directories gives the repair steps."},
-    OperatorCause{"invalid database|freepages: failed to get all reachable pages|invalid freelist "
-                  "page|but self identifies as|signal SIGBUS|mvcc: cannot unmarshal event|failed "
-                  "to unmarshal mvccpb.KeyValue",
-                  "The usual cause is no bug: the db file was damaged by a power failure, the disk "
-                  "or an incomplete copy. "
-                  "`orrery open` on the data directories gives the repair steps."},
-    OperatorCause{"cluster cannot be downgraded|lower than determined cluster version",
-                  "The usual cause is no bug: an older etcd started on the data of a newer "
-                  "cluster. Start the newer release again, and follow etcd's downgrade guide."},
-    OperatorCause{"bind: address already in use|bind: cannot assign requested address",
-                  "The usual cause is no bug: another process has the port, or the address is not "
-                  "this host's. Check --listen-client-urls and --listen-peer-urls."},
-    OperatorCause{"no space left on device",
-                  "The usual cause is no bug: the disk is full. Free space outside the data "
-                  "directory, and do not delete WAL files."},
-    OperatorCause{"cannot access data directory|cannot access member directory|error listing data "
-                  "dir|failed to list data directory|/member: permission denied|/snap: permission "
-                  "denied|/db: permission denied|wal: permission denied",
-                  "The usual cause is no bug: etcd's user cannot write to the data directory, "
-                  "often after a restore as root. Check its owner and its mount."},
-    OperatorCause{
-        "cluster ID mismatch",
-        "The usual cause is no bug: a member was bootstrapped or restored separately, or kept the "
-        "data directory of an earlier cluster. `orrery open` on the data directories shows which.",
-        server::Symptom::Stuck},
-    OperatorCause{"database space exceeded",
-                  "The usual cause is no bug: the store has reached --quota-backend-bytes. "
-                  "Compact, defragment each member, and run `etcdctl alarm disarm`.",
-                  server::Symptom::Stuck},
-    OperatorCause{"x509: certificate|x509: cannot validate certificate|tls: bad certificate",
-                  "The usual cause is no bug: a certificate has expired, lacks the host's name, or "
-                  "is signed by another authority. Check it with `openssl x509 -text`.",
-                  server::Symptom::Stuck},
-};
-
 // A terminal or a mail program may have wrapped the lines.
 std::string comparable(std::string_view text) {
   std::string out;
@@ -133,10 +50,40 @@ std::string without_blanks(std::string text) {
   return text;
 }
 
+// The parts of a phrase belong to one message, which can quote a request between them.
+bool has_phrase(std::string_view log, std::string_view phrase) {
+  constexpr std::string_view kGap = "...";
+  constexpr std::size_t kLongestMessage = 400;
+  const std::size_t gap = phrase.find(kGap);
+  const std::string_view head = phrase.substr(0, gap);
+  for (std::size_t at = log.find(head); at != std::string_view::npos; at = log.find(head, at + 1)) {
+    if (gap == std::string_view::npos) return true;
+    const std::string_view rest = log.substr(at + head.size(), kLongestMessage);
+    if (rest.find(phrase.substr(gap + kGap.size())) != std::string_view::npos) return true;
+  }
+  return false;
+}
+
 bool has_any(std::string_view log, std::string_view phrases) {
   return std::ranges::any_of(split_fields(phrases, "|"), [&](std::string_view one) {
-    return log.find(without_blanks(comparable(one))) != std::string_view::npos;
+    return has_phrase(log, without_blanks(comparable(one)));
   });
+}
+
+bool has_message(std::string_view log, const KnownMessage& message) {
+  return has_any(log, message.phrases) && !has_any(log, message.unless);
+}
+
+void add_message(LogClues& clues, const KnownMessage& message) {
+  if (!message.usual_cause.empty()) clues.operator_cause = message.usual_cause;
+  clues.symptoms.add(message.symptom);
+  clues.bugs.add(message.bugs);
+}
+
+void add_first_message(LogClues& clues, std::string_view log, std::span<const KnownMessage> known) {
+  const auto found =
+      std::ranges::find_if(known, [&](const KnownMessage& one) { return has_message(log, one); });
+  if (found != known.end()) add_message(clues, *found);
 }
 
 std::string release_in(std::string_view log) {
@@ -165,11 +112,9 @@ LogClues clues_in(std::string_view log) {
   for (const LoggedSymptom& one : kLoggedSymptoms) {
     if (has_any(normalized_log, one.phrases)) out.symptoms.add(one.symptom);
   }
-  for (const OperatorCause& one : kOperatorCauses) {
-    if (!has_any(normalized_log, one.phrases)) continue;
-    out.operator_cause = one.text;
-    out.symptoms.add(one.symptom);
-    break;
+  add_first_message(out, normalized_log, operator_mistakes());
+  for (const KnownMessage& one : bug_messages()) {
+    if (has_message(normalized_log, one)) add_message(out, one);
   }
   for (const server::BugRow& row : server::bug_table()) {
     if (!has_any(normalized_log, row.log_text)) continue;
@@ -178,6 +123,11 @@ LogClues clues_in(std::string_view log) {
                          ? decltype(row.symptoms){server::Symptom::Stops}
                          : row.symptoms);
   }
+  // Any long log has everyday errors, which would distract from a panic, an alarm or a bug's own message.
+  const bool is_grave = !out.operator_cause.empty() || !out.bugs.empty() ||
+                        out.symptoms.has(server::Symptom::Stops) ||
+                        out.symptoms.has(server::Symptom::Alarm);
+  if (!is_grave) add_first_message(out, normalized_log, everyday_errors());
   return out;
 }
 

@@ -10,7 +10,7 @@ namespace orrery::bug_catalog {
 
 struct LogClues {
   switches::EnumSet<server::Symptom> symptoms = {};
-  server::BugSet bugs = {};  // those with a BugRow::log_text that the log has
+  server::BugSet bugs = {};  // those that print one of its messages
   std::string release = {};  // of the log's last start, as in "v3.5.9"; empty = not stated
   // How an operator causes one of the log's messages without any bug, and the cure. Empty = no such message.
   std::string_view operator_cause = {};

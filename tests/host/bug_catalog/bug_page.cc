@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "compat/bug_lookup.h"
 #include "host/bug_catalog/confirmations.h"
+#include "host/bug_catalog/descriptions.h"
 #include "host/bug_catalog/museum_page.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
@@ -138,7 +139,9 @@ Result<std::string> bug_page(const CatalogEntry& entry) {
       text("![The run with the bug, beside the same run with the fix](../figures/bugs/{}.svg)\n\n",
            entry.name);
   out += text("## The cause\n\n{}\n{}\n## In etcd\n\n", row.sentence, lines);
-  out += text("- **Issue:** {}. **Fix:** {}.\n", issue_link(row.issue), issue_link(row.fix));
+  const std::string_view pending = pending_fix_of(row.bug);
+  out += text("- **Issue:** {}. **Fix:** {}.\n", issue_link(row.issue),
+              pending.empty() ? issue_link(row.fix) : text("none; {}", pending));
   out += text("- **Affected releases:** {}.\n", row.affected);
   out += text("- **On real etcd:** {}\n\n",
               confirmation == confirmations->end() ? "Not tried." : confirmation->second.sentence);

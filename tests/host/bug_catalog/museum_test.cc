@@ -46,6 +46,14 @@ TEST_F(Museum, AConfirmationGivesItsCountsOrWhyThereAreNone) {
   EXPECT_NE(museum_page(scratch_.folder())->find("and 1 of them are"), std::string::npos);
 }
 
+TEST_F(Museum, AConfirmationNamesBothReleasesOfAMixedClusterAndItsControl) {
+  write_confirmations("apply_checks_lease_perm\tA3\t3.2.21+3.3.15\t3.3.15\t10\t10\t0\tNo fix.\n");
+
+  EXPECT_EQ(read_confirmations(scratch_.folder()).value().at("apply_checks_lease_perm").sentence,
+            "Confirmed: 10 of 10 runs reproduced it on etcd 3.2.21 mixed with 3.3.15, and 0 of 10 "
+            "on 3.3.15. No fix.");
+}
+
 TEST_F(Museum, AConfirmationOfAnUnknownBugIsAnErrorWithItsLine) {
   write_confirmations("\nno_such_bug\ttoo old\n");
 

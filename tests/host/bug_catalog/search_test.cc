@@ -60,6 +60,8 @@ TEST(CatalogSearch, ANumberAUrlANameOrAnOldCodeFindsOnlyThatBug) {
     EXPECT_EQ(first_hit(query), "11651-three-years") << query;
     EXPECT_EQ(search_for(query).hits.size(), 1U) << query;
   }
+  for (const char* query : {"22046", "20657"})
+    EXPECT_EQ(first_hit(query), "18055-removed-too-early");
   EXPECT_EQ(first_hit("B15a"), "20418-answer-beats-leader-change");
   EXPECT_EQ(first_hit("7512"), "7512-removed-member-starts");
   EXPECT_EQ(first_hit("is my lease problem #14370?"), "14370-write-taken-back");
@@ -96,25 +98,27 @@ TEST(CatalogSearch, AMessageThatAnOperatorCanCauseIsExplainedAboveTheBugs) {
 }
 
 TEST(CatalogSearch, EachWordingOfAMistakeGetsItsCause) {
-  for (const auto& [message, cause] :
-       {std::pair("PeerURLs: no match found for existing member", "member list"),
-        {"cannot fetch cluster info from peer urls", "reaches no other member"},
-        {"couldn't find lo\ncal name", "--name"},
-        {"wal: max entry size limit exceeded", "a WAL"},
-        {"1f state.commit 9 is out of range [0, 0]", "a WAL"},
-        {"Page expected to be: 4, but self identifies as 0", "the db file"},
-        {"[signal SIGBUS: bus error", "the db file"},
-        {"failed to list data directory", "its owner"},
-        {"open d/member/snap/db: permission denied", "its owner"},
-        {"cannot access data directory: open d/.touch: no space left on device", "disk is full"},
-        {"invalid downgrade; server version is lower than determined cluster version",
-         "older etcd"},
-        {"remote error: tls: bad certificate", "a certificate"}}) {
+  for (
+      const auto& [message, cause] :
+      {std::pair("PeerURLs: no match found for existing member", "member list"),
+       {"cannot fetch cluster info from peer urls", "reaches no other member"},
+       {"couldn't find lo\ncal name", "--name"},
+       {"wal: max entry size limit exceeded", "a WAL"},
+       {"1f state.commit 9 is out of range [0, 0]", "a WAL"},
+       {"Page expected to be: 4, but self identifies as 0", "the db file"},
+       {"[signal SIGBUS: bus error", "the db file"},
+       {"failed to list data directory", "its owner"},
+       {"open d/member/snap/db: permission denied", "its owner"},
+       {"cannot access data directory: open d/.touch: no space left on device", "disk is full"},
+       {"invalid downgrade; server version is lower than determined cluster version", "older etcd"},
+       {"etcdserver: permission denied", "the user's roles"},
+       {R"(cannot access data directory: directory "d","drwxr-xr-x" exist without desired file permission "-rwx------".)",
+        "chmod 700"},
+       {"remote error: tls: bad certificate", "a certificate"}}) {
     EXPECT_NE(clues_in(message).operator_cause.find(cause), std::string_view::npos) << message;
   }
-  for (const char* other :
-       {"etcdserver: invalid downgrade target version", "etcdserver: permission denied",
-        "applied(9) is out of range [prevApplied(3), committed(5)]"}) {
+  for (const char* other : {"etcdserver: invalid downgrade target version",
+                            "applied(9) is out of range [prevApplied(3), committed(5)]"}) {
     EXPECT_EQ(clues_in(other).operator_cause, "") << other;
   }
 }

@@ -98,23 +98,24 @@ TEST(CatalogSearch, AMessageThatAnOperatorCanCauseIsExplainedAboveTheBugs) {
 }
 
 TEST(CatalogSearch, EachWordingOfAMistakeGetsItsCause) {
-  for (
-      const auto& [message, cause] :
-      {std::pair("PeerURLs: no match found for existing member", "member list"),
-       {"cannot fetch cluster info from peer urls", "reaches no other member"},
-       {"couldn't find lo\ncal name", "--name"},
-       {"wal: max entry size limit exceeded", "a WAL"},
-       {"1f state.commit 9 is out of range [0, 0]", "a WAL"},
-       {"Page expected to be: 4, but self identifies as 0", "the db file"},
-       {"[signal SIGBUS: bus error", "the db file"},
-       {"failed to list data directory", "its owner"},
-       {"open d/member/snap/db: permission denied", "its owner"},
-       {"cannot access data directory: open d/.touch: no space left on device", "disk is full"},
-       {"invalid downgrade; server version is lower than determined cluster version", "older etcd"},
-       {"etcdserver: permission denied", "the user's roles"},
-       {R"(cannot access data directory: directory "d","drwxr-xr-x" exist without desired file permission "-rwx------".)",
-        "chmod 700"},
-       {"remote error: tls: bad certificate", "a certificate"}}) {
+  for (const auto& [message, cause] :
+       {std::pair("PeerURLs: no match found for existing member", "member list"),
+        {"cannot fetch cluster info from peer urls", "reaches no other member"},
+        {"couldn't find lo\ncal name", "--name"},
+        {"wal: max entry size limit exceeded", "a WAL"},
+        {"1f state.commit 9 is out of range [0, 0]", "a WAL"},
+        {"Page expected to be: 4, but self identifies as 0", "the db file"},
+        {"[signal SIGBUS: bus error", "the db file"},
+        {"failed to list data directory", "its owner"},
+        {"open d/member/snap/db: permission denied", "its owner"},
+        {"cannot access data directory: open d/.touch: no space left on device", "disk is full"},
+        {"invalid downgrade; server version is lower than determined cluster version",
+         "older etcd"},
+        {"etcdserver: permission denied", "the user's roles"},
+        {R"(cannot access data directory: directory "d","drwxr-xr-x" )"
+         R"(exist without desired file permission "-rwx------".)",
+         "chmod 700"},
+        {"remote error: tls: bad certificate", "a certificate"}}) {
     EXPECT_NE(clues_in(message).operator_cause.find(cause), std::string_view::npos) << message;
   }
   for (const char* other : {"etcdserver: invalid downgrade target version",

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "explain/narration/changes/change_log.h"
 #include "explain/narration/invariant_text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/recent_sentences.h"
@@ -106,6 +107,7 @@ void BranchSummary::forget_after(std::size_t position) {
   ranks_.resize(at);
   forget(landmarks_, at);
   forget(faults_, at);
+  own_changes().forget_after(at);
   if (!faults_.empty() && faults_.back().goes_on && faults_.back().position == at) {
     faults_.back().goes_on = false;
     ranks_.back() = Rank::Landmark;
@@ -145,6 +147,8 @@ void BranchSummary::look_at(const sim::Action& action) {
       holds_alternative<sim::Reply>(action) && step_narration.sentence.tone != Tone::Lost;
   keep(step_narration.sentence, is_fault(action) && !is_harmless_reply ? faults_ : landmarks_);
   for (const Sentence& one : step_narration.more) keep(one, landmarks_);
+  for (StateChange& change : find_changes(before, action, *world_))
+    own_changes().add(std::move(change));
   if (const std::uint32_t client = client_in(action); client != 0) follow_calls(before, client);
   if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
 }
@@ -221,6 +225,25 @@ std::size_t BranchSummary::stop_before(std::size_t position, Rank limit) const {
     if (ranks_[at - 2] <= limit) return at - 1;
   }
   return 0;
+}
+
+std::size_t BranchSummary::change_stop_after(std::size_t position) const {
+  const std::size_t narrated = stop_after(position);
+  return std::min(narrated, changes().next_after(position).value_or(narrated));
+}
+
+std::size_t BranchSummary::change_stop_before(std::size_t position) const {
+  return std::max(stop_before(position), changes().last_before(position).value_or(0));
+}
+
+const ChangeLog& BranchSummary::changes() const {
+  static const ChangeLog kNone;
+  return changes_ ? *changes_ : kNone;
+}
+
+ChangeLog& BranchSummary::own_changes() {
+  if (changes_.use_count() != 1) changes_ = std::make_shared<ChangeLog>(changes());
+  return *changes_;
 }
 
 std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std::size_t count) {

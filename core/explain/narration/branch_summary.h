@@ -1,4 +1,4 @@
-// Summarizes a whole branch for the timeline: the rank of each step, landmarks, client calls and faults.
+// Summarizes a whole branch for the timeline: the rank of each step, landmarks, client calls, faults and state changes.
 // The summary grows incrementally by replaying steps on a private world, so a caller with a long backlog can catch up
 // in slices. Invariant violations are recorded elsewhere; violated_invariant() only words them.
 //   requires: one BranchSummary per timeline
@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,6 +20,8 @@
 #include "sim/timeline.h"
 
 namespace orrery::narration {
+
+class ChangeLog;
 
 struct Landmark {
   std::size_t position = 0;
@@ -65,11 +68,17 @@ class BranchSummary {
   // Ordered by the position of the request.
   const std::vector<Bar>& calls() const { return calls_; }
 
+  const ChangeLog& changes() const;
+
   // The next and the previous position at which Step stops, or the end of the branch if there is none.
   std::size_t stop_after(std::size_t position, Rank limit = Rank::Story) const;
   std::size_t stop_before(std::size_t position, Rank limit = Rank::Story) const;
+  // The same for a Step that stops at narrated events and also at state changes.
+  std::size_t change_stop_after(std::size_t position) const;
+  std::size_t change_stop_before(std::size_t position) const;
 
  private:
+  ChangeLog& own_changes();
   void forget_after(std::size_t position);
   void look_at(const sim::Action& action);
   void join_last_faults();
@@ -83,6 +92,7 @@ class BranchSummary {
   std::vector<Landmark> landmarks_;
   std::vector<Landmark> faults_;
   std::vector<Bar> calls_;
+  std::shared_ptr<ChangeLog> changes_;  // copies of the summary share it until one of them changes
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> open_;  // indexes into calls_
 };
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "explain/narration/changes/state_change.h"
 #include "server/crash_points.h"
 #include "sim/heartbeats.h"
 
@@ -56,6 +57,12 @@ StepPress StepPress::to_notable() {
   return out;
 }
 
+StepPress StepPress::to_change() {
+  StepPress out;
+  out.stops_at_changes_ = true;
+  return out;
+}
+
 bool StepPress::stops_at(const StepNarration& step_narration) const {
   return only_notable_ ? is_notable(step_narration) : step_narration.sentence.rank <= limit_;
 }
@@ -93,7 +100,8 @@ void StepPress::performed(const sim::World& before, const sim::Action& action,
   telling_ = narrate(before, action, after);
   const bool can_crash =
       windows_ == CrashWindows::Stop && enters_crash_window(before, action, after);
-  if (stops_at(telling_) || can_crash) {
+  if (stops_at(telling_) || can_crash ||
+      (stops_at_changes_ && !find_changes(before, action, after).empty())) {
     end_ = End::Narrated;
   } else if (telling_.sentence.rank != Rank::Quiet) {
     ++smaller_;

@@ -39,6 +39,8 @@ class StepPress {
 
   // A press that ends only at a notable step.
   static StepPress to_notable();
+  // A press that ends at a narrated event or at a state change (changes/state_change.h).
+  static StepPress to_change();
 
   // `step story` and `without` keep the stops of earlier releases, because scripts and lab records depend on them.
   enum class CrashWindows : std::uint8_t { Stop, Pass };
@@ -67,6 +69,7 @@ class StepPress {
 
   Rank limit_;
   bool only_notable_ = false;
+  bool stops_at_changes_ = false;
   CrashWindows windows_ = CrashWindows::Stop;
   std::size_t max_steps_;
   std::size_t steps_ = 0;

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "compat/release.h"
 #include "datadir/entry_payload.h"
+#include "explain/narration/compare_operand.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
 #include "explain/trace/decision.h"
@@ -34,7 +35,8 @@ std::string describe_request(const Decision& d) {
 void add_operations(std::vector<rpc::RequestOp>& out, const rpc::TxnRequest& txn,
                     const server::VolatileState* memory) {
   for (const auto* branch : {&txn.success, &txn.failure}) {
-    if (memory != nullptr && compares_hold(*memory, txn.compare) != (branch == &txn.success))
+    if (memory != nullptr &&
+        narration::compares_hold(*memory, txn.compare) != (branch == &txn.success))
       continue;
     for (const rpc::RequestOp& op : *branch) {
       const auto* inner = get_if<rpc::TxnRequest>(&op.request);

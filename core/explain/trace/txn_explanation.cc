@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "explain/narration/compare_operand.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/decision.h"
 #include "explain/trace/permission_check.h"
@@ -11,31 +12,10 @@
 namespace orrery::trace {
 namespace {
 
+using narration::CompareOperand;
+using narration::compares_hold;
 using LinePart = TxnLine::Part;
 using LineState = TxnLine::State;
-
-// What a compare found: the key that decides it, and that key's record if it has one.
-struct Operand {
-  Blob key;
-  std::optional<mvccpb::KeyValue> record;
-  std::size_t keys = 0;  // in the compare's range
-};
-
-Operand operand_of(const server::VolatileState& memory, const rpc::Compare& compare) {
-  rpc::RangeRequest range;
-  range.key = compare.key;
-  range.range_end = compare.range_end;
-  const auto found = memory.store.range(memory.backend, range);
-  if (!found || found->kvs.empty()) return {.key = compare.key, .record = {}};
-  const auto fails = std::ranges::find_if(found->kvs, [&](const mvccpb::KeyValue& one) {
-    rpc::Compare single = compare;
-    single.key = one.key;
-    single.range_end = {};
-    return !compares_hold(memory, {single});
-  });
-  const mvccpb::KeyValue& deciding = fails == found->kvs.end() ? found->kvs.front() : *fails;
-  return {.key = deciding.key, .record = deciding, .keys = found->kvs.size()};
-}
 
 // The compared field's name and value.
 std::pair<std::string_view, std::string> field_of(rpc::CompareTarget target,
@@ -52,7 +32,7 @@ std::pair<std::string_view, std::string> field_of(rpc::CompareTarget target,
 }
 
 // "is 41", "/jobs/3 has 41"
-std::string describe_operand(const rpc::Compare& compare, const Operand& found,
+std::string describe_operand(const rpc::Compare& compare, const CompareOperand& found,
                              const LeaseNames& leases) {
   if (!found.record) return compare.target == rpc::CompareTarget::Value ? "no such key" : "is 0";
   const std::string value = field_of(compare.target, *found.record, leases).second;
@@ -60,7 +40,7 @@ std::string describe_operand(const rpc::Compare& compare, const Operand& found,
                                    : text("{} has {}", narration::shown_key(found.key), value);
 }
 
-std::string false_compare_sentence(const rpc::Compare& compare, const Operand& found,
+std::string false_compare_sentence(const rpc::Compare& compare, const CompareOperand& found,
                                    const LeaseNames& leases) {
   const std::string start = text("The compare {} is false", compare_text(compare, leases));
   const auto [field, value] =
@@ -106,7 +86,7 @@ class TxnLister {
     line.text = compare_text(compare, leases_);
     if (decision_ == nullptr || denies(line, {{compare}, {}, {}})) return;
     const bool holds = compares_hold(decision_->run(), {compare});
-    const Operand found = operand_of(decision_->run(), compare);
+    const CompareOperand found = narration::operand_of(decision_->run(), compare);
     line.state = holds ? LineState::True : LineState::False;
     line.detail = text("{}: {}{}", describe_operand(compare, found, leases_),
                        runs ? "" : "would be ", holds ? "true" : "false");
@@ -167,12 +147,6 @@ TxnExplanation pending_txn(const rpc::TxnRequest& txn, const LeaseNames& leases)
   TxnLister lister(nullptr, leases);
   lister.add(txn, 0, false);
   return lister.take();
-}
-
-bool compares_hold(const server::VolatileState& memory, const std::vector<rpc::Compare>& compares) {
-  const auto plan = memory.store.plan(memory.backend, rpc::TxnRequest{compares, {}, {}},
-                                      [](LeaseId /*id*/) { return true; });
-  return plan && get<mvcc::EnterTxn>(plan->ops.front().op).succeeded;
 }
 
 }  // namespace orrery::trace

@@ -51,7 +51,4 @@ TxnExplanation explain_txn(const Decision& decision);
 // The lines of a transaction that no member has evaluated.
 TxnExplanation pending_txn(const rpc::TxnRequest& txn, const LeaseNames& leases);
 
-// Whether all of the compares hold in the member's store.
-bool compares_hold(const server::VolatileState& memory, const std::vector<rpc::Compare>& compares);
-
 }  // namespace orrery::trace

@@ -31,7 +31,8 @@ Completions completions(std::string_view line) {
 
 TEST(Completion, OffersTheWordsThatAreValidAtTheCursor) {
   EXPECT_EQ(completions("par"), Completions{"partition"});
-  EXPECT_EQ(completions("step "), (Completions{"event", "notable", "phase", "round", "story"}));
+  EXPECT_EQ(completions("step "),
+            (Completions{"change", "event", "notable", "phase", "round", "story"}));
   EXPECT_EQ(completions("step ev"), Completions{"event"});
   EXPECT_EQ(completions("cancel "), (Completions{"w1", "w2"}));
   EXPECT_EQ(completions("cluster 3 --bug auth_op"), Completions{"auth_ops_skip_ci_save"});

@@ -66,10 +66,13 @@ Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
   return true;
 }
 
-// Advances to the next narrated event, without printing the steps before it.
-Result<bool> step_story(Interpreter& on) {
-  const narration::StepPress press = narration::look_ahead(
-      on.world(), narration::Rank::Story, on.programs(), narration::StepPress::CrashWindows::Pass);
+// Advances to the next narrated event or state change, without printing the steps before it.
+Result<bool> step_story(Interpreter& on, bool stops_at_changes) {
+  const narration::StepPress press =
+      stops_at_changes
+          ? narration::look_ahead(on.world(), narration::StepPress::to_change(), on.programs())
+          : narration::look_ahead(on.world(), narration::Rank::Story, on.programs(),
+                                  narration::StepPress::CrashWindows::Pass);
   if (press.end() == narration::StepPress::End::Idle || press.steps() == 0) return false;
   const std::uint64_t end = on.world().steps() + press.steps() + press.replies();
   const auto goal = parse_invariant(text("steps >= {}", end));
@@ -103,14 +106,16 @@ Result<void> step_notable(Interpreter& on, std::uint64_t count) {
 Result<void> step(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t count = arguments.count("N", 1);
   if (arguments.has("notable")) return step_notable(on, count);
+  const bool is_narrated = arguments.has("story") || arguments.has("change");
   for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
     const auto processed = on.process_program_replies();
     if (!processed) return processed;
-    const auto stepped = arguments.has("story") ? step_story(on) : step_aloud(on, arguments);
+    const auto stepped =
+        is_narrated ? step_story(on, arguments.has("change")) : step_aloud(on, arguments);
     if (!stepped) return fail(stepped.error());
     if (!*stepped) {
-      on.note(arguments.has("story") ? "nothing but heartbeats will happen by itself"
-                                     : "nothing will happen by itself");
+      on.note(is_narrated ? "nothing but heartbeats will happen by itself"
+                          : "nothing will happen by itself");
       return {};
     }
   }
@@ -287,12 +292,15 @@ constexpr std::array kEnabledFlags{
 constexpr std::array kSteppingCommands{
     CommandRow{
         .name = "step",
-        .usage = "[phase | event | round | story | notable] [N]",
+        .usage = "[phase | event | round | story | change | notable] [N]",
         .help =
             "advances the simulation by N steps of the given size. A `phase` is the smallest step, "
             "such as one message delivery. An `event` is all the work that a member does for one "
             "input, such as a message. A `round` is everything that happens at the current virtual "
-            "time. `story` runs to the next narrated event. `notable` runs to the next election, "
+            "time. `story` runs to the next narrated event. "
+            "`change` also stops at each change that the debugger's views name, such as a failed "
+            "compare or a rotation of the interval tree. "
+            "`notable` runs to the next election, "
             "commit, change of a watcher's group, snapshot, fault or error, through recorded steps "
             "first",
         .example = "step event 3",

@@ -45,6 +45,8 @@ constexpr std::array kGranularities{
         "Notable event: an election, a commit, a watcher changing group, a snapshot or an error"},
     GranularityLabels{StepGranularity::Student, "by event",
                       "Event: a message, a commit, a reply or a fault"},
+    GranularityLabels{StepGranularity::Change, "by change",
+                      "Change: also a read, a failed compare or a change of the interval tree"},
     GranularityLabels{StepGranularity::Storage, "by write",
                       "Disk write: every event, WAL write, fsync and backend commit"},
     GranularityLabels{StepGranularity::Engineer, "by phase",

@@ -37,8 +37,9 @@ void MainWindow::remember_settings() {
   const bool dark = settings.value(u"dark"_s, theme_.mode() == Theme::Mode::Dark).toBool();
   set_theme(Theme(dark ? Theme::Mode::Dark : Theme::Mode::Light,
                   settings.value(u"scale"_s, text_percent_).toInt()));
-  granularities_[WindowView::Debugger] = static_cast<StepGranularity>(std::clamp(
-      settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(StepGranularity::Notable)));
+  const int newest = static_cast<int>(StepGranularity::Change);  // and the default
+  granularities_[WindowView::Debugger] = static_cast<StepGranularity>(
+      std::clamp(settings.value(u"detail"_s, newest).toInt(), 0, newest));
   restoreGeometry(settings.value(u"window"_s).toByteArray());
   // Earlier releases saved only the Debugger's layout.
   const QVariantMap old_layouts{{u"debugger"_s, settings.value(u"panels"_s)}};

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/narration/changes/change_log.h"
 #include "explain/narration/step_granularity.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/source/source_workspace.h"
@@ -20,6 +21,16 @@ narration::Rank limit_of(scene::StepGranularity detail) {
                                                    : narration::Rank::Story;
 }
 
+bool stops_at_changes(scene::StepGranularity detail, narration::Rank rank) {
+  return detail == scene::StepGranularity::Change && rank == narration::Rank::Story;
+}
+
+std::size_t next_recorded_stop(const Controller& on, narration::Rank rank) {
+  const narration::BranchSummary& summary = on.branch_summary();
+  return stops_at_changes(on.detail(), rank) ? summary.change_stop_after(on.position())
+                                             : summary.stop_after(on.position(), rank);
+}
+
 }  // namespace
 
 bool Controller::step() {
@@ -31,10 +42,13 @@ bool Controller::step() {
 bool Controller::step_to(narration::Rank rank) {
   if (is_busy()) return false;
   if (!timeline().at_tip()) {
-    return execute(text("forward {}", branch_summary().stop_after(position(), rank) - position()));
+    return execute(text("forward {}", next_recorded_stop(*this, rank) - position()));
   }
   const narration::StepPress press =
-      narration::look_ahead(world(), rank, session().interpreter().programs());
+      narration::look_ahead(world(),
+                            stops_at_changes(detail_, rank) ? narration::StepPress::to_change()
+                                                            : narration::StepPress(rank),
+                            session().interpreter().programs());
   // If an external node has not answered, `step` must run so that it reports the problem.
   const bool waits = world().awaited_program() != 0;
   if (press.steps() > 0 || waits) {
@@ -60,7 +74,9 @@ bool Controller::back() {
   if (position() == 0) return false;
   if (detail_ == scene::StepGranularity::Notable) return back_notable();
   if (detail_ == scene::StepGranularity::Engineer) return execute("back");
-  const std::size_t to = branch_summary().stop_before(position(), limit_of(detail_));
+  const std::size_t to = detail_ == scene::StepGranularity::Change
+                             ? branch_summary().change_stop_before(position())
+                             : branch_summary().stop_before(position(), limit_of(detail_));
   return execute(text("back {}", position() - to));
 }
 
@@ -116,7 +132,11 @@ CursorNarration Controller::narrate_cursor() const {
     out.evidence = explainer_->evidence_of(*link);
     return out;
   }
-  const Rank limit = narrates_exact_step_ ? Rank::Quiet : limit_of(detail_);
+  // Step stops at a change even if its step is a minor one, and the headline must then be about that step.
+  const bool is_at_minor_change = detail_ == scene::StepGranularity::Change && !skipped_from_ &&
+                                  branch_summary().changes().has_change_at(position()) &&
+                                  branch_summary().ranks()[position() - 1] > Rank::Story;
+  const Rank limit = narrates_exact_step_ || is_at_minor_change ? Rank::Quiet : limit_of(detail_);
   // The summary of a long command catches up in slices, and the headline follows then.
   const bool is_summarized = branch_summary().ranks().size() >= position();
   if (narrates_exact_step_ || !skipped_from_ || !is_summarized)

@@ -81,12 +81,12 @@ std::vector<LayoutSpec> make_layouts() {
       across(kLayoutWidth, {tabs(640, {"cluster"}), tabs(430, {"messages"})});
   const LayoutNode storage = across(
       kLayoutWidth, {tabs(860, {"storage"}), down(550, {tabs(1, {"disk"}), tabs(1, {"pages"})})});
-  return {{"overview", "Overview", overview, "messages", Student},
-          {"debugger", "Debugger", debugger_tree(), "revisions", Engineer},
-          {"requests", "Requests", requests_tree(), "auth", Student},
+  return {{"overview", "Overview", overview, "messages", Change},
+          {"debugger", "Debugger", debugger_tree(), "revisions", Change},
+          {"requests", "Requests", requests_tree(), "auth", Change},
           {"storage", "Storage", storage, "disk", Storage},
           {"source", "Source", source_tree(), "counterexample", Engineer},
-          {"lecture", "Lecture", tabs(kLayoutWidth, {"cluster"}), "cluster", Student, 150, false}};
+          {"lecture", "Lecture", tabs(kLayoutWidth, {"cluster"}), "cluster", Change, 150, false}};
 }
 
 struct OldLayout {

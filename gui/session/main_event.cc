@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <utility>
 
+#include "explain/narration/changes/change_log.h"
+
 namespace orrery::gui {
 namespace {
 
@@ -14,6 +16,7 @@ enum class Importance : std::uint8_t {
   Setback,  // a leader loses its quorum, or an election fails
   NewLeader,
   Result,  // of the user's request, or a fault that was waiting for its moment
+  Victim,  // which the requests that cause it say nothing of
   Panic,
 };
 
@@ -40,6 +43,11 @@ std::size_t main_event(const narration::BranchSummary& summary, std::size_t from
   for (const narration::Bar& call : summary.calls()) {
     const bool is_awaited = call.from > from || call.tone == narration::Tone::Lost;
     offer(is_awaited ? Importance::Result : Importance::Setback, call.to);
+  }
+  const auto moves = summary.changes().up_to(narration::ChangeTopic::Group, to);
+  for (auto move = moves.rbegin(); move != moves.rend() && move->position > from; ++move) {
+    const bool is_blocked = move->as<narration::WatcherMoved>()->to == watch::Place::Victim;
+    if (is_blocked) offer(Importance::Victim, move->position);
   }
   if (best.first != Importance::None) return best.second;
   const bool ends_on_event = to > 0 && summary.ranks()[to - 1] <= narration::Rank::Story;

@@ -20,6 +20,7 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/scene/base/animation.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -162,6 +163,40 @@ void click_to_paint(benchmark::State& state, const Scene& scene) {
   state.counters["steps"] = static_cast<double>(person.session().position());
   state.counters["median_ms"] = quantile(times, 0.5);
   state.counters["p95_ms"] = quantile(times, 0.95);
+}
+
+// The frames that are painted while the items move after a click on Step, and after one on Back.
+void transition_frames(benchmark::State& state, const Scene& scene) {
+  Person person(scene.view);
+  person.window().resize(1440, 900);
+  if (!person.prepare(scene.lines)) return state.SkipWithError("a command of the scene failed");
+  person.window().set_motion(Motion::Moves);
+  std::vector<double> firsts;
+  std::vector<double> frames;
+  Painted painted(person.window());
+  for (auto _ : state) {
+    double before = work_done();
+    if (firsts.size() % 4 == 3) {
+      person.session().back();
+    } else {
+      person.click(person.window().tools().step());
+    }
+    for (int round = 0; round < 3; ++round) QCoreApplication::processEvents();
+    firsts.push_back(work_done() - before);
+    painted.take();
+    for (const QDeadlineTimer end(scene::kMotionMillis); !end.hasExpired();) {
+      QThread::msleep(1);
+      before = work_done();
+      // The animation's timer asks for a frame in one round, and the next one paints it.
+      for (int round = 0; round < 2; ++round) QCoreApplication::processEvents();
+      if (painted.take()) frames.push_back(work_done() - before);
+    }
+  }
+  if (frames.empty()) return state.SkipWithError("nothing moved");
+  state.counters["first_p95_ms"] = quantile(firsts, 0.95);
+  state.counters["frames"] = static_cast<double>(frames.size());
+  state.counters["median_ms"] = quantile(frames, 0.5);
+  state.counters["p95_ms"] = quantile(frames, 0.95);
 }
 
 // Reverse continue over 100,000 steps with a breakpoint that never triggers. The target is 2 s.
@@ -527,6 +562,15 @@ const bool kAllAreKnown = [] {
     benchmark::RegisterBenchmark((std::string("ClickToPaint/") + scene.name).c_str(),
                                  click_to_paint, scene)
         ->Iterations(200)
+        ->Unit(benchmark::kMillisecond);
+  }
+  std::vector<Scene> moving{kScenes[0], kScenes[2], kScenes[4]};
+  for (const auto& [name, lines] : kLayoutScenes)
+    moving.push_back({name, WindowView::Debugger, lines});
+  for (const Scene& scene : moving) {
+    benchmark::RegisterBenchmark(text("Transition/{}", scene.name).c_str(), transition_frames,
+                                 scene)
+        ->Iterations(60)
         ->Unit(benchmark::kMillisecond);
   }
   for (const Doing& doing : kDoings) {

@@ -11,8 +11,8 @@
 namespace orrery::browser {
 
 // In the order of scene::StepGranularity.
-inline constexpr std::array<std::string_view, 4> kGranularityNames{"event", "storage", "phase",
-                                                                   "notable"};
+inline constexpr std::array<std::string_view, 5> kGranularityNames{"event", "storage", "phase",
+                                                                   "notable", "change"};
 
 // The name and title of each layout.
 nlohmann::json layouts_json();

@@ -133,7 +133,7 @@ Json tick(PageSession& session, const Json& question) {
 Json granularity(PageSession& session, const Json& question) {
   const auto found = std::ranges::find(kGranularityNames, question.at("size").get<std::string>());
   if (found == kGranularityNames.end()) {
-    return {{"error", "size must be notable, event, storage or phase"}};
+    return {{"error", "size must be notable, event, change, storage or phase"}};
   }
   session.set_detail(static_cast<scene::StepGranularity>(found - kGranularityNames.begin()));
   return stand_json(session);

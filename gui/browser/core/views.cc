@@ -1,6 +1,7 @@
 #include "gui/browser/core/views.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -79,13 +80,16 @@ struct Shown {
   Picture now;
 };
 
-Shown& shown() {
-  static Shown one;
-  return one;
+// Each view moves on its own. A request that names none means the view that was drawn last.
+Shown& shown(const std::string& view) {
+  static std::map<std::string, Shown> all;
+  static std::string latest;
+  if (!view.empty()) latest = view;
+  return all[latest];
 }
 
-bool take_next(const Picture& picture) {
-  Shown& last = shown();
+bool take_next(const std::string& view, const Picture& picture) {
+  Shown& last = shown(view);
   last.before = std::exchange(last.now, picture);
   const bool is_alike = !last.before.parts.empty() && last.before.size == picture.size;
   return is_alike && scene::differs(last.before, last.now);
@@ -100,12 +104,12 @@ std::string picture_answer(PageSession& session, const Json& question) {
   const Scene scene = scene_of(session, question, measurer);
   const auto picture = draw_view(session, name, scene);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});
-  const bool moves = question.value("moves", false) && take_next(*picture);
+  const bool moves = question.value("moves", false) && take_next(name, *picture);
   return json_of(*picture, moves);
 }
 
 std::string moment_answer(const Json& question) {
-  const Shown& last = shown();
+  const Shown& last = shown(question.value("view", std::string()));
   if (question.value("rings", false)) return json_of(scene::ringed(last.before, last.now));
   return json_of(scene::between(last.before, last.now, question.value("share", 1.0)));
 }

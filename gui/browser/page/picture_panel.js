@@ -39,7 +39,7 @@ class PicturePanel extends Panel {
     const { clientWidth: width, clientHeight: height } = body;
     /** @type {Picture | null} */
     const picture = await run.wait(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
-      member: this.member, chosen: run.chosen, view_action: viewAction, moves: this.name === 'cluster' }));
+      member: this.member, chosen: run.chosen, view_action: viewAction, moves: ['cluster', 'raft-logs', 'revisions', 'watchers', 'interval-tree', 'storage'].includes(this.name) }));
     if (request !== this.requests || !picture?.shapes) return;
     const isMoving = this.drawnStand !== run.stand && Boolean(picture.moves) && !document.hidden;
     Object.assign(this, { picture, drawnStand: run.stand, isEmpty: Boolean(picture.empty) });
@@ -60,7 +60,7 @@ class PicturePanel extends Panel {
     const rings = matchMedia('(prefers-reduced-motion: reduce)').matches;
     const began = performance.now();
     for (let share = 0; share < 1 && request === this.requests; share = rings ? 1 : (performance.now() - began) / motionMillis) {
-      const frame = await this.run.core.ask('moment', { share, rings });
+      const frame = await this.run.core.ask('moment', { view: this.name, share, rings });
       if (request === this.requests) painter.show(this.board.canvas, frame);
       await new Promise((resolve) => { if (rings) setTimeout(resolve, ringMillis); else requestAnimationFrame(resolve); });
     }

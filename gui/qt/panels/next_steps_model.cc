@@ -73,8 +73,9 @@ bool is_left_out(const sim::World& world, const sim::Action& action, StepGranula
   if (run == nullptr) return false;
   using Kind = server::LaneKind;
   const Kind kind = run->lane.kind;
-  if (kind == Kind::SyncVictims || kind == Kind::Read) return detail == StepGranularity::Student;
-  return detail == StepGranularity::Student && (kind == Kind::Commit || kind == Kind::Compact);
+  const bool is_coarse = detail == StepGranularity::Student || detail == StepGranularity::Change;
+  if (kind == Kind::SyncVictims || kind == Kind::Read) return is_coarse;
+  return is_coarse && (kind == Kind::Commit || kind == Kind::Compact);
 }
 
 Ref ref_of(const sim::Action& action) {

@@ -23,12 +23,18 @@ Rect mix(const Rect& from, const Rect& to, double share) {
 
 using Shapes = std::vector<const Shape*>;
 
+// Null if the shape is not animated.
+const ShapeGroup* part_of(const Picture& picture, const Shape& shape) {
+  if (shape.part < 0) return nullptr;
+  const ShapeGroup& part = picture.parts[static_cast<std::size_t>(shape.part)];
+  return part.name.empty() ? nullptr : &part;
+}
+
 // Each part's shapes, in their order.
 std::map<std::string, Shapes> by_part(const Picture& picture) {
   std::map<std::string, Shapes> out;
   for (const Shape& shape : picture.shapes) {
-    if (shape.part < 0) continue;
-    out[picture.parts[static_cast<std::size_t>(shape.part)].name].push_back(&shape);
+    if (const ShapeGroup* part = part_of(picture, shape)) out[part->name].push_back(&shape);
   }
   return out;
 }
@@ -73,11 +79,11 @@ class Passage {
 
  private:
   void add(const Picture& now, const Shape& shape) {
-    if (shape.part < 0) {
+    if (part_of(now, shape) == nullptr) {
       out_.shapes.push_back(shape);
       return;
     }
-    const ShapeGroup& part = now.parts[static_cast<std::size_t>(shape.part)];
+    const ShapeGroup& part = *part_of(now, shape);
     const std::size_t place = seen_[part.name]++;
     const auto found = before_.find(part.name);
     if (found == before_.end()) {

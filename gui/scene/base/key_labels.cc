@@ -96,6 +96,21 @@ class Shortener {
     return out.append(head(rest, left - ellipsis_)).append(kEllipsis);
   }
 
+  // The start of the text, or else of the field in which byte `at` lies.
+  std::string from_field(std::string_view text, std::size_t at) {
+    if (head(text, space_.width).size() == text.size()) return std::string(text);
+    const std::string_view start = head(text, space_.width - ellipsis_);
+    if (at < start.size() || at >= text.size()) return std::string(start).append(kEllipsis);
+    const std::size_t separator = text.substr(0, at).find_last_of(",; &/{");
+    const double free = space_.width - ellipsis_;
+    const std::string_view rest =
+        separator == std::string_view::npos ? tail(text, free) : text.substr(separator + 1);
+    const bool is_whole = head(rest, free).size() == rest.size();
+    return std::string(kEllipsis)
+        .append(is_whole ? rest : head(rest, free - ellipsis_))
+        .append(is_whole ? "" : kEllipsis);
+  }
+
   std::string numbered(std::string_view text, std::size_t number) {
     const std::string tag = "#" + std::to_string(number);
     const double left = space_.width - measure(tag);
@@ -273,6 +288,10 @@ std::string range_label(const Interval& range, BytesView prefix) {
 
 std::string elide_middle(std::string_view text, const LabelSpace& space) {
   return Shortener(space).middle(text, space.width);
+}
+
+std::string elide_value(std::string_view value, std::string_view other, const LabelSpace& space) {
+  return Shortener(space).from_field(value, common_length(value, other));
 }
 
 std::vector<std::string> distinct_labels(const std::vector<std::string>& texts,

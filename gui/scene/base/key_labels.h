@@ -36,6 +36,9 @@ std::string range_label(const Interval& range, BytesView prefix = {});
 std::string range_end_label(BytesView end, BytesView prefix);
 
 std::string elide_middle(std::string_view text, const LabelSpace& space);
+// Shortens a value without joining its start to its end, which would read as another value: "replicas=2,pods=4" must
+// not become "rep...s=4". If the start is all that fits and `other` has it too, the label shows where they differ.
+std::string elide_value(std::string_view value, std::string_view other, const LabelSpace& space);
 // One label for each text. Equal texts get equal labels, and different texts different ones.
 std::vector<std::string> distinct_labels(const std::vector<std::string>& texts,
                                          const LabelSpace& space);

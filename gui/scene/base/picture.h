@@ -130,6 +130,8 @@ struct Picture {
   void item(Item item) { items.push_back(std::move(item)); }
   // Starts a group. The shapes added next belong to it.
   void begin(ShapeGroup part) { parts.push_back(std::move(part)); }
+  // The shapes added next belong to no group, and are never animated.
+  void end_part() { begin({.name = {}, .quiet = true}); }
 
   // A view is empty while the run has nothing of its kind, such as a lease. Its panel then folds into a chip.
   // Nothing may begin another group afterwards.

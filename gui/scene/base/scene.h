@@ -12,6 +12,10 @@
 #include "gui/scene/base/view_state.h"
 #include "sim/world.h"
 
+namespace orrery::narration {
+class ChangeLog;
+}  // namespace orrery::narration
+
 namespace orrery::scene {
 
 struct OtherRun;
@@ -51,6 +55,7 @@ struct Scene {
   std::vector<CauseMarker> causes = {};  // while "Why?" is open; see cluster/cause_markers.h
   const WhyModel* why = nullptr;         // null unless "Why?" is open
   const OtherRun* other_run = nullptr;   // to show side by side with this one; may be null
+  const narration::ChangeLog* changes = nullptr;  // the view registry sets it; may be null
 
   // Null while the member is down.
   const server::VolatileState* running(std::uint32_t no) const {

@@ -1,12 +1,12 @@
 // Defines how much the Step button advances. Student stops at events worth narrating, Storage also stops at disk
 // writes, and Engineer stops at every phase. Notable is the coarsest: elections, commits, snapshots, faults and errors.
-// It comes last because users' settings store these numbers.
+// Change stops where Student does, and at each change that a view names. Users' settings store these numbers.
 #pragma once
 
 #include <cstdint>
 
 namespace orrery::scene {
 
-enum class StepGranularity : std::uint8_t { Student, Storage, Engineer, Notable };
+enum class StepGranularity : std::uint8_t { Student, Storage, Engineer, Notable, Change };
 
 }  // namespace orrery::scene

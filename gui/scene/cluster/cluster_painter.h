@@ -1,5 +1,5 @@
 // ClusterPainter is the state that the parts of the cluster view share while they draw it.
-//   in: cluster_view.cc, draw_clients.cc, draw_links.cc, draw_members.cc, draw_messages.cc
+//   in: cluster_view.cc, draw_clients.cc, draw_links.cc, draw_members.cc, draw_messages.cc, cluster_marks.cc
 #pragma once
 
 #include <map>
@@ -54,5 +54,6 @@ void draw_cluster_links(ClusterPainter& painter);
 void draw_cluster_members(ClusterPainter& painter);
 void draw_client_cards(ClusterPainter& painter);
 void draw_cluster_messages(ClusterPainter& painter);
+void draw_cluster_changes(ClusterPainter& painter);
 
 }  // namespace orrery::scene

@@ -153,6 +153,7 @@ void draw_cluster_ring(ClusterPainter& painter) {
   draw_cluster_members(painter);
   draw_client_cards(painter);
   draw_cluster_messages(painter);
+  draw_cluster_changes(painter);
   draw_cause_markers(painter);
   for (Item& item : painter.link_items) painter.picture().item(std::move(item));
 }

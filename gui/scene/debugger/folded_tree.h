@@ -8,12 +8,11 @@
 #include <optional>
 #include <vector>
 
-#include "base/containers/interval_tree.h"
-#include "watch/watcher_id_set.h"
+#include "explain/narration/changes/tree_edit.h"
 
 namespace orrery::scene {
 
-using RangeTree = IntervalTree<watch::NameSet>;
+using RangeTree = narration::WatchTree;
 
 // Nodes are named by their position in key order, so a subtree is a contiguous run of positions.
 struct TreeNode {

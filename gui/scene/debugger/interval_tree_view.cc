@@ -9,6 +9,8 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/changes/shown_changes.h"
+#include "gui/scene/changes/tree_marks.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/key_axis.h"
 #include "gui/scene/queries/entry_effects.h"
@@ -54,6 +56,8 @@ class TreePainter {
     }
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
+    if (const auto* change = main_change(shown_changes(scene_, ChangeView::Tree)))
+      edit_ = narration::edit_between(change->as<narration::TreeChanged>()->before, *lookup_.tree);
     const double axis = px(axis_height());
     const Rect area(px(6), 0, canvas_.width() - px(12), footer - axis);
     if (nodes_.empty()) {
@@ -63,6 +67,9 @@ class TreePainter {
     } else {
       draw_tree(area);
     }
+    drawn_.area = area;
+    drawn_.prefix = prefix_;
+    if (!nodes_.empty()) draw_tree_marks(canvas_, edit_, drawn_);
     canvas_.rule(area.bottom());
     if (axis > 0) draw_lower_part(canvas_.line_at(area.bottom() + px(6), axis - px(6)));
     draw_footer(canvas_.line_at(footer + px(3), px(22)));
@@ -130,6 +137,10 @@ class TreePainter {
     return found->place.order;
   }
 
+  bool is_edited(std::size_t node) const {
+    return !describe_node_edit(edit_, range_of(node)).empty();
+  }
+
   Highlight highlight_of(std::size_t node) const {
     const Interval& range = range_of(node);
     const auto is_among = [&](const std::vector<Interval>& all) {
@@ -186,6 +197,12 @@ class TreePainter {
     const auto add_changed = [&] {
       if (!lookup_.added.empty()) add(node_of(lookup_.added.back()));
       if (!lookup_.shrunk.empty()) add(node_of(lookup_.shrunk.back()));
+      if (!edit_.added.empty()) add(node_of(edit_.added.back()));
+      for (const narration::Rotation& rotation : edit_.rotations) {
+        add(node_of(rotation.up));
+        add(node_of(rotation.down));
+      }
+      if (edit_.parent_of_removed) add(node_of(*edit_.parent_of_removed));
     };
     if (!is_queried) add_changed();
     if (links_.range) add(node_of(*links_.range));
@@ -198,6 +215,7 @@ class TreePainter {
     }
     if (count == 0) add(deepest_on_path());
     if (is_queried) add_changed();
+    for (const narration::NodeEdit& one : edit_.nodes) add(node_of(one.range));
   }
 
   std::optional<std::size_t> deepest_on_path() const {
@@ -247,10 +265,17 @@ class TreePainter {
     const std::vector<std::string> labels = node_labels();
     for (std::size_t i = 0; i < places_.size(); ++i) {
       const TreeBox& box = layout_.boxes[i];
+      drawn_.taken.push_back(places_[i].adjusted(-px(4), 0, 0, 0));
       if (box.path_top != box.node) draw_hidden_path(box, places_[i]);
+      begin(box.is_fold ? "fold" : "node", box.node);
       if (box.is_fold) draw_fold(box.node, places_[i]);
       if (!box.is_fold) draw_node(box.node, labels[i], places_[i]);
     }
+  }
+
+  void begin(const char* kind, std::size_t node) {
+    canvas_.picture().begin(
+        {.name = text("{} {}", kind, range_label(range_of(node))), .quiet = true});
   }
 
   std::vector<std::string> node_labels() {
@@ -278,6 +303,11 @@ class TreePainter {
     const TreeBox& box = layout_.boxes[i];
     const bool is_walked = is_visited(box.path_top);
     const Rect& parent = places_[*box.parent];
+    // An edge is named by both ends in key order, so that a rotation turns it instead of replacing it.
+    const auto [low, high] = std::minmax(box.node, layout_.boxes[*box.parent].node);
+    canvas_.picture().begin(
+        {.name = text("edge {} {}", range_label(range_of(low)), range_label(range_of(high))),
+         .quiet = true});
     canvas_.picture().line(parent.centre(), Point(places_[i].centre().x(), places_[i].top()),
                            is_walked ? Color::Accent : Color::Wire, is_walked ? 2.6 : 1.6,
                            has_lookup() && !is_walked);
@@ -299,6 +329,8 @@ class TreePainter {
                               below.width() - px(10), Face::Small);
     const double wide = std::min(below.width(), canvas_.text_width(label, Face::Small) + px(12));
     const Rect at(below.centre().x() - wide / 2, below.top() - px(15.5), wide, px(14));
+    begin("path to", box.node);
+    drawn_.taken.push_back(at);
     canvas_.picture().round(at, Color::Card, is_on_path(box.path_top) ? Color::Accent : Color::Wire,
                             1, px(7));
     canvas_.write(at, label, Color::Accent, Face::Small, Align::Centre);
@@ -415,8 +447,8 @@ class TreePainter {
     return {.name = text("Range [{}, {}), max {}, {}, watched by {}{}{}", key_text(range.begin),
                          range_end_label(range.end, {}),
                          range_end_label(nodes_[node].place.largest_end, {}),
-                         nodes_[node].place.red ? "red" : "black", joined(names, ", "), verdict,
-                         highlight_of(node).suffix()),
+                         nodes_[node].place.red ? "red" : "black", joined(names, ", "),
+                         verdict + describe_node_edit(edit_, range), highlight_of(node).suffix()),
             .ref = {.kind = Ref::Kind::Watcher,
                     .member = scene_.member,
                     .number = kWholeRange,
@@ -425,15 +457,32 @@ class TreePainter {
 
   Color node_fill(std::size_t node, const Highlight& highlight) const {
     if (matches(node)) return Color::AddedTint;
-    if (highlight.tint() == Color::None) return Color::Card;
-    return highlight.tint();
+    if (highlight.tint() != Color::None) return highlight.tint();
+    return is_edited(node) ? kTouchedTint : Color::Card;
   }
 
   Color node_pen(std::size_t node, const Highlight& highlight, bool is_chosen) const {
     if (is_chosen) return Color::Warn;
     if (matches(node)) return Color::Good;
-    if (is_visited(node) || highlight.touched) return Color::Accent;
+    if (is_visited(node) || highlight.touched || is_edited(node)) return Color::Accent;
     return Color::Frame;
+  }
+
+  // A node's second line: what the last edit did to its max, or why the lookup skipped it, or else its max.
+  std::string node_detail(std::size_t node, double width) const {
+    const std::string reason = skip_reason(node);
+    const narration::NodeEdit* edit = node_edit_of(edit_, range_of(node));
+    const bool is_new = std::ranges::binary_search(edit_.added, range_of(node), std::less<>());
+    const std::string max = max_label(node, width);
+    if (edit != nullptr && edit->old_max != edit->max) {
+      const std::string now = range_end_label(edit->max, prefix_);
+      return canvas_.fitting(
+          {text("max {} \u2192 {}", range_end_label(edit->old_max, prefix_), now),
+           "max \u2192 " + now, "max changed"},
+          width - px(9), Face::Small);
+    }
+    if (!reason.empty()) return short_reason(reason, width);
+    return is_new ? canvas_.fitting({"new, " + max, "new"}, width - px(9), Face::Small) : max;
   }
 
   void draw_node(std::size_t node, const std::string& label, const Rect& at) {
@@ -442,16 +491,13 @@ class TreePainter {
     const Color fill = node_fill(node, highlight);
     const bool is_chosen = highlight.related && links_.range;
     const Color pen = node_pen(node, highlight, is_chosen);
-    canvas_.outline(at, fill, pen, pen == Color::Frame ? 1 : 2, is_skipped && pen == Color::Frame);
-    // A red node has a hollow dot and a black one a solid dot, so that color is not the only sign.
-    const bool is_red = nodes_[node].place.red;
-    canvas_.picture().circle({at.left(), at.centre().y()}, px(3.5),
-                             is_red ? Color::Card : Color::Text, is_red ? Color::Bad : Color::Text,
-                             is_red ? 2.2 : 1);
-    const std::string reason = skip_reason(node);
+    canvas_.outline(at, fill, pen, pen == Color::Frame || (is_skipped && !is_chosen) ? 1 : 2,
+                    is_skipped);
     write_box(at, label, Face::MonoStrong,
               is_skipped && fill == Color::Card ? Color::Muted : Color::Text,
-              reason.empty() ? max_label(node, at.width()) : short_reason(reason, at.width()));
+              node_detail(node, at.width()));
+    draw_color_dot(canvas_, {at.left(), at.centre().y()}, nodes_[node].place.red);
+    drawn_.nodes[range_of(node)] = at;
     Item item = node_item(node);
     item.area = at;
     canvas_.picture().item(item);
@@ -478,7 +524,7 @@ class TreePainter {
       const Item item{.name = text("Range {} left the tree{}", range_label(range), kTouchedSuffix)};
       axis_.insert(axis_.begin(), {.range = range, .item = item, .is_removed = true});
     }
-    draw_key_axis(canvas_, scene_, area.adjusted(0, px(2), 0, 0), axis_, lookup_, prefix_);
+    bars_ = draw_key_axis(canvas_, scene_, area.adjusted(0, px(2), 0, 0), axis_, lookup_, prefix_);
   }
 
   std::vector<std::string> footer_note() const {
@@ -486,6 +532,10 @@ class TreePainter {
       const std::string range = range_label(lookup_.removed.back(), prefix_);
       const std::size_t others = lookup_.removed.size() - 1;
       return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree"};
+    }
+    if (bars_ > 0 && bars_ < nodes_.size() && prefix_.empty()) {
+      const std::string share = text("{} of {}", bars_, counted(nodes_.size(), "range"));
+      return {text("Bars show {}, in key order", share), "Bars: " + share, ""};
     }
     if (prefix_.empty()) return {nodes_.empty() ? "" : "Bars show the ranges in key order", ""};
     return {"Ranges under " + key_text(prefix_) + ", in key order", "under " + key_text(prefix_)};
@@ -539,6 +589,9 @@ class TreePainter {
   FoldedTree layout_;
   std::vector<Rect> places_;  // of the layout's boxes
   std::vector<AxisRange> axis_;
+  std::size_t bars_ = 0;  // that found room on the axis
+  narration::TreeEdit edit_;
+  DrawnTree drawn_;
   Size box_;
   Bytes prefix_;
 };

@@ -12,6 +12,7 @@ namespace orrery::scene {
 namespace {
 
 constexpr double kAxisLane = 20;
+constexpr double kTightAxisLane = 15;
 constexpr double kLeastBar = 64;  // the width that a bar should have on average
 constexpr double kGapShare = 0.12;
 
@@ -157,14 +158,25 @@ std::vector<SingleKey> single_keys(const Scene& scene, const TreeLookup& lookup,
 
 }  // namespace
 
-void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
-                   std::vector<AxisRange> ranges, const TreeLookup& lookup, BytesView prefix) {
-  const double pitch = canvas.px(kAxisLane);
-  const auto lane_count = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));
+std::size_t draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
+                          std::vector<AxisRange> ranges, const TreeLookup& lookup,
+                          BytesView prefix) {
+  const auto lane_count =
+      static_cast<std::size_t>(std::max(1.0, area.height() / canvas.px(kTightAxisLane)));
   const auto max_count =
       static_cast<std::size_t>(std::max(1.0, area.width() / canvas.px(kLeastBar)));
-  const std::vector<std::size_t> lanes = assign_lanes(ranges, lane_count, max_count);
-  if (ranges.empty()) return;
+  // In key order, the bars need the fewest lanes and keep theirs whichever key is looked up.
+  std::vector<AxisRange> ordered = ranges;
+  std::ranges::sort(ordered, std::less<>(), &AxisRange::range);
+  std::vector<std::size_t> lanes = assign_lanes(ordered, lane_count, max_count);
+  if (ordered.size() == ranges.size()) {
+    ranges = std::move(ordered);
+  } else {
+    lanes = assign_lanes(ranges, lane_count, max_count);
+  }
+  if (ranges.empty()) return 0;
+  const double pitch = std::min(canvas.px(kAxisLane),
+                                area.height() / static_cast<double>(std::ranges::max(lanes) + 1));
   const AxisScale scale(ranges, area);
   std::vector<std::string> texts;
   texts.reserve(ranges.size());
@@ -173,11 +185,13 @@ void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
   for (std::size_t i = 0; i < ranges.size(); ++i) {
     const double left = scale.begin_of(ranges[i].range);
     bars.emplace_back(left, area.top() + pitch * static_cast<double>(lanes[i]),
-                      scale.end_of(ranges[i].range) - left - 1, pitch - canvas.px(3));
+                      scale.end_of(ranges[i].range) - left - 1, pitch - canvas.px(2));
+    canvas.picture().begin({.name = "bar " + range_label(ranges[i].range), .quiet = true});
     draw_axis_bar(canvas, bars.back(), ranges[i]);
   }
   if (lookup.source != TreeLookup::Source::None) {
     const double x = scale.x_of(lookup.key);
+    canvas.picture().begin({.name = "looked-up key", .quiet = true});
     canvas.picture().line({x, area.top() - canvas.px(3)}, {x, area.bottom()}, Color::Accent, 2);
   }
   std::vector<std::string> written;
@@ -187,8 +201,11 @@ void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
         distinct_labels(texts, {*scene.metrics.measurer, Face::Small, inner.width() - 3})[i];
     // Bars differ in width, so their labels are shortened separately and could still coincide.
     if (std::ranges::find(written, label) != written.end()) continue;
+    canvas.picture().begin({.name = "bar " + range_label(ranges[i].range), .quiet = true});
     canvas.write(inner, written.emplace_back(label), Color::Text, Face::Small);
   }
+  canvas.picture().end_part();
+  return ranges.size();
 }
 
 void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,

@@ -19,9 +19,10 @@ struct AxisRange {
   Highlight highlight = {};
 };
 
-// Ranges that find no room are left out, later ones first.
-void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
-                   std::vector<AxisRange> ranges, const TreeLookup& lookup, BytesView prefix);
+// Ranges that find no room are left out, later ones first. Returns the number of bars drawn.
+std::size_t draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
+                          std::vector<AxisRange> ranges, const TreeLookup& lookup,
+                          BytesView prefix);
 
 void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
                          const TreeLookup& lookup, const SelectionLinks& links,

@@ -89,6 +89,20 @@ std::vector<std::uint64_t> named_indexes(const Scene& scene, std::size_t columns
   return out;
 }
 
+const narration::StateChange* change_of_member(ShownChanges changes, std::uint32_t no) {
+  std::erase_if(changes, [&](const narration::StateChange* one) { return one->member != no; });
+  return main_change(changes);
+}
+
+// The entries that the row's change removed or refused; both ends are 0 if there are none.
+narration::EntrySpan changed_span(const LogRow& row) {
+  if (row.change == nullptr) return {};
+  if (const auto* removed = row.change->as<narration::EntriesRemoved>()) return removed->span;
+  const auto* refused = row.change->as<narration::EntryRefused>();
+  return refused == nullptr ? narration::EntrySpan()
+                            : narration::EntrySpan{refused->entry.index, refused->entry.index};
+}
+
 void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
   for (LogRow& row : rows) {
     if (row.log.running() != nullptr) row.effects = recent_effects(*row.log.running(), first);
@@ -98,6 +112,7 @@ void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
 }  // namespace
 
 LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(sim::leader_number(scene.now)) {
+  const ShownChanges changes = shown_changes(scene, ChangeView::Logs);
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     LogRow row{.no = no,
                .log = MemberLog(scene.now.member(no)),
@@ -106,7 +121,8 @@ LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(sim::leader_nu
     const LogTouch touch = scene.hides_commit ? LogTouch() : touch_of(scene, row, leader_);
     row.touched = touch.index;
     row.touched_how = touch.how;
-    last_ = std::max(last_, row.log.last());
+    row.change = change_of_member(changes, no);
+    last_ = std::max({last_, row.log.last(), changed_span(row).last.value()});
     rows_.push_back(std::move(row));
   }
   for (const LogRow& row : rows_) {
@@ -114,6 +130,18 @@ LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(sim::leader_nu
     const bool wins_tie = row.touched == best && best != 0 && row.no == scene.member;
     if (row.touched > best || wins_tie) followed_ = &row;
   }
+}
+
+std::uint64_t LogWindow::unsettled() const {
+  std::uint64_t settled = last_;
+  for (const LogRow& row : rows_) {
+    // A member that is down may have known more than it has stored.
+    const bool counts_commit = row.log.running() != nullptr && !scene_.hides_commit;
+    settled = std::min(settled, counts_commit ? row.log.committed() : row.log.last());
+    if (const Index first = changed_span(row).first; first != Index(0))
+      settled = std::min(settled, first.value() - 1);
+  }
+  return last_ - settled;
 }
 
 void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
@@ -132,7 +160,9 @@ void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
   if (!scene_.view.column && typed_index) pinned_indexes.push_back(*typed_index);
   pinned_indexes.push_back(selected);
   for (const LogRow& row : rows_) {
-    if (!scene_.view.column) pinned_indexes.push_back(row.touched);
+    if (scene_.view.column) break;
+    const narration::EntrySpan changed = changed_span(row);
+    pinned_indexes.insert(pinned_indexes.end(), {row.touched, changed.last.value()});
   }
   pin(pinned_indexes, count);
   if (columns_.empty()) return;
@@ -183,9 +213,12 @@ bool LogWindow::conflicts(const LogRow& row, const raftpb::Entry& entry) const {
 }
 
 bool LogWindow::was_refused(const LogRow& row, std::uint64_t index) const {
+  const raftpb::Entry* entry = row.log.at(index);
+  const bool has_failed = entry != nullptr && !scene_.hides_commit &&
+                          refusal_at(scene_, row.no, {entry->term, entry->index}) != nullptr;
+  if (has_failed) return true;
   const auto own = row.effects.find(index);
   if (own == row.effects.end() || own->second != 0) return false;
-  const raftpb::Entry* entry = row.log.at(index);
   return std::ranges::any_of(rows_, [&](const LogRow& other) {
     // If Raft's safety was violated, the other member may have applied a different entry at this index.
     const raftpb::Entry* others = other.log.at(index);
@@ -227,6 +260,30 @@ std::string entry_summary(const sim::World& world, const raftpb::Entry& entry, B
   }
   if (holds_alternative<rpc::DeleteRangeRequest>(request->request)) return "delete " + keys;
   return text("txn {}{}", keys, ranges.size() > 1 ? ", \u2026" : "");
+}
+
+std::string entry_content(const sim::World& world, const raftpb::Entry& entry, BytesView prefix,
+                          const LabelSpace& space) {
+  const auto width_of = [&](std::string_view part) {
+    return space.measurer.width(part, space.face);
+  };
+  std::string summary = entry_summary(world, entry, prefix);
+  if (width_of(summary) <= space.width) return summary;
+  const std::string kind = entry_kind(entry);
+  if (kind == "nop") return "no-op";
+  if (kind == "attr") return "attributes";
+  if (kind == "del" || kind == "txn") {
+    const std::size_t blank = summary.find(' ');
+    if (blank == std::string::npos) return kind;
+    const double rest = space.width - width_of(kind + " ");
+    return kind + " " + elide_middle(summary.substr(blank + 1), {space.measurer, space.face, rest});
+  }
+  if (kind != "put") return elide_value(summary, {}, space);
+  const std::string pair = summary.substr(summary.find(' ') + 1);
+  const std::string key = pair.substr(0, pair.find(" = "));
+  const bool shows_value =
+      width_of(pair) <= space.width || width_of(key + " = 0\u2026") <= space.width;
+  return shows_value ? elide_value(pair, {}, space) : elide_middle(key, space);
 }
 
 }  // namespace orrery::scene

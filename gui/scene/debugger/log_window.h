@@ -7,7 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/scene.h"
+#include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/queries/member_status.h"
 
 namespace orrery::scene {
@@ -20,6 +22,7 @@ struct LogRow {
   const raft::Progress* progress = nullptr;  // the leader's, for a follower
   std::string divergence = {};
   std::map<std::uint64_t, std::int64_t> effects = {};  // see recent_effects()
+  const narration::StateChange* change = nullptr;      // the one to draw below the row
 };
 
 class LogWindow {
@@ -33,7 +36,9 @@ class LogWindow {
   const std::vector<LogRow>& rows() const { return rows_; }
   const std::vector<std::uint64_t>& columns() const { return columns_; }  // ascending
   std::uint32_t leader() const { return leader_; }
-  std::uint64_t last() const { return last_; }
+  std::uint64_t last() const { return last_; }  // counting removed entries
+  // How many of the newest indexes are not yet the same and committed in every log.
+  std::uint64_t unsettled() const;
   // The last index of the scrolled part of the columns.
   std::uint64_t window_end() const { return window_end_; }
   // The row whose touched entry the view follows; null if the step touched no log.
@@ -42,7 +47,7 @@ class LogWindow {
   const LogRow* row_with(std::uint64_t index, std::uint32_t no) const;
 
   bool conflicts(const LogRow& row, const raftpb::Entry& entry) const;
-  // Whether the member applied the entry without creating a revision although another member did.
+  // Whether applying the entry failed on the member, or created no revision although it did on another member.
   bool was_refused(const LogRow& row, std::uint64_t index) const;
 
  private:
@@ -63,5 +68,8 @@ std::string entry_kind(const raftpb::Entry& entry);
 // "put /registry/pods/web-7 = Running". A key loses `prefix` if it starts with it.
 std::string entry_summary(const sim::World& world, const raftpb::Entry& entry,
                           BytesView prefix = {});
+// As much of that as fits into a cell, and for a put at least the key.
+std::string entry_content(const sim::World& world, const raftpb::Entry& entry, BytesView prefix,
+                          const LabelSpace& space);
 
 }  // namespace orrery::scene

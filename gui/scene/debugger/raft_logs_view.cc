@@ -2,6 +2,8 @@
 // applied indexes under each row and the touched or selected entry described at the bottom.
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <span>
 
 #include "base/text.h"
 #include "explain/narration/entry_durability.h"
@@ -9,6 +11,8 @@
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/changes/change_marks.h"
+#include "gui/scene/changes/change_text.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/debugger/selection_links.h"
@@ -27,12 +31,16 @@ constexpr double kTightLogRow = 17;
 constexpr double kRoomyLogRow = 24;
 constexpr double kLogCell = 33.4;
 constexpr double kCellWithContent = 96;
+constexpr double kTallCellWithContent = 66;
+constexpr double kTallCell = 26;              // has room for two lines
+constexpr std::uint64_t kSettledColumns = 2;  // shown at least, before the cells get wider
 
 struct EntryLook {
   std::uint64_t term = 0;
   bool unsynced = false;
   bool conflicts = false;
   bool refused = false;
+  bool is_ghost = false;  // it has been removed
 };
 
 class LogPainter {
@@ -49,9 +57,13 @@ class LogPainter {
     lay_out_rows();
     lay_out_columns();
     draw_header();
-    for (std::size_t i = 0; i < row_count_; ++i) {
-      draw_row(window_.rows()[first_row_ + i], top_ + pitch_ * static_cast<double>(i));
+    std::size_t line = 0;
+    const auto next_line = [&] { return top_ + pitch_ * static_cast<double>(line++); };
+    for (const LogRow& row : std::span(window_.rows()).subspan(first_row_, row_count_)) {
+      draw_row(row, next_line());
+      if (noted_.contains(row.no)) draw_change(*row.change, next_line());
     }
+    canvas_.picture().end_part();
     draw_footer();
     return canvas_.finish(subtitle());
   }
@@ -67,17 +79,29 @@ class LogPainter {
     return 6;
   }
 
+  void begin(const std::string& part) { canvas_.picture().begin({.name = part, .quiet = true}); }
+
+  // A change gets a line below its member's row, as long as all members still fit.
+  void choose_noted_rows(double free) {
+    for (const LogRow& row : window_.rows()) {
+      const auto lines = static_cast<double>(window_.rows().size() + noted_.size() + 1);
+      if (row.change != nullptr && lines * px(kTightLogRow) <= free) noted_.insert(row.no);
+    }
+  }
+
   void lay_out_rows() {
     const auto members = static_cast<double>(window_.rows().size());
     top_ = px(kLogHeader);
     const double free = canvas_.height() - top_ - px(4);
-    if (free - px(kLogFooterLine) >= members * px(kTightLogRow)) footer_lines_ = 1;
-    if (free - px(2 * kLogFooterLine) >= members * px(kRoomyLogRow)) footer_lines_ = 2;
+    choose_noted_rows(free);
+    const double lines = members + static_cast<double>(noted_.size());
+    if (free - px(kLogFooterLine) >= lines * px(kTightLogRow)) footer_lines_ = 1;
+    if (free - px(2 * kLogFooterLine) >= lines * px(kRoomyLogRow)) footer_lines_ = 2;
     bottom_ = canvas_.height() - px(kLogFooterLine) * footer_lines_ - px(footer_lines_ > 0 ? 4 : 0);
     const double high = bottom_ - top_;
     row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
-    pitch_ =
-        std::min(px(canvas_.width() > px(900) ? 60 : 48), high / static_cast<double>(row_count_));
+    pitch_ = std::min(px(canvas_.width() > px(900) ? 60 : 48),
+                      high / static_cast<double>(row_count_ + noted_.size()));
     cell_height_ = pitch_ - px(room_below_cells());
     const auto max_first = static_cast<std::int64_t>(window_.rows().size() - row_count_);
     const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
@@ -94,10 +118,17 @@ class LogPainter {
     return 38;
   }
 
+  double least_width_for_content() const {
+    return px(cell_height_ >= px(kTallCell) ? kTallCellWithContent : kCellWithContent);
+  }
+
+  // Columns in which all logs agree give their room to the contents of the others.
   double base_cell_width(double free, double roomy) const {
     if (free >= px(760)) return std::max(roomy, px(124));
-    if (roomy >= px(kCellWithContent)) return roomy;
-    return px(kLogCell);
+    const double least = least_width_for_content();
+    if (roomy >= least) return roomy;
+    const auto needed = static_cast<double>(window_.unsettled() + kSettledColumns);
+    return std::max(needed, 4.0) * least <= free ? least : px(kLogCell);
   }
 
   void lay_out_columns() {
@@ -117,14 +148,16 @@ class LogPainter {
     const auto last = static_cast<std::int64_t>(window_.last());
     const auto page = static_cast<std::int64_t>(count);
     canvas_.scroll_columns({static_cast<std::int64_t>(window_.window_end()), page, last, page});
-    if (step_ >= px(kCellWithContent)) label_contents();
+    if (step_ >= least_width_for_content() - 1e-6) label_contents();
   }
 
   void label_contents() {
     std::map<std::pair<std::uint64_t, std::uint64_t>, const raftpb::Entry*> entries;
     for (const LogRow& row : window_.rows()) {
       for (const std::uint64_t index : columns()) {
-        if (const auto* entry = row.log.at(index)) entries[{index, entry->term.value()}] = entry;
+        for (const raftpb::Entry* entry : {row.log.at(index), ghost_at(row.change, index)}) {
+          if (entry != nullptr) entries[{index, entry->term.value()}] = entry;
+        }
       }
     }
     std::vector<Interval> ranges;
@@ -134,20 +167,22 @@ class LogPainter {
       if (!written.empty()) ranges.push_back(written.front());
     }
     const Bytes prefix = shared_prefix(ranges);
-    std::vector<std::string> texts;
-    texts.reserve(entries.size());
+    const LabelSpace space{*scene_.metrics.measurer, Face::Small,
+                           step_ - px(is_two_line_cell() ? 10 : 40)};
     for (const auto& [id, entry] : entries)
-      texts.push_back(entry_summary(scene_.now, *entry, prefix));
-    const double available_width = step_ - px(is_two_line_cell() ? 14 : 40);
-    const auto labels =
-        distinct_labels(texts, {*scene_.metrics.measurer, Face::Small, available_width});
-    std::size_t i = 0;
-    for (const auto& [id, entry] : entries) contents_[id] = labels[i++];
+      contents_[id] = entry_content(scene_.now, *entry, prefix, space);
+  }
+
+  static const raftpb::Entry* ghost_at(const narration::StateChange* change, std::uint64_t index) {
+    const auto* removed = change == nullptr ? nullptr : change->as<narration::EntriesRemoved>();
+    if (removed == nullptr) return nullptr;
+    const auto found = std::ranges::find(removed->entries, Index(index), &raftpb::Entry::index);
+    return found == removed->entries.end() ? nullptr : &*found;
   }
 
   bool has_paper_names() const { return canvas_.width() >= px(800); }
   bool marker_fits() const { return pitch_ >= px(25); }
-  bool is_two_line_cell() const { return cell_height_ >= px(32); }
+  bool is_two_line_cell() const { return cell_height_ >= px(kTallCell); }
 
   bool is_related(std::uint64_t index) const {
     if (index == links_.entry) return true;
@@ -166,7 +201,7 @@ class LogPainter {
                      "Key, value or index"},
                     {});
     }
-    const double end = top_ + pitch_ * static_cast<double>(row_count_);
+    const double end = top_ + pitch_ * static_cast<double>(row_count_ + noted_.size());
     const std::uint64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->touched;
     const auto anchor =
         static_cast<std::size_t>(std::ranges::find(columns(), followed) - columns().begin());
@@ -175,8 +210,10 @@ class LogPainter {
       const Highlight highlight{.touched = index == followed, .related = is_related(index)};
       related_.push_back(highlight.related);
       const Rect band(x_of(i) - px(2), px(4), step_, end - px(5));
+      begin(highlight.touched ? "touched column" : text("selected column {}", index));
       if (highlight.tint() != Color::None)
         canvas_.outline(band, highlight.tint(), Color::None, 1, false);
+      begin(text("index {}", index));
       if (i > 0 && columns()[i - 1] + 1 != index) {
         canvas_.picture().line(band.top_left(), band.bottom_left(), Color::Frame, 1, true);
       }
@@ -297,6 +334,7 @@ class LogPainter {
   }
 
   void draw_row(const LogRow& row, double y) {
+    begin(text("n{} status", row.no));
     draw_member(row, y);
     const auto count_up_to = [&](std::uint64_t index) {
       return static_cast<std::size_t>(std::ranges::upper_bound(columns(), index) -
@@ -306,6 +344,7 @@ class LogPainter {
       return Rect(left_, top, x_of(count) - left_ - px(4), height);
     };
     if (const std::size_t count = count_up_to(row.log.first() - 1); count > 0) {
+      begin(text("n{} snapshot", row.no));
       draw_snapshot(row, span(count, y, cell_height_));
     }
     bool has_cell = count_up_to(row.log.last()) > 0;
@@ -317,12 +356,14 @@ class LogPainter {
         has_cell |= draw_absent(row, columns()[i], at);
       }
     }
+    canvas_.picture().end_part();
     if (!has_cell && !columns().empty())
       draw_far_behind(row, span(columns().size(), y, cell_height_));
     if (scene_.hides_commit) return;
     const double below = y + cell_height_ + px(pitch_ >= px(32) ? 3 : 1.5);
     if (const std::size_t count = count_up_to(std::min(row.log.committed(), row.log.last()));
         count > 0) {
+      begin(text("n{} commitIndex", row.no));
       canvas_.picture().round(span(count, below, px(pitch_ >= px(32) ? 3 : 2)), Color::Good);
     }
     draw_markers(row, below + px(marker_offset()));
@@ -332,8 +373,12 @@ class LogPainter {
     const server::VolatileState* memory = row.log.running();
     for (std::size_t i = 0; i < columns().size(); ++i) {
       const Rect cell(x_of(i), y, step_ - px(4), 0);
-      if (memory != nullptr && columns()[i] == applied_of(row)) draw_applied_marker(cell.centre());
+      if (memory != nullptr && columns()[i] == applied_of(row)) {
+        begin(text("n{} lastApplied", row.no));
+        draw_applied_marker(cell.centre());
+      }
       if (columns()[i] != row.log.snapshot()) continue;
+      begin(text("n{} snapshot index", row.no));
       canvas_.picture().box(Rect::around({cell.right() - px(3), y}, px(2.5)), Color::Accent);
       has_snapshot_ = true;
     }
@@ -370,11 +415,18 @@ class LogPainter {
 
   // An entry that the step removed, or that the leader has sent and the member has not received.
   bool draw_absent(const LogRow& row, std::uint64_t index, const Rect& at) {
-    const bool was_there = entry_at(scene_.running_before(row.no), index) != nullptr;
+    const raftpb::Entry* ghost = ghost_at(row.change, index);
+    if (ghost != nullptr && !noted_.contains(row.no)) {
+      draw_ghost(*row.change, *ghost, at);
+      return true;
+    }
+    const bool was_there =
+        ghost == nullptr && entry_at(scene_.running_before(row.no), index) != nullptr;
     const bool is_sent = row.progress != nullptr && row.log.running() != nullptr &&
                          Index(index) > row.progress->match && Index(index) < row.progress->next &&
                          row.progress->inflights.count() > 0;
     if (!was_there && !is_sent) return false;
+    begin(text("n{} absent {}", row.no, index));
     canvas_.outline(at, was_there ? Color::RemovedTint : Color::None,
                     was_there ? Color::Bad : Color::Wire, 1, was_there);
     const std::string label = was_there ? "lost" : "sent";
@@ -387,6 +439,42 @@ class LogPainter {
     return true;
   }
 
+  // A ghost has the name of its entry, so that the entry moves to where the ghost stands.
+  void begin_entry(std::uint32_t no, const raftpb::Entry& entry) {
+    begin(text("n{} entry {} of term {}", no, entry.index.value(), entry.term.value()));
+  }
+
+  void draw_ghost(const narration::StateChange& change, const raftpb::Entry& entry,
+                  const Rect& at) {
+    const EntryLook look{.term = entry.term.value(), .is_ghost = true};
+    begin_entry(change.member, entry);
+    draw_cell(at, look, false);
+    write_cell(at, entry, look);
+    strike_last_text(canvas_);
+    canvas_.picture().item(
+        {.area = at,
+         .name = text("n{} had at index {}, term {}: {}; {}", change.member, entry.index.value(),
+                      look.term, entry_summary(scene_.now, entry), change_labels(change).back())});
+  }
+
+  // The line below a row: the ghosts of the entries that it had, or what its member refused.
+  void draw_change(const narration::StateChange& change, double y) {
+    Rect line(px(12), y, canvas_.width() - px(20), cell_height_);
+    double x = 0;
+    for (std::size_t i = columns().size(); i > 0; --i) {
+      const Rect at(x_of(i - 1), y, step_ - px(4), cell_height_);
+      const auto* refused = change.as<narration::EntryRefused>();
+      if (refused != nullptr && refused->entry.index == Index(columns()[i - 1]))
+        x = at.centre().x();
+      if (const raftpb::Entry* ghost = ghost_at(&change, columns()[i - 1])) {
+        draw_ghost(change, *ghost, at);
+        line.set_right(x = at.left() - px(6));
+      }
+    }
+    begin(text("n{} change", change.member));
+    draw_tag_near(canvas_, line, x, change_labels(change), Color::Bad);
+  }
+
   static Color cell_pen(Color plain, bool is_bad, bool is_touched) {
     if (is_bad) return Color::Bad;
     if (is_touched) return Color::Accent;
@@ -394,11 +482,13 @@ class LogPainter {
   }
 
   void draw_cell(const Rect& at, const EntryLook& look, bool is_touched) {
-    canvas_.picture().add({.kind = Shape::Kind::Round,
-                           .at = at,
-                           .fill = look.refused ? Color::RemovedTint : term_color(look.term),
-                           .radius = px(5),
-                           .alpha = look.unsynced ? 0.35 : 1});
+    canvas_.picture().add(
+        {.kind = Shape::Kind::Round,
+         .at = at,
+         .fill = look.refused || look.is_ghost ? Color::RemovedTint : term_color(look.term),
+         .radius = px(5),
+         .alpha = look.unsynced ? 0.35 : 1});
+    if (look.is_ghost) return canvas_.outline(at, Color::None, Color::Bad, 1.2, true);
     const bool is_bad = look.conflicts || look.refused;
     const Color plain = look.unsynced ? Color::Text : Color::OnTerm;
     canvas_.outline(at, Color::None, cell_pen(plain, is_bad, is_touched),
@@ -406,7 +496,7 @@ class LogPainter {
   }
 
   static Color cell_ink(const EntryLook& look) {
-    if (look.refused) return Color::Bad;
+    if (look.refused || look.is_ghost) return Color::Bad;
     if (look.unsynced) return Color::Text;
     return Color::OnTerm;
   }
@@ -427,10 +517,14 @@ class LogPainter {
           ink, Face::SmallStrong, Align::Centre);
       canvas_.write(upper.translated(0, px(11)), kind, ink, Face::Small, Align::Centre);
     } else if (is_two_line_cell()) {
-      const Rect upper(at.left() + px(5), at.centre().y() - px(14), at.width() - px(8), px(14));
-      canvas_.write(upper, text("term {}{}", look.term, look.refused ? ", refused" : ""), ink,
-                    Face::SmallStrong);
-      canvas_.write(upper.translated(0, px(14)), content->second, ink, Face::Small);
+      const Rect upper(at.left() + px(2), at.centre().y() - px(12.5), at.width() - px(4), px(12));
+      const char* const note = look.refused ? ", refused" : "";
+      const std::string title =
+          canvas_.fitting({text("term {}{}", look.term, note), term + note, "refused"},
+                          upper.width(), Face::SmallStrong);
+      canvas_.write(upper, title, ink, Face::SmallStrong, Align::Centre);
+      canvas_.write(upper.translated(0, px(12.5)), content->second, ink, Face::Small,
+                    Align::Centre);
     } else {
       canvas_.write(Rect(at.left() + px(5), at.top(), px(26), at.height()), term, ink,
                     Face::SmallStrong);
@@ -447,6 +541,7 @@ class LogPainter {
                          .refused = window_.was_refused(row, index)};
     const Highlight highlight{.touched = index == row.touched, .related = is_related};
     if (look.refused) refused_ = std::max(refused_, index);
+    begin_entry(row.no, entry);
     draw_cell(at, look, highlight.touched);
     write_cell(at, entry, look);
     auto [summary, is_new] = summaries_.try_emplace({index, look.term});
@@ -457,7 +552,11 @@ class LogPainter {
     if (look.unsynced) name += ", not synced to disk";
     if (memory == nullptr) name += "; read from its disk";
     if (look.conflicts) name += "; conflicts with the leader's log";
-    if (look.refused) {
+    const auto* refusal =
+        look.refused ? refusal_at(scene_, row.no, {entry.term, entry.index}) : nullptr;
+    if (refusal != nullptr) {
+      name += "; refused when it was applied: " + refusal->error;
+    } else if (look.refused) {
       name +=
           "; this member rejected the entry when applying it, but another member created a "
           "revision for it";
@@ -473,13 +572,18 @@ class LogPainter {
       return has_entry(row, entry) && window_.was_refused(row, entry.index.value());
     });
     if (refuser == window_.rows().end()) return {};
-    const auth::AuthStore& auth = refuser->log.running()->auth;
+    const server::VolatileState* memory = refuser->log.running();
+    const auto* refusal = refusal_at(scene_, refuser->no, {entry.term, entry.index});
     const auto request = request_in(entry);
-    if (!request || !auth.enabled() || request->auth_revision >= auth.revision()) {
-      return text("n{} created no revision for it", refuser->no);
+    const bool is_stale = memory != nullptr && request && memory->auth.enabled() &&
+                          request->auth_revision < memory->auth.revision();
+    if (is_stale &&
+        (refusal == nullptr || refusal->error.find("auth store") != std::string::npos)) {
+      return text("refused by n{}: auth revision {} < {}", refuser->no, request->auth_revision,
+                  memory->auth.revision());
     }
-    return text("refused by n{}: auth revision {} < {}", refuser->no, request->auth_revision,
-                auth.revision());
+    if (refusal != nullptr) return text("refused by n{}: {}", refuser->no, refusal->error);
+    return text("n{} created no revision for it", refuser->no);
   }
 
   static bool has_entry(const LogRow& row, const raftpb::Entry& entry) {
@@ -565,15 +669,17 @@ class LogPainter {
     const std::string title = text("Entry {}", index);
     const std::string how = is_followed ? describe_touch(*row, entry) + "; " : "";
     const std::string refusal = refusal_of(entry);
-    const std::string outcome = refusal.empty() ? outcome_of(*row, entry) : refusal;
+    const std::string share = outcome_of(*row, entry);
+    const std::string outcome = refusal.empty() ? share : refusal;
     const std::string summary = entry_summary(scene_.now, entry);
     canvas_.picture().item(
         {.area = line,
-         .name = text("{}, term {}: {}; {}{}", title, entry.term.value(), summary, how, outcome)});
+         .name = text("{}, term {}: {}; {}{}{}", title, entry.term.value(), summary, how, share,
+                      refusal.empty() ? "" : "; " + refusal)});
     line = from_x(line, canvas_.write(line, title, Color::Text, Face::LabelStrong) + px(10));
     const double spare = std::max(line.width() * (refusal.empty() ? 0.45 : 0.7),
                                   line.width() - canvas_.text_width(summary, Face::Dense) - px(14));
-    const std::string first_clause = outcome.substr(0, outcome.find(','));
+    const std::string first_clause = outcome.substr(0, outcome.find_first_of(",:"));
     const std::string right = canvas_.fitting({how + outcome, outcome, first_clause, ""}, spare);
     canvas_.write(line, right, refusal.empty() ? Color::Muted : Color::Bad, Face::Dense,
                   Align::Right);
@@ -662,7 +768,8 @@ class LogPainter {
   SelectionLinks links_;
   EntryTexts contents_;  // empty unless the cells are wide
   EntryTexts summaries_;
-  std::vector<bool> related_;  // by column
+  std::set<std::uint32_t> noted_;  // the members whose change has a line of its own
+  std::vector<bool> related_;      // by column
   std::size_t first_row_ = 0;
   std::size_t row_count_ = 0;
   std::size_t label_every_ = 1;

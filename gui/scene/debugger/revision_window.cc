@@ -6,6 +6,7 @@
 #include "datadir/paths.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
+#include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/entry_effects.h"
@@ -104,6 +105,16 @@ const mvcc::CompactionJob* running_job(const server::VolatileState* memory) {
                                                            : &memory->compact.jobs.front().job;
 }
 
+// The revision at which the change is drawn; 0 if it has none.
+std::int64_t revision_of_change(const narration::StateChange* change) {
+  if (change == nullptr) return 0;
+  if (const auto* read = change->as<narration::RevisionRead>()) return read->revision;
+  if (const auto* compacted = change->as<narration::RevisionsCompacted>())
+    return compacted->revision;
+  const auto* failed = change->as<narration::CompareFailed>();
+  return failed != nullptr && failed->record ? failed->record->mod_revision : 0;
+}
+
 void keep_newest(RecentKeys& keys, std::size_t count) {
   const auto end = keys.begin() + static_cast<std::ptrdiff_t>(std::min(count, keys.size()));
   std::partial_sort(keys.begin(), end, keys.end(),
@@ -126,6 +137,7 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
       links_(links),
       memory_(sim::find_running(scene.now, scene.member)),
       before_(sim::find_running(scene.before, scene.member)),
+      change_(main_change(shown_changes(scene, ChangeView::Revisions))),
       filter_(parse_key_text(scene.view.filter)) {
   if (memory_ != nullptr) {
     backend_ = &memory_->backend;
@@ -190,7 +202,10 @@ std::int64_t RevisionWindow::followed_revision(std::int64_t columns) {
       (running_job(before_) != nullptr ||
        before_->store.compact_revision() != memory_->store.compact_revision());
   const bool follows_compaction = newest_ == newest_before_ && (job() != nullptr || has_compacted);
-  if (!follows_compaction) return last_possible_;
+  if (!follows_compaction) {
+    const std::int64_t changed = newest_ == newest_before_ ? revision_of_change(change_) : 0;
+    return changed == 0 || changed + columns > last_possible_ ? last_possible_ : changed + 1;
+  }
   if (job() == nullptr) return compacted_ + 1;
   const std::int64_t cursor = std::max<std::int64_t>(job()->next.main, job()->prev_revision);
   return std::min(cursor + columns / 2, job()->revision + 1);
@@ -226,17 +241,39 @@ void RevisionWindow::offer_touched_keys(std::size_t max_rows) {
   for (const auto& [revision, key] : touched) offer(*key);
 }
 
-void RevisionWindow::scan_window(std::size_t per_revision) {
+void RevisionWindow::offer_keys_of_change(std::size_t max_rows) {
+  if (change_ == nullptr || memory_ == nullptr) return;
+  const mvcc::TreeIndex::Map& keys = memory_->store.index().keys();
+  const auto* failed = change_->as<narration::CompareFailed>();
+  if (failed != nullptr && keys.contains(mvcc::KeyQuery(failed->key))) offer(failed->key);
+  const auto* read = change_->as<narration::RevisionRead>();
+  if (read == nullptr) return;
+  const Interval range = interval_of(read->key, read->range_end);
+  auto at = keys.lower_bound(mvcc::KeyQuery(range.begin));
+  for (std::size_t i = 0; i < max_rows && at != keys.end() && range.holds(at->first.view());
+       ++i, ++at)
+    offer(at->first.blob());
+}
+
+// It still has the records that are shown as gone. Null if no compaction is news.
+const backend::Backend* RevisionWindow::backend_before_compaction() const {
+  const auto* shown = change_ == nullptr ? nullptr : change_->as<narration::RevisionsCompacted>();
+  if (shown != nullptr) return &shown->backend;
   const bool has_compacted =
       before_ != nullptr && compacted_ > 0 &&
       (running_job(before_) != nullptr || before_->store.compact_revision() < compacted_);
+  return has_compacted ? &before_->backend : nullptr;
+}
+
+void RevisionWindow::scan_window(std::size_t per_revision) {
+  const backend::Backend* uncompacted = backend_before_compaction();
   for (std::int64_t revision = last_; revision >= first_; --revision) {
     for (const mvccpb::KeyValue& change : changes_of(*backend_, revision, per_revision)) {
       scanned_[change.key][revision] = record_of(change, state_of(change.key, revision));
       offer(change.key);
     }
-    if (!has_compacted || revision > compacted_) continue;
-    for (const mvccpb::KeyValue& change : changes_of(before_->backend, revision, per_revision)) {
+    if (uncompacted == nullptr || revision > compacted_) continue;
+    for (const mvccpb::KeyValue& change : changes_of(*uncompacted, revision, per_revision)) {
       const mvcc::KeyIndex* index =
           memory_ == nullptr ? nullptr : memory_->store.index().find_key(change.key);
       const auto still = index == nullptr ? std::nullopt : indexed_record(*index, revision);
@@ -294,12 +331,19 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   const std::size_t max_rows = std::min(scrolled, known) + rows;
   offer_touched_keys(max_rows);
   for (const auto& [key, records] : missing_) offer(key);
+  offer_keys_of_change(rows);
   scan_window(max_rows);
   offer_recent_keys(max_rows);
   first_row_ = std::min(scrolled, order_.size() - std::min(order_.size(), rows));
   const std::size_t end = std::min(order_.size(), first_row_ + rows);
   for (std::size_t i = first_row_; i < end; ++i) rows_.push_back(make_row(order_[i]));
   reveal_keys(rows);
+  if (!rows_.empty()) main_key_ = rows_.front().key;
+  std::ranges::sort(rows_, {}, [](const KeyLine& row) { return row.key.view(); });
+}
+
+const KeyLine& RevisionWindow::main_row() const {
+  return *std::ranges::find(rows_, main_key_, &KeyLine::key);
 }
 
 // The selected key and the named ones take the last rows if they would be out of sight.

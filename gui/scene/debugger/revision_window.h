@@ -15,6 +15,10 @@
 #include "gui/scene/base/scene.h"
 #include "gui/scene/debugger/selection_links.h"
 
+namespace orrery::narration {
+struct StateChange;
+}  // namespace orrery::narration
+
 namespace orrery::scene {
 
 struct KeyRecord {
@@ -22,7 +26,7 @@ struct KeyRecord {
     Stored,
     Kept,     // the running compaction leaves it
     Pending,  // a later batch of the running compaction deletes it
-    Gone,     // the last step's compaction deleted it
+    Gone,     // the latest compaction deleted it
     Missing,  // a client was told of this write, and the member has no record of it
   };
 
@@ -72,7 +76,12 @@ class RevisionWindow {
   std::int64_t last_possible() const { return last_possible_; }  // counting missing writes
   // Revisions above this one were written by the last step.
   std::int64_t newest_before() const { return newest_before_; }
+  // The keys that changed last, in key order, so that a write moves no row.
   const std::vector<KeyLine>& rows() const { return rows_; }
+  // The one of them that matters most. requires: there are rows
+  const KeyLine& main_row() const;
+  // The read, failed compare or compaction to draw; null if there is none.
+  const narration::StateChange* change() const { return change_; }
   std::size_t first_row() const { return first_row_; }
   std::size_t row_total() const { return row_total_; }
 
@@ -89,7 +98,9 @@ class RevisionWindow {
   std::int64_t window_end(std::int64_t columns);
   void reveal_keys(std::size_t rows);
   void scan_window(std::size_t per_revision);
+  const backend::Backend* backend_before_compaction() const;
   void offer(const Blob& key);
+  void offer_keys_of_change(std::size_t max_rows);
   void offer_touched_keys(std::size_t max_rows);
   void offer_recent_keys(std::size_t max_rows);
   void offer_stored_keys(std::size_t max_rows);
@@ -101,6 +112,7 @@ class RevisionWindow {
   const SelectionLinks& links_;
   const server::VolatileState* memory_;
   const server::VolatileState* before_;
+  const narration::StateChange* change_;
   Bytes filter_;
   std::shared_ptr<const StoredRecords> on_disk_;
   const backend::Backend* backend_ = nullptr;
@@ -115,6 +127,7 @@ class RevisionWindow {
   std::vector<Blob> order_;  // the keys of the rows, from the first on
   std::set<Blob> offered_;
   std::vector<KeyLine> rows_;
+  Blob main_key_;
   std::size_t first_row_ = 0;
   std::size_t row_total_ = 0;
 };

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/changes/revision_marks.h"
 #include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/revision_window.h"
@@ -21,6 +22,7 @@ constexpr double kRevisionHeader = 32;
 constexpr double kRevisionRow = 28;
 constexpr double kRevisionColumn = 52;
 constexpr double kColumnWithValue = 84;
+constexpr double kColumnWithField = 68;  // has room for one field of a long value
 constexpr double kRevisionFooterLine = 23;
 constexpr double kHeightForLegend = 340;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
@@ -108,6 +110,7 @@ class RevisionPainter {
     } else {
       draw_grid();
     }
+    canvas_.picture().end_part();
     canvas_.field(
         {Rect(px(10), px(5), left_ - px(18), px(22)), "filter", scene_.view.filter, "Filter keys"},
         prefix_.empty() ? "" : key_text(prefix_));
@@ -144,9 +147,13 @@ class RevisionPainter {
     bottom_ = high - px(kRevisionFooterLine) * footer_lines_ - px(4);
     const double preferred_pitch =
         px(std::clamp(kRevisionRow * scene_.view.zoom_factor(), 18.0, 32.0));
-    const double rows = std::max(
-        1.0, std::floor((bottom_ - top_ - px(2)) / std::min(preferred_pitch, high / 7 + px(4))));
-    pitch_ = std::min(px(34), (bottom_ - top_ - px(2)) / rows);
+    const double free = bottom_ - top_ - px(2);
+    // The rows move closer together to make room for the tag of a change.
+    const double for_rows = free - px(window_.change() != nullptr ? kRevisionTagLine : 0);
+    const double rows =
+        std::max(1.0, std::floor(std::min(free / std::min(preferred_pitch, high / 7 + px(4)),
+                                          for_rows / px(18))));
+    pitch_ = std::min(px(34), for_rows / rows);
     const std::int64_t columns = lay_out_columns();
     window_.choose(columns, static_cast<std::size_t>(rows));
     const auto page = static_cast<std::int64_t>(rows);
@@ -169,7 +176,8 @@ class RevisionPainter {
                           canvas_.text_width(value_text(record.value), Face::SmallStrong) + px(8));
       }
     }
-    return {keys, std::min(values, px(kRevisionColumn))};
+    return {keys, std::min(values,
+                           px(values > px(kColumnWithValue) ? kColumnWithField : kRevisionColumn))};
   }
 
   // Returns how many revisions get a column.
@@ -223,16 +231,24 @@ class RevisionPainter {
         std::min(window_.compacted() < window_.first() ? left_ : x_of(window_.compacted()),
                  canvas_.width() - px(6));
     const Rect shaded(left_, px(4), line - left_, bottom_ - px(6));
+    begin("compacted");
     if (has_line && !shaded.empty()) canvas_.picture().box(shaded, Color::Faint);
     for (std::size_t i = 0; i < labels.size(); ++i) draw_band(window_.rows()[i], y_of(i));
+    canvas_.picture().end_part();
     canvas_.picture().box(Rect(left_ - px(4), px(4), 1, bottom_ - px(6)), Color::Line);
     if (has_line && window_.compacted() >= window_.first()) draw_compaction_line(shaded);
     draw_batch_cursor();
     draw_header();
     for (std::size_t i = 0; i < labels.size(); ++i) draw_row(window_.rows()[i], labels[i], y_of(i));
+    if (window_.change() == nullptr) return;
+    draw_revision_change(canvas_, window_,
+                         {left_, x_of(window_.first()), step_, top_, pitch_, bottom_});
   }
 
+  void begin(const std::string& part) { canvas_.picture().begin({.name = part, .quiet = true}); }
+
   void draw_compaction_line(const Rect& shaded) {
+    begin("compaction line");
     canvas_.picture().line(shaded.top_right(), shaded.bottom_right(), Color::Bad, 1.6);
     canvas_.picture().item(
         {.area = Rect(shaded.right() - px(3), shaded.top(), px(6), shaded.height()),
@@ -245,6 +261,7 @@ class RevisionPainter {
     if (job == nullptr || job->next.main < window_.first() || job->next.main > window_.last())
       return;
     const double x = x_of(job->next.main) + step_;
+    begin("next batch");
     canvas_.picture().line({x, px(4)}, {x, bottom_ - px(2)}, Color::Accent, 2, true);
     canvas_.picture().item({.area = Rect(x - px(3), px(4), px(6), bottom_ - px(6)),
                             .name = "The compaction's next batch starts here"});
@@ -254,6 +271,7 @@ class RevisionPainter {
     const auto cell = [&](std::int64_t revision) {
       return Rect(x_of(revision), px(6), step_, px(20));
     };
+    canvas_.picture().end_part();
     if (has_earlier()) {
       canvas_.write(
           cell(0),
@@ -267,6 +285,7 @@ class RevisionPainter {
     for (std::int64_t revision = window_.first(); revision <= window_.last(); ++revision) {
       const bool is_new = revision > window_.newest_before() && revision <= window_.newest();
       const bool is_related = revision == links_.revision;
+      begin(text("revision {}", revision));
       if (is_related) {
         canvas_.outline(cell(revision).adjusted(px(2), 0, -px(2), 0), kRelatedTint, Color::None, 1,
                         false);
@@ -287,15 +306,16 @@ class RevisionPainter {
     return {.touched = row.touched, .related = links_.has_key(row.key)};
   }
 
-  // After a long run many rows are all touched. Then only the first is tinted, and the new cells mark the others.
+  // After a long run many rows are all touched. Then only the newest is tinted, and the new cells mark the others.
   void draw_band(const KeyLine& row, double y) {
     Highlight highlight = highlight_of(row);
     highlight.touched =
         highlight.touched &&
-        (&row == &window_.rows().front() || window_.rows().size() <= kMaxRowsAllTinted ||
+        (&row == &window_.main_row() || window_.rows().size() <= kMaxRowsAllTinted ||
          !std::ranges::all_of(window_.rows(), &KeyLine::touched) ||
          window_.newest() <= window_.newest_before() + 1);
     if (highlight.tint() == Color::None) return;
+    begin("band " + key_text(row.key));
     canvas_.outline(Rect(px(5), y + 1, canvas_.width() - px(10), pitch_ - 2), highlight.tint(),
                     Color::None, 1, false);
   }
@@ -326,6 +346,7 @@ class RevisionPainter {
   void draw_row(const KeyLine& row, const std::string& label, double y) {
     const Highlight highlight = highlight_of(row);
     const Rect name(px(12), y, left_ - px(17), pitch_);
+    begin("key " + key_text(row.key));
     canvas_.write(name, label, is_unindexed(row) ? Color::Bad : Color::Text,
                   highlight.related ? Face::MonoStrong : Face::MonoDense);
     const KeyRecord* latest = latest_of(row);
@@ -350,7 +371,17 @@ class RevisionPainter {
     if (!row.earlier) canvas_.write(before, note, Color::Bad, Face::Small, Align::Right);
   }
 
-  std::string record_label(const KeyRecord& record, const RecordLook& look,
+  // The value that a record's label must be told from: the key's previous one, or else its next.
+  static std::string neighbor_value(const KeyLine& row, const KeyRecord& record) {
+    const auto own = row.records.lower_bound(record.revision);
+    if (own != row.records.begin()) return value_text(std::prev(own)->second.value);
+    if (row.earlier && row.earlier->revision != record.revision)
+      return value_text(row.earlier->value);
+    const auto next = row.records.upper_bound(record.revision);
+    return next == row.records.end() ? "" : value_text(next->second.value);
+  }
+
+  std::string record_label(const KeyLine& row, const KeyRecord& record, const RecordLook& look,
                            double available_width) const {
     const std::string plain = record.tombstone ? "del" : "put";
     const std::string word = look.word;
@@ -367,14 +398,10 @@ class RevisionPainter {
       return canvas_.fitting({plain, plain.substr(1)}, available_width, Face::SmallStrong);
     // The version is not shown here, because "v2" could be the value too.
     const std::string value = value_text(record.value);
-    if (step_ < px(kColumnWithValue)) {
-      return canvas_.fitting(
-          {"= " + value,
-           elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, available_width})},
-          available_width, Face::SmallStrong);
-    }
-    const double rest = available_width - canvas_.text_width("= ", Face::SmallStrong) - px(4);
-    return "= " + elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, rest});
+    return canvas_.fitting(
+        {"= " + value, elide_value(value, neighbor_value(row, record),
+                                   {*scene_.metrics.measurer, Face::SmallStrong, available_width})},
+        available_width, Face::SmallStrong);
   }
 
   void draw_record(const KeyLine& row, const KeyRecord& record, double y) {
@@ -394,9 +421,10 @@ class RevisionPainter {
     const double inset = *look.word != '\0' || step_ < px(kColumnWithValue) ? px(1.5) : px(6);
     const double high = std::min(px(20), pitch_ - px(4));
     const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
+    begin(text("record {} at {}", key_text(row.key), record.revision));
     // Red is for tombstones and lost records, so the selected record only gets a heavier outline.
     canvas_.outline(at, look.fill, look.pen, highlight.related ? 2.4 : 1, look.dashed);
-    canvas_.write(at, record_label(record, look, at.width() - 2), look.ink, Face::SmallStrong,
+    canvas_.write(at, record_label(row, record, look, at.width() - 2), look.ink, Face::SmallStrong,
                   Align::Centre);
     const std::string what =
         record.tombstone ? "deleted" : text("put {}", value_text(record.value));
@@ -444,12 +472,12 @@ class RevisionPainter {
     canvas_.picture().item({.area = line, .name = notice_});
   }
 
-  // The selected key, or else the first.
+  // The selected key, or else the one that matters most.
   const KeyLine& described_row() const {
     const auto found = links_.keys.empty()
                            ? window_.rows().end()
                            : std::ranges::find(window_.rows(), links_.keys.front(), &KeyLine::key);
-    return found == window_.rows().end() ? window_.rows().front() : *found;
+    return found == window_.rows().end() ? window_.main_row() : *found;
   }
 
   // The key with its value, and the alternatives for what follows them, longest first.
@@ -511,7 +539,7 @@ class RevisionPainter {
     const std::string count =
         text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
     const std::string under = prefix_.empty() || scene_.view.filter.empty()
-                                  ? ", last changed first"
+                                  ? ", the last changed"
                                   : " under " + key_text(prefix_);
     line = from_x(line, end + px(14));
     canvas_.write(line, canvas_.fitting({count + under, count, ""}, line.width()), Color::Muted,

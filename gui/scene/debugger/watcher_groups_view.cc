@@ -2,11 +2,15 @@
 // groups share the panel's height, and what does not fit is folded into a count that opens the group.
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numeric>
 
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/changes/change_marks.h"
+#include "gui/scene/changes/change_text.h"
 #include "gui/scene/cluster/client_card.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/watcher_list.h"
@@ -24,6 +28,7 @@ constexpr double kColumnHeader = 27;
 constexpr double kSectionHeader = 26;
 constexpr double kWatcherFooter = 25;
 constexpr double kTightWatcherRow = 17;
+constexpr double kChangeLine = 21;
 constexpr std::int64_t kLastRow = 1 << 30;  // keeps sums of row numbers within 32 bits
 
 struct SectionLook {
@@ -82,7 +87,8 @@ class WatcherPainter {
         memory_(sim::find_running(scene.now, scene.member)),
         canvas_(scene),
         links_(link_selection(scene)),
-        owners_(scene.now, scene.member) {}
+        owners_(scene.now, scene.member),
+        changes_(shown_changes(scene, ChangeView::Watchers)) {}
 
   Picture draw() {
     if (memory_ == nullptr) return draw_down();
@@ -99,13 +105,10 @@ class WatcherPainter {
     if (is_compact_) y = draw_section_strip(y);
     for (std::size_t section = 0; section < kWatcherSections; ++section) {
       if (!is_compact_ && has_header(section)) y = draw_section_header(section, y);
-      for (const ShownWatcher& one : shown_) {
-        if (one.section != section) continue;
-        draw_line(one, y);
-        y += pitch_;
-      }
+      y = draw_section(section, y);
     }
-    canvas_.picture().begin({.name = "footer", .quiet = true});
+    draw_move_arrow();
+    canvas_.picture().end_part();
     if (shown_.empty()) draw_empty(Rect(0, y, canvas_.width(), bottom_ - y));
     if (has_footer_) draw_footer();
     if (shown_.empty() && members_with_watchers(scene_.now).empty()) {
@@ -132,6 +135,45 @@ class WatcherPainter {
     return canvas_.finish("no watchers");
   }
 
+  // The watcher's latest change of this kind, or null.
+  template <class Kind>
+  const narration::StateChange* change_of(watch::WatcherKey watcher_key) const {
+    const auto found = std::find_if(changes_.rbegin(), changes_.rend(), [&](const auto* one) {
+      return one->template as<Kind>() != nullptr && changed_watcher(*one) == watcher_key;
+    });
+    return found == changes_.rend() ? nullptr : *found;
+  }
+
+  // The watcher that moved last leaves a ghost in each group that it has left.
+  void find_ghosts() {
+    const narration::StateChange* main = main_change(changes_);
+    const auto* last = main == nullptr ? nullptr : main->as<narration::WatcherMoved>();
+    if (last == nullptr) return;
+    for (const narration::StateChange* change : changes_) {
+      const auto* moved = change->as<narration::WatcherMoved>();
+      if (moved != nullptr && moved->watcher == last->watcher &&
+          section_of(moved->from) != section_of(last->to))
+        ghosts_[static_cast<std::size_t>(section_of(moved->from))] = change;
+    }
+  }
+
+  // Ghosts, and the tag of a delivery if rows have no second line for it, get a line if a few watchers still fit.
+  // Returns the height that they take.
+  double lay_out_changes(double free, std::size_t count) {
+    const double needed =
+        px(kTightWatcherRow) * static_cast<double>(std::min<std::size_t>(count, 3));
+    const double high = px(kChangeLine) * static_cast<double>(ghosts_.size());
+    if (free - high < needed) ghosts_.clear();
+    if (!ghosts_.empty()) return high;
+    const narration::StateChange* main = main_change(changes_);
+    const bool has_second_line = free >= px(40) * static_cast<double>(count);
+    if (main == nullptr || main->as<narration::WatchDelivered>() == nullptr || has_second_line ||
+        free - px(kChangeLine) < needed)
+      return 0;
+    delivery_ = main;
+    return px(kChangeLine);
+  }
+
   double row_pitch() const {
     if (has_second_line_) return 40;
     if (scene_.view.zoom < 0) return kTightWatcherRow;
@@ -146,7 +188,12 @@ class WatcherPainter {
     has_column_header_ = high >= px(150);
     has_footer_ = high >= px(110);
     bottom_ = high - px(has_footer_ ? kWatcherFooter : 2);
-    const double free = bottom_ - px(has_column_header_ ? kColumnHeader : 3);
+    double free = bottom_ - px(has_column_header_ ? kColumnHeader : 3);
+    is_compact_ = free - headers < 3 * px(23);
+    find_ghosts();
+    const double for_changes =
+        lay_out_changes(free - (is_compact_ ? px(kSectionHeader) : headers), count);
+    free -= for_changes;
     // With few watchers, or when zoomed in, a second line says what each one's client has seen.
     const bool has_space = free - headers >= px(40) * static_cast<double>(count);
     has_second_line_ =
@@ -155,9 +202,11 @@ class WatcherPainter {
     has_buffer_line_ = has_second_line_ && canvas_.width() < px(520) &&
                        free - headers >= px(55) * static_cast<double>(count);
     if (has_buffer_line_) pitch_ = px(55);
-    is_compact_ = free - headers < 3 * px(23);
-    capacity_ = static_cast<std::size_t>(
-        std::max(1.0, (free - (is_compact_ ? px(kSectionHeader) : headers)) / pitch_));
+    free -= is_compact_ ? px(kSectionHeader) : headers;
+    // Rather than push a watcher out of the view, a change makes the rows move closer together.
+    if (for_changes > 0 && !has_second_line_ && count > 0)
+      pitch_ = std::clamp(free / static_cast<double>(count), px(kTightWatcherRow), pitch_);
+    capacity_ = static_cast<std::size_t>(std::max(1.0, free / pitch_ + 1e-6));
   }
 
   // How much a section's next line deserves a row; 0 is the most urgent.
@@ -205,6 +254,10 @@ class WatcherPainter {
                               : owners_.find(line.watcher_key)});
       }
     }
+    // Relevance decides which watchers are shown, but not their order, which must not change from step to step.
+    std::ranges::sort(shown_, {}, [](const ShownWatcher& one) {
+      return std::pair(one.section, one.line.watcher_key);
+    });
     canvas_.scroll_rows({static_cast<std::int64_t>(std::min(scrolled, max_first)), 0,
                          static_cast<std::int64_t>(max_first), static_cast<std::int64_t>(page)});
   }
@@ -355,6 +408,11 @@ class WatcherPainter {
     const watch::Watcher& watcher = *one.line.watcher;
     if (one.line.relevance == WatcherRelevance::Removed) return {"canceled"};
     if (watcher.place == watch::Place::Compacted) return {"minRev is compacted", "compacted"};
+    if (const auto* change = change_of<narration::WatcherMoved>(one.line.watcher_key)) {
+      const std::string_view from =
+          narration::group_name(change->as<narration::WatcherMoved>()->from);
+      return {text("was in {}", from), text("was {}", from), "moved"};
+    }
     const char* group = kSectionLooks[one.section].name;
     const client::Watch* buffering = buffering_watch(one);
     if (buffering != nullptr && one.section == 0 && one.line.relevance != WatcherRelevance::Moved) {
@@ -381,6 +439,7 @@ class WatcherPainter {
       case WatcherRelevance::Received:
         return {"client received event", "event received", "received"};
       case WatcherRelevance::Removed:
+      case WatcherRelevance::Marked:
       case WatcherRelevance::Selected:
       case WatcherRelevance::StillPaused:
       case WatcherRelevance::None: break;
@@ -474,7 +533,14 @@ class WatcherPainter {
   void draw_lower_lines(const ShownWatcher& one, const std::string& client, const Rect& first) {
     const double left = columns_.waiting == 0 ? columns_.name : columns_.range;
     const Rect line(left, first.bottom(), first.right() - left, px(15));
-    canvas_.write(line, client, Color::Muted, Face::Small);
+    const auto* delivery = change_of<narration::WatchDelivered>(one.line.watcher_key);
+    if (delivery != nullptr && delivery != delivery_) {
+      draw_delivery(*delivery, line);
+      canvas_.picture().begin(
+          {.name = "buffers " + watch::to_text(one.line.watcher_key), .quiet = true});
+    } else {
+      canvas_.write(line, client, Color::Muted, Face::Small);
+    }
     if (!has_buffer_line_) return;
     const SendQueueFill queue = send_queue_of(*memory_, one.line.watcher_key.stream);
     const bool is_full = queue.responses > 0 && queue.bytes >= queue.quota;
@@ -484,6 +550,55 @@ class WatcherPainter {
     if (columns_.revision == 0) buffers += text("; minRev {}", one.line.watcher->min_revision);
     canvas_.write(line.translated(0, line.height()), buffers, is_full ? Color::Warn : Color::Muted,
                   Face::Small);
+  }
+
+  // The tag enters from the watcher's channel.
+  void draw_delivery(const narration::StateChange& change, const Rect& line) {
+    canvas_.picture().begin(
+        {.name = text("delivery {}", change.position),
+         .elsewhere = Point(std::max(columns_.channel, columns_.range_end), line.top()),
+         .quiet = true});
+    draw_tag_near(canvas_, line, 0, change_labels(change), Color::Accent);
+  }
+
+  void draw_ghost(const narration::StateChange& change, double y) {
+    const auto& moved = *change.as<narration::WatcherMoved>();
+    const Rect band(px(5), y + 1, canvas_.width() - px(10), px(kChangeLine) - 2);
+    const auto stay = time_in_old_group(scene_, change);
+    const std::string duration = stay ? " for " + narration::time_text(*stay) : "";
+    const std::string_view group = narration::group_name(moved.from);
+    canvas_.picture().begin({.name = text("ghost in {}", group), .quiet = true});
+    canvas_.outline(band, Color::None, Color::Muted, 1, true);
+    const std::string place = is_compact_ ? text("in {}", group) : "here";
+    canvas_.write(from_x(band, columns_.name), text("{} was {}{}", moved.name, place, duration),
+                  Color::Muted);
+    canvas_.picture().item(
+        {.area = band, .name = text("{} was in {}{}", moved.name, group, duration)});
+    if (&change == main_change(changes_)) moved_from_ = band;
+  }
+
+  void draw_move_arrow() {
+    if (moved_from_.is_null() || moved_to_.is_null()) return;
+    const double x = std::max(columns_.status - px(26), canvas_.width() / 2);
+    const Point from(x, moved_from_.centre().y());
+    const Point to(x, moved_to_.top() > from.y() ? moved_to_.top() : moved_to_.bottom());
+    canvas_.picture().begin({.name = "move arrow", .quiet = true});
+    draw_curved_arrow(canvas_, from, {x + px(30), (from.y() + to.y()) / 2}, to);
+  }
+
+  double draw_section(std::size_t section, double y) {
+    for (const ShownWatcher& one : shown_) {
+      if (one.section != section) continue;
+      draw_line(one, y);
+      y += pitch_;
+      if (delivery_ == nullptr || changed_watcher(*delivery_) != one.line.watcher_key) continue;
+      draw_delivery(*delivery_, from_x(canvas_.line_at(y, px(kChangeLine)), columns_.name));
+      y += px(kChangeLine);
+    }
+    const auto ghost = ghosts_.find(section);
+    if (ghost == ghosts_.end()) return y;
+    draw_ghost(*ghost->second, y);
+    return y + px(kChangeLine);
   }
 
   void draw_line(const ShownWatcher& one, double y) {
@@ -499,7 +614,10 @@ class WatcherPainter {
       return Rect(x, line.top(), end - x, line.height());
     };
     canvas_.picture().begin({.name = "watcher " + id});
-    canvas_.picture().round(band, highlight.tint());
+    const narration::StateChange* move = change_of<narration::WatcherMoved>(one.line.watcher_key);
+    if (move != nullptr && move == main_change(changes_)) moved_to_ = band;
+    canvas_.picture().round(band, highlight.tint(), move != nullptr ? Color::Accent : Color::None,
+                            1.6);
     if (is_compact_)
       canvas_.picture().round(Rect(band.left(), y + px(3), px(3), band.height() - px(6)), color);
     canvas_.write(cell(columns_.name, columns_.range - px(2)), one.name,
@@ -601,9 +719,7 @@ class WatcherPainter {
 
   std::string subtitle() const {
     const std::size_t count = list_.totals[0] + list_.totals[1] + list_.totals[2];
-    const bool has_touched =
-        std::ranges::any_of(shown_, [](const ShownWatcher& one) { return one.line.touched(); });
-    return counted(count, "watcher") + (has_touched && count > 1 ? "; touched ones first" : "");
+    return counted(count, "watcher");
   }
 
   const Scene& scene_;
@@ -611,6 +727,11 @@ class WatcherPainter {
   Canvas canvas_;
   SelectionLinks links_;
   WatcherOwners owners_;
+  ShownChanges changes_;
+  std::map<std::size_t, const narration::StateChange*> ghosts_;  // by section
+  const narration::StateChange* delivery_ = nullptr;  // the one that has a line of its own
+  Rect moved_from_;
+  Rect moved_to_;
   WatcherList list_;
   std::vector<ShownWatcher> shown_;
   std::array<std::size_t, kWatcherSections> rows_{};

@@ -1,11 +1,12 @@
 #include "gui/scene/debugger/watcher_list.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/key_labels.h"
-#include "sim/world_lookups.h"
+#include "gui/scene/changes/shown_changes.h"
 
 namespace orrery::scene {
 namespace {
@@ -22,6 +23,10 @@ class UpdateCollector {
       collect_channels(*before);
     }
     for (const auto& [no, client] : scene_.now.clients()) collect_client(no, client);
+    for (const narration::StateChange* change : shown_changes(scene_, ChangeView::Watchers)) {
+      if (const auto watcher_key = changed_watcher(*change))
+        note(*watcher_key, WatcherRelevance::Marked);
+    }
     return std::move(relevance_);
   }
 
@@ -33,9 +38,8 @@ class UpdateCollector {
 
   void note(std::uint32_t client, const client::Watch& watch, WatcherRelevance relevance) {
     if (watch.via != scene_.member) return;
-    const auto* stream =
-        memory_.stream_numbers.find(std::pair(server::client_address(client), watch.stream));
-    if (stream != nullptr) note({watch::StreamId(*stream), watch.watch_id}, relevance);
+    if (const auto watcher_key = narration::watcher_of(scene_.now, client, watch))
+      note(*watcher_key, relevance);
   }
 
   void collect_notify_plan(const server::VolatileState& before) {
@@ -211,44 +215,6 @@ WatcherSection section_of(watch::Place place) {
     case watch::Place::Compacted: break;
   }
   return WatcherSection::Canceled;
-}
-
-const client::Watch* WatcherOwners::find_watch(const client::Client& client, std::uint64_t stream,
-                                               watch::WatchId id) {
-  const auto known = shared_.find({client.no(), stream});
-  if (known == shared_.end()) {
-    const client::Watch* first = client.watch_on(stream);
-    // Until the `created` response arrives, the client does not know its watch's id.
-    if (first == nullptr || first->watch_id == id || (id == 0 && first->create_order != 0))
-      return first;
-  }
-  const auto [by_id, is_new] = shared_.try_emplace({client.no(), stream});
-  if (is_new) {
-    for (const auto& [number, watch] : client.watches()) {
-      if (watch.stream == stream) by_id->second[watch.watch_id] = &watch;
-    }
-  }
-  const auto found = by_id->second.find(id);
-  return found == by_id->second.end() ? nullptr : found->second;
-}
-
-WatcherOwner WatcherOwners::find(watch::WatcherKey watcher_key) {
-  WatcherOwner out{.name = watch::to_text(watcher_key)};
-  const server::VolatileState* memory = sim::find_running(world_, member_);
-  const server::StreamLane* lane =
-      memory == nullptr ? nullptr : memory->streams.find(watcher_key.stream.value());
-  if (lane == nullptr || lane->client.kind != server::Address::Kind::Client) return out;
-  out.client = lane->client.no;
-  const client::Client* client = sim::find_client(world_, out.client);
-  out.watch =
-      client == nullptr ? nullptr : find_watch(*client, lane->client_stream, watcher_key.id);
-  if (out.watch == nullptr) return out;
-  const client::Program* program = client->programs().find(out.watch->program);
-  const std::string& name = program != nullptr ? program->name : out.watch->name;
-  out.paused = !out.watch->is_read() || (program != nullptr && program->paused);
-  out.is_named = !name.empty();
-  if (out.is_named) out.name = name;
-  return out;
 }
 
 WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners,

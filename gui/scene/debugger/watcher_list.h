@@ -1,14 +1,12 @@
-// Sorts one member's watchers into etcd's groups for the Watcher groups view, with those that the
-// last step touched first, and finds the client's watch behind a watcher.
+// Sorts one member's watchers into etcd's groups for the Watcher groups view, and ranks them by how
+// much they deserve one of its rows.
 #pragma once
 
 #include <array>
 #include <cstdint>
-#include <map>
-#include <string>
-#include <tuple>
 #include <vector>
 
+#include "explain/narration/changes/watcher_owners.h"
 #include "gui/scene/base/scene.h"
 #include "gui/scene/debugger/selection_links.h"
 
@@ -31,6 +29,7 @@ enum class WatcherRelevance : std::uint8_t {
   Sent,      // its channel gave up a batch
   Received,  // by its client
   // The last step did not touch the rest.
+  Marked,  // by a change that the view still shows
   Selected,
   StillPaused,
   None,
@@ -43,35 +42,11 @@ struct WatcherLine {
   WatcherRelevance relevance = WatcherRelevance::None;
   bool is_named = false;  // by the sentence
 
-  bool touched() const { return relevance < WatcherRelevance::Selected; }
+  bool touched() const { return relevance < WatcherRelevance::Marked; }
 };
 
-// What a watcher's client knows about it.
-struct WatcherOwner {
-  std::uint32_t client = 0;
-  const client::Watch* watch = nullptr;  // null for an external client
-  std::string name = {};                 // of the watch or its program, or else "s3/0"
-  bool is_named = false;                 // so that commands can refer to it
-  bool paused = false;
-};
-
-class WatcherOwners {
- public:
-  WatcherOwners(const sim::World& world, std::uint32_t member) : world_(world), member_(member) {}
-
-  // requires: the member is running
-  WatcherOwner find(watch::WatcherKey watcher_key);
-
- private:
-  const client::Watch* find_watch(const client::Client& client, std::uint64_t stream,
-                                  watch::WatchId id);
-
-  const sim::World& world_;
-  std::uint32_t member_;
-  // Only for streams that several watches share.
-  std::map<std::pair<std::uint32_t, std::uint64_t>, std::map<watch::WatchId, const client::Watch*>>
-      shared_;
-};
+using narration::WatcherOwner;
+using narration::WatcherOwners;
 
 struct WatcherList {
   // The first lines of each section, of those that pass the filter.

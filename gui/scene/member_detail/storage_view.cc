@@ -2,6 +2,7 @@
 // durable as it moves down, and the Raft log is left of the store that it is applied to. "If it crashed now" fades
 // what a crash would lose and says what a restart would do.
 #include <algorithm>
+#include <map>
 
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
@@ -9,6 +10,7 @@
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/word_wrap.h"
+#include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/member_detail/after_crash.h"
 #include "gui/scene/member_detail/flow_labels.h"
@@ -109,7 +111,14 @@ class StoragePainter {
     const Outlook store = store_outlook(scene_.member, *after_);
     text += store.first.empty() ? store.rest : store.first + " " + store.rest;
     auto lines = wrapped(*scene_.metrics.measurer, text, Face::Dense, canvas_.width() - px(26));
-    lines.resize(std::min(lines.size(), static_cast<std::size_t>(canvas_.height() / px(110))));
+    // The text may take up to half of the panel. Beyond that it loses whole sentences from its start.
+    const auto max_lines = static_cast<std::size_t>(canvas_.height() / 2 / px(kStorageLine));
+    for (std::size_t at = 0; lines.size() > max_lines && at != std::string::npos;) {
+      at = text.find(". ", at + 1);
+      const std::string_view rest =
+          at == std::string::npos ? "" : std::string_view(text).substr(at + 2);
+      lines = wrapped(*scene_.metrics.measurer, rest, Face::Dense, canvas_.width() - px(26));
+    }
     const double top =
         canvas_.height() - px(4) - px(kStorageLine) * static_cast<double>(lines.size());
     Rect line = canvas_.line_at(top, px(kStorageLine));
@@ -153,9 +162,16 @@ class StoragePainter {
     draw_entries(column(lists, true), false);
     draw_changes(column(lists, false), false);
     if (!is_roomy() || is_ghost()) return;
-    // Between the headings. Beside a row, it would seem to join that entry to that revision.
-    const Point middle(band.centre().x(), lists.top() + px(kStorageLine / 2));
-    canvas_.arrow(middle - Point(px(10), 0), middle + Point(px(10), 0));
+    // An arrow beside a row says that this entry made that revision. Without such a pair, it joins the headings.
+    canvas_.picture().end_part();
+    Point middle(band.centre().x(), lists.top() + px(kStorageLine / 2));
+    if (applied_.empty()) canvas_.arrow(middle - Point(px(7), 0), middle + Point(px(7), 0));
+    for (const auto& [entry, revision] : applied_) {
+      const Point bend(revision.left() - px(9), revision.centre().y());
+      canvas_.picture().line({entry.right(), entry.centre().y()}, bend, Color::Muted, 2);
+      canvas_.arrow(bend, bend + Point(px(9), 0));
+      middle = {band.centre().x(), bend.y()};
+    }
     const std::string next = scene_.hides_commit ? "" : apply_flow(*memory_);
     canvas_.picture().item(
         {.area = Rect::around(middle, px(kStorageLine / 2)),
@@ -196,7 +212,8 @@ class StoragePainter {
         {note, ""},
         std::max(row.width() * 0.45, row.width() - canvas_.text_width(text, Face::Dense) - px(10)),
         Face::Small);
-    canvas_.write(row, right, Color::Muted, Face::Small, Align::Right);
+    canvas_.write(row, right, note == "refused" ? Color::Bad : Color::Muted, Face::Small,
+                  Align::Right);
     row.set_width(row.width() - canvas_.text_width(right, Face::Small) - px(6));
     canvas_.write(row,
                   elide_middle(text, {*scene_.metrics.measurer, Face::Dense, row.width() - 2}));
@@ -219,9 +236,15 @@ class StoragePainter {
     return {area.left(), line.bottom(), area.width(), px(kStorageRow)};
   }
 
+  bool is_refused(const LogCell& cell) const {
+    return !scene_.hides_commit &&
+           refusal_at(scene_, scene_.member, {Term(cell.term), Index(cell.index)}) != nullptr;
+  }
+
   std::string entry_state(const LogCell& cell) const {
     if (!cell.on_disk) return "not fsynced";
     if (scene_.hides_commit) return {};
+    if (is_refused(cell)) return "refused";
     if (cell.index <= memory_->applied.value()) return "applied";
     return cell.index <= held_.log.committed ? "committed" : "not committed";
   }
@@ -282,10 +305,12 @@ class StoragePainter {
               is_known ? entry_summary(scene_.now, *entry) : "",
               state.empty() ? text("term {}", cell.term) : state);
     const char* place = entry_place(cell, in_file);
-    canvas_.picture().item({.area = row,
-                            .name = text("entry {} in n{}'s {}, term {}{}", cell.index,
-                                         scene_.member, place, cell.term, highlight.suffix()),
-                            .ref = ref});
+    canvas_.picture().item(
+        {.area = row,
+         .name = text("entry {} in n{}'s {}, term {}{}{}", cell.index, scene_.member, place,
+                      cell.term, state == "refused" ? "; refused" : "", highlight.suffix()),
+         .ref = ref});
+    if (!in_file) entry_rows_[cell.index] = row;
   }
 
   bool is_change_touched(const HeldChange& change, bool in_file) const {
@@ -336,6 +361,8 @@ class StoragePainter {
                       Face::DenseStrong);
     write_row(from_x(row, end), change.description,
               change.entry == 0 ? "" : text("entry {}", change.entry));
+    const auto maker = entry_rows_.find(change.entry);
+    if (!in_file && maker != entry_rows_.end()) applied_.emplace_back(maker->second, row);
     const char* place = change_place(change, in_file);
     canvas_.picture().item(
         {.area = row,
@@ -374,6 +401,8 @@ class StoragePainter {
   const server::VolatileState* before_;
   MemberLog log_;
   MemberContents held_;
+  std::map<std::uint64_t, Rect> entry_rows_;    // in memory, by index
+  std::vector<std::pair<Rect, Rect>> applied_;  // the rows of an entry and of its revision
   std::shared_ptr<const AfterCrash>
       after_;  // set if it is down, or the user asks what a crash would leave
 };

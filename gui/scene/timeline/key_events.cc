@@ -9,7 +9,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/narration/changes/change_log.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/changes/change_text.h"
 
 namespace orrery::scene {
 namespace {
@@ -18,6 +20,7 @@ using narration::Bar;
 using narration::Landmark;
 
 constexpr std::size_t kLargestUnfolded = 3;  // calls, watches and events between two milestones
+constexpr std::size_t kMarkedChanges = 12;   // of each topic
 
 bool is_watch_delivery(const Landmark& mark) {
   return mark.kind == "hears-events" || mark.kind == "old-watch-event";
@@ -158,9 +161,45 @@ std::vector<Landmark> group_repeats(const std::vector<Landmark>& marks,
   return out;
 }
 
-}  // namespace
+// A read, an event and a compaction already have a call's bar or a landmark.
+bool needs_own_mark(const narration::StateChange& change) {
+  if (const auto* delivered = change.as<narration::WatchDelivered>()) return delivered->events == 0;
+  return change.as<narration::RevisionRead>() == nullptr &&
+         change.as<narration::RevisionsCompacted>() == nullptr;
+}
 
-KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const StepIndex& steps) {
+// Of each topic, the newest changes. A workload's span stands for the routine ones within it.
+std::vector<Landmark> change_marks_of(const narration::ChangeLog& log, const KeyEvents& events) {
+  using enum narration::ChangeTopic;
+  std::vector<Landmark> out;
+  for (const narration::ChangeTopic topic : {Log, Group, Tree, Store, Delivery}) {
+    const auto all = log.all(topic);
+    const bool is_routine = topic != Log && topic != Group;
+    for (const narration::StateChange& change : all.last(std::min(all.size(), kMarkedChanges))) {
+      const auto covers = [&](const WorkloadSpan& span) {
+        return all.size() > kMarkedChanges && span.from <= change.position &&
+               change.position <= span.to;
+      };
+      if (!needs_own_mark(change) || (is_routine && std::ranges::any_of(events.workloads, covers)))
+        continue;
+      const std::vector<std::string> labels = change_labels(change);
+      out.push_back({.position = change.position,
+                     .kind = "change",
+                     .tone = topic == Log ? narration::Tone::Lost : narration::Tone::Neutral,
+                     .label = is_routine ? "" : labels.back(),
+                     .text = labels.front()});
+    }
+  }
+  std::erase_if(out, [&](const Landmark& one) {
+    return std::ranges::binary_search(events.marks, one.position, {}, &Landmark::position) ||
+           std::ranges::binary_search(events.faults, one.position, {}, &Landmark::position);
+  });
+  std::ranges::stable_sort(out, {}, &Landmark::position);
+  return out;
+}
+
+KeyEvents calls_and_landmarks(const narration::BranchSummary& branch_summary,
+                              const StepIndex& steps) {
   const std::vector<Bar>& calls = branch_summary.calls();
   const std::vector<Landmark>& marks = branch_summary.landmarks();
   KeyEvents out{.faults = faults_and_pauses(branch_summary, steps)};
@@ -200,6 +239,14 @@ KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const St
     add_stretch(stretch, out);
     after = end;
   }
+  return out;
+}
+
+}  // namespace
+
+KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const StepIndex& steps) {
+  KeyEvents out = calls_and_landmarks(branch_summary, steps);
+  out.changes = change_marks_of(branch_summary.changes(), out);
   return out;
 }
 

@@ -32,7 +32,8 @@ struct KeyEvents {
   std::vector<narration::Bar> calls = {};  // no two of them overlap
   std::vector<ConcurrentCalls> concurrent = {};
   std::vector<narration::Landmark> marks = {};
-  std::vector<narration::Landmark> faults = {};  // including paused readers
+  std::vector<narration::Landmark> faults = {};   // including paused readers
+  std::vector<narration::Landmark> changes = {};  // the state changes that have no other mark
   std::vector<WorkloadSpan> workloads = {};
   std::vector<const narration::Landmark*> snapshots = {};  // they point into the branch summary
 };

@@ -65,6 +65,9 @@ LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, 
     points.insert(points.end(), {span.from, (span.from + span.to) / 2, span.to});
   }
   for (const narration::Landmark& mark : events.marks) points.push_back(mark.position);
+  for (const narration::Landmark& change : events.changes) {
+    if (!change.label.empty()) points.push_back(change.position);
+  }
   const std::size_t max_points =
       std::max(kTimelinePoints, static_cast<std::size_t>(std::max(0.0, width) / kPointWidth));
   std::vector<std::size_t> faults;
@@ -127,6 +130,7 @@ class LandmarkPainter {
     if (has_links) events_.concurrent.clear();
     for (const ConcurrentCalls& group : events_.concurrent) draw_concurrent(group);
     draw_snapshots();
+    for (const narration::Landmark& change : events_.changes) draw_change(change);
     for (const narration::Landmark& mark : events_.marks) draw_mark(mark);
     if (!has_links) draw_flags(flags);
     // All faults get their icons before a label can take the room.
@@ -274,6 +278,18 @@ class LandmarkPainter {
                        .priority = mark.tone == narration::Tone::Lost ? 1 : 0,
                        .is_mark = true});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
+  }
+
+  // A state change is a dot, and its label takes only the room that the others leave.
+  void draw_change(const narration::Landmark& change) {
+    const Point centre(scale_.x_of(change.position), middle_);
+    if (change.position <= scene_.hidden_faults.until || !is_apart(centre.x(), last_change_))
+      return;
+    picture_.circle(centre, 4.5, change.tone == narration::Tone::Lost ? Color::Bad : Color::Accent,
+                    Color::Card, 1.5);
+    if (!change.label.empty())
+      labels_.push_back({centre.x(), change.label, change.position, -1, true});
+    item(Rect::around(centre, 5), change.text, change.position);
   }
 
   // Snapshots are squares, as in Raft logs. One square stands for those that follow closely.
@@ -606,6 +622,7 @@ class LandmarkPainter {
   double last_call_ = 0;
   double last_concurrent_ = 0;
   double last_mark_ = 0;
+  double last_change_ = 0;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "gui/scene/base/evidence_marks.h"
+#include "gui/scene/changes/change_marks.h"
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
 #include "gui/scene/views/side_by_side_view.h"
@@ -17,6 +18,25 @@ using DrawView = Picture (*)(const RunFacts&, const Scene&);
 template <Picture (*kDraw)(const Scene&)>
 Picture of_scene(const RunFacts&, const Scene& scene) {
   return with_marks(kDraw(scene), scene);
+}
+
+// After a long command, the summary does not know the latest changes yet, and older ones would pass for them.
+Scene with_changes(const RunFacts& run, Scene scene) {
+  const narration::BranchSummary& summary = run.branch_summary();
+  scene.changes = summary.ranks().size() >= scene.now.steps() ? &summary.changes() : nullptr;
+  return scene;
+}
+
+// A view that marks the run's state changes.
+template <Picture (*kDraw)(const Scene&)>
+Picture of_changes(const RunFacts& run, const Scene& scene) {
+  return of_scene<kDraw>(run, with_changes(run, scene));
+}
+
+// A view that also names them in a footer.
+template <Picture (*kDraw)(const Scene&), ChangeView kView>
+Picture of_named_changes(const RunFacts& run, const Scene& scene) {
+  return with_marks(with_change_footer(with_changes(run, scene), kView, kDraw), scene);
 }
 
 template <Picture (*kDraw)(RequestFacts&, const Scene&)>
@@ -33,9 +53,9 @@ Picture of_etcd(const RunFacts& run, const Scene& scene) {
 }
 
 template <Picture (*kDraw)(const Scene&)>
-Picture of_storage(const RunFacts&, const Scene& scene) {
-  return with_marks(scene.now.config().program.empty() ? kDraw(scene) : draw_program_storage(scene),
-                    scene);
+Picture of_storage(const RunFacts& run, const Scene& scene) {
+  return scene.now.config().program.empty() ? of_changes<kDraw>(run, scene)
+                                            : of_scene<draw_program_storage>(run, scene);
 }
 
 constexpr PictureRow of_cluster(const char* name, const char* title, DrawView draw) {
@@ -66,13 +86,16 @@ Picture crash_outcome_of(const Scene& scene) {
 }
 
 constexpr std::array kPictureRows{
-    of_cluster("cluster", "Cluster", of_scene<draw_cluster>),
+    of_cluster("cluster", "Cluster", of_changes<draw_cluster>),
     of_cluster("messages", "Messages", messages_of),
-    of_cluster("raft-logs", "Raft logs", of_scene<draw_raft_logs>),
-    of_member("revisions", "Revisions", of_etcd<of_scene<draw_revisions>>),
-    of_member("watchers", "Watcher groups", of_etcd<of_scene<draw_watchers>>,
+    of_cluster("raft-logs", "Raft logs", of_named_changes<draw_raft_logs, ChangeView::Logs>),
+    of_member("revisions", "Revisions",
+              of_etcd<of_named_changes<draw_revisions, ChangeView::Revisions>>),
+    of_member("watchers", "Watcher groups",
+              of_etcd<of_named_changes<draw_watchers, ChangeView::Watchers>>,
               MemberTopic::Watchers),
-    of_member("interval-tree", "Interval tree", of_etcd<of_scene<draw_interval_tree>>,
+    of_member("interval-tree", "Interval tree",
+              of_etcd<of_named_changes<draw_interval_tree, ChangeView::Tree>>,
               MemberTopic::Watchers),
     of_member("storage", "Storage", of_storage<draw_storage>),
     of_member("disk", "Disk", of_etcd<of_scene<draw_disk>>),

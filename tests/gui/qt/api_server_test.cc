@@ -36,6 +36,7 @@ class ApiServerTest : public ::testing::Test {
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1600, 1000);
     window_->show_view(WindowView::Debugger);
+    session_->set_detail(StepGranularity::Engineer);
     window_->show();
     QCoreApplication::processEvents();
   }

@@ -160,6 +160,9 @@ TEST_F(Workspace, PinningAnInspectorRowShowsTheSameValueAsTheRow) {
 TEST_F(Workspace, TheGranularityMenuChangesHowFarStepGoes) {
   run({"until leader != none", "settle", "put a 1 &"});
   const std::size_t start = session().position();
+  EXPECT_EQ(window().tools().granularity()->text(), u"by change"_s);
+  click(window().tools().granularity());
+  user_.choose(u"Phase"_s);
   click(window().tools().step());
   EXPECT_EQ(session().position(), start + 1);
   click(window().tools().granularity());

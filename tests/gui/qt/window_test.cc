@@ -30,6 +30,7 @@ class WindowTest : public ::testing::Test {
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1280, 800);
     window_->show_view(WindowView::Debugger);
+    session_->set_detail(StepGranularity::Engineer);
     window_->show();
     // Let the panels finish their layout before clicking.
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
@@ -212,7 +213,7 @@ TEST_F(WindowTest, ACoarseStepSpansSeveralPhasesAndStopsAtTheSamePlacesInBothDir
   window_->show_view(WindowView::Storage);
   EXPECT_EQ(session_->detail(), StepGranularity::Storage);
   window_->show_view(WindowView::Overview);
-  EXPECT_EQ(session_->detail(), StepGranularity::Student);
+  EXPECT_EQ(session_->detail(), StepGranularity::Change);
   for (int i = 0; i < 5; ++i) key(Qt::Key_F10);
   const std::size_t there = session_->position();
   EXPECT_GT(there, start + 5);

@@ -1,6 +1,6 @@
 # The controller that both front ends share, tested without either.
 orrery_test(controller
-  SOURCES attempt_test.cc armed_crash_test.cc play_pace_test.cc
+  SOURCES change_steps_test.cc attempt_test.cc armed_crash_test.cc play_pace_test.cc
           lab_points_test.cc notable_steps_test.cc open_runs_test.cc random_actions_test.cc saving_test.cc
           explainer_test.cc headline_test.cc one_moment_test.cc program_failure_test.cc
           side_by_side_test.cc

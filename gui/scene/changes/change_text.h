@@ -1,0 +1,23 @@
+// Puts a state change into words, for a view's footer, for the mark in its picture and for the timeline.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/changes/shown_changes.h"
+
+namespace orrery::scene {
+
+struct ChangeSentences {
+  std::string title;   // what happened
+  std::string detail;  // why, or what follows from it; may be empty
+};
+
+// Members that did the same among `others` are named too. It takes as long as drawing the tree if the change is one.
+ChangeSentences describe_change(const narration::StateChange& change,
+                                const ShownChanges& others = {});
+
+// A few words that stand beside the changed item, longest first.
+std::vector<std::string> change_labels(const narration::StateChange& change);
+
+}  // namespace orrery::scene

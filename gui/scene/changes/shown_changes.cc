@@ -1,0 +1,132 @@
+#include "gui/scene/changes/shown_changes.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "explain/narration/changes/change_log.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::scene {
+namespace {
+
+using narration::ChangeTopic;
+using narration::StateChange;
+
+// A frame must not take longer as the run grows.
+constexpr std::size_t kSearchedChanges = 256;
+constexpr std::size_t kShownChangesOfATopic = 12;
+
+std::span<const StateChange> recent_changes(const Scene& scene, ChangeTopic topic,
+                                            std::uint64_t until) {
+  if (scene.changes == nullptr) return {};
+  const auto all = scene.changes->up_to(topic, static_cast<std::size_t>(until));
+  return all.last(std::min(all.size(), kSearchedChanges));
+}
+
+std::vector<ChangeTopic> topics_of(ChangeView view) {
+  switch (view) {
+    case ChangeView::Logs: return {ChangeTopic::Log};
+    case ChangeView::Revisions: return {ChangeTopic::Store};
+    case ChangeView::Watchers: return {ChangeTopic::Group, ChangeTopic::Delivery};
+    case ChangeView::Tree: break;
+  }
+  return {ChangeTopic::Tree};
+}
+
+bool is_of_view(const Scene& scene, const StateChange& change) {
+  if (change.topic() == ChangeTopic::Log) return true;
+  const auto* tree = change.as<narration::TreeChanged>();
+  return change.member == scene.member &&
+         (tree == nullptr || tree->is_unsynced == scene.view.opened.contains("unsynced"));
+}
+
+// A new entry ends the news of the logs, and applying one ends those of a member.
+bool is_past(const Scene& scene, const StateChange& change) {
+  const narration::RunProgress now = narration::progress_of(scene.now, change.member);
+  return change.topic() == ChangeTopic::Log ? now.newest_entry != change.progress.newest_entry
+                                            : now.applying != change.progress.applying;
+}
+
+// Whether drawing the change would contradict the state, even if the last command made it.
+bool is_void(const Scene& scene, const StateChange& change) {
+  if (change.position <= scene.hidden_faults.until) return true;
+  const server::VolatileState* memory = sim::find_running(scene.now, change.member);
+  if (const auto* removed = change.as<narration::EntriesRemoved>()) {
+    const raftpb::Entry& last = removed->entries.back();
+    return memory != nullptr && memory->raft.log().has({last.term, last.index});
+  }
+  if (change.as<narration::VoteRefused>() != nullptr) return is_past(scene, change);
+  if (change.topic() == ChangeTopic::Log) return false;
+  return memory == nullptr ||
+         scene.now.member(change.member).restarts() != change.progress.restarts;
+}
+
+// Adds the topic's changes since `since` to `out`, and returns the last one before those.
+const StateChange* collect_since(const Scene& scene, ChangeTopic topic, std::uint64_t since,
+                                 ShownChanges& out) {
+  const auto recent = recent_changes(scene, topic, scene.now.steps());
+  const std::size_t limit = out.size() + kShownChangesOfATopic;
+  for (auto one = recent.rbegin(); one != recent.rend() && out.size() < limit; ++one) {
+    if (!is_of_view(scene, *one)) continue;
+    if (one->position <= since) return &*one;
+    if (!is_void(scene, *one)) out.push_back(&*one);
+  }
+  return nullptr;
+}
+
+int weight_of(const StateChange& change) {
+  if (change.as<narration::EntriesRemoved>() != nullptr) return 2;
+  return change.as<narration::WatchDelivered>() != nullptr ? 0 : 1;
+}
+
+}  // namespace
+
+ShownChanges shown_changes(const Scene& scene, ChangeView view) {
+  ShownChanges out;
+  // The changes' sentences say what was committed.
+  if (scene.hides_commit) return out;
+  const StateChange* latest = nullptr;
+  for (const ChangeTopic topic : topics_of(view)) {
+    const StateChange* earlier = collect_since(scene, topic, scene.before.steps(), out);
+    if (earlier != nullptr && (latest == nullptr || earlier->position > latest->position))
+      latest = earlier;
+  }
+  if (out.empty() && latest != nullptr && !is_void(scene, *latest) && !is_past(scene, *latest))
+    out.push_back(latest);
+  std::ranges::stable_sort(out, {}, &StateChange::position);
+  return out;
+}
+
+const StateChange* main_change(const ShownChanges& changes) {
+  if (changes.empty()) return nullptr;
+  return std::ranges::max(changes, {}, [](const StateChange* one) {
+    return std::pair(weight_of(*one), one->position);
+  });
+}
+
+std::optional<watch::WatcherKey> changed_watcher(const StateChange& change) {
+  if (const auto* moved = change.as<narration::WatcherMoved>()) return moved->watcher;
+  const auto* delivered = change.as<narration::WatchDelivered>();
+  return delivered == nullptr ? std::nullopt : delivered->watcher;
+}
+
+std::optional<Nanos> time_in_old_group(const Scene& scene, const StateChange& move) {
+  const auto recent = recent_changes(scene, ChangeTopic::Group, move.position - 1);
+  const auto found = std::find_if(recent.rbegin(), recent.rend(), [&](const StateChange& one) {
+    return one.member == move.member && one.progress.restarts == move.progress.restarts &&
+           changed_watcher(one) == changed_watcher(move);
+  });
+  return found == recent.rend() ? std::nullopt : std::optional(Nanos(move.when - found->when));
+}
+
+const narration::EntryRefused* refusal_at(const Scene& scene, std::uint32_t member,
+                                          raft::EntryId entry) {
+  for (const StateChange& one : recent_changes(scene, ChangeTopic::Log, scene.now.steps())) {
+    const auto* refused = one.member == member ? one.as<narration::EntryRefused>() : nullptr;
+    if (refused != nullptr && refused->entry == entry) return refused;
+  }
+  return nullptr;
+}
+
+}  // namespace orrery::scene

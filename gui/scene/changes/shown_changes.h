@@ -1,0 +1,33 @@
+// Decides which of a run's state changes a view draws: those of the last command, or else the latest one, which stays
+// until the next change or until the run has moved on.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "explain/narration/changes/state_change.h"
+#include "gui/scene/base/scene.h"
+
+namespace orrery::scene {
+
+// Logs has the changes of all members, and the others have those of Scene::member.
+enum class ChangeView : std::uint8_t { Logs, Revisions, Watchers, Tree };
+
+using ShownChanges = std::vector<const narration::StateChange*>;
+
+// Oldest first. After a long command, only the last few.
+ShownChanges shown_changes(const Scene& scene, ChangeView view);
+// The one to name, which is the latest of the most telling kind; null if there is none.
+const narration::StateChange* main_change(const ShownChanges& changes);
+
+// The watcher that moved or delivered.
+std::optional<watch::WatcherKey> changed_watcher(const narration::StateChange& change);
+// How long the watcher had been in the group that it left, if it got there by a recent move.
+std::optional<Nanos> time_in_old_group(const Scene& scene, const narration::StateChange& move);
+
+// The error with which the member refused to apply the entry; null if it did not, or not recently.
+const narration::EntryRefused* refusal_at(const Scene& scene, std::uint32_t member,
+                                          raft::EntryId entry);
+
+}  // namespace orrery::scene

@@ -18,6 +18,7 @@
 #include "script/console/shell/shell_input.h"
 #include "script/console/shell/shell_substitution.h"
 #include "script/console/shell/shell_text.h"
+#include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/completion.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/unicode_lookalikes.h"
@@ -124,13 +125,6 @@ Result<script::Command> with_input(script::SourceLine source, const std::string&
   return script::parse_command(source);
 }
 
-// At the prompt, `watch` stands for etcdctl's, which always requires a leader.
-void require_leader_for_watch(script::Command& command) {
-  auto* plain = get_if<script::PlainCommand>(&command.body);
-  if (plain == nullptr || plain->row->name != "watch") return;
-  if (!plain->arguments.has("--require-leader")) plain->arguments.set("--require-leader", "true");
-}
-
 script::Outcome echo_of(const script::ShellCommand& command) {
   script::Outcome out;
   if (!command.line) out.add(script::Piece::Kind::Output, command.input.value_or(""));
@@ -225,7 +219,6 @@ bool Repl::take_typed(const std::string& line) {
     source.text += "\n" + *more;
     ++number_;
   }
-  has_succeeded_ = true;
   status_ = kHolds;
   if (!script::Shell::is_for_shell(source)) return take_item(source, true);
   const auto whole = script::with_here_document_inlined(source);
@@ -242,7 +235,7 @@ bool Repl::take_typed(const std::string& line) {
 }
 
 bool Repl::is_skipped(script::RunsIf runs_if) const {
-  return runs_if == (has_succeeded_ ? script::RunsIf::Failed : script::RunsIf::Succeeded);
+  return runs_if == (exit_status_ == 0 ? script::RunsIf::Failed : script::RunsIf::Succeeded);
 }
 
 // As in a shell, Ctrl-C also cancels the commands that follow on the line.
@@ -251,8 +244,10 @@ bool Repl::is_line_over() const {
 }
 
 bool Repl::take_item(const script::SourceLine& line, bool is_first) {
+  // A command substitution would change $? in the middle of the line.
+  shell_.take_status(script::inner_command(line) ? std::nullopt : std::optional(exit_status_));
   // An assignment has the status of its last command substitution.
-  has_succeeded_ = true;
+  if (!script::is_empty_line(line)) exit_status_ = 0;
   const bool is_shells = !is_first || script::Shell::is_for_shell(line);
   const auto understood =
       (is_shells ? answered(line) : line).and_then([&](script::SourceLine whole) {
@@ -262,6 +257,7 @@ bool Repl::take_item(const script::SourceLine& line, bool is_first) {
       });
   if (!understood) {
     status_ = stopped(understood.error());
+    exit_status_ = status_;
     return true;
   }
   bool stays = true;
@@ -318,7 +314,7 @@ Result<std::string> Repl::output_of(const script::ShellCommand& one) {
   script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
   if (command) print_executed(**command);
   if (outcome.error) return fail(*outcome.error);
-  has_succeeded_ = outcome.exit_status == 0;
+  exit_status_ = outcome.exit_status;
   std::string printed = take_pieces(outcome, script::Piece::Kind::Output);
   if (one.output == script::Destination::Terminal) out(std::exchange(printed, {}));
   outcome.hush();
@@ -332,12 +328,14 @@ std::optional<Result<script::Command>> Repl::parsed(const script::ShellCommand& 
   if (reader_.is_interactive() && !ask_passwords(source)) return std::nullopt;
   if (!reader_.is_interactive()) choose_password(source);
   auto out = script::parse_command(source, own_lines(reader_, script::block_of(source), number_));
-  if (out && !session_.interpreter().in_lab()) require_leader_for_watch(*out);
+  auto* plain = out ? get_if<script::PlainCommand>(&out->body) : nullptr;
+  if (plain != nullptr && !session_.interpreter().in_lab())
+    script::mark_as_etcdctl(*plain->row, plain->arguments);
   return out;
 }
 
 bool Repl::take_command(const script::ShellCommand& command) {
-  has_succeeded_ = !command.line && command.exit_status == 0;
+  exit_status_ = command.line ? kUsageError : command.exit_status;
   if (!command.line) {
     out(course::narrate(redirected(echo_of(command), command), style_));
     return true;
@@ -354,7 +352,7 @@ bool Repl::take_command(const script::ShellCommand& command) {
     return true;
   }
   const script::Outcome outcome = redirected(execute(**own), command);
-  has_succeeded_ = !outcome.error && outcome.exit_status == 0;
+  exit_status_ = outcome.error ? exit_status(*outcome.error) : outcome.exit_status;
   const bool stays = show(**own, outcome);
   print_executed(**own);
   return stays;

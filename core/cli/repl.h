@@ -91,7 +91,7 @@ class Repl {
   int status_ = 0;
   bool is_left_ = false;
   bool survives_errors_ = false;
-  bool has_succeeded_ = true;  // the last command, as "&&" and "||" see it
+  int exit_status_ = 0;  // of the last command, as "&&", "||" and $? see it
 };
 
 }  // namespace orrery::cli

@@ -139,6 +139,7 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
     fail_calls_on(action.from, action.to);
     network_.clear(action.from, action.to);
   }
+  if (action.from.kind != action.to.kind) announce_endpoints(effects);
   return {};
 }
 
@@ -153,6 +154,7 @@ Result<void> World::act(ActionContext& effects, const HealLink& action) {
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) schedule_head(id);
   }
+  if (action.from.kind != action.to.kind) announce_endpoints(effects);
   return {};
 }
 
@@ -236,6 +238,10 @@ void World::run_errands(ActionContext& effects, server::Effects& member_effects,
   for (client::ExternalClientResponse& response : errands.responses)
     external_responses_.push_back(std::move(response));
   const auto& calls = (*clients_.find(client))->calls();
+  for (const auto& [call, was] : errands.extended) {
+    event_queue_.erase(EventQueueKey{was, deadline_subject(client, call)});
+    errands.opened.push_back(call);
+  }
   for (const std::uint64_t call : errands.opened) {
     event_queue_.put(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)},
                      true);

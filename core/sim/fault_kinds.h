@@ -82,7 +82,7 @@ struct WipeDisk {
 
 // SIGSTOP or SIGCONT. The clock of a paused process keeps running, and messages to it wait in the socket buffers.
 //   differs: etcd closes a paused member's peer streams after five seconds of silence, which loses the messages in
-//            them. Orrery keeps the streams open.
+//            them. Orrery counts such a member as disconnected, but still delivers those messages.
 struct PauseProcess {
   bool paused = true;
 

@@ -145,7 +145,11 @@ Result<void> World::act(ActionContext& effects, const MemberFault& action) {
                      server::install(target, disk::Disk(), target.plan());
                      faults.is_damaged = has_damaged_data_ = true;
                    },
-                   [&](const PauseProcess& a) { set_paused(no, a.paused); },
+                   [&](const PauseProcess& a) {
+                     set_paused(no, a.paused);
+                     track_peer_streams();
+                     announce_endpoints(effects);
+                   },
                    [&](const SetWallClock& a) { faults.wall_offset = a.offset; },
                    [&](const SetFailpoint& a) { set_failpoint(faults, a); }},
         action.what);

@@ -49,9 +49,15 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
                      turn(one.via);
                      for (std::uint32_t& via : one.among) turn(via);
                    },
-                   [&](client::BeginWatch& one) { turn(one.via); },
+                   [&](client::BeginWatch& one) {
+                     turn(one.via);
+                     one.among.clear();
+                   },
                    [&](client::BeginPoll& one) { turn(one.via); },
-                   [&](client::BeginProgram& one) { turn(one.via); },
+                   [&](client::BeginProgram& one) {
+                     turn(one.via);
+                     one.among.clear();
+                   },
                    [&](client::ExternalClientCommand& one) {
                      if (auto* ask = get_if<client::ExternalClientRequest>(&one)) turn(ask->via);
                      if (auto* watch = get_if<client::ExternalClientWatch>(&one)) turn(watch->via);

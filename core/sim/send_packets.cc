@@ -1,6 +1,7 @@
 // Puts the packets that a step sent onto the simulated network, or drops them.
 #include <utility>
 
+#include "base/switches/corrections.h"
 #include "base/text.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/external_node/value_text.h"
@@ -37,6 +38,21 @@ bool is_retransmitted(const World& world, const Packet& packet) {
   if (const auto* reset = get_if<server::CallReset>(&payload)) return reset->is_watch;
   return !holds_alternative<server::CallRequest>(payload) &&
          !holds_alternative<server::CallAnswer>(payload);
+}
+
+bool sends_no_heartbeats(const server::Member& member) {
+  const server::Behavior& behavior = member.behavior();
+  if (!behavior.has_correction(switches::Correction::PausedPeersLoseStreams)) return false;
+  return member.faults().paused;
+}
+
+// Follows an open stream through a pause. One that has timed out is opened again when the pause ends.
+server::PeerStream with_silence(server::PeerStream stream, bool is_silent, Nanos now) {
+  if (is_silent && !stream.silent_since) stream.silent_since = now;
+  if (is_silent) return stream;
+  if (stream.has_timed_out(now)) return {.open_since = now, .was_broken = true};
+  stream.silent_since.reset();
+  return stream;
 }
 
 // The network of the 6.5840 labs holds a request back for up to 27 ms, and a reply for 200 ms to 2.2 s.
@@ -153,17 +169,24 @@ Nanos World::latency(const Effects& effects, const Packet& packet) const {
          static_cast<std::int64_t>(below(random, jitter + 1));
 }
 
-// A cut link closes no stream at once: only the end of a process does.
+// A cut link closes no stream at once: only the end of a process does, or a long pause.
 void World::track_peer_streams(std::uint32_t dying) {
   for (std::uint32_t no = 1; no <= member_count(); ++no) {
     for (std::uint32_t other = no + 1; other <= member_count(); ++other) {
       const Address one = server::member_address(no);
       const Address peer = server::member_address(other);
       const bool is_open = no != dying && other != dying && is_up(one) && is_up(peer);
-      if (is_open == peer_streams_.between(no, other).open_since.has_value()) continue;
-      peer_streams_.set(
-          no, other,
-          {.open_since = is_open ? std::optional(now_) : std::nullopt, .was_broken = true});
+      const server::PeerStream was = peer_streams_.between(no, other);
+      const bool is_silent = sends_no_heartbeats(member(no)) || sends_no_heartbeats(member(other));
+      server::PeerStream stream = was;
+      if (!is_open || (!was.open_since && is_silent)) {
+        stream = {.open_since = std::nullopt, .was_broken = true};
+      } else if (!was.open_since) {
+        stream = {.open_since = now_, .was_broken = true};
+      } else {
+        stream = with_silence(was, is_silent, now_);
+      }
+      if (stream != was) peer_streams_.set(no, other, stream);
     }
   }
 }

@@ -208,7 +208,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
       unschedule_head({id.to, id.from, server::Channel::Calls});
       network_.clear(id.to, id.from);
     }
-    Effects member_effects = effects.step(*this);
+    Effects member_effects = client_step(effects, id.to.no);
     edit_client(id.to.no).receive(member_effects, packet);
     run_errands(effects, member_effects, id.to.no);
     return {};
@@ -336,7 +336,7 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
                   text("--app needs a watch that `watch` started, and {} is not one", pause->name));
     }
   }
-  Effects member_effects = effects.step(*this);
+  Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).submit(member_effects, action.command);
   run_errands(effects, member_effects, action.client);
   return {};
@@ -354,7 +354,8 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
       server::expire_call(edit_member(via), server::client_address(action.client), action.call)) {
     refresh_member(via);
   }
-  Effects member_effects = effects.step(*this);
+  withdraw_request(action.client, action.call);
+  Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).time_out(member_effects, action.call);
   run_errands(effects, member_effects, action.client);
   return {};
@@ -368,7 +369,7 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
                 "cannot fire the client timer named in this `wake` action: no such timer is set");
   }
   now_ = std::max(now_, *due);
-  Effects member_effects = effects.step(*this);
+  Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).wake(member_effects, action.timer);
   run_errands(effects, member_effects, action.client);
   return {};

@@ -226,7 +226,7 @@ class World {
   void start_new(const ActionContext& effects, std::uint32_t no,
                  const std::optional<server::Membership>& cluster);
   void exit_process(server::Effects& effects, std::uint32_t no);
-  // Opens and breaks the streams between members. `dying` is a member that counts as down.
+  // Opens, silences and breaks the streams between members. `dying` is a member that counts as down.
   void track_peer_streams(std::uint32_t dying = 0);
   void start_on_empty_disk(server::Effects& effects, std::uint32_t no);
   void set_paused(std::uint32_t no, bool paused);
@@ -248,6 +248,13 @@ class World {
   server::Readiness readiness(const server::Member& member, const server::LaneId& lane,
                               const Guards& guards) const;
   void refresh_lane(std::uint32_t no, server::Member& member, const server::LaneId& lane);
+  // -- client_connections.cc
+  // The Effects of a client's step, which show it the state of its connections.
+  server::Effects client_step(const ActionContext& effects, std::uint32_t client) const;
+  // Lets the clients notice that a member has fallen silent or is no longer silent.
+  void announce_endpoints(ActionContext& effects);
+  // Takes back a timed-out request that etcdctl would never have sent, because it had no connection.
+  void withdraw_request(std::uint32_t client, std::uint64_t call);
   // Carries out the effects of a client's step, messages first.
   void run_errands(ActionContext& effects, server::Effects& member_effects, std::uint32_t client);
 

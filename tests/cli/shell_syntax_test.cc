@@ -49,6 +49,24 @@ TEST(ShellSyntax, RedirectionsAndOperatorsAreHonored) {
   });
 }
 
+TEST(ShellSyntax, TheExitStatusIsEtcdctls) {
+  const std::string no_quorum = "quietly crash n1\nquietly crash n2\nrun 7s >/dev/null\n";
+  const std::string status = " --endpoints=n3 >/dev/null 2>&1; echo $?";
+  const Cases cases{
+      {"etcdctl get /a" + status, "0\n"},
+      {"etcdctl get /a -w table" + status, "4\n"},
+      {no_quorum + "etcdctl get /a --user=a:b" + status, "2\n"},
+      {no_quorum + "etcdctl lease keep-alive --once 7" + status, "2\n"},
+      {no_quorum + "etcdctl move-leader n1" + status, "128\n"},
+      {no_quorum + "etcdctl elect e me" + status, "124\n"},
+      {"lock m\nlock m echo mine && echo ran\necho $?", "124\n"},
+  };
+  for (const auto& [lines, last] : cases) {
+    const std::string out = typed_with_keys(lines).out;
+    EXPECT_TRUE(("\n" + out).ends_with("\n" + last)) << lines << "\n" << out;
+  }
+}
+
 TEST(ShellSyntax, ALineContinuationOrUnspacedOperatorIsNotParsedAsARangeEnd) {
   expect_outputs({
       {"del /a \\\n  --prefix\nprint leader.keys", "1\n1\n"},

@@ -34,6 +34,10 @@ enum class Correction : std::uint16_t {
   StalledLeaderConfirmsRenewals,
   StatusHasSeenLeader,
   ExpiredCallsAreNotProposed,
+  PausedPeersLoseStreams,
+  StatusHasHandedOverIndex,
+  RenewalHeaderIsFilledOnArrival,
+  ForwardingReportsNoLeader,
 };
 
 }  // namespace orrery::switches

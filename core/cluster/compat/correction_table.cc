@@ -101,6 +101,21 @@ constexpr std::array kCorrectionRows{
         Correction::ExpiredCallsAreNotProposed, "ExpiredCallsAreNotProposed", 5,
         "etcdserver/v3_server.go (processInternalRaftRequestOnce)",
         "A request that still waits for a leader at its client's deadline is never proposed."},
+    CorrectionRow{Correction::PausedPeersLoseStreams, "PausedPeersLoseStreams", 6,
+                  "etcdserver/api/rafthttp/peer.go (ConnReadTimeout)",
+                  "A peer that has been paused for five seconds does not count as connected."},
+    CorrectionRow{Correction::StatusHasHandedOverIndex, "StatusHasHandedOverIndex", 6,
+                  "etcdserver/raft.go (updateCommittedIndex)",
+                  "The Raft index in Status is the last one that the Raft loop handed to the apply "
+                  "loop, although Raft may have committed more."},
+    CorrectionRow{Correction::RenewalHeaderIsFilledOnArrival, "RenewalHeaderIsFilledOnArrival", 6,
+                  "etcdserver/api/v3rpc/lease.go (leaseKeepAlive)",
+                  "A renewal's response has the revision at which the renewal arrived, even if it "
+                  "then waited."},
+    CorrectionRow{Correction::ForwardingReportsNoLeader, "ForwardingReportsNoLeader", 6,
+                  "etcdserver/v3_server.go (waitLeader)",
+                  "A call that only the leader serves fails with \"no leader\" if there is none by "
+                  "its deadline."},
 };
 
 }  // namespace

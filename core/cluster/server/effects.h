@@ -11,6 +11,7 @@
 #include "base/condition_trace.h"
 #include "base/seeded_random.h"
 #include "base/strong_types.h"
+#include "server/endpoint_states.h"
 #include "server/packet.h"
 #include "server/peer_streams.h"
 #include "server/settings.h"
@@ -44,9 +45,14 @@ class Effects {
   // Returns the stream between two members, with its time on this member's clock.
   PeerStream stream_between(std::uint32_t one, std::uint32_t other) const {
     PeerStream out = streams_ == nullptr ? PeerStream{} : streams_->between(one, other);
+    if (out.has_timed_out(world_time_)) out.open_since.reset();
     if (out.open_since) *out.open_since += now_ - world_time_;
     return out;
   }
+
+  // For a client's step.
+  void see_endpoints(const EndpointStates& endpoints) { endpoints_ = endpoints; }
+  const EndpointStates& endpoints() const { return endpoints_; }
 
   std::uint64_t draw(Purpose purpose, std::uint64_t owner, std::uint64_t counter) const {
     return orrery::draw(seed_, purpose, owner, counter);
@@ -78,6 +84,7 @@ class Effects {
   std::vector<Packet> outbox_;
   const PeerStreams* streams_ = nullptr;  // not state
   Nanos world_time_;
+  EndpointStates endpoints_;
 };
 
 }  // namespace orrery::server

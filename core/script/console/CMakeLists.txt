@@ -1,6 +1,7 @@
 orrery_library(console
   SOURCES
-    client_submission.cc conditional_faults.cc interpret_client.cc interpreter.cc lab_questions.cc leader_retry.cc
+    client_submission.cc etcdctl_plan.cc
+    conditional_faults.cc interpret_client.cc interpreter.cc lab_questions.cc leader_retry.cc
     live_branch.cc member_references.cc panic_cause.cc password_hashing.cc password_prompt.cc
     expected_output_comparison.cc completion_names.cc lab_task.cc last_request.cc run_goal.cc step_printer.cc
     release_options.cc replay_searches.cc state_exploration.cc step_and_time_layouts.cc
@@ -31,7 +32,7 @@ orrery_add_unit(orrery_console syntax
   syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc shell/grep_pattern.cc
   shell/shell_command_translation.cc shell/pipe_filters.cc shell/shell.cc shell/etcd_line.cc shell/shell_input.cc
   shell/shell_operators.cc shell/shell_pipeline.cc shell/shell_expansion.cc shell/shell_substitution.cc
-  shell/shell_text.cc)
+  shell/shell_text.cc syntax/as_etcdctl.cc)
 
 # The Source layout's copy of the reference implementation. It is a unit of its own, so that an edit there does not
 # recompile the console.

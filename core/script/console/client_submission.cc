@@ -9,9 +9,11 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/etcdctl_plan.h"
 #include "script/console/member_references.h"
 #include "script/console/shell/shell_command_translation.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/parser.h"
 #include "server/membership.h"
 #include "sim/world_lookups.h"
@@ -93,13 +95,16 @@ tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word
 
 using Endpoints = std::vector<std::uint32_t>;
 
-// The members that --cluster, --endpoints or --via select. If the result is empty, the client chooses.
+Endpoints all_members(const sim::World& world) {
+  Endpoints out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) out.push_back(no);
+  return out;
+}
+
+// The members that --endpoints or --via select. If the result is empty, the client chooses.
 Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& world) {
   Endpoints out;
-  if (arguments.is_on("--cluster")) {
-    for (std::uint32_t no = 1; no <= world.member_count(); ++no) out.push_back(no);
-    return out;
-  }
+  if (arguments.is_on("--cluster") && !arguments.has(kAsEtcdctl)) return out;
   const std::string via = arguments.text(arguments.has("--endpoints") ? "--endpoints" : "--via");
   for (const std::string& word : comma_parts(via)) {
     const std::uint32_t no = endpoint_number(world, word);
@@ -132,8 +137,9 @@ std::string free_name(const sim::World& world, std::string_view stem) {
 client::Login login_of(const Arguments& arguments) {
   const std::string user = arguments.text("--user");
   const std::size_t colon = user.find(':');
-  if (colon == std::string::npos) return {.name = user, .password = {}};
-  return {.name = user.substr(0, colon), .password = user.substr(colon + 1)};
+  return {.name = user.substr(0, colon),
+          .password = colon == std::string::npos ? "" : user.substr(colon + 1),
+          .keeps_token = arguments.is_on("--keep-token")};
 }
 
 // The single endpoint that was named, or 0 to let the client choose.
@@ -146,7 +152,7 @@ bool asks_for_leader(const rpc::Request& request) {
   return maintenance != nullptr && holds_alternative<rpc::MoveLeaderRequest>(*maintenance);
 }
 
-// etcdctl asks every endpoint for the leader, and then talks only to the leader.
+// A script's `move-leader` is spared etcdctl's search for the leader.
 std::uint32_t leader_among(const sim::World& world, const Endpoints& endpoints) {
   const std::uint32_t leader = sim::leader_number(world);
   const bool listed = std::ranges::find(endpoints, leader) != endpoints.end();
@@ -161,9 +167,22 @@ struct Whom {
 Result<Whom> whom_of(const Arguments& arguments, const sim::World& world) {
   const auto client = client_of(arguments);
   if (!client) return fail(client.error());
+  if (arguments.is_on("--keep-token") && !arguments.has("--user")) {
+    return fail(Errc::InvalidArgument,
+                "--keep-token needs --user=NAME:PASSWORD, with which the client logs in again if "
+                "its token is rejected");
+  }
   auto endpoints = endpoints_of(arguments, world);
   if (!endpoints) return fail(endpoints.error());
   return Whom{.client = *client, .endpoints = std::move(*endpoints)};
+}
+
+client::PrintStyle style_in(const PlainCommand& typed, const sim::World& world) {
+  client::PrintStyle out = style_of(typed.arguments);
+  out.as_etcdctl = typed.arguments.has(kAsEtcdctl);
+  if (out.as_etcdctl || !differs_as_etcdctl(*typed.row, typed.arguments))
+    out.version = etcdctl_version_of(world);
+  return out;
 }
 
 // -- These fill in a request's endpoint, user and name, and return the client that owns it.
@@ -174,13 +193,20 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
   if (!whom) return fail(whom.error());
   const Endpoints& endpoints = whom->endpoints;
   call.login = login_of(typed.arguments);
-  call.style = style_of(typed.arguments);
-  if (call.each) {
+  call.style = style_in(typed, world);
+  if (typed.arguments.is_on("--cluster")) {
+    call.among = all_members(world);
+    if (call.style.as_etcdctl)
+      call.plan.lists_members_at = endpoints.empty() ? call.among : endpoints;
+  } else if (call.each) {
     call.among = endpoints.empty() ? Endpoints{1} : endpoints;
-    return whom->client;
+  } else {
+    const bool needs_leader = asks_for_leader(call.request);
+    call.via = needs_leader ? leader_among(world, endpoints) : only(endpoints);
+    call.plan.finds_leader = needs_leader && call.style.as_etcdctl && !endpoints.empty();
+    if (endpoints.size() > 1 || call.plan.finds_leader) call.among = endpoints;
   }
-  call.via = asks_for_leader(call.request) ? leader_among(world, endpoints) : only(endpoints);
-  if (endpoints.size() > 1) call.among = endpoints;
+  if (call.style.as_etcdctl) plan_as_etcdctl(call, world);
   return whom->client;
 }
 
@@ -199,7 +225,10 @@ Result<std::uint32_t> complete(Named& one, PlainCommand& typed, const sim::World
   if (!whom) return fail(whom.error());
   one.via = only(whom->endpoints);
   if constexpr (requires { one.login; }) one.login = login_of(typed.arguments);
-  if constexpr (requires { one.style; }) one.style = style_of(typed.arguments);
+  if constexpr (requires { one.style; }) one.style = style_in(typed, world);
+  if constexpr (requires { one.among; }) {
+    if (whom->endpoints.size() > 1) one.among = whom->endpoints;
+  }
   const std::string_view stem = name_stem_of(typed.row->name);
   if (one.name.empty()) one.name = free_name(world, stem);
   typed.arguments.set("--name", one.name);
@@ -263,6 +292,9 @@ Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
 Result<sim::Submit> submitted(const PlainCommand& plain, const sim::World& world) {
   auto typed = resolved(plain, world);
   if (!typed) return fail(typed.error());
+  // The lines of an old lab record had no such meaning.
+  if (server::clients_ignore_silence(world.config().settings.model()))
+    typed->arguments.leave_out(kAsEtcdctl);
   auto command = typed->row->begin(typed->arguments);
   if (!command) return fail(command.error());
   return completed(std::move(*command), std::move(*typed), world);

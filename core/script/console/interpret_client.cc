@@ -10,6 +10,15 @@ namespace orrery::script {
 
 namespace {
 
+// As after timeout(1). A shell would still be waiting, so a command after && must not run.
+constexpr int kStillRunning = 124;
+
+bool waits_to_run_command(const sim::World& world, const std::string& name) {
+  const client::Program* program = find_program(world, name).program;
+  const auto* lock = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
+  return lock != nullptr && !lock->command.empty() && !program->over;
+}
+
 std::string_view kind_of(const client::ClientCommand& command) {
   if (holds_alternative<client::BeginWatch>(command)) return "watch";
   return holds_alternative<client::BeginPoll>(command) ? "poll" : "program";
@@ -37,6 +46,7 @@ Result<void> Interpreter::await(const client::ClientCommand& command) {
     const auto stop = advance(goal, world().now() + seconds(timeout_seconds).value());
     if (stop && *stop == RunStop::TimeUp && !failed.empty()) {
       note(text("{} within {}s", failed, timeout_seconds));
+      outcome_.exit_status = kStillRunning;
     }
     return stop ? Result<void>() : fail(stop.error());
   };
@@ -52,8 +62,11 @@ Result<void> Interpreter::await(const client::ClientCommand& command) {
                                 one.name + " has not been created");
                  },
                  [&](const client::BeginProgram& one) {
-                   return until(stop_when::ProgramRests{.name = one.name}, 30,
-                                one.name + " is still running");
+                   auto done = until(stop_when::ProgramRests{.name = one.name}, 30,
+                                     one.name + " is still running");
+                   if (waits_to_run_command(world(), one.name))
+                     outcome_.exit_status = kStillRunning;
+                   return done;
                  },
                  [&](const client::CancelWatch& one) {
                    const bool is_program = find_program(world(), one.name).program != nullptr;

@@ -29,7 +29,10 @@ std::string LastRequest::output(const sim::World& world, std::string_view watch)
   const auto of_watch = [&](std::string_view name) {
     std::string out;
     if (const client::Program* program = find_program(world, name).program) {
-      for (const client::ProgramLine& line : program->lines) out += line.text + "\n";
+      for (const client::ProgramLine& line : program->lines) {
+        const Printed printed = print_line(*program, line);
+        out += printed.out + printed.err;
+      }
     }
     const client::Watch* found = find_watch(world, name).watch;
     if (found == nullptr) return out;

@@ -4,6 +4,7 @@
 
 #include "script/console/show/world_terms.h"
 #include "sim/invariants/quiescence_check.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 
@@ -11,8 +12,25 @@ namespace {
 
 constexpr int kGrpcUnavailable = 14;
 
+bool is_running(const sim::World& world, std::uint32_t no) {
+  return world.member(no).up() && !world.member(no).faults().paused;
+}
+
+// No election helps a member that is down, paused or in a minority.
+bool is_with_majority(const sim::World& world, std::uint32_t no) {
+  const auto reaches = [&](std::uint32_t other) {
+    const server::Address one = server::member_address(no);
+    const server::Address peer = server::member_address(other);
+    return is_running(world, other) && !world.network().is_cut(one, peer) &&
+           !world.network().is_cut(peer, one);
+  };
+  return is_running(world, no) &&
+         sim::is_majority(world, world.member(no).running().membership, reaches);
+}
+
 // Each endpoint is asked once, and reports an error if it had no leader or lost it.
-bool lacked_leader(const client::CallPart& part) {
+bool lacked_leader(const sim::World& world, const client::CallPart& part) {
+  if (!is_with_majority(world, part.via)) return false;
   if (part.answer.error) return grpc_code(part.answer.error->code) == kGrpcUnavailable;
   const auto* answer = get_if<rpc::MaintenanceResponse>(&part.answer.response);
   const auto* status = get_if<rpc::StatusResponse>(answer);
@@ -29,8 +47,11 @@ std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& d
   }
   const bool asks_endpoints = arguments_of(done, "endpoint") != nullptr;
   const client::Call* call = asks_endpoints ? on.last_request().call(on.world()) : nullptr;
+  const auto waits_for_election = [&](const client::CallPart& part) {
+    return lacked_leader(on.world(), part);
+  };
   const bool is_too_early = call != nullptr && call->answer &&
-                            std::ranges::any_of(call->parts, lacked_leader) &&
+                            std::ranges::any_of(call->parts, waits_for_election) &&
                             invariants::may_elect(on.world());
   if (!is_too_early) return std::nullopt;
   return LeaderRetry{.lines = {"settle", to_text(done)},

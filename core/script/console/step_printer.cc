@@ -39,11 +39,19 @@ void print_program(const client::Program& program, std::size_t known, Outcome& o
                     holds_alternative<client::Observe>(program.work) ||
                     holds_alternative<client::KeepAlive>(program.work);
   for (std::size_t i = known; i < program.lines.size(); ++i) {
-    const client::ProgramLine& line = program.lines[i];
-    out.add(line.is_error ? Piece::Kind::Error : Piece::Kind::Output,
-            (bare ? "" : program.name + ": ") + line.text + "\n");
+    const Printed printed = print_line(program, program.lines[i]);
+    const std::string name = bare ? "" : program.name + ": ";
+    if (!printed.out.empty()) out.add(Piece::Kind::Output, name + printed.out);
+    if (!printed.err.empty()) out.add(Piece::Kind::Error, name + printed.err);
   }
   if (program.over && known < program.lines.size()) out.exit_status = program.status;
+}
+
+// A watch with several endpoints logs in at the next one without a word.
+bool is_silent_failover(const client::Client& client, const client::Call& call) {
+  if (call.watches_on == 0 || call.login_failed) return false;
+  const client::Watch& watch = *client.watches().find(call.watches_on);
+  return watch.style.as_etcdctl || !watch.among.empty();
 }
 
 std::uint32_t client_addressed_by(const sim::Action& action) {
@@ -82,7 +90,8 @@ void StepPrinter::print_arrivals(const sim::World& world, const client::Client& 
   for (const auto& [number, open] : client_.open_calls()) {
     if (after.open_calls().contains(number)) continue;
     const client::Call& call = *after.calls().find(number);
-    if (call.program == 0) say_printed(print_call(call, world.config().places), out);
+    if (call.program != 0 || is_silent_failover(after, call)) continue;
+    say_printed(print_call(call, world.config().places), out);
   }
   using client::Poll;
   using client::Watch;

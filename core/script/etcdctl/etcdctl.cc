@@ -11,6 +11,7 @@ namespace {
 
 // The exit status for a call that was never sent, and for an expired lease.
 constexpr int kBadConnection = 2;
+constexpr int kBadArguments = 128;
 
 Printed failure(std::string_view message, int exit_status) {
   return {.err = text("Error: {}\n", message), .exit_status = exit_status};
@@ -22,7 +23,7 @@ Printed no_format(std::string_view name) {
 
 // The text in which etcdctl's lease commands wrap an error.
 std::string refusal(const client::Call& call) {
-  const std::string& detail = call.answer->error->detail;
+  const std::string detail = error_text(call, *call.answer->error);
   if (asks_for<rpc::LeaseRequest, rpc::LeaseGrantRequest>(call)) {
     return text("failed to grant lease ({})", detail);
   }
@@ -42,11 +43,19 @@ bool has_expired(const rpc::Response& response) {
   return renewed != nullptr && renewed->ttl <= 0;
 }
 
+bool lacks_json(const client::Call& call) {
+  const EtcdctlVersion version = call.style.version;
+  return (version == EtcdctlVersion::V3_4 || version == EtcdctlVersion::V3_5) &&
+         asks_for<rpc::ClusterRequest, rpc::MemberPromoteRequest>(call);
+}
+
 Printed formatted(const client::Call& call, const rpc::Response& response,
                   const std::string& endpoint) {
   switch (call.style.write_out) {
     case WriteOut::Simple: return {.out = simple_text(call, response, endpoint)};
-    case WriteOut::Json: return {.out = json_text(response) + "\n"};
+    case WriteOut::Json:
+      if (lacks_json(call)) return no_format("json");
+      return {.out = json_text(response, call.style) + "\n"};
     case WriteOut::Fields: {
       const auto lines = fields_text(call, response, endpoint);
       return lines ? Printed{.out = *lines} : no_format("fields");
@@ -55,7 +64,7 @@ Printed formatted(const client::Call& call, const rpc::Response& response,
   }
   // etcdctl supports tables only for members and endpoints.
   if (!asks_for<rpc::ClusterRequest, rpc::MemberListRequest>(call)) return no_format("table");
-  return {.out = table_text(headings_of(call), table_rows(response, endpoint))};
+  return {.out = table_text(headings_of(call), table_rows(response, endpoint, call.style))};
 }
 
 // `user get --detail`: the call's first part has the user's roles, and each later part has one role.
@@ -81,7 +90,7 @@ std::string formatted(const rpc::WatchResponse& response, const PrintStyle& styl
   switch (style.write_out) {
     case WriteOut::Simple: return simple_text(response, style);
     case WriteOut::Json: return json_text(response) + "\n";
-    case WriteOut::Fields: return fields_text(response);
+    case WriteOut::Fields: return fields_text(response, style);
     case WriteOut::Table: break;
   }
   return {};
@@ -93,19 +102,43 @@ std::string describe_cancel(const rpc::WatchResponse& response) {
   return std::string(wire_text(Errc::FutureRev));
 }
 
-}  // namespace
-
-bool is_refused_create(const rpc::WatchResponse& response) {
-  return response.watch_id == -1 && response.created && response.canceled;
+// The response to the watch's own cancel request has no reason. clientv3 has closed the watch's channel by then.
+bool confirms_cancel(const client::Watch& watch, const rpc::WatchResponse& response) {
+  return watch.canceling && response.canceled && response.compact_revision == 0 &&
+         response.cancel_reason.empty();
 }
 
-Printed print_call(const client::Call& call, std::span<const server::PeerPlace> places) {
-  check(call.answer.has_value(), "the call has its answer");
+// A call that ended before it got to its own request.
+std::optional<Printed> print_early_failure(const client::Call& call,
+                                           std::span<const server::PeerPlace> places) {
   const std::optional<Error>& error = call.answer->error;
-  if (call.login_failed) return failure(error->detail, kBadConnection);
+  if (call.login_failed || (call.logging_in && !call.each)) {
+    // A later login is part of the call that needed it.
+    const int status = call.token_rejections.empty() ? kBadConnection : 1;
+    Printed printed = failure(error->detail, status);
+    if (!call.each || !call.style.as_etcdctl) return printed;
+    // The results so far are lost, except those that are printed as they come.
+    const Printed visited = print_parts(call, places);
+    if (asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call)) printed.out = visited.out;
+    printed.err.insert(0, visited.err.substr(0, visited.err.find("Error: ")));
+    return printed;
+  }
+  if (!call.plan.lists_members_at.empty()) {
+    return failure(
+        "failed to fetch endpoints from etcd cluster member list: " + error_text(call, *error), 1);
+  }
+  if (!call.plan.finds_leader || error) return std::nullopt;
+  return failure(
+      text("no leader endpoint given at [{}]", joined(endpoint_names(call, places), " ")),
+      kBadArguments);
+}
+
+Printed print_result(const client::Call& call, std::span<const server::PeerPlace> places) {
+  if (auto failed = print_early_failure(call, places)) return std::move(*failed);
   if (call.each) return print_parts(call, places);
   if (!call.parts.empty()) return print_user_details(call);
-  if (error) return failure(refusal(call), 1);
+  const bool renews = asks_for<rpc::LeaseRequest, rpc::LeaseKeepAliveRequest>(call);
+  if (call.answer->error) return failure(refusal(call), renews ? kBadConnection : 1);
   if (const auto* compaction = get_if<rpc::CompactionRequest>(&call.request)) {
     return {.out = text("compacted revision {}\n", compaction->revision)};
   }
@@ -118,9 +151,52 @@ Printed print_call(const client::Call& call, std::span<const server::PeerPlace> 
   return formatted(call, call.answer->response, endpoint_text(call.via, places));
 }
 
+}  // namespace
+
+std::string error_text(const client::Call& call, const Error& error) {
+  // clientv3 knows etcd's errors by their text, and passes any other on as gRPC formats it.
+  const bool is_unknown = call.style.as_etcdctl && error.code == Errc::Unmapped;
+  return (is_unknown ? "rpc error: code = Unknown desc = " : "") + error.detail;
+}
+
+bool is_refused_create(const rpc::WatchResponse& response) {
+  return response.watch_id == -1 && response.created && response.canceled;
+}
+
+Printed print_call(const client::Call& call, std::span<const server::PeerPlace> places) {
+  check(call.answer.has_value(), "the call has its answer");
+  Printed printed = print_result(call, places);
+  if (!call.login.keeps_token) return printed;
+  // clientv3 hides a rejected token from its caller, and only logs it.
+  std::string log;
+  for (const Error& error : call.token_rejections) {
+    log += text("warning: retrying with a new token ({})\n", error.detail);
+  }
+  printed.err.insert(0, log);
+  return printed;
+}
+
+Printed print_line(const client::Program& program, const client::ProgramLine& line) {
+  if (line.is_error) return {.err = line.text + "\n"};
+  const auto* lock = get_if<client::LockHold>(&program.work);
+  if (!program.style.as_etcdctl || (lock != nullptr && !lock->command.empty()))
+    return {.out = line.text + "\n"};
+  const auto* renewer = get_if<client::KeepAlive>(&program.work);
+  if (!line.response) {
+    // A value is part of the response on the line before it, and only -w simple reports a lease's end.
+    const bool is_shown = renewer != nullptr && program.style.write_out == WriteOut::Simple;
+    return {.out = is_shown ? line.text + "\n" : ""};
+  }
+  client::Call call;
+  call.style = program.style;
+  if (renewer != nullptr)
+    call.request = rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{renewer->lease});
+  return formatted(call, *line.response, {});
+}
+
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response) {
   Printed printed;
-  if (response.created && !response.canceled) return printed;
+  if ((response.created && !response.canceled) || confirms_cancel(watch, response)) return printed;
   const bool is_progress = response.events.empty() && !response.canceled;
   if (is_progress) printed.out = text("progress notify: {}\n", response.header.revision);
   printed.out += formatted(response, watch.style);

@@ -30,34 +30,68 @@ std::string duration_of(Nanos took) {
   return text("{}{}{}{}", nanos / unit, fraction.empty() ? "" : ".", fraction, name);
 }
 
-// "Permission denied" counts as healthy, because the request went through consensus.
-bool is_healthy(const client::CallPart& part) {
-  return !part.answer.error || part.answer.error->code == Errc::PermissionDenied;
+// Why an endpoint is unhealthy, or nothing. "Permission denied" is healthy, because the request went through consensus.
+std::string health_error(const client::Call& call, const client::CallPart& part) {
+  const std::optional<Error>& error = part.answer.error;
+  if (part.stage != client::CallPart::Stage::Alarms) {
+    const bool is_denied = part.stage == client::CallPart::Stage::Request && error &&
+                           error->code == Errc::PermissionDenied;
+    return !error || is_denied ? "" : error_text(call, *error);
+  }
+  if (error) return "Unable to fetch the alarm list";
+  std::string names;
+  const auto& list = get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(part.answer.response));
+  for (const rpc::AlarmMember& one : list.alarms) {
+    names += one.alarm == rpc::AlarmType::NoSpace ? "NOSPACE " : "CORRUPT ";
+  }
+  return names.empty() ? "" : "Active Alarm(s): " + names;
+}
+
+struct EndpointHealth {
+  std::string endpoint;
+  std::string took;
+  std::string error;
+  bool is_late = false;
+};
+
+// etcdctl asks all endpoints at once, so those that keep it waiting come last.
+std::vector<EndpointHealth> health_of(const client::Call& call,
+                                      std::span<const server::PeerPlace> places) {
+  const std::vector<std::string> names = endpoint_names(call, places);
+  std::vector<EndpointHealth> out;
+  for (const client::CallPart& part : call.parts) {
+    const bool is_timed = !call.style.as_etcdctl || part.stage != client::CallPart::Stage::Login;
+    out.push_back({.endpoint = names.at(out.size()),
+                   .took = is_timed ? duration_of(part.took) : "",
+                   .error = health_error(call, part),
+                   .is_late = call.style.as_etcdctl && part.took >= seconds(1)});
+  }
+  std::ranges::stable_sort(out, {}, &EndpointHealth::is_late);
+  return out;
 }
 
 Printed print_health(const client::Call& call, std::span<const server::PeerPlace> places) {
   Printed printed;
-  std::string json;
+  std::vector<std::string> json;
   std::string fields;
-  std::vector<std::vector<std::string>> rows;
-  for (const client::CallPart& part : call.parts) {
-    const bool healthy = is_healthy(part);
-    const std::string why = healthy ? "" : part.answer.error->detail;
-    const std::string where = endpoint_text(part.via, places);
-    const std::string took = duration_of(part.took);
+  std::vector<TableRow> rows;
+  std::string& good_news = call.style.version >= EtcdctlVersion::V3_5 ? printed.out : printed.err;
+  for (const auto& [where, took, why, is_late] : health_of(call, places)) {
+    const bool healthy = why.empty();
     if (!healthy) printed.exit_status = kUnhealthy;
-    json += text(R"({}{{"endpoint":{},"health":{},"took":{}{}}})", json.empty() ? "" : ",",
-                 quoted(where), healthy, quoted(took),
-                 healthy ? "" : text(",\"error\":{}", quoted(why)));
+    json.push_back(text(R"({{"endpoint":{},"health":{},"took":{}{}}})", quoted(where), healthy,
+                        quoted(took), healthy ? "" : text(",\"error\":{}", quoted(why))));
     rows.push_back({where, healthy ? "true" : "false", took, why});
     fields += text("\"Endpoint\" : {}\n\"Health\" : {}\n", quoted(where), healthy) +
               text("\"Took\" : {}\n\"Error\" : {}\n\n", took, why);
-    printed.err +=
-        healthy ? text("{} is healthy: successfully committed proposal: took = {}\n", where, took)
-                : text("{} is unhealthy: failed to commit proposal: {}\n", where, why);
+    if (healthy) {
+      good_news += text("{} is healthy: successfully committed proposal: took = {}\n", where, took);
+    } else {
+      printed.err += text("{} is unhealthy: failed to commit proposal: {}\n", where, why);
+    }
   }
   if (call.style.write_out != WriteOut::Simple) printed.err.clear();
-  if (call.style.write_out == WriteOut::Json) printed.out = "[" + json + "]\n";
+  if (call.style.write_out == WriteOut::Json) printed.out = "[" + joined(json, ",") + "]\n";
   if (call.style.write_out == WriteOut::Fields) printed.out = fields;
   if (call.style.write_out == WriteOut::Table) {
     printed.out = table_text({"endpoint", "health", "took", "error"}, rows);
@@ -66,44 +100,94 @@ Printed print_health(const client::Call& call, std::span<const server::PeerPlace
   return printed;
 }
 
-// The operation that etcdctl's "Failed to ..." message names for an endpoint.
-std::string failed_operation(const client::Call& call, const std::string& endpoint) {
-  if (asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call)) {
-    return text("defragment etcd member[{}]", endpoint);
+Printed print_defrag(const client::Call& call, std::span<const server::PeerPlace> places) {
+  const std::vector<std::string> names = endpoint_names(call, places);
+  const bool is_timed = call.style.version == EtcdctlVersion::V3_6;
+  Printed printed;
+  for (std::size_t i = 0; i < call.parts.size(); ++i) {
+    const client::CallPart& part = call.parts[i];
+    const std::string member =
+        text("etcd member[{}]{}", names.at(i), is_timed ? ". took " + duration_of(part.took) : "");
+    if (part.answer.error) {
+      printed.err += text("Failed to defragment {}{} ({})\n", member, is_timed ? "." : "",
+                          error_text(call, *part.answer.error));
+      printed.exit_status = kUnhealthy;
+    } else {
+      printed.out += text("Finished defragmenting {}\n", member);
+    }
   }
-  const bool is_status = asks_for<rpc::MaintenanceRequest, rpc::StatusRequest>(call);
-  return text("get the {} of endpoint {}", is_status ? "status" : "hash", endpoint);
+  return printed;
+}
+
+std::string json_list(const std::vector<std::string>& items, const PrintStyle& style) {
+  if (!items.empty()) return "[" + joined(items, ",") + "]\n";
+  if (!style.as_etcdctl) return "";
+  return style.version == EtcdctlVersion::V3_6 ? "null\n" : "[]\n";
+}
+
+// The words of the call's --endpoints.
+std::vector<std::string> typed_endpoints(const client::Call& call) {
+  constexpr std::string_view kFlag = " --endpoints=";
+  const std::size_t at = call.line.find(kFlag);
+  if (at == std::string::npos) return {};
+  const std::string rest = call.line.substr(at + kFlag.size());
+  return split_list(rest.substr(0, rest.find(' ')));
 }
 
 }  // namespace
 
+std::vector<std::string> endpoint_names(const client::Call& call,
+                                        std::span<const server::PeerPlace> places) {
+  const std::vector<std::string> typed = typed_endpoints(call);
+  std::vector<std::string> out;
+  for (const std::uint32_t member : call.among) {
+    const std::size_t i = out.size();
+    if (member <= call.plan.client_urls.size()) {
+      out.push_back(call.plan.client_urls[member - 1]);
+    } else if (call.style.as_etcdctl && i < typed.size() &&
+               typed[i].find(':') != std::string::npos) {
+      out.push_back(typed[i]);
+    } else {
+      out.push_back(endpoint_text(member, places));
+    }
+  }
+  return out;
+}
+
 Printed print_parts(const client::Call& call, std::span<const server::PeerPlace> places) {
   if (holds_alternative<rpc::RangeRequest>(call.request)) return print_health(call, places);
+  if (asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call))
+    return print_defrag(call, places);
   const bool is_status = asks_for<rpc::MaintenanceRequest, rpc::StatusRequest>(call);
-  const bool is_defrag = asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call);
-  const WriteOut format = is_defrag ? WriteOut::Simple : call.style.write_out;
+  const WriteOut format = call.style.write_out;
+  const std::vector<std::string> names = endpoint_names(call, places);
   Printed printed;
+  std::string last_error;
   std::vector<std::string> json;
   std::vector<TableRow> rows;
-  for (const client::CallPart& part : call.parts) {
-    const std::string where = endpoint_text(part.via, places);
-    const rpc::Response& response = part.answer.response;
-    if (part.answer.error) {
-      const std::string what = failed_operation(call, where);
-      printed.err += text("Failed to {} ({})\n", what, part.answer.error->detail);
+  for (std::size_t i = 0; i < call.parts.size(); ++i) {
+    const server::CallAnswer& answer = call.parts[i].answer;
+    const std::string& where = names.at(i);
+    if (answer.error) {
+      last_error = error_text(call, *answer.error);
+      printed.err += text("Failed to get the {} of endpoint {} ({})\n",
+                          is_status ? "status" : "hash", where, last_error);
       printed.exit_status = kUnhealthy;
     } else if (format == WriteOut::Json) {
       json.push_back(text(R"({{"Endpoint":{},"{}":{}}})", quoted(where),
-                          is_status ? "Status" : "HashKV", json_text(response)));
+                          is_status ? "Status" : "HashKV", json_text(answer.response, call.style)));
     } else if (format == WriteOut::Table) {
-      std::ranges::move(table_rows(response, where), std::back_inserter(rows));
+      std::ranges::move(table_rows(answer.response, where, call.style), std::back_inserter(rows));
     } else {
-      printed.out += format == WriteOut::Fields ? fields_text(call, response, where).value_or("")
-                                                : simple_text(call, response, where);
+      printed.out += format == WriteOut::Fields
+                         ? fields_text(call, answer.response, where).value_or("")
+                         : simple_text(call, answer.response, where);
     }
   }
-  if (!json.empty()) printed.out = "[" + joined(json, ",") + "]\n";
+  if (format == WriteOut::Json) printed.out = json_list(json, call.style);
   if (format == WriteOut::Table) printed.out = table_text(headings_of(call), rows);
+  if (!is_status && call.style.as_etcdctl && !last_error.empty())
+    printed.err += text("Error: {}\n", last_error);
   return printed;
 }
 

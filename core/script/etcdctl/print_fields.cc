@@ -14,25 +14,42 @@ namespace {
 
 using Lines = std::optional<std::string>;
 
-// The revision is omitted when it is 0, as in the response to `member list`.
-std::string header_fields(const rpc::ResponseHeader& header) {
-  const std::string revision =
-      header.revision > 0 ? text("\"Revision\" : {}\n", header.revision) : "";
-  return text("\"ClusterID\" : {}\n\"MemberID\" : {}\n{}\"RaftTerm\" : {}\n", header.cluster_id,
-              header.member_id, revision, header.raft_term);
-}
+// The lines that all responses share, as one version of etcdctl writes them.
+struct CommonLines {
+  const PrintStyle& style;
 
-// `prefix` is "Prev" for the previous key-value pair.
-std::string key_value_fields(std::string_view prefix, const rpc::KeyValue& kv) {
-  return text("\"{}Key\" : {}\n", prefix, go_quoted(kv.key.view())) +
-         text("\"{}CreateRevision\" : {}\n", prefix, kv.create_revision) +
-         text("\"{}ModRevision\" : {}\n", prefix, kv.mod_revision) +
-         text("\"{}Version\" : {}\n", prefix, kv.version) +
-         text("\"{}Value\" : {}\n", prefix, go_quoted(kv.value.view())) +
-         text("\"{}Lease\" : {}\n", prefix, kv.lease.value());
-}
+  bool is_before_36() const {
+    return style.version == EtcdctlVersion::V3_4 || style.version == EtcdctlVersion::V3_5;
+  }
+  bool has_hex_ids() const { return style.hex && style.version == EtcdctlVersion::V3_6; }
 
-struct KeyLines {
+  std::string member(std::uint64_t id) const {
+    return has_hex_ids() ? text("{:x}", id) : text("{}", id);
+  }
+  std::string lease(LeaseId id) const {
+    return has_hex_ids() ? text("{:016x}", id.value()) : text("{}", id.value());
+  }
+
+  // 3.6 omits a revision of 0, as in the response to `member list`.
+  std::string header_fields(const rpc::ResponseHeader& header) const {
+    const std::string revision =
+        header.revision > 0 || is_before_36() ? text("\"Revision\" : {}\n", header.revision) : "";
+    return text("\"ClusterID\" : {}\n\"MemberID\" : {}\n{}\"RaftTerm\" : {}\n",
+                member(header.cluster_id), member(header.member_id), revision, header.raft_term);
+  }
+
+  // `prefix` is "Prev" for the previous key-value pair.
+  std::string key_value_fields(std::string_view prefix, const rpc::KeyValue& kv) const {
+    return text("\"{}Key\" : {}\n", prefix, go_quoted(kv.key.view())) +
+           text("\"{}CreateRevision\" : {}\n", prefix, kv.create_revision) +
+           text("\"{}ModRevision\" : {}\n", prefix, kv.mod_revision) +
+           text("\"{}Version\" : {}\n", prefix, kv.version) +
+           text("\"{}Value\" : {}\n", prefix, go_quoted(kv.value.view())) +
+           text("\"{}Lease\" : {}\n", prefix, lease(kv.lease));
+  }
+};
+
+struct KeyLines : CommonLines {
   std::string operator()(std::monostate) const { return {}; }
 
   std::string operator()(const rpc::PutResponse& response) const {
@@ -64,23 +81,23 @@ struct KeyLines {
   }
 };
 
-struct LeaseLines {
+struct LeaseLines : CommonLines {
   Lines operator()(const rpc::LeaseGrantResponse& r) const {
-    return header_fields(r.header) + text("\"ID\" : {}\n\"TTL\" : {}\n", r.id.value(), r.ttl);
+    return header_fields(r.header) + text("\"ID\" : {}\n\"TTL\" : {}\n", lease(r.id), r.ttl);
   }
   Lines operator()(const rpc::LeaseKeepAliveResponse& r) const {
-    return header_fields(r.header) + text("\"ID\" : {}\n\"TTL\" : {}\n", r.id.value(), r.ttl);
+    return header_fields(r.header) + text("\"ID\" : {}\n\"TTL\" : {}\n", lease(r.id), r.ttl);
   }
   Lines operator()(const rpc::LeaseTimeToLiveResponse& r) const {
     std::string out =
-        header_fields(r.header) + text("\"ID\" : {}\n\"TTL\" : {}\n\"GrantedTTL\" : {}\n",
-                                       r.id.value(), r.ttl, r.granted_ttl);
+        header_fields(r.header) +
+        text("\"ID\" : {}\n\"TTL\" : {}\n\"GrantedTTL\" : {}\n", lease(r.id), r.ttl, r.granted_ttl);
     for (const Blob& key : r.keys) out += text("\"Key\" : {}\n", go_quoted(key.view()));
     return out;
   }
   Lines operator()(const rpc::LeaseLeasesResponse& r) const {
     std::string out = header_fields(r.header);
-    for (const rpc::LeaseStatus& lease : r.leases) out += text("\"ID\" : {}\n", lease.id.value());
+    for (const rpc::LeaseStatus& one : r.leases) out += text("\"ID\" : {}\n", lease(one.id));
     return out;
   }
   template <class Other>
@@ -89,7 +106,7 @@ struct LeaseLines {
   }
 };
 
-struct AuthLines {
+struct AuthLines : CommonLines {
   Lines operator()(const rpc::AuthRoleGetResponse& r) const {
     constexpr std::array<std::string_view, 3> kNames{"READ", "WRITE", "READWRITE"};
     std::string out = header_fields(r.header);
@@ -114,18 +131,18 @@ struct AuthLines {
   }
 };
 
-struct ClusterLines {
+struct ClusterLines : CommonLines {
   Lines operator()(const rpc::MemberListResponse& r) const {
     std::string out = header_fields(r.header);
-    for (const rpc::Member& member : r.members) {
-      out += text("\"ID\" : {}\n\"Name\" : {}\n", member.id.value(), go_quoted(member.name));
-      for (const std::string& url : member.peer_urls) {
+    for (const rpc::Member& one : r.members) {
+      out += text("\"ID\" : {}\n\"Name\" : {}\n", member(one.id.value()), go_quoted(one.name));
+      for (const std::string& url : one.peer_urls) {
         out += text("\"PeerURL\" : {}\n", go_quoted(url));
       }
-      for (const std::string& url : member.client_urls) {
+      for (const std::string& url : one.client_urls) {
         out += text("\"ClientURL\" : {}\n", go_quoted(url));
       }
-      out += text("\"IsLearner\" : {}\n\n", member.is_learner);
+      out += text("\"IsLearner\" : {}\n\n", one.is_learner);
     }
     return out;
   }
@@ -135,36 +152,39 @@ struct ClusterLines {
   }
 };
 
-struct MaintenanceLines {
+struct MaintenanceLines : CommonLines {
   const std::string& address;
 
   std::string endpoint() const { return text("\"Endpoint\" : {}\n", quoted(address)); }
 
   Lines operator()(const rpc::StatusResponse& r) const {
     const auto& downgrade = r.downgrade_info;
-    return header_fields(r.header) +
-           text("\"Version\" : {}\n\"StorageVersion\" : {}\n", go_quoted(r.version),
-                go_quoted(r.storage_version)) +
-           text("\"DBSize\" : {}\n\"DBSizeInUse\" : {}\n\"Leader\" : {}\n", r.db_size,
-                r.db_size_in_use, r.leader.value()) +
+    const auto from_36 = [&](const std::string& lines) { return is_before_36() ? "" : lines; };
+    return header_fields(r.header) + text("\"Version\" : {}\n", go_quoted(r.version)) +
+           from_36(text("\"StorageVersion\" : {}\n", go_quoted(r.storage_version))) +
+           text("\"DBSize\" : {}\n", r.db_size) +
+           from_36(text("\"DBSizeInUse\" : {}\n", r.db_size_in_use)) +
+           text("\"Leader\" : {}\n", r.leader.value()) +
            text("\"IsLearner\" : {}\n\"RaftIndex\" : {}\n", r.is_learner, r.raft_index) +
            text("\"RaftTerm\" : {}\n\"RaftAppliedIndex\" : {}\n", r.raft_term,
                 r.raft_applied_index) +
            text("\"Errors\" : [{}]\n", joined(r.errors, " ")) + endpoint() +
-           text("\"DowngradeTargetVersion\" : {}\n\"DowngradeEnabled\" : {}\n\n",
-                go_quoted(downgrade ? downgrade->target_version : ""),
-                downgrade && downgrade->enabled);
+           from_36(text("\"DowngradeTargetVersion\" : {}\n\"DowngradeEnabled\" : {}\n",
+                        go_quoted(downgrade ? downgrade->target_version : ""),
+                        downgrade && downgrade->enabled)) +
+           "\n";
   }
   Lines operator()(const rpc::HashKVResponse& r) const {
-    return header_fields(r.header) + endpoint() +
-           text("\"Hash\" : {}\n\"HashRevision\" : {}\n\n", r.hash, r.hash_revision);
+    return header_fields(r.header) + endpoint() + text("\"Hash\" : {}\n", r.hash) +
+           (is_before_36() ? "\n" : text("\"HashRevision\" : {}\n\n", r.hash_revision));
   }
-  // etcd 3.4 responds without a header, which etcdctl cannot print.
+  // differs: etcd 3.4 sends no header with its alarms, and etcdctl panics if it has to print one with -w fields.
+  //          Orrery prints the alarms alone.
   Lines operator()(const rpc::AlarmResponse& r) const {
     constexpr std::array<std::string_view, 3> kNames{"NONE", "NOSPACE", "CORRUPT"};
     std::string out = r.header ? header_fields(*r.header) : "";
     for (const rpc::AlarmMember& one : r.alarms) {
-      out += text("\"MemberID\" : {}\n\"AlarmType\" : {}\n\n", one.member_id.value(),
+      out += text("\"MemberID\" : {}\n\"AlarmType\" : {}\n\n", member(one.member_id.value()),
                   kNames[static_cast<std::size_t>(one.alarm)]);
     }
     return out;
@@ -184,24 +204,27 @@ Lines fields_text(const client::Call& call, const rpc::Response& response,
       asks_for<rpc::AuthRequest, rpc::AuthDisableRequest>(call)) {
     return simple_text(call, response, endpoint);
   }
-  return visit(
-      Overloaded{
-          [](const rpc::LeaseResponse& r) { return visit(LeaseLines{}, r); },
-          [](const rpc::AuthResponse& r) { return visit(AuthLines{}, r); },
-          [](const rpc::ClusterResponse& r) { return visit(ClusterLines{}, r); },
-          [&](const rpc::MaintenanceResponse& r) { return visit(MaintenanceLines{endpoint}, r); },
-          [](const auto& of_keys) { return Lines(KeyLines{}(of_keys)); },
-      },
-      response);
+  const CommonLines common{call.style};
+  return visit(Overloaded{
+                   [&](const rpc::LeaseResponse& r) { return visit(LeaseLines{common}, r); },
+                   [&](const rpc::AuthResponse& r) { return visit(AuthLines{common}, r); },
+                   [&](const rpc::ClusterResponse& r) { return visit(ClusterLines{common}, r); },
+                   [&](const rpc::MaintenanceResponse& r) {
+                     return visit(MaintenanceLines{common, endpoint}, r);
+                   },
+                   [&](const auto& of_keys) { return Lines(KeyLines{common}(of_keys)); },
+               },
+               response);
 }
 
-std::string fields_text(const rpc::WatchResponse& response) {
+std::string fields_text(const rpc::WatchResponse& response, const PrintStyle& style) {
+  const CommonLines common{style};
   std::string out =
-      header_fields(is_refused_create(response) ? rpc::ResponseHeader{} : response.header);
+      common.header_fields(is_refused_create(response) ? rpc::ResponseHeader{} : response.header);
   for (const rpc::Event& event : response.events) {
     out += text("\"Type\" : {}\n", event.type == mvccpb::EventType::Put ? "PUT" : "DELETE");
-    if (event.prev_kv) out += key_value_fields("Prev", *event.prev_kv);
-    out += key_value_fields("", event.kv);
+    if (event.prev_kv) out += common.key_value_fields("Prev", *event.prev_kv);
+    out += common.key_value_fields("", event.kv);
   }
   return out;
 }

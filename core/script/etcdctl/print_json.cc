@@ -2,6 +2,7 @@
 // already have etcd's names in Go's order, so they drive the output.
 //   from: etcd etcdctl/ctlv3/command/printer_json.go, clientv3/lease.go (its own structs)
 #include <array>
+#include <utility>
 
 #include "base/digest.h"
 #include "base/json_string.h"
@@ -123,17 +124,66 @@ std::string json_of(const rpc::ResponseOp& op) {
               json_of(op.response));
 }
 
+// From 3.5 on, a oneof's field has its protobuf name. Keys and values are base64, so they cannot contain the old one.
+std::string with_protobuf_names(std::string json) {
+  using Names = std::pair<std::string_view, std::string_view>;
+  constexpr std::array kNames{Names{R"("ResponseRange")", R"("response_range")"},
+                              Names{R"("ResponsePut")", R"("response_put")"},
+                              Names{R"("ResponseDeleteRange")", R"("response_delete_range")"},
+                              Names{R"("ResponseTxn")", R"("response_txn")"}};
+  for (const auto& [go, protobuf] : kNames) {
+    for (auto at = json.find(go); at != std::string::npos; at = json.find(go, at)) {
+      json.replace(at, go.size(), protobuf);
+    }
+  }
+  return json;
+}
+
+// From 3.5 on, `member list --hex` writes its JSON by hand, with IDs as strings and without isLearner.
+std::string hex_json_of(const rpc::MemberListResponse& list) {
+  const auto id = [](std::uint64_t number) { return text("\"{:x}\"", number); };
+  const auto urls = [](const std::vector<std::string>& all) {
+    return all.empty() ? "null" : json_of(all);
+  };
+  std::vector<std::string> members;
+  members.reserve(list.members.size());
+  for (const rpc::Member& member : list.members) {
+    members.push_back(JsonFields()
+                          .add("ID", id(member.id.value()))
+                          .add("name", json_of(member.name))
+                          .add("peerURLs", urls(member.peer_urls))
+                          .add("clientURLs", urls(member.client_urls))
+                          .object());
+  }
+  const std::string header = JsonFields()
+                                 .add("cluster_id", id(list.header.cluster_id))
+                                 .add("member_id", id(list.header.member_id))
+                                 .add("raft_term", json_of(list.header.raft_term))
+                                 .object();
+  return JsonFields()
+      .add("header", header)
+      .add("members", "[" + joined(members, ",") + "]")
+      .object();
+}
+
 }  // namespace
 
-std::string json_text(const rpc::Response& response) {
+std::string json_text(const rpc::Response& response, const PrintStyle& style) {
+  const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response));
+  if (list != nullptr && style.hex && style.version >= EtcdctlVersion::V3_5)
+    return hex_json_of(*list);
+  if (holds_alternative<rpc::TxnResponse>(response) && style.version >= EtcdctlVersion::V3_5)
+    return with_protobuf_names(json_of(response));
   return json_of(response);
 }
 
 std::string json_text(const rpc::WatchResponse& response) {
   const bool refused = is_refused_create(response);
+  // clientv3 makes up the response with which a stream ends.
+  const bool is_made_up = response.watch_id == -1 && response.canceled;
   return JsonFields()
       .add("Header", refused ? "{}" : json_of(response.header))
-      .add("Events", refused ? "null" : json_of(response.events))
+      .add("Events", is_made_up ? "null" : json_of(response.events))
       .add("CompactRevision", json_of(response.compact_revision))
       .add("Canceled", json_of(response.canceled))
       .add("Created", json_of(!refused && response.created))

@@ -29,7 +29,10 @@ std::string permission_text(const rpc::Permission& permission) {
   return out + "\n";
 }
 
-std::string role_text(const std::string& role, const rpc::AuthRoleGetResponse& response) {
+std::string role_text(const std::string& role, const rpc::AuthRoleGetResponse& response,
+                      const PrintStyle& style) {
+  if (role == "root" && response.permissions.empty() && style.version == EtcdctlVersion::V3_6)
+    return "Role root\nKV Read:\n\t[, <open ended>\nKV Write:\n\t[, <open ended>\n";
   std::string out = text("Role {}\nKV Read:\n", role);
   for (const rpc::Permission& one : response.permissions) {
     if (one.type != rpc::PermissionType::Write) out += permission_text(one);
@@ -80,7 +83,10 @@ std::string leases_text(const rpc::LeaseLeasesResponse& response) {
 
 std::string added_text(const client::Call& call, const rpc::MemberAddResponse& response) {
   // "member add NAME --peer-urls=..."
-  const std::size_t begin = std::string_view("member add ").size();
+  constexpr std::string_view kVerb = "member add ";
+  const std::size_t begin = call.line.find(kVerb) + kVerb.size();
+  const EtcdctlVersion version = call.style.version;
+  const bool names_learner = version != EtcdctlVersion::V3_4 && version != EtcdctlVersion::V3_5;
   const std::string name = call.line.substr(begin, call.line.find(' ', begin) - begin);
   std::vector<std::string> cluster;
   for (const rpc::Member& member : response.members) {
@@ -89,7 +95,8 @@ std::string added_text(const client::Call& call, const rpc::MemberAddResponse& r
   }
   const std::string peer_urls = joined(response.member.peer_urls, ",");
   return text("Member {:16x} added{}to cluster {:16x}\n\n", response.member.id.value(),
-              response.member.is_learner ? " as learner " : " ", response.header.cluster_id) +
+              response.member.is_learner && names_learner ? " as learner " : " ",
+              response.header.cluster_id) +
          text("ETCD_NAME={}\nETCD_INITIAL_CLUSTER={}\n", quoted(name),
               quoted(joined(cluster, ","))) +
          text("ETCD_INITIAL_ADVERTISE_PEER_URLS={}\nETCD_INITIAL_CLUSTER_STATE=\"existing\"\n",
@@ -165,7 +172,7 @@ std::string simple(const client::Call& call, const rpc::AuthResponse& response) 
                    [&](const rpc::AuthUserListResponse& r) { return lines_text(r.users); },
                    [&](const rpc::AuthRoleListResponse& r) { return lines_text(r.roles); },
                    [&](const rpc::AuthRoleGetResponse& r) {
-                     return role_text(get<rpc::AuthRoleGetRequest>(request).role, r);
+                     return role_text(get<rpc::AuthRoleGetRequest>(request).role, r, call.style);
                    },
                    [&](const auto&) { return visit(DoneText{}, request); },
                },
@@ -215,7 +222,7 @@ std::string simple(const client::Call& call, const rpc::ClusterResponse& respons
                      return changed(get<rpc::MemberPromoteRequest>(request).id, "promoted in",
                                     r.header.cluster_id);
                    },
-                   [&](const auto&) { return row_lines(table_rows(response, {})); },
+                   [&](const auto&) { return row_lines(table_rows(response, {}, call.style)); },
                },
                response);
 }
@@ -223,30 +230,27 @@ std::string simple(const client::Call& call, const rpc::ClusterResponse& respons
 std::string maintenance_text(const client::Call& call, const rpc::MaintenanceResponse& response,
                              const std::string& endpoint) {
   const auto& request = get<rpc::MaintenanceRequest>(call.request);
-  return visit(Overloaded{
-                   [](const rpc::AlarmResponse& r) {
-                     std::string out;
-                     for (const rpc::AlarmMember& alarm : r.alarms)
-                       out += server::to_text(alarm) + "\n";
-                     return out;
-                   },
-                   [&](const rpc::DefragmentResponse&) {
-                     return text("Finished defragmenting etcd member[{}]\n", endpoint);
-                   },
-                   [&](const rpc::DowngradeResponse& r) {
-                     constexpr std::array kActions{"validate", "enable", "cancel"};
-                     const auto action = get<rpc::DowngradeRequest>(request).action;
-                     return text("Downgrade {} success, cluster version {}\n",
-                                 kActions.at(static_cast<std::size_t>(action)), r.version);
-                   },
-                   [&](const rpc::MoveLeaderResponse&) {
-                     const NodeId from = server::member_id({server::peer_url_of(call.via)}, 0);
-                     return text("Leadership transferred from {:x} to {:x}\n", from.value(),
-                                 get<rpc::MoveLeaderRequest>(request).target_id.value());
-                   },
-                   [&](const auto&) { return row_lines(table_rows(response, endpoint)); },
-               },
-               response);
+  return visit(
+      Overloaded{
+          [](const rpc::AlarmResponse& r) {
+            std::string out;
+            for (const rpc::AlarmMember& alarm : r.alarms) out += server::to_text(alarm) + "\n";
+            return out;
+          },
+          [&](const rpc::DowngradeResponse& r) {
+            constexpr std::array kActions{"validate", "enable", "cancel"};
+            const auto action = get<rpc::DowngradeRequest>(request).action;
+            return text("Downgrade {} success, cluster version {}\n",
+                        kActions.at(static_cast<std::size_t>(action)), r.version);
+          },
+          [&](const rpc::MoveLeaderResponse&) {
+            const NodeId from = server::member_id({server::peer_url_of(call.via)}, 0);
+            return text("Leadership transferred from {:x} to {:x}\n", from.value(),
+                        get<rpc::MoveLeaderRequest>(request).target_id.value());
+          },
+          [&](const auto&) { return row_lines(table_rows(response, endpoint, call.style)); },
+      },
+      response);
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
+#include "sim/client/call_plan.h"
 #include "sim/client/login.h"
 #include "sim/client/print_style.h"
 #include "v2watch/messages.h"
@@ -23,9 +24,11 @@ namespace orrery::client {
 
 // One endpoint's response to a call that goes to each endpoint separately.
 struct CallPart {
+  enum class Stage : std::uint8_t { Request, Login, Alarms };
   std::uint32_t via = 0;
   Nanos took;
   server::CallAnswer answer;
+  Stage stage = Stage::Request;  // what `answer` responds to
 
   ORRERY_FIELDS(via, took, answer);
   friend bool operator==(const CallPart&, const CallPart&) = default;
@@ -57,6 +60,16 @@ struct Call {
   std::optional<server::CallAnswer> answer;  // set together with `returned`
   Sequence<Blob> chunks;                     // the snapshot chunks received so far
   PrintStyle style;
+  CallPlan plan;  // what is left of it
+  // The member was silent when the pending request was sent, so etcdctl would still be connecting.
+  bool is_connecting = false;
+  std::vector<Error> token_rejections;  // the errors after which it logged in again
+
+  // Whether it is at one of the endpoints that it visits in turn, and cannot use another instead.
+  bool is_visiting() const {
+    const bool logs_in_once = logging_in && plan.logins == CallPlan::Logins::Once;
+    return each && plan.lists_members_at.empty() && !logs_in_once;
+  }
 
   ORRERY_FIELDS(line, request, via, fixed_via, among, each, parts, asked, attempts, asides, alarms,
                 login, logging_in, token, login_failed, watches_on, program, invoked, deadline,
@@ -100,6 +113,8 @@ struct Watch {
   Sequence<rpc::WatchResponse> buffered;
   std::uint64_t buffered_events = 0;
   std::uint64_t buffered_bytes = 0;  // as encoded on the wire
+  std::vector<std::uint32_t> among;  // as in Call
+  bool awaits_ping = false;          // its member is silent, and its timer ends the connection
 
   bool is_read() const { return !paused && !app_paused; }
 
@@ -114,6 +129,8 @@ struct Watch {
         f("frame", frame);
     // Visited only when set, so that the digests in older saved runs stay valid.
     if (app_paused) f("app_paused", app_paused), f("buffered", buffered);
+    if (!among.empty()) f("among", among);
+    if (awaits_ping) f("awaits_ping", awaits_ping);
   }
   friend bool operator==(const Watch&, const Watch&) = default;
 };

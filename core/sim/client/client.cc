@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "sim/client/retry.h"
 
 namespace orrery::client {
 namespace {
@@ -19,8 +20,21 @@ constexpr Nanos kNever{std::int64_t{1} << 62};  // a deadline that does not come
 // Whether the error means that the auth token is invalid or stale, so that logging in again may help.
 bool wants_new_token(const Call& call, const Error& error) {
   if (call.login.name.empty()) return false;
+  const bool has_skipped_login = !call.plan.lists_members_at.empty();
   return error.code == Errc::InvalidAuthToken || error.code == Errc::AuthOldRevision ||
-         (error.code == Errc::UserEmpty && !call.token.empty());
+         (error.code == Errc::UserEmpty && (!call.token.empty() || has_skipped_login));
+}
+
+// differs: a member that has no leader ends `member promote` with "no leader" at the client's own deadline, so timing
+//          decides whether etcdctl prints that or "context deadline exceeded". Orrery's prints the first.
+Error error_at_deadline(const Effects& effects, const Call& call) {
+  const bool promotes =
+      get_if<rpc::MemberPromoteRequest>(get_if<rpc::ClusterRequest>(&call.request)) != nullptr;
+  const server::EndpointStates& endpoints = effects.endpoints();
+  const bool waits_for_leader =
+      !call.logging_in && endpoints.leaderless.has(call.via) && !endpoints.silent.has(call.via);
+  if (promotes && call.style.as_etcdctl && waits_for_leader) return fail(Errc::NoLeader).value();
+  return deadline_exceeded(effects);
 }
 
 // Whether this is `alarm disarm`, for which the client lists the alarms and then deactivates each one.
@@ -154,7 +168,10 @@ void Client::begin(Effects& effects, const BeginCall& command) {
   call.via = command.via;
   if (!call.fixed_via) call.via = call.among.empty() ? 1 : call.among.front();
   call.login = command.login;
+  call.token = kept_token(command.login);
   call.style = command.style;
+  call.plan = command.plan;
+  begin_search(call);
   if (disarms_all(call.request)) {
     call.asides = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
   }
@@ -164,9 +181,13 @@ void Client::begin(Effects& effects, const BeginCall& command) {
 std::uint64_t Client::open_call(Effects& effects, Call call, bool for_ever) {
   const std::uint64_t number = next_call_++;
   call.invoked = effects.now();
-  call.deadline =
-      for_ever ? kNever : effects.now() + effects.settings().calls.client_timeout.value();
-  call.logging_in = !call.login.name.empty() && call.token.empty();
+  const Nanos timeout =
+      call.plan.timeout != Nanos(0) ? call.plan.timeout : effects.settings().calls.client_timeout;
+  call.deadline = for_ever ? kNever : effects.now() + timeout.value();
+  // etcdctl lists the members over a connection of its own, for which it logs in only if it must.
+  const bool logs_in_later =
+      !call.plan.lists_members_at.empty() && call.plan.logins != CallPlan::Logins::Once;
+  call.logging_in = !call.login.name.empty() && call.token.empty() && !logs_in_later;
   calls_.put(number, std::move(call));
   open_.put(number, true);
   errands_.opened.push_back(number);
@@ -177,6 +198,10 @@ std::uint64_t Client::open_call(Effects& effects, Call call, bool for_ever) {
 void Client::send_call(Effects& effects, std::uint64_t number) {
   Call& call = *calls_.edit(number);
   call.asked = effects.now();
+  if (!call.fixed_via && !call.is_visiting() && !skip_silent(effects, call.among, call.via))
+    return set_timer({TimerId::Kind::Call, number}, effects.now() + kRedial.value());
+  const bool is_new_process = call.program == 0 && !call.login.keeps_token;
+  call.is_connecting = is_new_process && effects.endpoints().silent.has(call.via);
   server::CallRequest request{.call = number,
                               .request = call.asides.empty() ? call.request : call.asides.front(),
                               .token = call.token};
@@ -189,19 +214,36 @@ void Client::send_call(Effects& effects, std::uint64_t number) {
                       std::move(request)});
 }
 
+std::string Client::kept_token(const Login& login) const {
+  const std::string* token = login.keeps_token ? kept_tokens_.find(login.name) : nullptr;
+  return token == nullptr ? "" : *token;
+}
+
+void Client::login_failed(Effects& effects, std::uint64_t number, CallAnswer answer) {
+  Call& call = *calls_.edit(number);
+  if (call.is_visiting() && call.plan.logins == CallPlan::Logins::EachOrReport)
+    return take_part(effects, number, std::move(answer));
+  call.logging_in = false;
+  call.login_failed = true;
+  // etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying.
+  if (call.watches_on != 0 && call.style.as_etcdctl)
+    watches_.edit(call.watches_on)->state = Watch::State::Canceled;
+  finish(effects, number, std::move(answer));
+}
+
 // Handles the response to Authenticate. If auth is not enabled, the call proceeds without a token.
 void Client::logged_in(Effects& effects, std::uint64_t number, const CallAnswer& answer) {
+  if (answer.error && answer.error->code != Errc::AuthNotEnabled)
+    return login_failed(effects, number, answer);
   Call* call = calls_.edit(number);
   call->logging_in = false;
-  if (answer.error && answer.error->code != Errc::AuthNotEnabled) {
-    call->login_failed = true;
-    return finish(effects, number, answer);
-  }
   call->token.clear();
   if (!answer.error) {
     const auto& auth = get<rpc::AuthResponse>(answer.response);
     call->token = get<rpc::AuthenticateResponse>(auth).token;
   }
+  if (call->login.keeps_token) kept_tokens_.put(call->login.name, call->token);
+  if (call->is_visiting()) call->via = call->among[call->parts.size()];
   if (call->watches_on == 0) return send_call(effects, number);
   if (watches_.find(call->watches_on)->state == Watch::State::Leaving) {
     watches_.edit(call->watches_on)->state = Watch::State::Canceled;
@@ -251,9 +293,11 @@ void Client::on(Effects& effects, std::uint32_t from, const CallAnswer& answer) 
   if (call->logging_in) return logged_in(effects, answer.call, answer);
   Call* open = calls_.edit(answer.call);
   if (answer.error && wants_new_token(*open, *answer.error)) {
+    if (!open->token.empty()) open->token_rejections.push_back(*answer.error);
     open->logging_in = true;
     return send_call(effects, answer.call);
   }
+  if (searches_on(effects, answer.call, answer)) return;
   if (goes_on(*open, answer)) return send_call(effects, answer.call);
   CallAnswer last = answer;
   join_chunks(*open, last);
@@ -263,18 +307,6 @@ void Client::on(Effects& effects, std::uint32_t from, const CallAnswer& answer) 
   }
   if (open->each) return take_part(effects, answer.call, std::move(last));
   finish(effects, answer.call, std::move(last));
-}
-
-// Records one endpoint's response, and then calls the next endpoint or finishes the call.
-void Client::take_part(Effects& effects, std::uint64_t number, CallAnswer answer) {
-  Call& call = *calls_.edit(number);
-  call.parts.push_back(
-      {.via = call.via, .took = effects.now() - call.asked.value(), .answer = answer});
-  if (call.parts.size() >= call.among.size()) return finish(effects, number, std::move(answer));
-  call.via = call.among[call.parts.size()];
-  call.logging_in = !call.login.name.empty();
-  call.token.clear();
-  send_call(effects, number);
 }
 
 void Client::finish(Effects& effects, std::uint64_t number, CallAnswer answer) {
@@ -316,17 +348,12 @@ void Client::on(Effects& effects, std::uint32_t from, const server::ConnectionRe
 
 void Client::time_out(Effects& effects, std::uint64_t number) {
   effects.guards().trace_call();
-  CallAnswer answer{.call = number, .error = {}, .response = {}};
-  answer.error = deadline_exceeded(effects);
   const Call& call = *calls_.find(number);
+  CallAnswer answer{.call = number, .error = error_at_deadline(effects, call), .response = {}};
+  if (call.logging_in && call.style.as_etcdctl)
+    return login_failed(effects, number, std::move(answer));
   if (call.watches_on != 0) move_watch(effects, call.watches_on);
-  if (!call.each) return finish(effects, number, std::move(answer));
-  // All endpoints share one deadline, so those that have not been called yet time out too.
-  Call& open = *calls_.edit(number);
-  while (open.parts.size() < open.among.size()) {
-    const Nanos took = effects.now() - open.asked.value();
-    open.parts.push_back({.via = open.among[open.parts.size()], .took = took, .answer = answer});
-  }
+  if (call.is_visiting()) return time_out_part(effects, number, std::move(answer));
   finish(effects, number, std::move(answer));
 }
 
@@ -335,7 +362,9 @@ void Client::wake(Effects& effects, TimerId timer) {
   set_timer(timer, std::nullopt);
   switch (timer.kind) {
     case TimerId::Kind::Call: return send_call(effects, timer.no);
-    case TimerId::Kind::Watch: return begin_watch(effects, timer.no);
+    case TimerId::Kind::Watch:
+      if (watches_.find(timer.no)->awaits_ping) return close_silent_connection(effects, timer.no);
+      return begin_watch(effects, timer.no);
     case TimerId::Kind::Program: return notify_program(effects, timer.no, PendingInput{});
   }
 }

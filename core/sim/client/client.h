@@ -2,10 +2,10 @@
 // watch behaves like one etcdctl process: a call has a deadline, and a watch has its own stream unless it shares one.
 // A request that was definitely not handled is retried at the next endpoint; one that may have been is retried only
 // if it is a read. A watch whose connection breaks resumes after the last revision it saw. An authenticated call
-// fetches a token first, and a new one if that is rejected.
+// fetches a token first, unless the client keeps its token, and a new one if that is rejected.
 //   invariant: a call's timestamps and response never change once set, so calls() is the client's history.
-//   in: client.cc (calls), retry.cc, streams.cc (watches), flow_control.cc, v2_watch.cc, programs.cc,
-//            external_clients.cc
+//   in: client.cc (calls), each_endpoint.cc, retry.cc, streams.cc (watches), flow_control.cc, v2_watch.cc,
+//            programs.cc, external_clients.cc
 //   from: etcd clientv3 retry.go, retry_interceptor.go, watch.go, client.go; etcdctl's --command-timeout
 #pragma once
 
@@ -52,6 +52,8 @@ struct PendingClientWork {
   // The calls that were started, whose deadlines must be scheduled.
   std::vector<std::uint64_t> opened;
   std::vector<std::uint64_t> closed;
+  // The calls that got a new deadline, with their old one.
+  std::vector<std::pair<std::uint64_t, Nanos>> extended;
   std::vector<TimerMove> timers;
   std::vector<std::uint32_t> restarts;            // members that the monkey restarts
   std::vector<ExternalClientResponse> responses;  // responses for external clients
@@ -81,6 +83,8 @@ class Client {
   // The call's deadline has passed without an answer.
   void time_out(server::Effects& effects, std::uint64_t call);
   void wake(server::Effects& effects, TimerId timer);
+  // A member has fallen silent or is no longer silent, as Effects::endpoints() shows.
+  void endpoints_changed(server::Effects& effects);
 
   std::uint32_t no() const { return no_; }
   // All calls, including completed ones. Calls, watches, polls and programs are each numbered from 1.
@@ -120,6 +124,7 @@ class Client {
     f("new_traffic", new_traffic_);
     // Visited only when there are external clients, so that the digests in older saved runs stay valid.
     if (!external_clients_.empty()) f("guests", external_clients_);
+    if (!kept_tokens_.empty()) f("kept_tokens", kept_tokens_);
   }
   friend bool operator==(const Client&, const Client&) = default;
 
@@ -144,13 +149,27 @@ class Client {
   static bool goes_on(Call& call, const server::CallAnswer& answer);
   void logged_in(server::Effects& effects, std::uint64_t number, const server::CallAnswer& answer);
   void finish(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
-  void take_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
+  void login_failed(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
+  // The token that the client has kept for this user, or nothing.
+  std::string kept_token(const Login& login) const;
   void set_timer(TimerId id, std::optional<Nanos> due);
+
+  // -- each_endpoint.cc
+  static void begin_search(Call& call);
+  // Handles the response to a request with which a call looks for its endpoints. Returns false for any other.
+  bool searches_on(server::Effects& effects, std::uint64_t number,
+                   const server::CallAnswer& answer);
+  void take_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
+  void time_out_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
+  void restart_deadline(server::Effects& effects, std::uint64_t number);
 
   // -- retry.cc
   // The endpoint that follows `via` in round-robin order. An empty `among` means all endpoints.
   std::uint32_t endpoint_after(const std::vector<std::uint32_t>& among, std::uint32_t via) const;
   std::size_t endpoint_count(const std::vector<std::uint32_t>& among) const;
+  // Moves `via` past the silent endpoints of `among`. Returns false if all are silent.
+  bool skip_silent(const server::Effects& effects, const std::vector<std::uint32_t>& among,
+                   std::uint32_t& via) const;
   void connection_lost(server::Effects& effects, std::uint64_t number, bool refused);
   bool tries_again(server::Effects& effects, std::uint64_t number,
                    const server::CallAnswer& answer);
@@ -171,6 +190,8 @@ class Client {
   void send_cancel(server::Effects& effects, const Watch& watch);
   void leave(server::Effects& effects, Watch& watch, const rpc::WatchResponse& response);
   void watches_lost(server::Effects& effects, std::uint32_t from, bool refused);
+  void resume_watches(server::Effects& effects, std::vector<std::uint64_t> lost, bool refused);
+  void close_silent_connection(server::Effects& effects, std::uint64_t number);
   bool watches_again(server::Effects& effects, std::uint64_t number);
   void try_elsewhere(server::Effects& effects, std::uint64_t number, bool refused);
   // Accounts for bytes received on a stream. They count toward the connection's flow-control credit at once, and toward
@@ -213,6 +234,7 @@ class Client {
   WatchCost old_traffic_;
   WatchCost new_traffic_;
   ExternalClients external_clients_;
+  OrderedMap<std::string, std::string> kept_tokens_;  // by user name
 };
 
 }  // namespace orrery::client

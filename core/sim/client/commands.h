@@ -12,6 +12,7 @@
 #include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
+#include "sim/client/call_plan.h"
 #include "sim/client/external_clients.h"
 #include "sim/client/login.h"
 #include "sim/client/print_style.h"
@@ -29,6 +30,7 @@ struct BeginCall {
   std::vector<std::uint32_t> among = {};
   bool each = false;  // sends the request to each of `among` separately
   PrintStyle style = {};
+  CallPlan plan = {};
 
   ORRERY_FIELDS(line, via, request, login, among, each);
   friend bool operator==(const BeginCall&, const BeginCall&) = default;
@@ -46,6 +48,7 @@ struct BeginWatch {
   std::string shares = {};  // the name of another watch of this client, whose stream to share
   PrintStyle style = {};
   bool needs_leader = false;  // like `style`, it follows from `line` and so is not in digests
+  std::vector<std::uint32_t> among = {};  // as in BeginCall; it follows from `line`
 
   ORRERY_FIELDS(line, via, name, request, login, window, frame, shares);
   friend bool operator==(const BeginWatch&, const BeginWatch&) = default;
@@ -99,6 +102,8 @@ struct BeginProgram {
   std::string name;  // unique per world, among watches too
   Login login = {};
   Work work;
+  PrintStyle style = {};
+  std::vector<std::uint32_t> among = {};  // as in BeginCall; it follows from `line`
 
   ORRERY_FIELDS(line, via, name, login, work);
   friend bool operator==(const BeginProgram&, const BeginProgram&) = default;

@@ -33,7 +33,40 @@ void resign(ProgramApi& api, LockHold& work) {
 void revoke(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Revoke;
   work.renew_at.reset();
+  api.program().session_ends.reset();
   api.ask(rpc::LeaseRequest(rpc::LeaseRevokeRequest{work.lease}));
+}
+
+// etcdctl exits without closing its session, so its lease stays until it expires.
+void resigned(ProgramApi& api, LockHold& work) {
+  if (!api.program().style.as_etcdctl) return revoke(api, work);
+  work.phase = HoldPhase::Over;
+  work.renew_at.reset();
+  if (api.program().was_interrupted) return api.fail_with("context canceled");
+  api.end(0);
+}
+
+void lose_session(ProgramApi& api, LockHold& work) {
+  work.renew_at.reset();
+  work.phase = HoldPhase::Over;
+  const bool names_command =
+      api.program().style.as_etcdctl && work.kind == LockHold::Kind::Election;
+  api.fail_with(names_command ? "elect: session expired" : "session expired");
+}
+
+// What etcdctl reads back once it holds the lock.
+rpc::RangeResponse own_key(const LockHold& work, const rpc::ResponseHeader& header) {
+  rpc::RangeResponse out;
+  out.header = header;
+  out.count = 1;
+  mvccpb::KeyValue& pair = out.kvs.emplace_back();
+  pair.key = work.key;
+  pair.create_revision = work.revision;
+  pair.mod_revision = work.revision;
+  pair.version = 1;
+  pair.value = work.value;
+  pair.lease = work.lease;
+  return out;
 }
 
 // The only command that a simulated lock can run is `echo WORDS`, also inside `sh -c "..."`. $ETCD_LOCK_KEY and
@@ -54,14 +87,26 @@ std::string output_of_command(const LockHold& work) {
   return output;
 }
 
-void held(ProgramApi& api, LockHold& work) {
+void held(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
   work.phase = HoldPhase::Held;
   if (!work.command.empty()) {
     api.say(output_of_command(work));
     return resign(api, work);
   }
-  api.say(std::string(work.key.view()));
+  api.say(std::string(work.key.view()), own_key(work, header));
   api.say(std::string(work.value.view()));
+  if (api.program().has_lost_session) lose_session(api, work);
+}
+
+// The contender's turn has come, but its key has expired while it waited.
+void found_no_key(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
+  const PrintStyle& style = api.program().style;
+  if (!style.as_etcdctl || work.kind == LockHold::Kind::Election) return lose_session(api, work);
+  const bool checks_key = style.version != EtcdctlVersion::V3_4;
+  // 3.4 runs the command although it does not hold the lock.
+  if (!checks_key && !work.command.empty()) return held(api, work, header);
+  work.phase = HoldPhase::Over;
+  api.fail_with(checks_key ? "mutex: session is expired" : "lock lost on init");
 }
 
 const rpc::RangeResponse& range_in(const rpc::ResponseOp& op) {
@@ -75,7 +120,7 @@ void tried(ProgramApi& api, LockHold& work, const rpc::TxnResponse& txn) {
   const bool first = owners.empty() || owners.front().create_revision == work.revision;
   if (api.step().guards()(first, "no older key exists under the lock's prefix",
                           {{"own revision", work.revision}})) {
-    return held(api, work);
+    return held(api, work, txn.header);
   }
   find_owner(api, work);
 }
@@ -93,14 +138,9 @@ void found_owner(ProgramApi& api, LockHold& work, const rpc::RangeResponse& foun
   work.awaited = api.watch(std::move(request));
 }
 
-void lose_session(ProgramApi& api, LockHold& work) {
-  work.renew_at.reset();
-  work.phase = HoldPhase::Over;
-  api.fail_with("session expired");
-}
-
 void renewed(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) {
   work.renewal = 0;
+  if (api.program().has_lost_session) return;
   if (answer.error) {
     work.renew_at = api.now() + millis(500).value();
     return;
@@ -108,14 +148,16 @@ void renewed(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) 
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
   if (!api.step().guards()(alive.ttl > 0, "the lease still exists", {{"lease", work.lease}})) {
-    return lose_session(api, work);
+    return api.program().style.as_etcdctl ? session_ended(api, work) : lose_session(api, work);
   }
+  api.extend_session(alive.ttl);
   work.renew_at = api.now() + seconds(alive.ttl).value() / 3;
 }
 
 void granted(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) {
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   work.lease = get<rpc::LeaseGrantResponse>(lease).id;
+  api.extend_session(get<rpc::LeaseGrantResponse>(lease).ttl);
   work.renew_at = api.now() + seconds(work.ttl).value() / 3;
   work.key = Blob(text("{}/{:x}", work.name.view(), work.lease.value()));
   if (api.program().stopping) return revoke(api, work);
@@ -158,12 +200,11 @@ void answered(ProgramApi& api, LockHold& work, const PendingInput& notice) {
     case HoldPhase::Try: return tried(api, work, get<rpc::TxnResponse>(answer.response));
     case HoldPhase::FindOwner:
       return found_owner(api, work, get<rpc::RangeResponse>(answer.response));
-    case HoldPhase::Confirm:
-      if (get<rpc::RangeResponse>(answer.response).kvs.empty()) {
-        return lose_session(api, work);
-      }
-      return held(api, work);
-    case HoldPhase::Resign: return revoke(api, work);
+    case HoldPhase::Confirm: {
+      const auto& own = get<rpc::RangeResponse>(answer.response);
+      return own.kvs.empty() ? found_no_key(api, work, own.header) : held(api, work, own.header);
+    }
+    case HoldPhase::Resign: return resigned(api, work);
     case HoldPhase::Revoke: work.phase = HoldPhase::Over; return api.end(0);
     case HoldPhase::WatchOwner:
     case HoldPhase::Held:
@@ -189,7 +230,19 @@ void woken(ProgramApi& api, LockHold& work) {
   work.renewal = api.ask_beside(rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{work.lease}));
 }
 
+// etcdctl looks at its session only while it holds the lock.
+void session_ended(ProgramApi& api, LockHold& work) {
+  const bool is_ending = work.phase == HoldPhase::Resign || work.phase == HoldPhase::Revoke;
+  Program& program = api.program();
+  if (work.phase == HoldPhase::Held || (!program.style.as_etcdctl && !is_ending))
+    return lose_session(api, work);
+  program.has_lost_session = true;
+  program.session_ends.reset();
+  work.renew_at.reset();
+}
+
 void stop(ProgramApi& api, LockHold& work) {
+  api.program().was_interrupted = work.phase != HoldPhase::Held;
   if (work.phase == HoldPhase::Grant || work.phase == HoldPhase::Over) {
     if (work.phase == HoldPhase::Over) api.end(0);
     return;

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "sim/client/lock_requests.h"
 #include "sim/client/program_api.h"
+#include "sim/client/retry.h"
 
 namespace orrery::client {
 namespace {
@@ -14,8 +15,11 @@ void find_leader(ProgramApi& api, Observe& work) {
   api.ask(oldest_below(work.name));
 }
 
-void show(ProgramApi& api, const mvccpb::KeyValue& pair) {
-  api.say(std::string(pair.key.view()));
+void show(ProgramApi& api, const rpc::ResponseHeader& header, const mvccpb::KeyValue& pair) {
+  rpc::RangeResponse response;
+  response.header = header;
+  response.kvs = {pair};
+  api.say(std::string(pair.key.view()), std::move(response));
   api.say(std::string(pair.value.view()));
 }
 
@@ -46,15 +50,18 @@ void ask_renewal(ProgramApi& api, const KeepAlive& work) {
 }  // namespace
 
 void start(ProgramApi& api, Observe& work) {
-  find_leader(api, work);
+  if (!api.program().style.as_etcdctl) return find_leader(api, work);
+  // etcdctl opens a session even to listen, so it needs a quorum to start.
+  api.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = LockHold().ttl, .id = {}}));
 }
 
 void answered(ProgramApi& api, Observe& work, const PendingInput& notice) {
   if (notice.call != api.program().asked || work.phase != ObservePhase::Find) return;
   if (notice.answer.error) return api.fail_with(notice.answer.error->detail);
+  if (holds_alternative<rpc::LeaseResponse>(notice.answer.response)) return find_leader(api, work);
   const auto& found = get<rpc::RangeResponse>(notice.answer.response);
   if (found.kvs.empty()) return await_leader(api, work, found.header.revision);
-  show(api, found.kvs.front());
+  show(api, found.header, found.kvs.front());
   follow(api, work, found.kvs.front().key, found.header.revision + 1);
 }
 
@@ -64,12 +71,12 @@ void on_notification(ProgramApi& api, Observe& work, const PendingInput& notice)
   for (const mvccpb::Event& event : notice.response.events) {
     const bool is_put = event.type == mvccpb::EventType::Put;
     if (work.phase == ObservePhase::AwaitLeader && is_put) {
-      show(api, event.kv);
+      show(api, notice.response.header, event.kv);
       return follow(api, work, event.kv.key, event.kv.mod_revision + 1);
     }
     if (work.phase != ObservePhase::FollowLeader) continue;
     if (is_put) {
-      show(api, event.kv);
+      show(api, notice.response.header, event.kv);
       continue;
     }
     api.unwatch(work.watch);
@@ -83,18 +90,29 @@ void stop(ProgramApi& api, Observe& work) {
 }
 
 void start(ProgramApi& api, KeepAlive& work) {
+  // Until clientv3 knows the TTL, it waits for etcdctl's --dial-timeout and one second more. A login has its own time.
+  const Program& program = api.program();
+  if (program.style.as_etcdctl) api.extend_session(program.login.name.empty() ? 3 : 6);
   ask_renewal(api, work);
 }
 
+void session_ended(ProgramApi& api, KeepAlive& work) {
+  api.say(text("lease {:016x} expired or revoked.", work.lease.value()));
+  api.end(0);
+}
+
 void answered(ProgramApi& api, KeepAlive& work, const PendingInput& notice) {
-  if (notice.answer.error) return api.fail_with(notice.answer.error->detail);
+  if (notice.answer.error) {
+    // clientv3 reopens its stream after any error, until the lease's deadline.
+    if (api.program().style.as_etcdctl) return api.sleep_until(api.now() + kRedial.value());
+    return api.fail_with(notice.answer.error->detail);
+  }
   const auto& lease = get<rpc::LeaseResponse>(notice.answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
-  if (alive.ttl <= 0) {
-    api.say(text("lease {:016x} expired or revoked.", work.lease.value()));
-    return api.end(0);
-  }
-  api.say(text("lease {:016x} keepalived with TTL({})", work.lease.value(), alive.ttl));
+  if (alive.ttl <= 0) return session_ended(api, work);
+  api.say(text("lease {:016x} keepalived with TTL({})", work.lease.value(), alive.ttl),
+          notice.answer.response);
+  api.extend_session(alive.ttl);
   api.sleep_until(api.now() + seconds(alive.ttl).value() / 3);
 }
 

@@ -1,5 +1,5 @@
-// PrintStyle holds the etcdctl output flags of a call or watch. They are also in the command's text, so they are not
-// part of the digest.
+// PrintStyle holds the etcdctl output flags of a call, watch or program, and says which etcdctl it stands for. All of
+// it follows from the command's text and the cluster's release, so it is not part of the digest.
 #pragma once
 
 #include <cstdint>
@@ -8,10 +8,16 @@ namespace orrery::client {
 
 enum class WriteOut : std::uint8_t { Simple, Json, Fields, Table };
 
+// The minor version whose etcdctl is modeled. Common is 3.4's behavior and tables with 3.6's -w fields, which scripts
+// can rely on whatever the members' release is.
+enum class EtcdctlVersion : std::uint8_t { Common, V3_4, V3_5, V3_6 };
+
 struct PrintStyle {
   WriteOut write_out = WriteOut::Simple;
   bool hex = false;         // --hex: print bytes as \xNN
   bool value_only = false;  // --print-value-only
+  bool as_etcdctl = false;  // the command was typed as an etcdctl process, and follows its logic
+  EtcdctlVersion version = EtcdctlVersion::Common;
 
   friend bool operator==(const PrintStyle&, const PrintStyle&) = default;
 };

@@ -22,6 +22,7 @@
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
 #include "sim/client/login.h"
+#include "sim/client/print_style.h"
 
 namespace orrery::client {
 
@@ -168,6 +169,8 @@ struct ProgramLine {
   bool is_error = false;
   std::string text;
   bool hashes_prose = false;  // not state: see digests_cover_prose()
+  // For the formats other than simple, which print this instead of `text`. It repeats what the calls have received.
+  std::optional<rpc::Response> response = {};
 
   ORRERY_FIELDS(is_error, text);
   Digest digest() const { return hashes_prose ? digest_of_fields(*this) : digest_of(is_error); }
@@ -190,6 +193,13 @@ struct Program {
   std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
   Sequence<PendingInput> inbox;
   Sequence<ProgramLine> lines;
+  // The rest follows from `line` and from the program's calls, and so is not in digests.
+  PrintStyle style;
+  std::vector<std::uint32_t> among;  // the endpoints that it may use; empty = all
+  // When the client gives its lease up by its own clock, unless a renewal is answered first.
+  std::optional<Nanos> session_ends;
+  bool has_lost_session = false;  // etcdctl does not notice that while it waits for a lock
+  bool was_interrupted = false;   // it was canceled while it waited for a lock
 
   ORRERY_FIELDS(line, name, via, login, token, work, paused, over, stopping, status, asked,
                 question, retry_at, inbox, lines);

@@ -36,15 +36,22 @@ class ProgramApi {
   // Wakes the program at `due`, unless something else wakes it earlier.
   void sleep_until(Nanos due) { program().retry_at = due; }
   void say(std::string line);
+  // The same, for a line that etcdctl prints from this response.
+  void say(std::string line, rpc::Response response);
   void complain(std::string line);
   // Ends the program with etcdctl's error output and exit status.
   void fail_with(const std::string& message);
   void end(int status);
+  // Restarts the client's own timer for its lease, which has just been granted or renewed.
+  void extend_session(std::int64_t ttl);
+  const Call& call(std::uint64_t number) const { return *client_.calls_.find(number); }
   void restart_member(std::uint32_t no) { client_.errands_.restarts.push_back(no); }
   std::uint32_t members() const { return client_.endpoints_; }
   std::uint32_t client_id() const { return client_.no_; }
 
  private:
+  std::uint32_t next_endpoint(bool needs_leader);
+
   Client& client_;
   server::Effects& effects_;
   std::uint64_t no_;
@@ -74,6 +81,9 @@ void watch_lost(ProgramApi& api, ListWatch& work);
 void woken(ProgramApi& api, LockHold& work);
 void woken(ProgramApi& api, KeepAlive& work);
 void woken(ProgramApi& api, Monkey& work);
+// Called when no renewal has been answered for a whole TTL.
+void session_ended(ProgramApi& api, LockHold& work);
+void session_ended(ProgramApi& api, KeepAlive& work);
 // Called when the program is canceled, so that it cleans up and exits.
 void stop(ProgramApi& api, LockHold& work);
 void stop(ProgramApi& api, Observe& work);

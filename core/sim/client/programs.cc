@@ -29,7 +29,56 @@ bool is_transient(const Error& error) {
          code == kDeadline;
 }
 
+bool has_session(const Work& work) {
+  return holds_alternative<LockHold>(work) || holds_alternative<KeepAlive>(work);
+}
+
+template <class Request>
+bool is_lease_request(const rpc::Request& request) {
+  return get_if<Request>(get_if<rpc::LeaseRequest>(&request)) != nullptr;
+}
+
+// etcd 3.4 gives up on a proposal that no leader has taken with a bare Go error, which clientv3 does not retry.
+bool has_ended_unproposed(ProgramApi& api, const PendingInput& notice) {
+  const Call& call = api.call(notice.call);
+  return call.style.version == EtcdctlVersion::V3_4 && notice.answer.error &&
+         is_lease_request<rpc::LeaseGrantRequest>(call.request) &&
+         notice.answer.error->detail == wire_text(Errc::Timeout) &&
+         api.step().endpoints().leaderless.has(call.via);
+}
+
+bool has_failed_first_login(ProgramApi& api, const PendingInput& notice) {
+  const Program& program = api.program();
+  return program.style.as_etcdctl && api.call(notice.call).login_failed && program.token.empty() &&
+         program.lines.empty() && notice.call == program.asked;
+}
+
 }  // namespace
+
+// Round robin over the endpoints. clientv3 passes over those without a connection, and reopens a lease's stream until
+// it finds a member that has a leader.
+std::uint32_t ProgramApi::next_endpoint(bool needs_leader) {
+  const Program& own = program();
+  if (own.via != 0) return own.via;
+  const std::size_t count = client_.endpoint_count(own.among);
+  const std::size_t turn = client_.turns_++ % count;
+  const std::uint32_t first =
+      own.among.empty() ? static_cast<std::uint32_t>(turn) + 1 : own.among[turn];
+  if (!has_session(own.work)) return first;
+  const server::EndpointStates& states = effects_.endpoints();
+  std::uint32_t via = first;
+  for (std::size_t tried = 0; tried < count; ++tried) {
+    const bool is_useless = states.silent.has(via) || (needs_leader && states.leaderless.has(via));
+    if (!is_useless) return via;
+    via = client_.endpoint_after(own.among, via);
+  }
+  return first;
+}
+
+void ProgramApi::extend_session(std::int64_t ttl) {
+  if (server::clients_ignore_silence(effects_.settings().model())) return;
+  program().session_ends = now() + seconds(ttl).value();
+}
 
 std::uint64_t ProgramApi::ask(rpc::Request request) {
   program().question = request;
@@ -48,8 +97,12 @@ std::uint64_t ProgramApi::ask_beside(rpc::Request request) {
   call.token = own.token;
   call.program = no_;
   call.fixed_via = own.via != 0;
-  call.via = own.via != 0 ? own.via
-                          : static_cast<std::uint32_t>(client_.turns_++ % client_.endpoints_) + 1;
+  call.among = own.among;
+  call.via = next_endpoint(is_lease_request<rpc::LeaseKeepAliveRequest>(call.request));
+  call.style = own.style;
+  // etcdctl sets no deadline for its session's lease, so it sees the member's own timeout.
+  if (own.style.as_etcdctl && is_lease_request<rpc::LeaseGrantRequest>(call.request))
+    call.plan.timeout = kSilenceLimit;
   const auto* listed = get_if<ListWatch>(&own.work);
   const bool waits_for_ever = listed != nullptr && listed->faults.no_deadline;
   return client_.open_call(effects_, std::move(call), waits_for_ever);
@@ -63,8 +116,8 @@ std::uint64_t ProgramApi::watch(rpc::WatchCreateRequest request) {
   watch.login = own.login;
   watch.program = no_;
   watch.fixed_via = own.via != 0;
-  watch.via = own.via != 0 ? own.via
-                           : static_cast<std::uint32_t>(client_.turns_++ % client_.endpoints_) + 1;
+  watch.among = own.among;
+  watch.via = next_endpoint(false);
   return client_.add_watch(effects_, std::move(watch));
 }
 
@@ -77,6 +130,14 @@ void ProgramApi::say(std::string line) {
   program().lines.push_back({.is_error = false,
                              .text = std::move(line),
                              .hashes_prose = effects_.settings().hashes_prose()});
+}
+
+void ProgramApi::say(std::string line, rpc::Response response) {
+  if (effects_.noting()) effects_.note(text("{}: {}", program().name, line));
+  program().lines.push_back({.is_error = false,
+                             .text = std::move(line),
+                             .hashes_prose = effects_.settings().hashes_prose(),
+                             .response = std::move(response)});
 }
 
 void ProgramApi::complain(std::string line) {
@@ -119,7 +180,10 @@ void Client::begin(server::Effects& effects, const BeginProgram& command) {
   program.name = command.name;
   program.via = command.via;
   program.login = command.login;
+  program.token = kept_token(command.login);
   program.work = command.work;
+  program.style = command.style;
+  if (!server::clients_ignore_silence(effects.settings().model())) program.among = command.among;
   programs_.put(number, std::move(program));
   ProgramApi api(*this, effects, number);
   visit([&](auto& work) { start(api, work); }, api.program().work);
@@ -130,6 +194,12 @@ namespace {
 
 void on_response(ProgramApi& api, const PendingInput& notice) {
   Program& program = api.program();
+  if (has_failed_first_login(api, notice)) {
+    api.complain("Error: " + notice.answer.error->detail);
+    return api.end(2);
+  }
+  if (has_ended_unproposed(api, notice))
+    return api.fail_with("rpc error: code = Unknown desc = context deadline exceeded");
   const bool is_main = notice.call == program.asked;
   const bool again = is_main && notice.answer.error && is_transient(*notice.answer.error) &&
                      program.question && asks_again(program.work);
@@ -147,6 +217,13 @@ void on_watch_response(ProgramApi& api, const PendingInput& notice) {
 
 void on_timer(ProgramApi& api) {
   Program& program = api.program();
+  if (program.session_ends && *program.session_ends <= api.now()) {
+    program.session_ends.reset();
+    visit(Overloaded{[&](LockHold& work) { session_ended(api, work); },
+                     [&](KeepAlive& work) { session_ended(api, work); }, [](auto&) {}},
+          program.work);
+    if (program.over) return;
+  }
   if (program.retry_at && *program.retry_at <= api.now()) {
     program.retry_at.reset();
     if (program.question) {
@@ -190,6 +267,8 @@ void Client::after_program(std::uint64_t number) {
   const auto* hold = get_if<LockHold>(&program.work);
   if (hold != nullptr && hold->renew_at)
     due = due ? std::min(*due, *hold->renew_at) : hold->renew_at;
+  if (program.session_ends)
+    due = std::min(due.value_or(*program.session_ends), *program.session_ends);
   if (program.over || program.paused) due.reset();
   set_timer({TimerId::Kind::Program, number}, due);
 }
@@ -226,6 +305,9 @@ void Client::pause_program(server::Effects& effects, std::string_view name, bool
     const std::uint64_t no = number;
     programs_.edit(no)->paused = paused;
     if (paused) return after_program(no);
+    // clientv3 looks at its leases' deadlines once a second, so a renewal gets that long to be answered.
+    if (std::optional<Nanos>& ends = programs_.edit(no)->session_ends)
+      ends = std::max(*ends, effects.now() + seconds(1).value());
     const Sequence<PendingInput> unheard = programs_.find(no)->inbox;
     programs_.edit(no)->inbox.clear();
     for (const PendingInput& notice : unheard) notify_program(effects, no, notice);

@@ -1,4 +1,8 @@
 // Implements the client's endpoint failover and decides which requests are safe to retry.
+// differs: gRPC sends a request to whichever of its endpoints connects first, or to a random one. Orrery's client takes
+//          the first that would connect, in the order of --endpoints.
+// differs: etcdctl keeps connecting to a single endpoint that refuses it, and gRPC's randomized backoff decides whether
+//          it finds a member that restarts before the deadline. Orrery's client tries a single endpoint once.
 // from: etcd clientv3/retry.go (isSafeRetry), retry_interceptor.go (backoff 25 ms after each round of a quorum)
 #include "sim/client/retry.h"
 
@@ -17,6 +21,23 @@ constexpr int kGrpcUnavailable = 14;
 template <class... Ms, class Group>
 bool is_any(const Group& group) {
   return (holds_alternative<Ms>(group) || ...);
+}
+
+bool has_running_endpoint(const server::EndpointStates& states,
+                          const std::vector<std::uint32_t>& among) {
+  return std::ranges::any_of(
+      among, [&](std::uint32_t no) { return !states.down.has(no) && !states.silent.has(no); });
+}
+
+bool refuses_all(const server::EndpointStates& states, const std::vector<std::uint32_t>& among) {
+  const auto is_down = [&](std::uint32_t no) { return states.down.has(no); };
+  return std::ranges::any_of(among, is_down) && !has_running_endpoint(states, among);
+}
+
+// clientv3 renews a lease on a stream, and does not retry an error that the member has sent there.
+bool is_single_renewal(const Call& call) {
+  return call.style.as_etcdctl &&
+         get_if<rpc::LeaseKeepAliveRequest>(get_if<rpc::LeaseRequest>(&call.request)) != nullptr;
 }
 
 }  // namespace
@@ -49,6 +70,16 @@ std::uint32_t Client::endpoint_after(const std::vector<std::uint32_t>& among,
   return among[(at + 1) % among.size()];
 }
 
+bool Client::skip_silent(const server::Effects& effects, const std::vector<std::uint32_t>& among,
+                         std::uint32_t& via) const {
+  if (among.size() < 2) return true;
+  for (std::size_t tried = 0; tried < among.size(); ++tried) {
+    if (!effects.endpoints().silent.has(via)) return true;
+    via = endpoint_after(among, via);
+  }
+  return false;
+}
+
 void Client::try_next(server::Effects& effects, std::uint64_t number) {
   Call& call = *calls_.edit(number);
   ++call.attempts;
@@ -63,14 +94,27 @@ void Client::connection_lost(server::Effects& effects, std::uint64_t number, boo
   const auto failed = [&](Error error) {
     return server::CallAnswer{.call = number, .error = std::move(error), .response = {}};
   };
-  if (call.each) return take_part(effects, number, failed(deadline_exceeded(effects)));
-  const bool harmless = refused || call.logging_in || is_repeatable(call.request);
+  if (call.is_visiting()) {
+    // etcdctl keeps connecting until its deadline. A script is spared the wait.
+    if (!call.style.as_etcdctl) take_part(effects, number, failed(deadline_exceeded(effects)));
+    return;
+  }
+  const bool harmless = refused || call.logging_in || is_repeatable(call.request) ||
+                        !call.plan.lists_members_at.empty();
+  if (call.watches_on != 0 && call.style.as_etcdctl && watches_.find(call.watches_on)->fixed_via)
+    return login_failed(effects, number, failed(deadline_exceeded(effects)));
   // A watch reconnects and logs in again by itself, so only one login runs at a time.
   if (call.watches_on != 0 || !harmless)
     return finish(effects, number, failed(fail(Errc::Unavailable).value()));
   // If no endpoint is reachable, the call waits for its deadline, like a blocked dial.
-  if (call.fixed_via || call.attempts >= endpoint_count(call.among)) return;
-  try_next(effects, number);
+  if (call.fixed_via) return;
+  const server::EndpointStates& states = effects.endpoints();
+  if (call.among.size() > 1 && refuses_all(states, call.among)) {
+    calls_.edit(number)->via = endpoint_after(call.among, call.via);
+    return set_timer({TimerId::Kind::Call, number}, effects.now() + kRedial.value());
+  }
+  const bool has_other = call.among.size() > 1 && states.down.has(call.via);
+  if (has_other || call.attempts < endpoint_count(call.among)) try_next(effects, number);
 }
 
 // When a member cannot answer (no leader, or a server timeout), reads fail over to the next one, with a pause after
@@ -88,7 +132,7 @@ bool Client::tries_again(server::Effects& effects, std::uint64_t number,
   }
   if (!answer.error || call.each || grpc_code(answer.error->code) != kGrpcUnavailable) return false;
   const bool again = !call.logging_in && call.asides.empty() && is_repeatable(call.request) &&
-                     call.attempts < kMaxAttempts;
+                     !is_single_renewal(call) && call.attempts < kMaxAttempts;
   if (!effects.guards()(again, "the request is safe to retry and has attempts left")) return false;
   const std::size_t quorum = endpoint_count(call.among) / 2 + 1;
   if (call.fixed_via || call.attempts % quorum == 0) {

@@ -12,6 +12,7 @@
 #include "proto/rpc/rpc.h"
 #include "server/http2.h"
 #include "sim/client/client.h"
+#include "sim/client/retry.h"
 
 namespace orrery::client {
 
@@ -20,9 +21,6 @@ using server::Effects;
 using server::Packet;
 
 namespace {
-
-// The delay before retrying after every endpoint has refused.
-constexpr Nanos kRedial = millis(500);
 
 // The ID of a watch until its create response arrives.
 constexpr std::int64_t kNoId = -1;
@@ -154,6 +152,8 @@ void Client::begin(Effects& effects, const BeginWatch& command) {
   watch.name = command.name;
   watch.fixed_via = command.via != 0;
   watch.via = command.via == 0 ? 1 : command.via;
+  if (!server::clients_ignore_silence(effects.settings().model())) watch.among = command.among;
+  if (!watch.among.empty()) watch.via = watch.among.front();
   watch.request = command.request;
   watch.login = command.login;
   watch.style = command.style;
@@ -177,6 +177,13 @@ std::uint64_t Client::add_watch(Effects& effects, Watch watch) {
 }
 
 void Client::begin_watch(Effects& effects, std::uint64_t number) {
+  if (!watches_.find(number)->among.empty()) {
+    Watch& watch = *watches_.edit(number);
+    // A watch that joins a stream stays on that stream's connection.
+    const bool is_alone = watches_on(watch.stream).size() == 1;
+    if (is_alone && !skip_silent(effects, watch.among, watch.via))
+      return set_timer({TimerId::Kind::Watch, number}, effects.now() + kRedial.value());
+  }
   if (watches_.find(number)->login.name.empty()) return open_watch(effects, number, {});
   log_in_for_watch(effects, number);
 }
@@ -189,6 +196,7 @@ void Client::log_in_for_watch(Effects& effects, std::uint64_t number) {
   call.request = rpc::AuthRequest(rpc::AuthenticateRequest{watch.login.name, {}});
   call.login = watch.login;
   call.watches_on = number;
+  call.style.as_etcdctl = watch.style.as_etcdctl && watch.state == Watch::State::Opening;
   call.via = watch.via;
   call.fixed_via = true;
   open_call(effects, std::move(call));
@@ -202,7 +210,7 @@ void Client::move_watch(Effects& effects, std::uint64_t number) {
     return;
   }
   if (!watch.fixed_via) {
-    watch.via = endpoint_after({}, watch.via);
+    watch.via = endpoint_after(watch.among, watch.via);
     put_on_stream(number, watch, next_stream_++);
   }
   const TimerId again{TimerId::Kind::Watch, number};
@@ -213,8 +221,9 @@ void Client::move_watch(Effects& effects, std::uint64_t number) {
 void Client::cancel_watch(Effects& effects, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   const TimerId again{TimerId::Kind::Watch, number};
-  const bool rests = timers_.contains(again);
+  const bool rests = timers_.contains(again) && !watch.awaits_ping;
   set_timer(again, std::nullopt);
+  watch.awaits_ping = false;
   take_buffer(watch);  // clientv3 discards it when the watch's context ends
   if (awaits_creation(watch)) {
     watch.state = rests ? Watch::State::Canceled : Watch::State::Leaving;
@@ -394,6 +403,37 @@ void Client::watches_lost(Effects& effects, std::uint32_t from, bool refused) {
     const bool live = watch.state != Watch::State::Canceled;
     if (live && watch.via == from) lost.push_back(number);
   }
+  resume_watches(effects, std::move(lost), refused);
+}
+
+// Nothing tells a client that its member was paused or partitioned. gRPC finds out when a ping goes unanswered.
+void Client::endpoints_changed(Effects& effects) {
+  std::vector<std::uint64_t> changed;
+  for (const auto& [number, watch] : watches_) {
+    const bool is_connected = watch.state == Watch::State::Open || watch.create_order != 0;
+    if (watch.among.empty() || !is_connected || watch.state == Watch::State::Canceled) continue;
+    if (effects.endpoints().silent.has(watch.via) != watch.awaits_ping) changed.push_back(number);
+  }
+  for (const std::uint64_t number : changed) {
+    Watch& watch = *watches_.edit(number);
+    watch.awaits_ping = !watch.awaits_ping;
+    const Nanos limit = effects.now() + kSilenceLimit.value();
+    set_timer({TimerId::Kind::Watch, number},
+              watch.awaits_ping ? std::optional(limit) : std::nullopt);
+  }
+}
+
+void Client::close_silent_connection(Effects& effects, std::uint64_t number) {
+  const Watch& watch = *watches_.find(number);
+  effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
+                      Channel::Calls, server::CallReset{.number = watch.stream, .is_watch = true}});
+  std::vector<std::uint64_t> lost = watches_on(watch.stream);
+  std::erase_if(
+      lost, [&](std::uint64_t one) { return watches_.find(one)->state == Watch::State::Canceled; });
+  resume_watches(effects, std::move(lost), false);
+}
+
+void Client::resume_watches(Effects& effects, std::vector<std::uint64_t> lost, bool refused) {
   std::erase_if(lost, [&](std::uint64_t number) { return watches_again(effects, number); });
   // They move to new streams, because requests on the old ones may still be answered.
   OrderedMap<std::uint64_t, std::uint64_t> streams;
@@ -401,6 +441,8 @@ void Client::watches_lost(Effects& effects, std::uint32_t from, bool refused) {
     Watch& watch = *watches_.edit(number);
     // Unread events are lost with the connection, and are requested again. Those in the library's buffer stay.
     watch.unread.clear();
+    if (std::exchange(watch.awaits_ping, false))
+      set_timer({TimerId::Kind::Watch, number}, std::nullopt);
     std::uint64_t& stream = streams.at_or_new(watch.stream);
     if (stream == 0) stream = next_stream_++;
     put_on_stream(number, watch, stream);
@@ -419,9 +461,9 @@ void Client::watches_lost(Effects& effects, std::uint32_t from, bool refused) {
 
 void Client::try_elsewhere(Effects& effects, std::uint64_t number, bool refused) {
   Watch& watch = *watches_.edit(number);
-  const bool waits = watch.fixed_via || watch.attempts >= endpoints_;
+  const bool waits = watch.fixed_via || watch.attempts >= endpoint_count(watch.among);
   ++watch.attempts;
-  if (!watch.fixed_via) watch.via = endpoint_after({}, watch.via);
+  if (!watch.fixed_via) watch.via = endpoint_after(watch.among, watch.via);
   if (effects.guards()(!waits, "there is an endpoint that has not been tried",
                        {{"tried", watch.attempts - 1}, {"refused", refused ? 1 : 0}})) {
     begin_watch(effects, number);

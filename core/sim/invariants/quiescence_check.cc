@@ -80,6 +80,8 @@ Reason resuming_watch(const sim::World& world) {
       if (timer.kind != client::TimerId::Kind::Watch) continue;
       const client::Watch& watch = *client->watches().find(timer.no);
       if (watch.via > world.member_count() || !world.member(watch.via).up()) continue;
+      const bool is_paused = world.is_paused(server::member_address(watch.via));
+      if (watch.awaits_ping || (is_paused && !watch.among.empty())) continue;
       return text("c{} resumes a watch at n{}", no, watch.via);
     }
   }

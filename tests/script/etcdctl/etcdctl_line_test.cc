@@ -34,7 +34,7 @@ TEST(EtcdctlLine, ALineWithoutASubcommandIsAnError) {
 TEST(EtcdctlLine, ASubcommandsOwnFlagMayPrecedeTheSubcommand) {
   const auto before = parse_command_text("t", "etcdctl --cluster -wtable endpoint hashkv");
   ASSERT_TRUE(before) << before.error().detail;
-  EXPECT_EQ(to_text(before->body), "endpoint hashkv -w table --cluster");
+  EXPECT_EQ(to_text(before->body), "etcdctl endpoint hashkv -w table --cluster");
 }
 
 client::BeginCall call_of(const std::string& line) {

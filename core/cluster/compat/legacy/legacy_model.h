@@ -33,9 +33,9 @@ struct LegacyModel {
   friend bool operator==(const LegacyModel&, const LegacyModel&) = default;
 };
 
-// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0, 4 in 0.3.1. Saved runs carry it from 2
-// on.
-inline constexpr std::uint32_t kServerModel = 5;
+// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0, 4 in 0.3.1, 5 in 0.4.0. Saved runs
+// carry it from 2 on.
+inline constexpr std::uint32_t kServerModel = 6;
 
 // Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
 std::uint32_t server_model_of(std::string_view orrery_release);
@@ -46,6 +46,12 @@ BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model);
 // Whether a cut link loses the messages of a client's stream, instead of delaying them.
 constexpr bool cuts_lose_streams(std::uint32_t model) {
   return model < 3;
+}
+
+// Whether a simulated client ignores the state of its connections and its own clock. It then calls a paused member
+// although it has other endpoints, gives all endpoints of a call one deadline, and never sees its session expire.
+constexpr bool clients_ignore_silence(std::uint32_t model) {
+  return model < 6;
 }
 
 // Whether digests cover the text of errors, of panics and of what client programs print. Digests are cached and cannot

@@ -8,6 +8,7 @@
 #include "script/console/commands/client.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
+#include "script/console/syntax/as_etcdctl.h"
 
 namespace orrery::script {
 
@@ -78,7 +79,7 @@ Result<client::ClientCommand> begin_lock(const Arguments& arguments) {
   client::LockHold work;
   work.name = Blob(arguments.text("KEY"));
   work.command = arguments.text("TEXT");
-  work.ttl = arguments.integer("--ttl", 60);
+  work.ttl = arguments.integer("--ttl", arguments.has(kAsEtcdctl) ? 10 : 60);
   return runs(arguments, work);
 }
 
@@ -165,7 +166,9 @@ constexpr std::array kSnapshotFlags{
 
 constexpr std::array kLockFlags{
     FlagRow{"ttl", '\0', "TTL", "",
-            "TTL of the session lease in seconds; lease expiry releases the lock", "60"},
+            "TTL of the session lease in seconds; lease expiry releases the lock. `etcdctl lock` "
+            "has 10",
+            "60"},
     FlagRow{"name", '\0', "NAME", "", "name of this lock client (default: lock1, lock2, ...)"},
 };
 

@@ -130,7 +130,7 @@ bool Shell::uses_variable(const SourceLine& line) const {
 }
 
 std::string Shell::variable_with(std::string output) {
-  const std::string name = text("_output{}", variables_.size());
+  const std::string name = text("_output{}", variables_.size() - variables_.count("?"));
   while (output.ends_with('\n')) output.pop_back();
   variables_[name] = std::move(output);
   return text("${{{}}}", name);
@@ -175,6 +175,11 @@ Result<ShellLine> Shell::read_pipelines(const SourceLine& line) {
     if (auto done = take(pipeline, out); !done) return fail(done.error());
   }
   return out;
+}
+
+void Shell::take_status(std::optional<int> exit_status) {
+  variables_.erase("?");
+  if (exit_status) variables_["?"] = std::to_string(*exit_status);
 }
 
 void Shell::take_printed(std::string_view output) {

@@ -51,6 +51,8 @@ class Shell {
   std::string variable_with(std::string output);
   // The next line is a command, even though pasted sample output could follow the last one.
   void expect_command() { after_prompt_ = false; }
+  // Sets $?. Without a status, a line that uses it is refused.
+  void take_status(std::optional<int> exit_status);
   // Remembers the last output, so that the same lines in pasted documentation are not taken for commands.
   void take_printed(std::string_view output);
 

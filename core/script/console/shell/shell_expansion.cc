@@ -108,11 +108,14 @@ class Expander {
     return {};
   }
 
-  // Whether a shell would expand what comes next, which is no plain variable: "$?", "${A:-b}", "{1..3}", "~".
+  bool is_status() const { return rest().starts_with("$?") && variables_.contains("?"); }
+
+  // Whether a shell would expand what comes next, which is no plain variable: "$1", "${A:-b}", "{1..3}", "~".
   bool is_unsupported() const {
     const std::string_view next = rest();
     const bool is_shells = quoting_ != Quoting::Language;
     if (next[0] == '`') return is_shells;
+    if (is_status()) return false;
     if (next[0] == '$' && next.size() > 1) {
       const bool is_special =
           is_one_of(next[1], "?$!#@*({[-") || (next[1] == '"' && quote_ == '\0');
@@ -159,7 +162,8 @@ class Expander {
   }
 
   Result<void> take_variable() {
-    const Reference reference = reference_at(rest());
+    const Reference reference =
+        is_status() ? Reference{.name = "?", .length = 2} : reference_at(rest());
     const auto value = reference.name.empty() ? "$" : value_of(reference.name);
     if (!assigning_.empty() && assigned_.contains(reference.name)) {
       return fail_at(line_.place(at_), text("{} is set and used in one command; put ; between the "

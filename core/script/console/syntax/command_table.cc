@@ -13,6 +13,9 @@ constexpr std::array kClientFlags{
     FlagRow{"endpoints", '\0', "ENDPOINTS", "", "the members to send the request to"},
     FlagRow{"via", '\0', "MEMBER", "", "the members to send the request to (same as --endpoints)"},
     FlagRow{"user", '\0', "USER", "", "authenticate as this user (NAME:PASSWORD)"},
+    FlagRow{"keep-token", '\0', "", "",
+            "with --user: stay logged in, as a program that uses clientv3 does. The client reuses "
+            "its token, and logs in again only if a member rejects it"},
     FlagRow{"client", '\0', "CLIENT", "",
             "the client that sends the request (or start the line with \"as c2:\")"},
     FlagRow{"background", '\0', "", "",

@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/txn_text.h"
@@ -79,7 +80,10 @@ std::string flags_text(const CommandRow& row, const Arguments& arguments, int pl
     const std::string value = flag.is_switch() ? "" : value_text(flag, capture->text);
     if (flag.is_switch() && arguments.is_on(name)) out += " " + typed;
     if (flag.says_false && !arguments.is_on(name)) out += text(" {}=false", typed);
-    if (!flag.is_switch() && value != flag.default_value) out += text(" {}={}", typed, value);
+    // etcdctl's lock has another default TTL.
+    const bool is_default =
+        value == flag.default_value && !(flag.name == "ttl" && arguments.has(kAsEtcdctl));
+    if (!flag.is_switch() && !is_default) out += text(" {}={}", typed, value);
   }
   return out;
 }
@@ -95,6 +99,7 @@ std::string call_text(const CommandRow& row, const Arguments& arguments) {
   if (!via.empty()) out += " --endpoints=" + via;
   const std::string user = arguments.text("--user");
   if (!user.empty()) out += " --user=" + word_text(user);
+  if (arguments.is_on("--keep-token")) out += " --keep-token";
   if (arguments.has("--client")) out += " --client=" + arguments.text("--client");
   if (row.block == Block::Txn) out += " if " + to_text(parse_txn(arguments).value_or(TxnParts()));
   if (const std::string last = arguments.text("TEXT"); !last.empty()) out += " " + last;
@@ -171,7 +176,8 @@ std::string to_text(const PlainCommand& command) {
   const CommandRow& row = *command.row;
   const Arguments& arguments = command.arguments;
   const bool is_txn = row.block == Block::Txn;
-  std::string out = std::string(row.name) + flags_text(row, arguments, -1);
+  std::string out = arguments.has(kAsEtcdctl) ? "etcdctl " : "";
+  out += std::string(row.name) + flags_text(row, arguments, -1);
   if (!is_txn) {
     out += arguments_text(row, arguments) + flags_text(row, arguments, 0) +
            flags_text(row, arguments, 1);

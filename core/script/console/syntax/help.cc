@@ -36,6 +36,12 @@ std::string flag_lines(std::span<const FlagRow> flags) {
 
 std::string usage_line(const CommandRow& row) {
   std::string out(row.name);
+  // A lock's command takes the rest of the line.
+  constexpr std::string_view kRest = " [TEXT]";
+  if (row.is_call && row.usage.ends_with(kRest)) {
+    return text("{} {} [flags]{}", out, row.usage.substr(0, row.usage.size() - kRest.size()),
+                kRest);
+  }
   if (!row.usage.empty()) out += " " + std::string(row.usage);
   const bool has_flags = !row.flags.empty() || row.is_call;
   return has_flags ? out + " [flags]" : out;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <utility>
 
 #include "base/assert.h"
@@ -48,6 +49,33 @@ Result<Expression> parse_expression_of_kind(std::string_view kind, Scanner& scan
   if (kind == "EXPR") return parse_any(scanner);
   if (kind == "ASSERTION") return parse_invariant(scanner, Temporal::AllowedAtRoot);
   return parse_invariant(scanner);
+}
+
+// Whether the rest of the line consists of flags of the whole call, with their values and perhaps a last "&".
+bool has_only_client_flags(Scanner scanner) {
+  const std::span<const FlagRow> rows = client_flags();
+  while (!scanner.at_end()) {
+    const auto word = scanner.word();
+    if (!word) return false;
+    if (word->text == "&" && !word->quoted) return scanner.at_end();
+    const std::string name = word->text.substr(0, word->text.find('='));
+    const auto row = std::ranges::find_if(rows, [&](const FlagRow& one) {
+      return name == text("--{}", one.name) || (name.size() > 1 && name[1] == one.letter);
+    });
+    if (row == rows.end() || scanner.line().text[word->offset] != '-') return false;
+    const bool is_joined = name != word->text || (name[1] != '-' && name.size() > 2);
+    if (!row->is_switch() && !is_joined && (scanner.at_end() || !scanner.word())) return false;
+  }
+  return true;
+}
+
+// The offset of the flags that follow a one-line transaction. Its requests cannot have such flags of their own.
+std::optional<std::size_t> flags_behind_txn(Scanner scanner) {
+  while (!scanner.at_end() && scanner.peek() != "--") {
+    if (scanner.peek().starts_with('-') && has_only_client_flags(scanner)) return scanner.offset();
+    if (!scanner.word()) break;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -173,6 +201,14 @@ Result<void> Matcher::placeholder_value(const UsageElement& element) {
 
 Result<void> Matcher::whole_rest(const UsageElement& element) {
   const TextPlace place = scanner_.place();
+  const std::size_t begin = scanner_.offset();
+  if (const auto end = element.text == "TXN" ? flags_behind_txn(scanner_) : std::nullopt) {
+    std::string txn = scanner_.line().text.substr(begin, *end - begin);
+    txn.erase(txn.find_last_not_of(" \t") + 1);
+    capture(element.text, std::move(txn), place);
+    scanner_.jump(*end);
+    return {};
+  }
   std::string rest = scanner_.rest();
   if (row_.is_call && rest.ends_with(" &")) {
     rest.resize(rest.size() - 2);

@@ -6,6 +6,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/matcher.h"
 #include "script/console/syntax/txn_text.h"
 #include "script/language/text/placeholders.h"
@@ -176,14 +177,9 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
         captures->begin(),
         Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
   }
-  // etcdctl always watches with clientv3.WithRequireLeader. The capture goes first, so that a typed flag overrides it.
-  if (head->row->name == "watch" && Scanner(line).peek() == "etcdctl") {
-    captures->insert(
-        captures->begin(),
-        Capture{
-            .name = "--require-leader", .text = "true", .place = head->place, .expression = {}});
-  }
-  auto body = body_of(*head->row, Arguments(head->place, std::move(*captures), block));
+  Arguments arguments(head->place, std::move(*captures), block);
+  if (Scanner(line).peek() == "etcdctl") mark_as_etcdctl(*head->row, arguments);
+  auto body = body_of(*head->row, std::move(arguments));
   if (!body) return fail(body.error());
   return Command{.place = head->place, .body = std::move(*body)};
 }

@@ -162,7 +162,8 @@ Result<PlainCommand> parse_op(const SourceLine& line, std::size_t depth) {
   auto& op = get<PlainCommand>(command->body);
   if (says_how(op.arguments)) {
     return fail_at(command->place,
-                   "a request inside txn cannot set its own client, endpoints or output format");
+                   "a request inside txn cannot set its own client, user, endpoints or output "
+                   "format; put such a flag before `if` or at the end of the line");
   }
   return std::move(op);
 }

@@ -1,7 +1,8 @@
 // Handles the calls of the Cluster service: adding, removing, updating, promoting and listing members.
 //   differs: etcd refuses a membership change until its peers have been connected for five seconds. A simulated
-//            follower requires this only of a peer that has restarted, so that scripts need not wait. It also does
-//            not notice a cut link, which etcd does after five seconds, and a simulated leader at its next heartbeat.
+//            follower requires this only of a peer that has restarted or was paused, so that scripts need not wait.
+//            It also does not notice a cut link, which etcd does after five seconds, and a simulated leader at its
+//            next heartbeat.
 //   from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember), api/v3rpc/member.go
 #include <algorithm>
 

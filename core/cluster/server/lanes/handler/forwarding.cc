@@ -27,12 +27,17 @@ std::int64_t revision_to_report(const Context& context, const HandlerLane& handl
   return holds_alternative<rpc::ClusterRequest>(handler.request) ? 0 : revision;
 }
 
+Errc why_not_forwarded(const Context& context) {
+  if (!context.has_correction(Correction::ForwardingReportsNoLeader)) return Errc::Timeout;
+  return context.memory.seen_leader == NodeId(0) ? Errc::NoLeader : Errc::Timeout;
+}
+
 }  // namespace
 
 void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
   if (context.now() >= handler.deadline) {
-    return refuse(handler, Errc::Timeout);
+    return refuse(handler, why_not_forwarded(context));
   }
   if (is_leader(context.memory)) {
     const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);

@@ -133,12 +133,24 @@ bool is_fast_renewal(const Context& context, const HandlerLane& handler) {
   return handler.is_of_client() && context.memory.lessor.find(renewed(handler)) != nullptr;
 }
 
-void admit_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (must_confirm_leadership(context, handler)) return await_read(context, no, handler);
-  if (!is_fast_renewal(context, handler) && waits_for_apply(context, no, handler)) return;
+// A renewal that has waited is admitted again, and keeps its first header.
+void begin_response(const Context& context, HandlerLane& handler) {
+  if (holds_alternative<rpc::LeaseResponse>(handler.response)) return;
   rpc::LeaseKeepAliveResponse response;
   response.header = header(context, context.memory.store.current_revision());
   handler.response = rpc::LeaseResponse(response);
+}
+
+void begin_response_on_arrival(const Context& context, HandlerLane& handler) {
+  if (!context.has_correction(Correction::RenewalHeaderIsFilledOnArrival)) return;
+  begin_response(context, handler);
+}
+
+void admit_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
+  begin_response_on_arrival(context, handler);
+  if (must_confirm_leadership(context, handler)) return await_read(context, no, handler);
+  if (!is_fast_renewal(context, handler) && waits_for_apply(context, no, handler)) return;
+  begin_response(context, handler);
   begin_renewal(context, no, handler);
 }
 

@@ -41,6 +41,16 @@ void add_storage_details(const Context& context, rpc::StatusResponse& out) {
   out.db_size_quota = quota;
 }
 
+// The last index that the Raft loop has handed to the apply loop. It stands still while the loop waits for an fsync.
+Index handed_over(const Context& context) {
+  const VolatileState& memory = context.memory;
+  const raft::Log& log = memory.raft.log();
+  if (!context.has_correction(Correction::StatusHasHandedOverIndex)) return log.committed();
+  const Index entries = std::max(log.applying(), memory.applied);
+  if (memory.apply.jobs.empty()) return entries;
+  return std::max(entries, memory.apply.jobs.back()->snapshot.index);
+}
+
 rpc::StatusResponse status(const Context& context) {
   const VolatileState& memory = context.memory;
   rpc::StatusResponse out;
@@ -50,7 +60,7 @@ rpc::StatusResponse status(const Context& context) {
   out.db_size_in_use = static_cast<std::int64_t>(memory.backend.size_in_use());
   out.leader = memory.seen_leader;
   if (!context.has_correction(Correction::StatusHasSeenLeader)) out.leader = memory.raft.leader();
-  out.raft_index = memory.raft.log().committed().value();
+  out.raft_index = handed_over(context).value();
   out.raft_term = header(context, 0).raft_term;
   out.raft_applied_index = memory.applied_before_snapshot.value_or(memory.applied).value();
   out.is_learner = memory.membership.is_learner(context.member.id());

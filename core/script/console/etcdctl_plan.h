@@ -1,0 +1,19 @@
+// Chooses the etcdctl that goes with a cluster, and plans a call as that etcdctl would make it.
+//   differs: without --exact, a 3.6 or 3.7 cluster gets etcdctl 3.4's logic and tables, so that programs that read the
+//            console's output keep working. With --exact it gets etcdctl 3.6's.
+//   differs: etcdctl sets no deadline for `txn`, `user`, `role`, `auth`, `lease list`, `lease timetolive` and
+//            `lease keep-alive --once`, and can wait for ever. The console must return, so it ends the last after 16
+//            seconds and the others after five, with "context deadline exceeded".
+//   differs: etcdctl gives a login two seconds, and Orrery's client the command's five.
+//   from: etcd etcdctl/ctlv3/command (ep_command.go, lease_command.go, member_command.go), at 3.4.23, 3.5.21 and 3.6.4
+#pragma once
+
+#include "sim/world.h"
+
+namespace orrery::script {
+
+client::EtcdctlVersion etcdctl_version_of(const sim::World& world);
+// requires: the call has its request, endpoints and style
+void plan_as_etcdctl(client::BeginCall& call, const sim::World& world);
+
+}  // namespace orrery::script

@@ -1,0 +1,36 @@
+// CallPlan says what etcdctl does around the request of a call: how it finds its endpoints, and when it logs in. The
+// plan follows from the command's text and the cluster's release, so it is not part of the digest.
+//   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, move_leader_command.go)
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/strong_types.h"
+
+namespace orrery::client {
+
+// How long etcdctl's connection may be silent before gRPC closes it: the first ping after 10 s, which is gRPC's
+// minimum, and --keepalive-timeout. It also bounds the calls for which etcdctl sets no deadline.
+inline constexpr Nanos kSilenceLimit = seconds(16);
+
+struct CallPlan {
+  // For a call that goes to each endpoint.
+  enum class Logins : std::uint8_t {
+    EachOrExit,    // at each endpoint; a failure ends the command
+    EachOrReport,  // at each endpoint; a failure is that endpoint's result
+    Once
+  };
+  Logins logins = Logins::EachOrExit;
+  // If not empty, the call first asks one of these for the member list, and then goes to each member (--cluster).
+  std::vector<std::uint32_t> lists_members_at = {};
+  std::vector<std::string> client_urls = {};  // n1's first, to recognize the listed members
+  bool finds_leader = false;   // the call first asks its endpoints in turn whether they lead
+  bool checks_alarms = false;  // an endpoint that answers is also asked for its alarms
+  Nanos timeout = {};          // 0 = --command-timeout
+
+  friend bool operator==(const CallPlan&, const CallPlan&) = default;
+};
+
+}  // namespace orrery::client

@@ -1,0 +1,124 @@
+// Implements the calls that visit several endpoints in turn: `endpoint` and `defrag`, which report on each, and
+// `move-leader`, which looks for the leader.
+//   differs: etcdctl checks the health of all endpoints at once and prints the results as they come. Orrery's checks
+//            them in turn, so it takes five seconds for each one that does not answer, and prints those last.
+//   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, move_leader_command.go)
+#include <algorithm>
+#include <utility>
+
+#include "sim/client/client.h"
+
+namespace orrery::client {
+namespace {
+
+// The members that have published a client URL, in the order of the list.
+std::vector<std::uint32_t> listed_endpoints(const CallPlan& plan, const rpc::Response& response) {
+  std::vector<std::uint32_t> out;
+  const auto& list = get<rpc::MemberListResponse>(get<rpc::ClusterResponse>(response));
+  for (const rpc::Member& member : list.members) {
+    if (member.client_urls.empty()) continue;
+    const auto known = std::ranges::find(plan.client_urls, member.client_urls.front());
+    if (known == plan.client_urls.end()) continue;
+    out.push_back(static_cast<std::uint32_t>(known - plan.client_urls.begin()) + 1);
+  }
+  return out;
+}
+
+bool says_it_leads(const rpc::Response& response) {
+  const auto& status = get<rpc::StatusResponse>(get<rpc::MaintenanceResponse>(response));
+  return status.leader == NodeId(status.header.member_id);
+}
+
+CallPart::Stage stage_of(const Call& call) {
+  if (call.logging_in) return CallPart::Stage::Login;
+  return call.asides.empty() ? CallPart::Stage::Request : CallPart::Stage::Alarms;
+}
+
+// Points the call at the next endpoint that it has to visit.
+void begin_visit(Call& call) {
+  call.via = call.among[call.parts.size()];
+  call.asides.clear();
+  if (call.plan.logins == CallPlan::Logins::Once || call.login.keeps_token) {
+    call.logging_in = !call.login.name.empty() && call.token.empty();
+    return;
+  }
+  call.logging_in = !call.login.name.empty();
+  call.token.clear();
+}
+
+}  // namespace
+
+void Client::begin_search(Call& call) {
+  if (call.plan.finds_leader) {
+    call.asides = {rpc::MaintenanceRequest(rpc::StatusRequest{})};
+    call.via = call.among.front();
+    call.fixed_via = true;
+  }
+  if (call.plan.lists_members_at.empty()) return;
+  const bool linearizable = call.style.version >= EtcdctlVersion::V3_5;
+  call.asides = {rpc::ClusterRequest(rpc::MemberListRequest{.linearizable = linearizable})};
+  call.among = call.plan.lists_members_at;
+  call.via = call.among.front();
+}
+
+bool Client::searches_on(server::Effects& effects, std::uint64_t number,
+                         const server::CallAnswer& answer) {
+  Call& call = *calls_.edit(number);
+  if (!call.plan.finds_leader && call.plan.lists_members_at.empty()) return false;
+  bool is_over = answer.error.has_value();
+  if (!is_over && !call.plan.finds_leader) {
+    std::vector<std::uint32_t> members = listed_endpoints(call.plan, answer.response);
+    if (!members.empty()) call.among = std::move(members);
+    call.plan.lists_members_at.clear();
+    begin_visit(call);
+    restart_deadline(effects, number);
+  } else if (!is_over && says_it_leads(answer.response)) {
+    call.plan.finds_leader = false;
+    call.asides.clear();
+  } else if (!is_over) {
+    is_over = call.attempts >= call.among.size();
+    if (!is_over) call.via = call.among[call.attempts++];
+  }
+  is_over ? finish(effects, number, answer) : send_call(effects, number);
+  return true;
+}
+
+// Records one endpoint's response, and then calls the next endpoint or finishes the call.
+void Client::take_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer) {
+  Call& call = *calls_.edit(number);
+  const bool has_answered = !answer.error || answer.error->code == Errc::PermissionDenied;
+  if (call.plan.checks_alarms && has_answered && stage_of(call) == CallPart::Stage::Request) {
+    call.asides = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
+    return send_call(effects, number);
+  }
+  call.parts.push_back({.via = call.via,
+                        .took = effects.now() - call.asked.value(),
+                        .answer = answer,
+                        .stage = stage_of(call)});
+  if (call.parts.size() >= call.among.size()) return finish(effects, number, std::move(answer));
+  begin_visit(call);
+  if (call.style.as_etcdctl || effects.now() >= call.deadline) restart_deadline(effects, number);
+  send_call(effects, number);
+}
+
+// Each endpoint has a deadline of its own, so one that does not answer says nothing about the others.
+void Client::time_out_part(server::Effects& effects, std::uint64_t number,
+                           server::CallAnswer answer) {
+  if (!server::clients_ignore_silence(effects.settings().model()))
+    return take_part(effects, number, std::move(answer));
+  Call& call = *calls_.edit(number);
+  while (call.parts.size() < call.among.size()) {
+    const Nanos took = effects.now() - call.asked.value();
+    call.parts.push_back({.via = call.among[call.parts.size()], .took = took, .answer = answer});
+  }
+  finish(effects, number, std::move(answer));
+}
+
+void Client::restart_deadline(server::Effects& effects, std::uint64_t number) {
+  if (server::clients_ignore_silence(effects.settings().model())) return;
+  Call& call = *calls_.edit(number);
+  errands_.extended.emplace_back(number, call.deadline);
+  call.deadline = effects.now() + effects.settings().calls.client_timeout.value();
+}
+
+}  // namespace orrery::client

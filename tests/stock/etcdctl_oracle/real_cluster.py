@@ -1,0 +1,143 @@
+"""Runs three real etcd members on a loopback address of their own, and kills, pauses and partitions them."""
+
+import hashlib
+import itertools
+import os
+import re
+import select
+import signal
+import socket
+import subprocess
+import threading
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from sessions import LEADER, MEMBERS
+
+# Below the range from which the kernel gives out ports, so that a killed member finds its own free again.
+CLIENT_PORT, PEER_PORT, PROXY_PORT = 23700, 23800, 23900
+# These settings save CPU.
+ENVIRONMENT = {"GOMAXPROCS": "1", "GOGC": "400", "PATH": os.environ["PATH"]}
+ADDRESSES = itertools.count(1)
+
+
+class PeerProxy:
+    """Forwards the members' peer connections, except those from or to a partitioned member."""
+
+    def __init__(self, host: str, names: dict[bytes, str]) -> None:
+        self.host = host
+        self.names = names  # by the ID that etcd sends in X-Server-From
+        self.partitioned: set[str] = set()
+        self.is_open = True
+        self.listeners = {socket.create_server((host, PROXY_PORT + int(member[1]))): member for member in MEMBERS}
+        self.thread = threading.Thread(target=self.accept)
+        self.thread.start()
+
+    def accept(self) -> None:
+        """Gives each connection a thread."""
+        while self.is_open:
+            for listener in select.select(list(self.listeners), [], [], 0.5)[0]:
+                threading.Thread(target=self.forward, args=(listener.accept()[0], self.listeners[listener])).start()
+
+    def forward(self, caller: socket.socket, member: str) -> None:
+        """Copies bytes in both directions, until an end closes or is partitioned."""
+        ends = {member}
+        with caller, suppress(OSError), socket.create_connection((self.host, PEER_PORT + int(member[1]))) as callee:
+            while self.is_open:
+                for source in select.select([caller, callee], [], [], 1)[0]:
+                    data = source.recv(65536)
+                    if source is caller and (sender := re.search(rb"X-Server-From: (\w+)", data)):
+                        ends.add(self.names.get(sender[1], member))
+                    if not data or ends & self.partitioned:
+                        return
+                    (callee if source is caller else caller).sendall(data)
+
+    def close(self) -> None:
+        """Stops listening and forwarding."""
+        self.is_open = False
+        self.thread.join()
+        for listener in self.listeners:
+            listener.close()
+
+
+class RealCluster:
+    """A context manager that starts the members, makes LEADER lead, and kills them at its end."""
+
+    def __init__(self, programs: Path, folder: Path, has_proxy: bool = False, flags: tuple[str, ...] = ()) -> None:
+        self.programs, self.folder, self.flags = programs, folder, flags
+        number = next(ADDRESSES)
+        self.host = f"127.{10 + os.getpid() % 240}.{number // 250 % 250}.{number % 250 + 1}"
+        port = PROXY_PORT if has_proxy else PEER_PORT
+        self.peer_urls = {member: f"http://{self.host}:{port + int(member[1])}" for member in MEMBERS}
+        self.endpoints = {member: f"{self.host}:{CLIENT_PORT + int(member[1])}" for member in MEMBERS}
+        # etcd lists members by ID, and the simulator's IDs are in the order n3, n2, n1.
+        self.token = next(token for token in map(str, itertools.count()) if self.is_in_order(token))
+        self.ids = {member: self.id_of(member, self.token) for member in MEMBERS}
+        self.proxy = PeerProxy(self.host, {b"%x" % id: member for member, id in self.ids.items()}) if has_proxy else None
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+
+    def id_of(self, member: str, token: str) -> int:
+        """Returns the ID that etcd computes for an initial member."""
+        return int.from_bytes(hashlib.sha1((self.peer_urls[member] + token).encode()).digest()[:8], "big")
+
+    def is_in_order(self, token: str) -> bool:
+        """Returns whether the members' IDs descend with this cluster token."""
+        return self.id_of("n1", token) > self.id_of("n2", token) > self.id_of("n3", token)
+
+    def __enter__(self) -> "RealCluster":
+        try:
+            for member in MEMBERS:
+                self.start(member)
+            time.sleep(2)
+            everyone = ",".join(self.endpoints.values())
+            self.insist(f"--endpoints={everyone}", "endpoint", "health")
+            self.insist(f"--endpoints={everyone}", "move-leader", f"{self.ids[LEADER]:x}")
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for member in list(self.processes):
+            self.kill(member)
+        if self.proxy:
+            self.proxy.close()
+
+    def start(self, member: str) -> None:
+        """Starts or restarts a member. It is only ever killed, so it loses no write without fsync."""
+        client_url = f"http://{self.endpoints[member]}"
+        command = [str(self.programs / "etcd"), f"--name={member}", f"--data-dir={self.folder / member}", "--unsafe-no-fsync"]
+        command += [f"--listen-client-urls={client_url}", f"--advertise-client-urls={client_url}", "--bcrypt-cost=4"]
+        command += [f"--listen-peer-urls=http://{self.host}:{PEER_PORT + int(member[1])}", "--logger=zap", "--log-level=fatal"]
+        command += [f"--initial-advertise-peer-urls={self.peer_urls[member]}", f"--initial-cluster-token={self.token}"]
+        command += ["--initial-cluster=" + ",".join(f"{name}={url}" for name, url in self.peer_urls.items()), *self.flags]
+        self.processes[member] = subprocess.Popen(command, env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    def kill(self, member: str) -> None:
+        """Ends a member with SIGKILL."""
+        process = self.processes.pop(member)
+        process.kill()
+        process.wait()
+
+    def inject(self, kind: str, member: str) -> None:
+        """Injects or repairs a fault."""
+        if kind == "kill":
+            self.kill(member)
+        elif kind == "restart":
+            self.start(member)
+        elif kind in ("pause", "resume"):
+            self.processes[member].send_signal(signal.SIGSTOP if kind == "pause" else signal.SIGCONT)
+        else:
+            assert self.proxy
+            self.proxy.partitioned = self.proxy.partitioned ^ {member}
+
+    def insist(self, *arguments: str) -> str:
+        """Returns what etcdctl prints, and tries again while it fails."""
+        for _ in range(20):
+            command = [str(self.programs / "etcdctl"), *arguments]
+            ran = subprocess.run(command, env=ENVIRONMENT, capture_output=True, text=True, check=False, timeout=60)
+            if ran.returncode == 0:
+                return ran.stdout
+            time.sleep(1)
+        raise RuntimeError(f"etcdctl {' '.join(arguments)} keeps failing: {ran.stderr[-300:]}")

@@ -157,7 +157,7 @@ struct Section {
 // matches it, so a new one is listed at the top until a pattern says that it matters less.
 constexpr auto kSections = std::to_array<Section>({
     {"## What a client or operator can run into\n\n### Requests and responses", "."},
-    {"### The console's etcdctl and clients", "^core/sim/client/|^core/script/etcdctl/"},
+    {"### The console's etcdctl and clients", "^core/sim/client/|^core/script/\\S*etcdctl"},
     {"### Data directories and startup",
      "wal_open|without_wal|proto/codec|bcrypt|zombie_members|peer_identity|etcd/etcd\\.h"},
     {"### Authentication, TLS and discovery", "auth_token|^core/net/tls/|^core/net/\\S*discovery"},

@@ -102,9 +102,8 @@ class WhatHappenedPainter {
     const ComparedRow& row = other_.rows[index];
     const bool is_outcome = other_.outcome_row == index;
     canvas_.picture().begin({.name = text("happened {}", index), .quiet = true});
-    if (row.differs())
-      canvas_.outline(band, Color::ChangedTint, is_outcome ? Color::Accent : Color::None, 1.5,
-                      false);
+    const Color pen = is_outcome ? Color::Accent : Color::None;
+    if (row.differs()) canvas_.outline(band, Color::ChangedTint, pen, 1.5, false);
     const double half = band.width() / 2;
     const Rect left(band.left(), band.top(), half, band.height());
     const Rect right = left.translated(half, 0);

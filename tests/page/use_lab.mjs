@@ -122,7 +122,10 @@ const byKeys = {
   async catchUp() {
     await type('watch k --rev=3');
     await page.until('document.querySelector("#goal").textContent.includes("on its way")');
-    assert.match(await page.text('#continue'), /^Skip this task/);
+    assert.match(await page.text('#guide-body .links'), /Skip this task/);
+    await page.ask('at("continue").click(), at("continue").click()');
+    await page.settle();
+    assert.equal(await page.text('#continue'), 'Task not complete yet');
     for (let i = 0; i < 40 && !await page.ask(has('#goal.done')); ++i) await page.press('F10');
   },
   async fillBuffers() {

@@ -149,7 +149,14 @@ class Guide {
     if (lab.question && !('answered' in lab.question) && !lab.task) {
       return this.host.reveal('lab').then(() => at('guide-body').querySelector('.choices button, .choices input')?.focus());
     }
-    return this.tell({ do: 'on' });
+    if (this.wouldSkip) return this.host.reveal('lab').then(() => at('goal').focus());
+    // The second click of a double click may come before the task that the first one opens.
+    this.goingOn ??= this.tell({ do: 'on' }).finally(() => { this.goingOn = null; });
+    return this.goingOn;
+  }
+
+  get wouldSkip() {
+    return ['open', 'undone'].includes(this.lab.task) && !this.lab.kept;
   }
 
   answer(words) {
@@ -317,7 +324,8 @@ class Guide {
     const { task, parts, part } = this.lab;
     const canShow = task && task !== 'done' && parts[part].has_way;
     return make('div', { className: 'links' }, task ? link('Restart this part', () => this.tell({ do: 'again' })) : '',
-      canShow ? link('Show the solution (forfeits the points)', () => this.tell({ do: 'show' })) : '', link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
+      canShow ? link('Show the solution (forfeits the points)', () => this.tell({ do: 'show' })) : '',
+      this.wouldSkip ? link(`Skip this task${Guide.cost(this.lab.worth)}`, () => this.tell({ do: 'on' })) : '', link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
       link('Save your record', () => this.saveRecord()));
   }
 
@@ -325,9 +333,8 @@ class Guide {
     const { lab } = this;
     const waits = lab.question && !('answered' in lab.question) && !lab.task;
     const isLast = lab.part + 1 === lab.parts.length;
-    const skips = ['open', 'undone'].includes(lab.task) && !lab.kept;
     const onward = isLast ? 'Finish the lab' : `Continue to part ${lab.part + 2}`;
-    const next = skips ? `Skip this task${Guide.cost(lab.worth)}` : onward;
+    const next = this.wouldSkip ? 'Task not complete yet' : onward;
     const words = waits ? 'Not answered yet' : lab.over ? 'See your points' : lab.task || lab.part_over ? next : 'Continue';
     at('continue').textContent = words;
     at('continue').className = !waits && (lab.over || lab.task === 'done' || !lab.task) ? 'first' : '';

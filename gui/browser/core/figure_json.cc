@@ -57,7 +57,8 @@ Json figure_controls_json(const gui::Figure& figure) {
                    {"offered", control.is_offered},
                    {"current", control.is_current},
                    {"values", block.values},
-                   {"value", control.value}});
+                   {"value", control.value},
+                   {"word", control.word}});
   }
   return out;
 }
@@ -77,6 +78,15 @@ Json figure_time_json(const gui::Figure& figure, std::size_t from) {
           {"from", stop_index(stops, from)},
           {"millis", timeline.world().now().value() / 1'000'000},
           {"marks", std::move(marks)}};
+}
+
+Json figure_playback_json(const gui::Figure& figure) {
+  constexpr int kReadingMillis = 1'100;
+  const std::vector<std::size_t> stops = figure.stops();
+  Json out = Json::array();
+  for (const gui::PlayedStop& one : figure.playback(kReadingMillis))
+    out.push_back({{"stop", stop_index(stops, one.position)}, {"millis", one.millis}});
+  return {{"played", std::move(out)}};
 }
 
 Result<void> click_item(OpenFigure& open, const Json& question) {
@@ -102,6 +112,8 @@ Result<void> act_on_figure(OpenFigure& open, const std::string& action, const Js
     figure.seek(requested_stop(figure, question));
   } else if (action == "reset") {
     figure.reset();
+  } else if (action == "idle") {
+    figure.idle();
   } else if (action != "open" && action != "draw") {
     return fail(Errc::Syntax, text("a figure cannot do {}", quoted(action)));
   }
@@ -171,6 +183,7 @@ std::string figure_answer(const Json& question) {
   if (found == open_figures().end()) return figure_error(text("the figure {} is not open", path));
   OpenFigure& open = found->second;
   if (action == "run") return figure_run_json(open.figure);
+  if (action == "playback") return json_text(figure_playback_json(open.figure));
   if (action == "frame") {
     const double share = std::clamp(question.at("share").get<double>(), 0.0, 1.0);
     return with_panes({{"share", share}}, open, share);

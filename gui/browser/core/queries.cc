@@ -143,6 +143,8 @@ Json look(PageSession&, const Json&) {
     const scene::Font type = scene::type_of(static_cast<scene::Face>(i));
     faces.push_back({type.pixels, type.weight, type.mono});
   }
+  Json speeds = Json::array();
+  for (const gui::PlaySpeed& one : gui::kPlaySpeeds) speeds.push_back(one.label);
   Json icons = Json::array();
   for (std::size_t i = 0; i < scene::kIcons; ++i) {
     icons.push_back(scene::outline(static_cast<scene::Icon>(i)));
@@ -161,6 +163,8 @@ Json look(PageSession&, const Json&) {
           {"muted", static_cast<int>(scene::Color::Muted)},
           {"faces", std::move(faces)},
           {"icons", std::move(icons)},
+          {"speeds", std::move(speeds)},
+          {"normal_speed", gui::kNormalPlaySpeed},
           {"views", views_json()},
           {"layouts", layouts_json()},
           {"requests", std::move(requests)},

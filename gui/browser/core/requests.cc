@@ -100,6 +100,12 @@ Json execute(PageSession& session, const Json& question) {
   return stand_json(session);
 }
 
+// The commands of a form, which are taken back if one fails.
+Json attempt(PageSession& session, const Json& question) {
+  session.attempt(question.at("lines").get<std::vector<std::string>>());
+  return stand_json(session);
+}
+
 Json step(PageSession& session, const Json& question) {
   if (question.value("to", std::string()) == "landmark") {
     session.step_to(narration::Rank::Landmark);
@@ -115,7 +121,7 @@ Json tick(PageSession& session, const Json& question) {
   std::optional<int> wait;
   if (question.contains("speed") || session.detail() != scene::StepGranularity::Engineer) {
     session.play_pace().set_speed(question.value("speed", gui::kNormalPlaySpeed));
-    wait = session.play_tick();
+    wait = session.play_tick(question.value("end", std::size_t{SIZE_MAX}));
     session.end_play();
   } else {
     const std::size_t from = session.position();
@@ -243,6 +249,7 @@ Json play(PageSession&, const Json& question) {
 
 constexpr std::array kActs{
     FactRow{"execute", execute},
+    FactRow{"attempt", attempt},
     FactRow{"step", step},
     FactRow{"back", back},
     FactRow{"undo", undo},

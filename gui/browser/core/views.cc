@@ -75,22 +75,29 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   return scene;
 }
 
+// The last two pictures of a view that differ, or that belong to different steps.
 struct Shown {
   Picture before;
   Picture now;
+  gui::CursorPosition at;
 };
 
-// Each view moves on its own. A request that names none means the view that was drawn last.
-Shown& shown(const std::string& view) {
-  static std::map<std::string, Shown> all;
-  static std::string latest;
-  if (!view.empty()) latest = view;
-  return all[latest];
+struct ShownViews {
+  std::map<std::string, Shown> by_name;
+  std::string latest;
+};
+
+ShownViews& shown() {
+  static ShownViews all;
+  return all;
 }
 
-bool take_next(const std::string& view, const Picture& picture) {
-  Shown& last = shown(view);
-  last.before = std::exchange(last.now, picture);
+// One step can make the page draw a panel several times, which must not end its transition.
+bool take_next(const std::string& view, const Picture& picture, const gui::CursorPosition& at) {
+  shown().latest = view;
+  Shown& last = shown().by_name[view];
+  if (std::exchange(last.at, at) != at || last.now.shapes != picture.shapes)
+    last.before = std::exchange(last.now, picture);
   const bool is_alike = !last.before.parts.empty() && last.before.size == picture.size;
   return is_alike && scene::differs(last.before, last.now);
 }
@@ -104,14 +111,20 @@ std::string picture_answer(PageSession& session, const Json& question) {
   const Scene scene = scene_of(session, question, measurer);
   const auto picture = draw_view(session, name, scene);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});
-  const bool moves = question.value("moves", false) && take_next(name, *picture);
+  const bool moves = question.value("moves", false) && take_next(name, *picture, session.stand());
   return json_of(*picture, moves);
 }
 
 std::string moment_answer(const Json& question) {
-  const Shown& last = shown(question.value("view", std::string()));
-  if (question.value("rings", false)) return json_of(scene::ringed(last.before, last.now));
-  return json_of(scene::between(last.before, last.now, question.value("share", 1.0)));
+  const auto view = question.value("view", shown().latest);
+  const auto found = shown().by_name.find(view);
+  const Shown none;
+  const Shown& last = found == shown().by_name.end() ? none : found->second;
+  Picture frame = question.value("rings", false)
+                      ? scene::ringed(last.before, last.now)
+                      : scene::between(last.before, last.now, question.value("share", 1.0));
+  if (!question.value("items", true)) frame.items.clear();
+  return json_of(frame);
 }
 
 Json views_json() {

@@ -13,8 +13,8 @@ namespace orrery::browser {
 // "moves", the picture is remembered and the response says whether it differs from the previous one.
 std::string picture_answer(PageSession& session, const nlohmann::json& question);
 
-// Returns the animation frame at "share" between the last two remembered pictures. With "rings", returns the last
-// picture with its changes circled.
+// Returns the animation frame at "share" between the last two remembered pictures of "view", by default the latest.
+// With "rings", returns the last picture with its changes circled. "items": false leaves out what only input needs.
 std::string moment_answer(const nlohmann::json& question);
 
 // The name, title and help text of each view that can be a panel.

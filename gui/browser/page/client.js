@@ -139,4 +139,4 @@ class Core {
 }
 
 // What changes something: done again when a worker takes another one's place.
-Core.acts = new Set(['execute', 'step', 'back', 'undo', 'origin', 'drag', 'lab', 'keep', 'tick', 'granularity', 'violation', 'runs']);
+Core.acts = new Set(['execute', 'attempt', 'step', 'back', 'undo', 'origin', 'drag', 'lab', 'keep', 'tick', 'granularity', 'violation', 'runs']);

@@ -2,12 +2,12 @@
 //   used by: page.js    uses: run.js, menu.js
 'use strict';
 
-// units: milliseconds for a step
-const kPaces = [3000, 2000, 1200, 700, 300];
+const kDialogPollMillis = 100;
 
 class Crank {
-  constructor(run, menu, draft, host) {
-    Object.assign(this, { run, menu, draft, host, timer: 0, pace: 2, chosenSize: '' });
+  constructor(run, menu, draft, host, { speeds, normal_speed: normal }) {
+    Object.assign(this, { run, menu, draft, host, timer: 0, chosenSize: '' });
+    at('speed').append(...speeds.map((label, i) => make('option', { value: i, selected: i === normal }, label)));
     run.addEventListener('stand', () => { at('granularity').value = run.stand.granularity; });
     at('granularity').onchange = () => {
       this.chosenSize = at('granularity').value;
@@ -36,15 +36,20 @@ class Crank {
     return this.timer ? this.pause() : this.play();
   }
 
-  play() {
+  play(end) {
     this.show('pause', 'Pause');
     const next = async () => {
+      // A form's choices are about the cluster as the user saw it.
+      if (document.querySelector('dialog[open]')) {
+        this.timer = setTimeout(next, kDialogPollMillis);
+        return;
+      }
       const mine = this.timer;
       const began = performance.now();
-      const went = await this.run.act('tick') && this.run.stand.goes_on;
+      const went = await this.run.act('tick', { speed: at('speed').selectedIndex, end }) && this.run.stand.goes_on;
       if (this.timer !== mine) return;
       if (!went) return this.pause();
-      this.timer = setTimeout(next, Math.max(0, kPaces[this.pace] / (at('granularity').value === 'phase' ? 10 : 1) - performance.now() + began));
+      this.timer = setTimeout(next, Math.max(0, this.run.stand.wait - performance.now() + began));
     };
     this.timer = setTimeout(next, 0);
   }
@@ -58,11 +63,8 @@ class Crank {
   show(icon, words) {
     at('play').dataset.icon = icon;
     at('play').setAttribute('aria-label', words);
+    at('play').querySelector('span').textContent = words;
     Icons.fill(at('crank'));
-  }
-
-  changePace(by) {
-    this.pace = Math.max(0, Math.min(kPaces.length - 1, this.pace + by));
   }
 
   async showGoals() {

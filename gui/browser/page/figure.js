@@ -7,7 +7,7 @@
 
 const kMostPlayedStops = 9; // after an action
 const kStopMillis = 380;
-const kReadingMillis = 1100; // of each stop while Play is on
+const kIdleMillis = 20_000; // an endless animation would drain a battery
 
 /**
  * @typedef {object} FigureAnswer
@@ -76,7 +76,7 @@ class LiveFigure {
 
   /**
    * @param {object} request
-   * @returns {Promise<FigureAnswer & FigureRun>}
+   * @returns {Promise<FigureAnswer & FigureRun & {played: {stop: number, millis: number}[]}>}
    */
   ask(request) {
     this.width = this.paneArea.clientWidth || this.width;
@@ -138,18 +138,45 @@ class LiveFigure {
   }
 
   /**
-   * Goes through every stop of the time slider, slowly enough to read.
+   * Goes through the stops that the core chooses. It leaves out those that it is late for, so a slow device ends in time too.
    * @param {number} first
    */
   play(first) {
-    return this.enqueue(async (isLast) => {
-      this.time.showPlaying(isLast());
-      this.element.removeAttribute('aria-busy');
-      for (let stop = first, stops = first + 1; stop < stops && isLast(); ++stop) {
+    return this.whilePlaying(async (isLast) => {
+      const played = (await this.ask({ do: 'playback' })).played.filter(({ stop }) => stop >= first);
+      let due = performance.now();
+      for (const [index, { stop, millis }] of played.entries()) {
+        const isEnd = index === played.length - 1;
+        due += millis;
+        if (!isLast()) return;
+        if (performance.now() > due && !isEnd) continue;
         const answer = await this.ask({ do: 'seek', stop });
-        stops = answer.time?.stops ?? 0;
-        await Promise.all([this.move(answer, isLast), stop + 1 < stops && LiveFigure.wait(kReadingMillis, isLast)]);
+        if (millis < (this.painter?.look.motion[0] ?? 0)) this.show(answer);
+        else await this.move(answer, isLast);
+        if (!isEnd) await LiveFigure.wait(due - performance.now(), isLast);
       }
+    });
+  }
+
+  /** Shows the heartbeats until the reader acts. They run on a copy, so the reader's run starts where its caption says. */
+  idle() {
+    const path = `${this.source.path} idle`;
+    return this.whilePlaying(async (isLast) => {
+      await this.ask({ path, do: 'open', text: this.source.text });
+      for (const end = performance.now() + kIdleMillis; performance.now() < end && isLast() && LiveFigure.mayMove();) {
+        await Promise.all([this.animate(await this.ask({ path, do: 'idle' }), isLast, path), LiveFigure.wait(kStopMillis, isLast)]);
+      }
+      if (isLast()) this.show(await this.ask({ do: 'draw' }));
+    });
+  }
+
+  /** @param {(isLast: () => boolean) => Promise<unknown>} task It ends with Pause, or with any other action. */
+  whilePlaying(task) {
+    return this.enqueue(async (isLast) => {
+      if (!isLast()) return;
+      this.time.showPlaying(true);
+      this.element.removeAttribute('aria-busy');
+      await task(isLast);
       this.time.showPlaying(false);
     });
   }
@@ -176,10 +203,18 @@ class LiveFigure {
   async move(answer, isLast) {
     const moves = LiveFigure.mayMove() && answer.panes.some((picture) => picture.moves);
     this.show(answer, !moves);
-    if (!moves || !this.painter) return;
+    if (moves) await this.animate(answer, isLast);
+  }
+
+  /**
+   * @param {FigureAnswer} answer
+   * @param {() => boolean} isLast
+   */
+  async animate(answer, isLast, path = this.source.path) {
+    if (!this.painter) return;
     const began = performance.now();
     for (let share = 0; share < 1 && isLast(); share = (performance.now() - began) / this.painter.look.motion[0]) {
-      const { panes } = await this.ask({ do: 'frame', share });
+      const { panes } = await this.ask({ path, do: 'frame', share });
       this.panes.forEach((pane, index) => pane.paint(panes[index]));
       await new Promise((resolve) => { requestAnimationFrame(resolve); });
     }

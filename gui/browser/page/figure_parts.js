@@ -15,6 +15,7 @@ const kMemberRef = 1; // Ref::Kind::Member
  * @property {boolean} current
  * @property {string[]} values
  * @property {number} value
+ * @property {string} word
  */
 /** @typedef {{stops: number, stop: number, from: number, millis: number, marks: {stop: number, label: string, fault: boolean}[]}} FigureTimeline */
 
@@ -128,8 +129,8 @@ class FigureControls {
     const input = make('input', { type: 'range', max: values.length - 1 });
     const shown = make('b', { 'aria-hidden': 'true' });
     shown.style.minWidth = `${Math.max(...values.map((one) => one.length))}ch`;
-    const showValue = () => {
-      shown.textContent = values[input.valueAsNumber];
+    const showValue = (word = values[input.valueAsNumber]) => {
+      shown.textContent = word;
       input.setAttribute('aria-valuetext', shown.textContent);
     };
     let isAhead = false;
@@ -142,8 +143,9 @@ class FigureControls {
     };
     this.sliders.append(make('label', {}, label, input, shown));
     return (/** @type {FigureControl} */ now) => {
-      if (!isAhead) input.valueAsNumber = now.value;
-      showValue();
+      if (isAhead) return;
+      input.valueAsNumber = now.value;
+      showValue(now.word);
     };
   }
 }

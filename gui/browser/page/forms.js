@@ -17,7 +17,7 @@ const kInlineOptions = 9;
 class FormDialog {
   /**
    * @param {RunApi} run
-   * @param {() => void} afterCommand Called after each command, so that its output can be shown.
+   * @param {() => void} afterCommand Called after the commands, so that their output can be shown.
    */
   constructor(run, afterCommand) {
     this.run = run;
@@ -84,11 +84,8 @@ class FormDialog {
     this.show(form);
     if (form.invalid) return;
     this.dialog.close();
-    for (const line of form.commands) {
-      const succeeded = await this.run.execute(line);
-      this.afterCommand();
-      if (!succeeded) break;
-    }
+    await this.run.act('attempt', { lines: form.commands });
+    this.afterCommand();
   }
 
   /** @param {FormField} field */

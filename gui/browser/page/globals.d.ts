@@ -130,7 +130,7 @@ interface PageApi {
   painter: PainterApi;
   menu: { open(title: string, rows: MenuRow[], anchor: HTMLElement): void };
   console: { draft(line: string): void; revealOutput(): void; print(lines: { kind: string; text: string }[]): void };
-  crank: { pause(): void; changePace(by: number): void; followLayout(): Promise<boolean> };
+  crank: { pause(): void; followLayout(): Promise<boolean> };
   look: { mode: string; turn(): void; resize(by: number): void };
   guide: { lab: { part: number; task: string; question: object | null } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;

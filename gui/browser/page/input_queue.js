@@ -16,10 +16,10 @@ class InputQueue {
   /**
    * Returns an empty label for a request that the page makes for itself.
    * @param {string} request
-   * @param {{line?: string, do?: string}} parameters
+   * @param {{line?: string, lines?: string[], do?: string}} parameters
    */
-  static label(request, { line, do: operation }) {
-    return line ?? kInputLabels[operation ? `${request} ${operation}` : request] ?? '';
+  static label(request, { line, lines, do: operation }) {
+    return line ?? lines?.join('; ') ?? kInputLabels[operation ? `${request} ${operation}` : request] ?? '';
   }
 
   /** @param {PageApi} page */

@@ -20,7 +20,7 @@ class Page {
     this.why = new Why(this, look.help.why);
     this.headline = new Headline(this);
     this.timeline = new Timeline(this);
-    this.crank = new Crank(run, this.menu, draft, this.host);
+    this.crank = new Crank(run, this.menu, draft, this.host, look);
     this.find = new Find(run, this.itemMenu);
     this.toolbar = new Toolbar(this, look);
     this.start = new Start(this);
@@ -138,13 +138,13 @@ class Page {
   }
 
   static async begin(core) {
-    at('loading').hidden = false;
+    at('loading').hidden = !at('start').hidden && !document.body.dataset.class;
     await core.ready;
     Icons.look = await core.ask('look');
     Icons.fill();
     const page = new Page(core, Icons.look);
     at('loading').hidden = true;
-    at('bar').hidden = false;
+    at('bar').classList.remove('unready');
     const shared = Shared.isThere() ? new Shared(page.run, page.host) : null;
     // A class's server compiles and grades programs itself.
     if (!document.body.dataset.class) page.program = new ProgramSheet(page);
@@ -160,8 +160,8 @@ class Page {
 function lacking() {
   if (typeof WebAssembly === 'undefined') return 'This browser has no WebAssembly, or it is disabled, so the simulator cannot run.';
   const canPaint = 'roundRect' in CanvasRenderingContext2D.prototype && 'fontBoundingBoxAscent' in TextMetrics.prototype;
-  if (typeof DecompressionStream === 'undefined' || typeof Worker === 'undefined' || !canPaint) {
-    return 'This browser is too old. Orrery needs Chromium 99, Firefox 116, Safari 16.4 or later.';
+  if (typeof DecompressionStream === 'undefined' || typeof Worker === 'undefined' || !canPaint || !CSS.supports('selector(:has(a))')) {
+    return 'This browser is too old. Orrery needs Chromium 112, Firefox 121, Safari 16.4 or later.';
   }
   return '';
 }

@@ -4,6 +4,9 @@
 /* exported ItemMenu, PicturePanel */
 'use strict';
 
+// Their items keep their identity from step to step.
+const kMovingViews = ['cluster', 'raft-logs', 'revisions', 'watchers', 'interval-tree', 'storage'];
+
 class PicturePanel extends Panel {
   /**
    * @param {ViewRow} view
@@ -18,6 +21,8 @@ class PicturePanel extends Panel {
     /** @type {Picture | null} */
     this.picture = null;
     this.drawnStand = this.run.stand;
+    /** @type {object | null} Identifies the transition that is under way. */
+    this.motion = null;
     this.body.classList.add('board');
     this.board = new Board(this.body, (item, button, event) => this.press(item, button, event.detail > 1));
     this.board.onMenu = (item, button) => this.showMenu(item, button, false);
@@ -39,32 +44,34 @@ class PicturePanel extends Panel {
     const { clientWidth: width, clientHeight: height } = body;
     /** @type {Picture | null} */
     const picture = await run.wait(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
-      member: this.member, chosen: run.chosen, view_action: viewAction, moves: ['cluster', 'raft-logs', 'revisions', 'watchers', 'interval-tree', 'storage'].includes(this.name) }));
+      member: this.member, chosen: run.chosen, view_action: viewAction, moves: kMovingViews.includes(this.name) }));
     if (request !== this.requests || !picture?.shapes) return;
-    const isMoving = this.drawnStand !== run.stand && Boolean(picture.moves) && !document.hidden;
+    const [was, now] = [this.drawnStand, run.stand];
+    const mayMove = Boolean(picture.moves) && !document.hidden && !viewAction && was?.generation === now.generation;
+    const begins = mayMove && (was.step !== now.step || was.branch !== now.branch);
+    if (!mayMove) this.motion = null;
     Object.assign(this, { picture, drawnStand: run.stand, isEmpty: Boolean(picture.empty) });
-    this.board.show(painter, picture, width, run.chosen, !isMoving);
+    this.board.show(painter, picture, width, run.chosen, !begins && !this.motion);
     this.controls.show(picture);
     this.setSubtitle(picture.subtitle);
-    if (isMoving) this.animate(picture, request);
+    if (begins) this.animate();
   }
 
-  /**
-   * Moves from the previous picture to this one, until the next one is requested. With reduced motion, rings mark what changed.
-   * @param {Picture} picture
-   * @param {number} request
-   */
-  async animate(picture, request) {
+  /** Moves from the previous picture to this one, until the next step. With reduced motion, rings mark what changed. */
+  async animate() {
     const { painter } = this.page;
     const [motionMillis, ringMillis] = painter.look.motion;
     const rings = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const motion = this.motion = {};
     const began = performance.now();
-    for (let share = 0; share < 1 && request === this.requests; share = rings ? 1 : (performance.now() - began) / motionMillis) {
-      const frame = await this.run.core.ask('moment', { view: this.name, share, rings });
-      if (request === this.requests) painter.show(this.board.canvas, frame);
+    for (let share = 0; share < 1 && motion === this.motion; share = rings ? 1 : (performance.now() - began) / motionMillis) {
+      const frame = await this.run.core.ask('moment', { view: this.name, share, rings, items: false });
+      if (motion === this.motion) painter.show(this.board.canvas, frame);
       await new Promise((resolve) => { if (rings) setTimeout(resolve, ringMillis); else requestAnimationFrame(resolve); });
     }
-    if (request === this.requests) painter.show(this.board.canvas, picture);
+    if (motion !== this.motion || !this.picture) return;
+    this.motion = null;
+    painter.show(this.board.canvas, this.picture);
   }
 
   /**

@@ -75,6 +75,7 @@ class Start {
     await this.figure.ready;
     performance.mark('first-picture');
     element.querySelector('.controls').append(make('button', { type: 'button', id: 'ask-why', className: 'link', onclick: () => this.askWhy() }, 'Ask why'));
+    if (LiveFigure.mayMove()) this.figure.idle();
   }
 
   // Continues the figure's run in the debugger.
@@ -116,7 +117,7 @@ class Start {
     for (const name of ['popstate', 'drop']) addEventListener(name, stop, { capture: true, signal });
     run.addEventListener('stand', () => run.stand.step >= last && finish(), { signal });
     await run.act('granularity', { size: 'event' });
-    if (!signal.aborted) crank.play();
+    if (!signal.aborted) crank.play(last);
   }
 
   async showTracks(tracks) {

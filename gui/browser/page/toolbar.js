@@ -47,7 +47,6 @@ class Toolbar {
 
   /** @param {string} id */
   openForm(id) {
-    this.page.crank.pause();
     return this.forms.open(id);
   }
 
@@ -82,10 +81,9 @@ class Toolbar {
   }
 
   async viewRows() {
-    const { look, crank } = this.page;
+    const { look } = this.page;
     const panels = await this.panelRows();
-    const inRun = [{ icon: 'window', words: 'Layout', more: this.layoutRows() }, { icon: 'panels', words: 'Show a panel', more: panels },
-      menuRow('forward', 'Play faster', () => crank.changePace(1)), menuRow('back', 'Play slower', () => crank.changePace(-1))];
+    const inRun = [{ icon: 'window', words: 'Layout', more: this.layoutRows() }, { icon: 'panels', words: 'Show a panel', more: panels }];
     return [...at('run').hidden ? [] : inRun, menuRow('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()),
       menuRow('plus', 'Larger text', () => look.resize(1)), menuRow('minus', 'Smaller text', () => look.resize(-1))];
   }

@@ -43,6 +43,15 @@ std::vector<std::string> views_of(const explain::WhyLink& link,
   return out;
 }
 
+// Side by side has room for one view. It is the link's own, unless the link names a value that only another one draws.
+std::string single_view_of(const std::string& own, const narration::Evidence& evidence) {
+  const std::vector<std::string> shown{own};
+  const auto missing = scene::missing_views(evidence, shown, scene::PartialViews::Count);
+  if (missing.empty() || (evidence.compared_with != 0 && own == "revisions")) return own;
+  const bool names_vote = evidence.names(narration::NamedItem::Kind::Vote);
+  return !missing.front().is_routine || names_vote ? std::string(missing.front().name) : own;
+}
+
 scene::WhyModel::Tests tests_after(std::string_view verb, scene::WhyModel::Tests before) {
   if (verb == "cancel") return scene::WhyModel::Tests::Canceled;
   return verb == "test" ? scene::WhyModel::Tests::Running : before;
@@ -127,9 +136,13 @@ void Explainer::feature_link(const explain::WhyLink& link) {
   const explain::WhyAnswer& answer = model_.answer;
   const auto& difference = answer.first_difference;
   const bool shows_difference = difference && link.role == explain::LinkRole::FaultyLine;
-  const std::string view = comparable_view(
-      shows_difference && !difference->panel.empty() ? difference->panel : panel_of(link));
-  featured_ = views_of(link, evidence_of(link));
+  const narration::Evidence evidence = evidence_of(link);
+  const std::string own =
+      shows_difference && !difference->panel.empty() ? difference->panel : panel_of(link);
+  // The two runs' outcomes share a row of the harm's own view.
+  const std::string view =
+      comparable_view(link.role == explain::LinkRole::Harm ? own : single_view_of(own, evidence));
+  featured_ = views_of(link, evidence);
   if (answer.with_fix && link.step > answer.with_fix->fork && !view.empty()) {
     if (!other_ || other_->switch_command() != answer.with_fix->command)
       other_ = std::make_unique<SideBySide>(host_, *answer.with_fix, answer);

@@ -26,7 +26,9 @@ async function submit(command) {
 
 async function useForms() {
   await page.explore();
-  assert.equal(await visiblePanels(), 8);
+  // Breakpoints and Pinned values are empty, and fold.
+  await page.until('document.querySelectorAll("#folded > button").length === 2');
+  assert.equal(await visiblePanels(), 6);
   await page.type('workload --keys 20 --watchers 8');
   await page.type('break key hello');
   await page.type('pin n1.rev');

@@ -8,6 +8,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/changes/watcher_owners.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
 
@@ -223,13 +224,9 @@ Evidence evidence_of_step(const sim::World& before, const sim::Action& action,
 
 std::optional<NamedItem> watcher_item(const sim::World& world, std::uint32_t client,
                                       const client::Watch& watch) {
-  const server::VolatileState* memory = sim::find_running(world, watch.via);
-  if (memory == nullptr) return std::nullopt;
-  const auto* stream =
-      memory->stream_numbers.find(std::pair(server::client_address(client), watch.stream));
-  if (stream == nullptr) return std::nullopt;
-  const watch::WatcherKey key{.stream = watch::StreamId(*stream), .id = watch.watch_id};
-  return NamedItem{.kind = ItemKind::Watcher, .member = watch.via, .text = watch::to_text(key)};
+  const auto key = watcher_of(world, client, watch);
+  if (!key) return std::nullopt;
+  return NamedItem{.kind = ItemKind::Watcher, .member = watch.via, .text = watch::to_text(*key)};
 }
 
 std::optional<NamedItem> watcher_item(const sim::World& world, std::string_view name) {

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_release.h"
@@ -225,8 +226,13 @@ class ComparedRevisionsPainter {
     if (entry == 0) return {"missing"};
     if (entry > memory(side).applied.value())
       return {text("entry {} is not applied yet", entry), "not applied yet"};
-    // The stores cannot tell a refused entry from a skipped one.
-    return {text("missing: entry {} had no effect on n{}", entry, members_.at(side)),
+    // The stores alone cannot tell a refused entry from a skipped one.
+    const std::uint32_t no = members_.at(side);
+    const raftpb::Entry* own = entry_at(&memory(side), entry);
+    const bool was_refused =
+        own != nullptr && refusal_at(scene_, no, {own->term, own->index}) != nullptr;
+    return {was_refused ? text("missing: n{} refused entry {}", no, entry)
+                        : text("missing: entry {} had no effect on n{}", entry, no),
             text("missing: entry {}", entry), "missing"};
   }
 

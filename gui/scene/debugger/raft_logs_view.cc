@@ -413,6 +413,15 @@ class LogPainter {
                             .view_action = text("column {}", row.log.last() + 2)});
   }
 
+  // An entry that the member does not have needs a Ref only to be marked.
+  Ref named_entry_ref(std::uint32_t no, std::uint64_t index) const {
+    const bool is_named = std::ranges::any_of(scene_.evidence.items, [&](const auto& one) {
+      return one.kind == narration::NamedItem::Kind::Entries && one.number <= index &&
+             index <= one.last;
+    });
+    return is_named ? Ref{.kind = Ref::Kind::Entry, .member = no, .number = index} : Ref();
+  }
+
   // An entry that the step removed, or that the leader has sent and the member has not received.
   bool draw_absent(const LogRow& row, std::uint64_t index, const Rect& at) {
     const raftpb::Entry* ghost = ghost_at(row.change, index);
@@ -435,7 +444,8 @@ class LogPainter {
     canvas_.picture().item(
         {.area = at,
          .name = text("n{} index {}: {}", row.no, index,
-                      was_there ? "removed" : "sent by the leader, not received")});
+                      was_there ? "removed" : "sent by the leader, not received"),
+         .ref = named_entry_ref(row.no, index)});
     return true;
   }
 
@@ -454,7 +464,8 @@ class LogPainter {
     canvas_.picture().item(
         {.area = at,
          .name = text("n{} had at index {}, term {}: {}; {}", change.member, entry.index.value(),
-                      look.term, entry_summary(scene_.now, entry), change_labels(change).back())});
+                      look.term, entry_summary(scene_.now, entry), change_labels(change).back()),
+         .ref = named_entry_ref(change.member, entry.index.value())});
   }
 
   // The line below a row: the ghosts of the entries that it had, or what its member refused.

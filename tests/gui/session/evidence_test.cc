@@ -44,6 +44,8 @@ TEST_F(SentenceEvidence, EveryViewOfOneMemberStaysOnTheMemberThatCrashed) {
   ASSERT_THAT(headline(), HasSubstr("n3 crashes and loses entry"));
   for (const char* view : {"storage", "disk", "pages", "revisions"})
     EXPECT_EQ(on_.member_for(scene::picture_row(view).topic), 3U) << view;
+  EXPECT_THAT(marked("raft-logs"), HasSubstr("n3 had at index"));
+  EXPECT_THAT(marked("raft-logs"), Not(HasSubstr("n1 index")));
 }
 
 TEST_F(SentenceEvidence, AResponseShowsTheMemberThatServedItAndAHeartbeatChangesNothing) {
@@ -103,7 +105,7 @@ TEST_F(SentenceEvidence, Bug11651OpensOnBothStoresWithTheMissingKeys) {
   EXPECT_THAT(headline(), HasSubstr("misses /t/1 and /t/2"));
   EXPECT_EQ(placement("overview").guest, "revisions");
   EXPECT_EQ(draw_panel(on_, "revisions", {580, 300}).subtitle, "n1 and n3");
-  EXPECT_THAT(marked("revisions"), HasSubstr("/t/1 on n3, missing: entry 17"));
+  EXPECT_THAT(marked("revisions"), HasSubstr("/t/1 on n3, missing: n3 refused entry 17"));
   EXPECT_THAT(marked("revisions"), HasSubstr("/t/2 on n1 = x at revision 5"));
 }
 

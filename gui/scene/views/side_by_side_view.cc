@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "explain/state_names.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/views/what_happened.h"
@@ -28,7 +29,7 @@ constexpr const char* kAllViews = "all-views";  // the fold that lists every vie
 
 // What an item says, without what differs between any two branches: step numbers and highlights.
 std::string comparable(std::string name) {
-  for (const std::string_view suffix : {kTouchedSuffix, kRelatedSuffix}) {
+  for (const std::string_view suffix : {kTouchedSuffix, kRelatedSuffix, kNamedSuffix}) {
     if (const std::size_t at = name.find(suffix); at != std::string::npos)
       name.erase(at, suffix.size());
   }

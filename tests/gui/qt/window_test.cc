@@ -187,7 +187,7 @@ TEST_F(WindowTest, EveryLayoutShowsItsPanelsAndKeepsTheToolbarTimelineAndConsole
     window_->show_view(view_of(layout));
     for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
     EXPECT_EQ(places(), before) << layout.name;
-    const Area root = shell.dock_area()->plan().root;
+    const Area root = shell.dock_area()->shown_root();
     for (const Area* stack : stacks_in(root))
       EXPECT_TRUE(shell.panel(stack->front)->isVisible()) << layout.name;
   }

@@ -69,11 +69,11 @@ TEST(TimingMatch, ReportsMatchThoseOfARunInWhichEverythingHappenedLater) {
   for (const std::string command :
        {"crash n1", "history 1", "branches", "events request", "trace r1"}) {
     ScriptBlock block;
-    const std::string earlier = output_of({.pieces = printed_after("run 1s", command)});
+    const std::string earlier = output_of({printed_after("run 1s", command), {}, {}});
     const std::vector<Piece> later = printed_after("run 101s", command);
     block.expected = line_texts(earlier);
 
-    ASSERT_NE(output_of({.pieces = later}), earlier) << command;
+    ASSERT_NE(output_of({later, {}, {}}), earlier) << command;
     const auto compared = compare_except_prose("t.crank", block, later);
     EXPECT_TRUE(compared) << command << ": " << compared.error().detail;
   }

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/strings/split.h"
+#include "explain/narration/changes/state_change.h"
 #include "explain/narration/step_granularity.h"
 #include "sim/branches.h"
 #include "sim/replay.h"
@@ -29,6 +30,29 @@ constexpr Nanos kMaxNewTime = seconds(1);
 constexpr std::int64_t kMaxTimeLapse = 4;  // virtual seconds in a real one
 // Longer than an election timeout, so that elections which keep failing are bulk work.
 constexpr Nanos kPauseInRun = seconds(3);
+
+// What Play makes of a step. A change that the views draw is an event, however minor its step.
+struct PlayedStep {
+  std::string_view kind;
+  Rank rank = Rank::Quiet;
+  bool is_notable = false;
+};
+
+PlayedStep played_step_of(const sim::World& before, const sim::Action& action,
+                          const sim::World& after) {
+  constexpr std::array<std::string_view, narration::kChangeTopics> kTopicKinds{
+      "log-change", "store-change", "group-change", "delivery-change", "tree-change"};
+  const narration::StepNarration step = narration::narrate(before, action, after);
+  PlayedStep out{step.sentence.kind, step.sentence.rank, narration::is_notable(step)};
+  if (out.is_notable) return out;
+  for (const narration::StateChange& change : narration::find_changes(before, action, after)) {
+    out.kind = kTopicKinds.at(static_cast<std::size_t>(change.topic()));
+    out.rank = std::min(out.rank, Rank::Story);
+    out.is_notable = out.is_notable || (change.as<narration::RevisionRead>() == nullptr &&
+                                        change.as<narration::WatchDelivered>() == nullptr);
+  }
+  return out;
+}
 
 // Advances a copy of the world along the recorded steps, and then along the default schedule.
 class StepPreview {
@@ -109,9 +133,7 @@ PlayTick PlayPace::next_tick(const sim::Timeline& timeline,
 
 int PlayPace::note_step(const sim::World& before, const sim::Action& action,
                         const sim::World& after, Rank limit) {
-  const narration::StepNarration step = narration::narrate(before, action, after);
-  const Rank rank = step.sentence.rank;
-  const bool is_notable = narration::is_notable(step);
+  const auto [kind, rank, is_notable] = played_step_of(before, action, after);
   if (rank > limit && !is_notable) return 0;
   const bool is_fault = rank == Rank::Landmark && narration::is_act_of_people(action);
   const Nanos previous = std::exchange(last_event_, after.now());
@@ -120,7 +142,7 @@ int PlayPace::note_step(const sim::World& before, const sim::Action& action,
   const std::uint32_t shown_alike = std::max<std::uint32_t>(after.member_count(), 3);
   // Most minor steps share a few kinds of sentence, so they are bulk work only once the events around them are.
   if (rank > Rank::Story && !is_notable) return is_in_bulk_ ? 0 : kMinorStepMillis;
-  is_in_bulk_ = ++shown_[step.sentence.kind] > shown_alike;
+  is_in_bulk_ = ++shown_[kind] > shown_alike;
   if (is_in_bulk_) return 0;
   return is_notable ? kNotableMillis : kEventTickMillis;
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "explain/narration/changes/change_log.h"
 #include "gui/session/explainer.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/session/headless_controller.h"
@@ -104,6 +105,17 @@ TEST_F(Playing, EachRequestOfTheUserIsShownInFull) {
     commits.push_back(millis_of(play(20'000), "committed"));
   }
   EXPECT_THAT(commits, ::testing::Each(2'000));
+}
+
+TEST_F(Playing, ItLingersOnARotationOfTheIntervalTree) {
+  on_.type("watch a d|watch c h|watch f k &");
+  std::optional<int> stay;
+  for (int i = 0; i < 9 && !stay; ++i) {
+    const std::optional<int> shown = on_.play_tick();
+    const auto edits = on_.branch_summary().changes().all(narration::ChangeTopic::Tree);
+    if (edits.size() == 3 && edits.back().position == on_.position()) stay = shown;
+  }
+  EXPECT_EQ(stay, 2'000);
 }
 
 TEST_F(Playing, ItWaitsWhileEveryMemberIsDownAndStopsAtABreakpoint) {

@@ -477,7 +477,8 @@ class Finder {
       }
     }
     for (const Which& side : sides) {
-      std::vector<Which> groups = compare_records(side);
+      // A member that panics in the middle of an entry may or may not have stored it.
+      std::vector<Which> groups = compare_records(without(side, stopped_));
       if (groups.empty() || sides.size() > 1) continue;
       agreement_groups_ = {.sides = std::move(groups), .differ_in_keys = false};
     }

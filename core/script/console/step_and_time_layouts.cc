@@ -47,6 +47,8 @@ constexpr auto kOpeningLayouts = std::to_array<std::string_view>({
 constexpr auto kLaterLayouts = std::to_array<std::string_view>({
     "  {step} {time} |{bar}| {}",
     "permissions of {} at step {step}:",
+    "{} stopped at step {step} {}",
+    "{} stopped reading at step {step}, {}",
     R"("Took" : {time})",
     "| {} |{bar}TOOK{bar}| {}",
     "| {} | {time} | {}",

@@ -122,8 +122,8 @@ std::pair<std::string, std::string> vote_reason(const StateChange& change,
 }
 
 std::string describe_vote(const StateChange& change, const VoteRefused& vote) {
-  return text("n{} refuses n{} its {}", change.member, vote.candidate,
-              vote.is_pre_vote ? "pre-vote" : "vote");
+  return text("n{} refuses to vote for n{}{}", change.member, vote.candidate,
+              vote.is_pre_vote ? " (PreVote)" : "");
 }
 
 // -- Revisions

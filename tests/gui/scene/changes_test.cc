@@ -98,7 +98,7 @@ TEST_F(DrawnChanges, ARefusedVoteIsNamedWithItsReason) {
   run_.run("partition n1\nput x 1 --via=n3\nrun 50ms\ncrash n3\nheal\nclock n2 100");
   run_.run("campaign n1\nrun 10ms");
   for (const char* view : {"raft-logs", "cluster"})
-    EXPECT_TRUE(names(draw(view), "n2 refuses n1 its")) << view;
+    EXPECT_TRUE(names(draw(view), "n2 refuses to vote for n1")) << view;
 }
 
 TEST_F(DrawnChanges, ARefusedEntryIsNotCalledApplied) {

@@ -39,8 +39,8 @@ class Crank {
   play(end) {
     this.show('pause', 'Pause');
     const next = async () => {
-      // A form's choices are about the cluster as the user saw it.
-      if (document.querySelector('dialog[open]')) {
+      // The choices of a form or a menu are about the cluster as the user saw it.
+      if (document.querySelector('dialog[open]') || !at('menu').hidden) {
         this.timer = setTimeout(next, kDialogPollMillis);
         return;
       }

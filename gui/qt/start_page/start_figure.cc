@@ -129,8 +129,13 @@ void StartFigure::set_playing(bool is_playing) {
 }
 
 void StartFigure::play_next() {
-  const auto next = std::ranges::upper_bound(stops_, timeline().position());
-  if (next != stops_.end()) figure_.seek(*next);
+  const std::vector<PlayedStop> played = figure_.playback(kEventMillis);
+  const auto next =
+      std::ranges::upper_bound(played, timeline().position(), {}, &PlayedStop::position);
+  if (next != played.end()) {
+    figure_.seek(next->position);
+    timer_.setInterval(next->millis);
+  }
   if (timeline().position() == stops_.back()) set_playing(false);
   refresh(is_animated_);
 }

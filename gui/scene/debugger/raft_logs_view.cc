@@ -115,8 +115,11 @@ class LogPainter {
   double row_label_width() const {
     if (has_paper_names()) return 204;
     if (has_status_) return 168;
-    return 38;
+    return has_short_status() ? 52 : 38;
   }
+
+  // On a phone, only "leader" and "down" have room, below the member's name.
+  bool has_short_status() const { return !has_status_ && canvas_.width() >= px(300); }
 
   double least_width_for_content() const {
     return px(cell_height_ >= px(kTallCell) ? kTallCellWithContent : kCellWithContent);
@@ -268,6 +271,14 @@ class LogPainter {
     canvas_.write(at, message, color, face);
   }
 
+  void write_short_status(const server::VolatileState* memory, const Rect& at) {
+    if (memory == nullptr) {
+      canvas_.write(at, "down", Color::Bad, Face::Small);
+    } else if (memory->raft.is_leader()) {
+      canvas_.write(at, "leader", Color::Muted, Face::Small);
+    }
+  }
+
   void draw_member(const LogRow& row, double y) {
     const server::VolatileState* memory = row.log.running();
     const bool has_two_lines = pitch_ >= px(34);
@@ -288,6 +299,8 @@ class LogPainter {
       if (has_two_lines) {
         write_status(row, rest.translated(0, px(15)), second, Color::Muted, Face::Small);
       }
+    } else if (has_short_status() && has_two_lines) {
+      write_short_status(memory, line.translated(0, px(15)).adjusted(0, 0, px(3), 0));
     }
     const std::string state =
         memory == nullptr

@@ -19,6 +19,9 @@ namespace orrery::gui {
 namespace {
 
 constexpr double kNarrowestPane = 340;  // pixels at a text size of 100 %
+// On a phone, Cluster needs a row for its client's card above the ring, or else it gives up the members' logs.
+constexpr double kPhoneWidth = 420;
+constexpr int kCardRow = 70;
 
 std::string with_placeholder(std::string line, std::string_view name, std::string_view value) {
   for (std::size_t at = line.find(name); at != std::string::npos;
@@ -535,8 +538,10 @@ FigurePane Figure::draw_pane(std::size_t pane, double width, const scene::Metric
   }
   scene::Scene input = shown.scene_of(view.member, row.topic, evidence);
   input.metrics = metrics;
-  input.viewport_size =
-      scene::Size(width, height_.value_or(definition_->height) * metrics.percent / 100.0);
+  const bool is_on_phone = pane_count() == 1 && row.name == std::string_view("cluster") &&
+                           width * 100 < kPhoneWidth * metrics.percent;
+  const double height = height_.value_or(definition_->height + (is_on_phone ? kCardRow : 0));
+  input.viewport_size = scene::Size(width, height * metrics.percent / 100.0);
   input.visible = scene::Rect({}, input.viewport_size);
   input.view = state_.views[pane];
   const std::string title = definition_->sides.empty() ? row.title : definition_->sides[pane];

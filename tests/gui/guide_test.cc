@@ -124,29 +124,53 @@ TEST(GuideOfALab, AfterAnAnswerPlaysTheOutcomeStepByStepAndThenShowsTheVerdict) 
   EXPECT_FALSE(is_seen(&guide.verdict()));
 }
 
-TEST(GuideOfALab, KeepsTheVerdictAndANewHintInViewOnASmallScreen) {
-  Student student;
-  student.window().resize(1366, 730);
-  student.open_lab("33-stale-cache");
-  student.go_on_to_task();
-  Guide& guide = student.guide();
-  const auto seen_of = [](const QWidget* widget) { return widget->visibleRegion().boundingRect(); };
-  EXPECT_EQ(seen_of(&guide.verdict()).top(), 0);
-  EXPECT_GE(seen_of(&guide.verdict()).height(), std::min(guide.verdict().height(), 120));
-
-  for (int i = 0; i < 2; ++i) {
-    student.session().lab_player().show_hint();
-    student.settle();
-    EXPECT_EQ(seen_of(guide.hints()).bottom(), guide.hints()->rect().bottom()) << i;
+class SmallScreen : public ::testing::Test {
+ protected:
+  void go_to_task_of(std::size_t part) {
+    student_.window().resize(1366, 730);
+    student_.open_lab("33-stale-cache");
+    ASSERT_TRUE(student_.session().lab_player().begin_part(part - 1));
+    WindowDriver::settle();
+    student_.go_on_to_task();
   }
 
-  // Long output opens the console.
-  for (const char* line : {"help reconcile", "reconcile cache", "reconcile cache"})
-    student.enter(q(line));
-  student.settle();
-  ASSERT_EQ(student.lab().task->state, TaskState::State::Done);
-  EXPECT_EQ(seen_of(&guide.verdict()).top(), 0);
-  EXPECT_GE(seen_of(&guide.verdict()).height(), std::min(guide.verdict().height(), 120));
+  static QRect seen_of(const QWidget* widget) { return widget->visibleRegion().boundingRect(); }
+
+  void expect_verdict_in_view() {
+    const QWidget* verdict = &student_.guide().verdict();
+    EXPECT_EQ(seen_of(verdict).top(), 0);
+    EXPECT_GE(seen_of(verdict).height(), std::min(verdict->height(), 120));
+  }
+
+  void save_picture(const QString& name) {
+    const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
+    if (!folder.isEmpty()) student_.window().grab().save(u"%1/%2.png"_s.arg(folder, name));
+  }
+
+  Student student_;
+};
+
+TEST_F(SmallScreen, AVerdictAndThenEachNewHintAreInView) {
+  ASSERT_NO_FATAL_FAILURE(go_to_task_of(4));
+  save_picture(u"verdict"_s);
+  expect_verdict_in_view();
+  const HintList* hints = student_.guide().hints();
+  for (int i = 0; i < 3; ++i) {
+    student_.session().lab_player().show_hint();
+    WindowDriver::settle();
+    EXPECT_EQ(seen_of(hints).bottom(), hints->rect().bottom()) << i;
+  }
+  save_picture(u"hint"_s);
+}
+
+TEST_F(SmallScreen, AnOpenConsoleLeavesRoomForTheVerdict) {
+  ASSERT_NO_FATAL_FAILURE(go_to_task_of(2));
+  student_.enter(u"help reconcile"_s);
+  student_.enter(u"reconcile cache --ordinal-names"_s);
+  WindowDriver::settle();
+  save_picture(u"console"_s);
+  ASSERT_EQ(student_.lab().task->state, TaskState::State::Done);
+  expect_verdict_in_view();
 }
 
 TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {

@@ -50,17 +50,24 @@ void print_controller(const PlayOptions& options) {
       shell_word(options.what)));
 }
 
+// Without a name, `why violation` chooses one of several. It takes only a name of one word.
+std::string why_topic_of(const course::ViolatedInvariant& one) {
+  const std::string& name = one.what.invariant;
+  return name.find(' ') == std::string::npos ? "violation " + name : std::to_string(one.step);
+}
+
 // An invariant can be violated even though all of the script's expectations hold, so report it.
 void print_violations(const std::vector<course::ViolatedInvariant>& broken,
                       const std::string& file) {
   for (const course::ViolatedInvariant& one : broken) {
     err(text("An invariant was violated: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
+    const std::string topic = broken.size() == 1 ? "violation" : why_topic_of(one);
     err(one.ended_by == 0
-            ? text("  To see it: orrery console {}, then type `why violation` to explain it, "
+            ? text("  To see it: orrery console {}, then type `why {}` to explain it, "
                    "or `jump {}` to go to that step. "
                    "docs/invariants.md explains {}.\n",
-                   shell_word(file), one.step, one.what.invariant)
+                   shell_word(file), topic, one.step, one.what.invariant)
             : text("  To see more, write `show violations` above line {} of {}. "
                    "docs/invariants.md explains {}.\n",
                    one.ended_by, file, one.what.invariant));

@@ -231,8 +231,11 @@ void StartPage::fit() {
   figure_->set_wide(fits_width(kCaptionBeside));
   if (!is_wide || front_->isHidden()) return;
   // The cluster gives up height, so that all ways into Orrery are on a laptop's screen.
-  for (QLayout* layout : {figure_->layout(), front_->layout(), static_cast<QLayout*>(column_)})
+  // Qt caches each widget's height until its layout is activated again, from the inside out.
+  for (QLayout* layout : {figure_->layout(), front_->layout(), static_cast<QLayout*>(column_)}) {
     layout->invalidate();
+    layout->activate();
+  }
   figure_->grow_by(viewport()->height() - column_->totalHeightForWidth(viewport()->width()));
 }
 

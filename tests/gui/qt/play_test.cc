@@ -117,7 +117,7 @@ TEST_F(PlayButton, AFormThatFailsLeavesTheRunAsItWas) {
 }
 
 TEST(LectureOnALaptop, ThePictureHasTwoThirdsOfTheScreenAndTheConsoleComesWhenUsed) {
-  testing::WindowDriver user(first_window_size(QSize(1366, 768)));
+  testing::WindowDriver user(QSize(1366, 736));  // maximized, below its title bar
   user.session().execute(u"put a 1"_s);
   user.press(Qt::Key_6, Qt::ControlModifier);
   WindowShell& shell = user.window().shell();

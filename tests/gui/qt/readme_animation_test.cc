@@ -62,7 +62,8 @@ class ReadmeAnimation : public ::testing::Test {
         faults, [](const auto& one) { return one.label.find("crash") != std::string::npos; });
     ASSERT_NE(crash, faults.end());
     const std::vector<narration::Bar>& calls = session().branch_summary().calls();
-    const auto deletion = std::ranges::find(calls, "del k1", &narration::Bar::label);
+    const auto deletion =
+        std::ranges::find_if(calls, [](const auto& one) { return one.label.starts_with("del"); });
     ASSERT_NE(deletion, calls.end());
     const std::size_t deleted = deletion->to;
     session().scrub(deletion->from);

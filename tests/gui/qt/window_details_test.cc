@@ -2,6 +2,7 @@
 // about another run, and what the File menu writes for other people.
 #include <QTemporaryDir>
 
+#include "gui/qt/start_page/start_figure.h"
 #include "gui/session/explainer.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
@@ -155,8 +156,8 @@ TEST_F(WindowDetails, ASharedPageHoldsTheWholeBranch) {
   EXPECT_EQ(reader.world().digest(), end);
 }
 
-TEST_F(WindowDetails, TheArrowFromTheLogToTheStoreJoinsNoTwoRows) {
-  run({"put a 1"});
+TEST_F(WindowDetails, TheArrowToTheStoreDoesNotStartAtAnEntryThatMadeNoRevision) {
+  run({"until leader != none", "settle"});
   window().show_view(WindowView::Storage);
   user_.settle();
   const std::vector<Item>& items = view(u"storage"_s).picture().items;
@@ -182,6 +183,9 @@ TEST(StartPageOnALaptop, EveryWayIntoOrreryIsOnScreen) {
       EXPECT_EQ(one->visibleRegion().boundingRect(), one->rect()) << one->text().toStdString();
     }
     EXPECT_EQ(found, 3);
+    const StartFigure& figure = user.window().start().figure();
+    EXPECT_GE(figure.height(), figure.layout()->totalHeightForWidth(figure.width()))
+        << "its parts overlap";
   }
 }
 

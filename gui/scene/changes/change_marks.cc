@@ -67,8 +67,10 @@ Size tag_size(const Canvas& canvas, const std::string& label) {
 }
 
 void draw_tag(Canvas& canvas, const Rect& at, const std::string& label, Color color) {
-  canvas.picture().round(at, color == Color::Bad ? Color::RemovedTint : Color::SelectedTint, color,
-                         1, at.height() / 2);
+  Color fill = Color::SelectedTint;
+  if (color == Color::Bad) fill = Color::RemovedTint;
+  if (color == Color::Good) fill = Color::AddedTint;
+  canvas.picture().round(at, fill, color, 1, at.height() / 2);
   canvas.write(at, label, color, Face::SmallStrong, Align::Centre);
 }
 

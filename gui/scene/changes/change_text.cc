@@ -273,11 +273,12 @@ class TreeDescriber {
     const auto end = [&](const Blob& key) {
       return truncate_text(range_end_label(key, prefix_), kRangeCharacters);
     };
-    return text(
-        "The max at {} {} from {} to {}{}.", name_of(found->range),
-        end_less_or_equal(found->old_max, found->max) ? "rises" : "falls", end(found->old_max),
-        end(found->max),
-        others == 0 ? "" : text(", and {} more {}", others, plural(others, "changes", "change")));
+    return text("The max at {} {} from {} to {}{}.", name_of(found->range),
+                end_less_or_equal(found->old_max, found->max) ? "rises" : "falls",
+                end(found->old_max), end(found->max),
+                others == 0 ? ""
+                            : text(", and {} too",
+                                   count_text(others, "other max changes", "others change")));
   }
 
   narration::TreeEdit edit_;

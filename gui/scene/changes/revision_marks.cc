@@ -61,7 +61,8 @@ class RevisionMarker {
 
   // The line is at the right edge of the revision's column, so the read sees what is left of it.
   void draw_read(const narration::RevisionRead& read) {
-    const Color color = read.error ? Color::Bad : Color::Accent;
+    // Green, as for the matches in the interval tree. Blue rings mark what the headline names.
+    const Color color = read.error ? Color::Bad : Color::Good;
     if (!has_column(read.revision))
       return draw_label(read.revision < window_.first() ? grid_.left : canvas_.width(), color);
     const double x = x_of(read.revision) + grid_.step;

@@ -41,8 +41,13 @@ bool is_of_view(const Scene& scene, const StateChange& change) {
          (tree == nullptr || tree->is_unsynced == scene.view.opened.contains("unsynced"));
 }
 
-// A new entry ends the news of the logs, and applying one ends those of a member.
+// A new entry ends the news of the logs, and applying one ends those of a member. A move outlasts them, because the
+// writes that make a watcher a victim usually go on.
 bool is_past(const Scene& scene, const StateChange& change) {
+  if (const auto* moved = change.as<narration::WatcherMoved>()) {
+    const server::VolatileState* memory = sim::find_running(scene.now, change.member);
+    return memory == nullptr || memory->watches.find(moved->watcher) == nullptr;
+  }
   const narration::RunProgress now = narration::progress_of(scene.now, change.member);
   return change.topic() == ChangeTopic::Log ? now.newest_entry != change.progress.newest_entry
                                             : now.applying != change.progress.applying;

@@ -704,7 +704,8 @@ class LogPainter {
     const double spare = std::max(line.width() * (refusal.empty() ? 0.45 : 0.7),
                                   line.width() - canvas_.text_width(summary, Face::Dense) - px(14));
     const std::string first_clause = outcome.substr(0, outcome.find_first_of(",:"));
-    const std::string right = canvas_.fitting({how + outcome, outcome, first_clause, ""}, spare);
+    const std::string right = canvas_.fitting(
+        {refusal.empty() ? how + outcome : outcome, outcome, first_clause, ""}, spare);
     canvas_.write(line, right, refusal.empty() ? Color::Muted : Color::Bad, Face::Dense,
                   Align::Right);
     line.set_width(line.width() - canvas_.text_width(right, Face::Dense) - px(12));

@@ -154,6 +154,7 @@ TEST_F(DrawnChanges, AWriteMovesNoRow) {
 
 TEST_F(DrawnChanges, AWatcherLeavesAGhostInEachGroupThatItPassed) {
   run_.run("watch k --via n1 --name w1 --window=1000\npause w1\nrepeat 200 put k %\nrun 10ms");
+  run_.run("put other 1");
   EXPECT_TRUE(names(draw("watchers"), "w1 moves from synced to victims. Its channel is full"));
   run_.run("resume w1\nuntil w1.events == 200 within 5s");
   const Picture watchers = draw("watchers");

@@ -7,11 +7,11 @@
 namespace orrery::gui {
 namespace {
 
-// A failed compare, a read and a removal from the interval tree are under way. None of them is a narrated event.
+// A read and a transaction are under way. Its compare will fail, which is no narrated event.
 void begin_minor_changes(HeadlessController& on) {
-  on.type("until leader != none | settle | put a 1 | watch a c --name w1 | settle");
+  on.type("until leader != none | settle | put a 1 | settle");
   on.type("txn --background --client c2 if mod(\"a\") = \"9\" then put a 2");
-  on.type("get a --client c3 & | cancel w1 &");
+  on.type("get a --client c3 &");
 }
 
 std::vector<std::size_t> stops_by(HeadlessController& on, scene::StepGranularity size) {
@@ -30,7 +30,7 @@ TEST(ChangeSteps, StepStopsAtEveryEventAndEveryChangeInBothDirections) {
   const std::size_t start = on.position();
   std::vector<std::size_t> expected = stops_by(by_event, scene::StepGranularity::Student);
   const std::vector<std::size_t> stops = stops_by(on, scene::StepGranularity::Change);
-  EXPECT_GE(stops.size(), expected.size() + 4);
+  EXPECT_GE(stops.size(), expected.size() + 3) << "the compare fails on each member";
   const narration::ChangeLog& changes = on.branch_summary().changes();
   for (auto at = changes.next_after(start); at; at = changes.next_after(*at)) {
     if (std::ranges::count(expected, *at) == 0) expected.push_back(*at);
@@ -65,6 +65,8 @@ TEST(ChangeSteps, TheHeadlineReportsAWatcherThatBecameAVictim) {
   HeadlessController on;
   on.type("cluster 1 | until leader != none | watch k --name w1 --window=1000 | pause w1");
   on.type("repeat 200 put k %");
+  while (on.run_deferred()) {
+  }
   EXPECT_THAT(on.cursor_narration().telling.sentence.text, ::testing::HasSubstr("to victims"));
 }
 

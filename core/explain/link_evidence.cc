@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/lease_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -32,6 +34,15 @@ void add_topic(const WhyQuestion& question, const WhyLink& link, const sim::Worl
   if (watch == nullptr) return;
   if (auto watcher = narration::watcher_item(world, topic.client, *watch))
     out.add(*std::move(watcher));
+}
+
+// Answers call a lease by its short name, such as L1.
+void add_short_leases(const WhyLink& link, const sim::World& world, Evidence& out) {
+  for (const std::string_view word : split_fields(link.sentence, " ,.:;'")) {
+    if (!word.starts_with('L') || !whole_number(word.substr(1))) continue;
+    if (const auto id = trace::LeaseNames(world).id_of(word, world))
+      out.add({.kind = NamedItem::Kind::Lease, .number = static_cast<std::uint64_t>(id->value())});
+  }
 }
 
 // The key whose record or index differs from the run with the fix.
@@ -93,6 +104,7 @@ Evidence evidence_of_link(sim::Timeline timeline, const WhyAnswer& answer, const
     rest.remove_prefix(told.size());
   }
   narration::add_named_in(rest, after, out);
+  add_short_leases(link, after, out);
   add_topic(answer.question, link, after, out);
   if (link.role == LinkRole::FaultyLine && answer.first_difference)
     add_differing_key(*answer.first_difference, out);

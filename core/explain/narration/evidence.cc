@@ -8,6 +8,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "datadir/entry_payload.h"
 #include "explain/narration/changes/watcher_owners.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
@@ -90,6 +91,7 @@ class EvidenceCollector {
       const auto& changes = (says("{key}") ? step_.was : step_.is)->apply.txn.txn.changes;
       if (step_.on_lane(server::LaneKind::Apply) && !changes.empty()) add_key(changes.back().key);
     }
+    add_key(Blob(word("{keys}")));
     what_ = word("{what}");
     if (what_.empty()) return;
     if (const auto request = described_request()) add_request(*request);
@@ -106,9 +108,20 @@ class EvidenceCollector {
       const client::Call* call = step_.client_is->calls().find(answer->call);
       if (call != nullptr) return call->request;
     }
-    if (!step_.runs() || !step_.on_lane(server::LaneKind::Handler)) return std::nullopt;
+    if (!step_.runs()) return std::nullopt;
+    if (says("{e}")) return request_in_entry(values_.about().last_entry);
+    if (!step_.on_lane(server::LaneKind::Handler)) return std::nullopt;
     const server::HandlerLane* handler = step_.was->handlers.find(step_.lane->no);
     return handler == nullptr ? std::nullopt : std::optional(handler->request);
+  }
+
+  std::optional<rpc::Request> request_in_entry(Index index) const {
+    const raft::Log& log = step_.is->raft.log();
+    if (index < log.first_index() || index > log.last_index()) return std::nullopt;
+    const raftpb::Entry& entry = log.at(index);
+    if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return std::nullopt;
+    const auto decoded = datadir::decode_payload(entry.data.view());
+    return decoded ? std::optional(decoded->request) : std::nullopt;
   }
 
   void add_request(const rpc::Request& request) {
@@ -117,6 +130,8 @@ class EvidenceCollector {
     if (get != nullptr && get->range_end.empty()) offer_key(get->key);
     const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
     if (erase != nullptr && erase->range_end.empty()) offer_key(erase->key);
+    if (const auto* compaction = get_if<rpc::CompactionRequest>(&request))
+      offer_revision(compaction->revision);
     if (holds_alternative<rpc::LeaseRequest>(request)) add_named_in(what_, step_.after, out_);
   }
 
@@ -143,7 +158,7 @@ class EvidenceCollector {
   }
 
   void add_key(const Blob& key) {
-    if (is_stored_key(step_.after, key.view()))
+    if (!key.empty() && is_stored_key(step_.after, key.view()))
       out_.add({.kind = ItemKind::Key, .text = std::string(key.view())});
   }
 
@@ -156,10 +171,21 @@ class EvidenceCollector {
       watcher = answered_watcher(*answer);
     } else if (const auto* pause = sim::submitted<client::PauseWatch>(step_.action)) {
       watcher = watcher_item(step_.after, pause->name);
+    } else if (step_.runs_on(server::LaneKind::StreamSend) && says("watch channel")) {
+      watcher = dequeued_watcher();
     } else if (step_.client != 0 && says("{name}")) {
       watcher = watcher_item(step_.after, word("{name}"));
     }
     if (watcher) out_.add(*std::move(watcher));
+  }
+
+  std::optional<NamedItem> dequeued_watcher() const {
+    const watch::StreamId id(step_.lane->no);
+    const watch::WatchStream* stream = step_.was->watches.streams().find(id);
+    if (stream == nullptr || stream->events.used() == 0) return std::nullopt;
+    const watch::WatcherKey key{id, stream->events.queue().front().watch_id};
+    return NamedItem{
+        .kind = ItemKind::Watcher, .member = step_.member, .text = watch::to_text(key)};
   }
 
   std::optional<NamedItem> answered_watcher(const server::WatchAnswer& answer) const {

@@ -100,7 +100,8 @@ class NameReader {
       const bool is_range = noun.ends_with('s') && (word(2) == "to" || word(2) == "and");
       const std::uint64_t last = is_range ? whole_number(word(3)).value_or(*number) : *number;
       out_.add({.kind = NamedKind::Entries, .number = *number, .last = last});
-    } else if ((noun == "revision" || noun == "Revision") && word(-1) != "auth") {
+    } else if (((noun == "revision" || noun == "Revision") && word(-1) != "auth") ||
+               (noun == "reached" && out_.names(NamedKind::Revision))) {
       out_.add({.kind = NamedKind::Revision, .number = *number});
     }
   }

@@ -53,6 +53,17 @@ void keep_named_members(std::vector<std::size_t>& found, const Picture& picture,
   if (!std::ranges::all_of(found, is_of_other)) std::erase_if(found, is_of_other);
 }
 
+// Other keys may have a record at the named revision too.
+void keep_named_keys(std::vector<std::size_t>& found, const Picture& picture,
+                     const narration::Evidence& evidence) {
+  const auto is_of_other = [&](std::size_t at) {
+    const NamedItem key{.kind = NamedItem::Kind::Key, .text = picture.items[at].ref.text};
+    return !key.text.empty() && std::ranges::count(evidence.items, key) == 0;
+  };
+  if (evidence.names(NamedItem::Kind::Key) && !std::ranges::all_of(found, is_of_other))
+    std::erase_if(found, is_of_other);
+}
+
 void draw_mark(Picture& picture, const Item& item, double scale) {
   const bool is_round = item.ref.kind == Ref::Kind::Member && item.ref.text.empty() &&
                         std::abs(item.area.width() - item.area.height()) < 0.01;
@@ -88,6 +99,8 @@ std::vector<std::size_t> items_showing(const Picture& picture, const NamedItem& 
     keep_best(out, picture, [](const Item& one) { return one.area.width() * one.area.height(); });
   } else if (named.kind == Key) {
     keep_best(out, picture, [](const Item& one) { return one.ref.number; });
+  } else if (named.kind == Revision) {
+    keep_named_keys(out, picture, evidence);
   } else if (named.kind == Entries || named.kind == Vote || named.kind == Release) {
     keep_named_members(out, picture, evidence);
   }

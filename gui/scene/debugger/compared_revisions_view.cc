@@ -153,24 +153,27 @@ class ComparedRevisionsPainter {
     }
   }
 
+  Rect around_text(const Rect& line, double end) const {
+    return {line.left() - px(3), line.top(), end - line.left() + px(6), line.height()};
+  }
+
   void draw_member(std::size_t side, const Rect& block) {
     const std::uint32_t no = members_.at(side);
     const bool is_mixed = releases_in(scene_.now).size() > 1;
     const std::string name = text("n{}{}", no, is_mixed ? " " + release_of(scene_.now, no) : "");
     const std::int64_t revision = memory(side).store.current_revision();
     const Rect title(px(12), block.top() + px(1), member_width_ - px(8), px(18));
-    canvas_.write(title, name, Color::Text, Face::DenseStrong);
-    canvas_.picture().item(
-        {.area = title,
-         .name = text("{}, applied up to entry {}", name, memory(side).applied.value()),
-         .ref = {.kind = Ref::Kind::Member, .member = no}});
+    const double end = canvas_.write(title, name, Color::Text, Face::DenseStrong);
+    canvas_.picture().item({.area = around_text(title, end),
+                            .name = name,
+                            .ref = {.kind = Ref::Kind::Member, .member = no}});
     const Rect below = title.translated(0, px(22));
     if (below.bottom() <= block.bottom() + px(2)) {
-      canvas_.write(
+      const double right = canvas_.write(
           below,
           canvas_.fitting({text("revision {}", revision), text("rev {}", revision)}, below.width()),
           Color::Muted);
-      canvas_.picture().item({.area = below,
+      canvas_.picture().item({.area = around_text(below, right),
                               .name = text("n{} is at revision {}", no, revision),
                               .ref = revision_ref(no, revision, "")});
     }
@@ -257,8 +260,9 @@ class ComparedRevisionsPainter {
     const std::string count =
         differing_ == 0 ? "The keys have the same revisions"
                         : counted(differing_, "key") + (differing_ == 1 ? " differs" : " differ");
-    canvas_.write(line, count, differing_ == 0 ? Color::Muted : Color::Bad, Face::DenseStrong);
-    canvas_.picture().item({.area = line, .name = count});
+    const double end =
+        canvas_.write(line, count, differing_ == 0 ? Color::Muted : Color::Bad, Face::DenseStrong);
+    canvas_.picture().item({.area = around_text(line, end), .name = count});
   }
 
   const Scene& scene_;

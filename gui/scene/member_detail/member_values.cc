@@ -1,6 +1,7 @@
 #include "gui/scene/member_detail/member_values.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "base/text.h"
 #include "gui/scene/base/evidence_marks.h"
@@ -39,7 +40,8 @@ std::vector<MemberValue> values_in_memory(const Scene& scene, const server::Vola
 void draw_member_values(Canvas& canvas, const Scene& scene, Rect line,
                         std::vector<MemberValue> values) {
   const auto is_named = [&](const MemberValue& one) { return scene.evidence.names(one.kind); };
-  std::ranges::stable_partition(values, is_named);
+  // Side by side, a value that fits on only one side would pass for a difference.
+  if (std::ranges::any_of(values, is_named)) std::erase_if(values, std::not_fn(is_named));
   const double margin = canvas.px(4);
   for (const MemberValue& value : values) {
     const Face face = is_named(value) ? Face::SmallStrong : Face::Small;

@@ -107,6 +107,10 @@ std::uint32_t member_for(MemberTopic topic, const Evidence& evidence, const sim:
   if (topic == MemberTopic::Watchers) {
     if (const std::uint32_t no = member_with_watchers(evidence, world); exists(no)) return no;
   }
+  // A request to a member that is down says nothing about that member's copy of the key.
+  if (evidence.names(NamedItem::Kind::Key) && evidence.names(NamedItem::Kind::Client) &&
+      sim::find_running(world, evidence.subject) == nullptr)
+    return default_member(world);
   return exists(evidence.subject) ? evidence.subject : default_member(world);
 }
 

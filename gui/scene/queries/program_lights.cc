@@ -5,6 +5,7 @@
 #include "base/invariant_catalog.h"
 #include "base/text.h"
 #include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/queries/member_status.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/invariants/member_names.h"
 #include "sim/invariants/program_diagnostics.h"
@@ -47,10 +48,28 @@ void add_recorded_failure(std::vector<CheckStatus>& lights, const sim::Timeline&
   lights.push_back(std::move(status));
 }
 
+namespace {
+
+// The first violation may be on a member that got away with it, and must not pass for the member that is damaged.
+std::string divergence_before(const std::string& witness, const sim::World& world) {
+  std::vector<std::uint32_t> diverged;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!divergence_of(world, no).empty()) diverged.push_back(no);
+  }
+  // Of two members that disagree, either may be the damaged one.
+  if (diverged.size() != 1 || witness.find(text("n{}", diverged[0])) != std::string::npos)
+    return {};
+  return text("n{} has diverged: {}. First violation: ", diverged[0],
+              divergence_of(world, diverged[0]));
+}
+
+}  // namespace
+
 narration::Sentence violation_sentence(const CheckStatus& status, const sim::World& world) {
   const Violation violation{status.invariant,
                             invariants::with_member_names(status.sentence, world)};
   narration::Sentence out = narration::violated_invariant(violation);
+  if (world.config().program.empty()) out.why = divergence_before(out.why, world) + out.why;
   if (world.config().program.empty() || status.invariant != "NobodyPanics") return out;
   const std::string kind = invariants::failure_kind(violation);
   out.text = kind.empty() ? "Your program failed." : text("Your program failed: {}.", kind);

@@ -1,5 +1,6 @@
 // Tests which member, view and items the debugger shows for a sentence.
 #include "gui/scene/base/evidence_marks.h"
+#include "gui/scene/queries/program_lights.h"
 #include "source_dir.h"
 #include "tests/gui/session/shown_screen.h"
 
@@ -34,6 +35,8 @@ class SentenceEvidence : public ::testing::Test {
   void open_at_harm(std::string_view script) {
     ASSERT_TRUE(on_.open({text("{}/labs/museum/{}.crank", ORRERY_SOURCE_DIR, script)}));
     on_.play_to_harm();
+    while (on_.run_deferred()) {
+    }
   }
 
   HeadlessController on_;
@@ -107,6 +110,10 @@ TEST_F(SentenceEvidence, Bug11651OpensOnBothStoresWithTheMissingKeys) {
   EXPECT_EQ(draw_panel(on_, "revisions", {580, 300}).subtitle, "n1 and n3");
   EXPECT_THAT(marked("revisions"), HasSubstr("/t/1 on n3, missing: n3 refused entry 17"));
   EXPECT_THAT(marked("revisions"), HasSubstr("/t/2 on n1 = x at revision 5"));
+  on_.advance_checks(SIZE_MAX);
+  const auto first = std::ranges::find(on_.checks(), "CiCoupled", &scene::CheckStatus::invariant);
+  EXPECT_THAT(scene::violation_sentence(*first, on_.world()).why,
+              ::testing::StartsWith("n3 has diverged"));
 }
 
 TEST_F(SentenceEvidence, Bug11689ShowsEachMembersReleaseAndTheSurvivingKey) {

@@ -65,7 +65,11 @@ class MentionReader {
     if (numbered(word, "c") != 0 && words_[at + 1] == "s" &&
         (words_[at + 2].starts_with("watch") || words_[at + 3] == "watcher"))
       read_watcher(numbered(word, "c"));
-    if (word == "lease" || word == "Lease") read_lease(words_[at + 1]);
+    if (numbered(word, "L") != 0) read_lease(word);
+    if ((word == "lease" || word == "Lease") && !words_[at + 1].starts_with('L'))
+      read_lease(words_[at + 1]);
+    if (word == "revisions" && words_[at + 1] == "before")
+      read_revision(numbered(words_[at + 2], ""));
     if (next == 0) return;
     if (word == "entry" || word == "Entry") read_entry(next);
     if (word == "entries" || word == "Entries") {

@@ -20,6 +20,8 @@ func TestEachFaultIsReportedWithItsLines(t *testing.T) {
 		"nap": "@napSleep: deadlock: ticker waits at @tick for rf.mu, which nap locked at @napLock; nap sleeps at @napSleep",
 		"skip-after-snapshot": "@apply: applyCh: entries must be applied in order; expected index 2, but got 3 after a " +
 			"snapshot up to index 1, which was sent at @early",
+		"overtake": "@apply: applyCh: entries must be applied in order; expected index 1, but got 2; " +
+			"func in overtake is also sending at @overtaken",
 		"closed-loop": "@closed: endless loop: this loop in closedLoop has run",
 		"locked-loop": "@spin: endless loop: ticker waits at @tick for rf.mu, which lockedLoop locked at @lockedLoop, " +
 			"and has been in the loop at @spin",

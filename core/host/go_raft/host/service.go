@@ -166,8 +166,8 @@ func (l *life) applied(index int, command string) int {
 		return 0
 	}
 	if index != l.lastApplied+1 {
-		l.stop(l.sendSite, "applyCh: entries must be applied in order; expected index %d, but got %d%s",
-			l.lastApplied+1, index, l.afterSnapshot)
+		l.stop(l.sendSite, "applyCh: entries must be applied in order; expected index %d, but got %d%s%s",
+			l.lastApplied+1, index, l.afterSnapshot, l.overtakenSend())
 	}
 	l.afterSnapshot = ""
 	l.learn(index, command)
@@ -177,6 +177,24 @@ func (l *life) applied(index int, command string) int {
 	l.nextSnapshot = encodeSnapshot(l.known[:index])
 	l.begin("Snapshot", 0)
 	return len(l.nextSnapshot)
+}
+
+// overtakenSend ends a sentence with another goroutine's message that has not arrived yet, if there is one.
+func (l *life) overtakenSend() string {
+	for _, g := range l.liveGoroutines() {
+		site, state := g.site, " is also sending at "
+		if g.resume != 0 {
+			state = " is paused before its send at "
+			if g.place == wire.AfterUnlock && site+1 < len(l.sites) {
+				site++
+			}
+		}
+		isOwn := l.manifest.Sites[site].Function == l.manifest.Sites[g.site].Function
+		if l.sites[site].sends && isOwn && site != l.sendSite {
+			return "; " + l.nameOf(g) + state + l.position(site)
+		}
+	}
+	return ""
 }
 
 func (l *life) install(index int, snapshot []byte) {

@@ -41,7 +41,7 @@ var faultNamed = map[string]func(*Raft){
 	"leak": leak, "respawn": respawn, "rpc-flood": rpcFlood, "recurse": recurse, "hoard": hoard,
 	"out-of-range": outOfRange, "fatal": fatal, "unlock-twice": unlockTwice,
 	"skip": skip, "repeat": repeat, "change": change, "wrong-snapshot": wrongSnapshot, "compact": compact,
-	"nap": nap, "skip-after-snapshot": skipAfterSnapshot,
+	"nap": nap, "skip-after-snapshot": skipAfterSnapshot, "overtake": overtake,
 	"retry": retry, "read": read, "own-lock": ownLock, "draw": func(*Raft) { fmt.Println(rand.Int()) },
 }
 
@@ -95,6 +95,15 @@ func skipAfterSnapshot(rf *Raft) {
 	rf.applyCh <- raftapi.ApplyMsg{SnapshotValid: true, SnapshotIndex: 1, Snapshot: snapshot} // @early
 	time.Sleep(time.Millisecond)
 	rf.apply(3, "c")
+}
+
+func overtake(rf *Raft) {
+	applyQueue := make(chan entry)
+	go func() {
+		applyQueue <- entry{1, "a"} // @overtaken
+	}()
+	time.Sleep(time.Millisecond)
+	rf.apply(2, "b")
 }
 
 func closedLoop(rf *Raft) {

@@ -33,9 +33,8 @@ void add_sources(std::span<const DirectoryScan> members, std::size_t member, boo
   if (has_store) out.push_back({.member = member, .reach = store.applied});
   // A log that ends among the bootstrap entries has no data, and may lack the member itself.
   if (one.log.segments.empty() || one.log.last_term <= Term(1)) return;
-  // --force-new-cluster would leave a learner without any voter, and no member can join a peer with an invalid URL.
-  const datadir::MemberInfo info = member_info(members, one.identity.node);
-  if (info.is_learner || has_invalid_peer_url(info)) return;
+  // --force-new-cluster would leave a learner without any voter.
+  if (member_info(members, one.identity.node).is_learner) return;
   // --force-new-cluster discards the entries that are not known to be committed. A single member commits them all.
   RebuildSource log{.member = member,
                     .reach = is_alone ? one.log.last : std::min(one.log.commit, one.log.last),
@@ -52,7 +51,8 @@ void add_sources(std::span<const DirectoryScan> members, std::size_t member, boo
 }
 
 // Starts the member as the repair steps would leave its directory.
-bool can_start_from(std::span<const DirectoryScan> members, const RebuildSource& source) {
+bool can_start_from(std::span<const DirectoryScan> members, const RebuildSource& source,
+                    bool is_alone) {
   DirectoryScan one = members[source.member];
   if (!source.replays_log) return !TrialStart::try_store(one).fails();
   for (const std::string& path : source.in_the_way) {
@@ -62,6 +62,9 @@ bool can_start_from(std::span<const DirectoryScan> members, const RebuildSource&
       (void)one.disk.remove(path);
     }
   }
+  // The members that join replay this log too, and unlike its owner they dial every peer in it.
+  constexpr NodeId kJoiningMember(0x6a6f696e);  // any ID that is not in the cluster
+  if (!is_alone) one.identity.node = kJoiningMember;
   TrialStart trial(one, members);
   trial.replay_membership(one, source.reach);
   return trial.check().obstacle == StartObstacle::None;
@@ -89,7 +92,7 @@ std::optional<RebuildSource> rebuild_source(std::span<const DirectoryScan> membe
     return std::tuple(one.reach, has_v2_data && one.replays_log, is_intact, !one.replays_log);
   });
   const auto best = std::ranges::find_if(
-      sources, [&](const RebuildSource& one) { return can_start_from(members, one); });
+      sources, [&](const RebuildSource& one) { return can_start_from(members, one, is_alone); });
   return best == sources.end() ? std::nullopt : std::optional(*best);
 }
 

@@ -40,10 +40,13 @@ bool is_retransmitted(const World& world, const Packet& packet) {
          !holds_alternative<server::CallAnswer>(payload);
 }
 
-bool sends_no_heartbeats(const server::Member& member) {
-  const server::Behavior& behavior = member.behavior();
+// Only etcd 3.4 times out on a silent stream. Later releases still set the timeout on their HTTP transport's Dial,
+// which Go ignores now that the transport has a DialContext.
+// from: etcd client/pkg/transport (timeout_transport.go, transport.go)
+bool misses_heartbeats(const server::Member& reader, const server::Member& writer) {
+  const server::Behavior& behavior = reader.behavior();
   if (!behavior.has_correction(switches::Correction::PausedPeersLoseStreams)) return false;
-  return member.faults().paused;
+  return writer.faults().paused && reader.plan().version == server::Version::V3_4;
 }
 
 // Follows an open stream through a pause. One that has timed out is opened again when the pause ends.
@@ -177,7 +180,8 @@ void World::track_peer_streams(std::uint32_t dying) {
       const Address peer = server::member_address(other);
       const bool is_open = no != dying && other != dying && is_up(one) && is_up(peer);
       const server::PeerStream was = peer_streams_.between(no, other);
-      const bool is_silent = sends_no_heartbeats(member(no)) || sends_no_heartbeats(member(other));
+      const bool is_silent = misses_heartbeats(member(no), member(other)) ||
+                             misses_heartbeats(member(other), member(no));
       server::PeerStream stream = was;
       if (!is_open || (!was.open_since && is_silent)) {
         stream = {.open_since = std::nullopt, .was_broken = true};

@@ -103,7 +103,7 @@ constexpr std::array kCorrectionRows{
         "A request that still waits for a leader at its client's deadline is never proposed."},
     CorrectionRow{Correction::PausedPeersLoseStreams, "PausedPeersLoseStreams", 6,
                   "etcdserver/api/rafthttp/peer.go (ConnReadTimeout)",
-                  "A peer that has been paused for five seconds does not count as connected."},
+                  "To etcd 3.4, a peer that has been paused for five seconds is not connected."},
     CorrectionRow{Correction::StatusHasHandedOverIndex, "StatusHasHandedOverIndex", 6,
                   "etcdserver/raft.go (updateCommittedIndex)",
                   "The Raft index in Status is the last one that the Raft loop handed to the apply "

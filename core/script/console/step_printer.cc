@@ -47,11 +47,20 @@ void print_program(const client::Program& program, std::size_t known, Outcome& o
   if (program.over && known < program.lines.size()) out.exit_status = program.status;
 }
 
-// A watch with several endpoints logs in at the next one without a word.
-bool is_silent_failover(const client::Client& client, const client::Call& call) {
-  if (call.watches_on == 0 || call.login_failed) return false;
+// Whether the call is a login that clientv3 makes for a watch's stream, and repeats without a word.
+bool is_silent_login(const client::Client& client, const client::Call& call) {
+  if (call.watches_on == 0) return false;
   const client::Watch& watch = *client.watches().find(call.watches_on);
-  return watch.style.as_etcdctl || !watch.among.empty();
+  if (watch.program != 0) return client.programs().find(watch.program)->style.as_etcdctl;
+  return !call.login_failed && (watch.style.as_etcdctl || !watch.among.empty());
+}
+
+// clientv3 hides a rejected token from its caller, and only logs it.
+void print_token_rejections(const client::Call& call, Outcome& out) {
+  if (!call.login.keeps_token) return;
+  for (const Error& error : call.token_rejections) {
+    out.add(Piece::Kind::Error, text("warning: retrying with a new token ({})\n", error.detail));
+  }
 }
 
 std::uint32_t client_addressed_by(const sim::Action& action) {
@@ -90,7 +99,8 @@ void StepPrinter::print_arrivals(const sim::World& world, const client::Client& 
   for (const auto& [number, open] : client_.open_calls()) {
     if (after.open_calls().contains(number)) continue;
     const client::Call& call = *after.calls().find(number);
-    if (call.program != 0 || is_silent_failover(after, call)) continue;
+    if (call.program != 0 || is_silent_login(after, call)) continue;
+    print_token_rejections(call, out);
     say_printed(print_call(call, world.config().places), out);
   }
   using client::Poll;

@@ -127,28 +127,29 @@ std::optional<Printed> print_early_failure(const client::Call& call,
     return failure(
         "failed to fetch endpoints from etcd cluster member list: " + error_text(call, *error), 1);
   }
-  if (!call.plan.finds_leader || error) return std::nullopt;
+  if (!call.plan.finds_leader || error->code != Errc::NotLeader) return std::nullopt;
   return failure(
       text("no leader endpoint given at [{}]", joined(endpoint_names(call, places), " ")),
       kBadArguments);
 }
 
-Printed print_result(const client::Call& call, std::span<const server::PeerPlace> places) {
-  if (auto failed = print_early_failure(call, places)) return std::move(*failed);
-  if (call.each) return print_parts(call, places);
-  if (!call.parts.empty()) return print_user_details(call);
-  const bool renews = asks_for<rpc::LeaseRequest, rpc::LeaseKeepAliveRequest>(call);
-  if (call.answer->error) return failure(refusal(call), renews ? kBadConnection : 1);
-  if (const auto* compaction = get_if<rpc::CompactionRequest>(&call.request)) {
-    return {.out = text("compacted revision {}\n", compaction->revision)};
+// The response as it reaches the printer, which is not always as Orrery's member sent it.
+// differs: etcd 3.6 reports a permission for all keys as the root role's. Orrery's members report what was granted, and
+//          only the console's etcdctl 3.6 shows that permission.
+rpc::Response as_printed(const client::Call& call) {
+  rpc::Response out = call.answer->response;
+  const auto* alarm = get_if<rpc::AlarmRequest>(get_if<rpc::MaintenanceRequest>(&call.request));
+  // clientv3 makes up one response for all the alarms that it has disarmed.
+  if (alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&
+      call.style.version != EtcdctlVersion::Common) {
+    get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(out)).header.reset();
   }
-  if (asks_for<rpc::MaintenanceRequest, rpc::SnapshotRequest>(call)) {
-    return {.out = text("Snapshot saved at {}\n", file_in(call.line))};
+  const auto* role = get_if<rpc::AuthRoleGetRequest>(get_if<rpc::AuthRequest>(&call.request));
+  if (role != nullptr && role->role == "root" && call.style.version == EtcdctlVersion::V3_6) {
+    get<rpc::AuthRoleGetResponse>(get<rpc::AuthResponse>(out)).permissions = {
+        rpc::Permission{rpc::PermissionType::ReadWrite, Blob(), Blob(std::string(1, '\0'))}};
   }
-  if (has_expired(call.answer->response) && call.line.find(" --once") != std::string::npos) {
-    return failure(wire_text(Errc::LeaseNotFound), kBadConnection);
-  }
-  return formatted(call, call.answer->response, endpoint_text(call.via, places));
+  return out;
 }
 
 }  // namespace
@@ -165,15 +166,21 @@ bool is_refused_create(const rpc::WatchResponse& response) {
 
 Printed print_call(const client::Call& call, std::span<const server::PeerPlace> places) {
   check(call.answer.has_value(), "the call has its answer");
-  Printed printed = print_result(call, places);
-  if (!call.login.keeps_token) return printed;
-  // clientv3 hides a rejected token from its caller, and only logs it.
-  std::string log;
-  for (const Error& error : call.token_rejections) {
-    log += text("warning: retrying with a new token ({})\n", error.detail);
+  if (auto failed = print_early_failure(call, places)) return std::move(*failed);
+  if (call.each) return print_parts(call, places);
+  if (!call.parts.empty()) return print_user_details(call);
+  const bool renews = asks_for<rpc::LeaseRequest, rpc::LeaseKeepAliveRequest>(call);
+  if (call.answer->error) return failure(refusal(call), renews ? kBadConnection : 1);
+  if (const auto* compaction = get_if<rpc::CompactionRequest>(&call.request)) {
+    return {.out = text("compacted revision {}\n", compaction->revision)};
   }
-  printed.err.insert(0, log);
-  return printed;
+  if (asks_for<rpc::MaintenanceRequest, rpc::SnapshotRequest>(call)) {
+    return {.out = text("Snapshot saved at {}\n", file_in(call.line))};
+  }
+  if (has_expired(call.answer->response) && call.line.find(" --once") != std::string::npos) {
+    return failure(wire_text(Errc::LeaseNotFound), kBadConnection);
+  }
+  return formatted(call, as_printed(call), endpoint_text(call.via, places));
 }
 
 Printed print_line(const client::Program& program, const client::ProgramLine& line) {

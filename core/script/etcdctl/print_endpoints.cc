@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "datadir/snapshot_file.h"
 #include "script/etcdctl/formats.h"
@@ -28,6 +29,57 @@ std::string duration_of(Nanos took) {
   std::string fraction = text("{:09}", nanos % unit * (1'000'000'000 / unit));
   while (!fraction.empty() && fraction.back() == '0') fraction.pop_back();
   return text("{}{}{}{}", nanos / unit, fraction.empty() ? "" : ".", fraction, name);
+}
+
+// tablewriter breaks a longer cell into lines, with the least sum of squares of the space that is left on each.
+constexpr std::size_t kCellWidth = 30;
+
+std::vector<std::string> wrapped(const std::string& cell) {
+  if (cell.size() <= kCellWidth) return {cell};
+  const std::vector<std::string_view> words = split_fields(cell);
+  std::size_t width = kCellWidth;
+  for (const std::string_view word : words) width = std::max(width, word.size());
+  // The cost of the best layout from each word on, and where its first line ends. The last line is free.
+  std::vector<std::size_t> cost(words.size() + 1, 0);
+  std::vector<std::size_t> line_end(words.size(), words.size());
+  for (std::size_t first = words.size(); first-- > 0;) {
+    cost[first] = SIZE_MAX;
+    std::size_t length = 0;
+    for (std::size_t end = first + 1; end <= words.size(); ++end) {
+      length += words[end - 1].size() + (length == 0 ? 0 : 1);
+      if (length > width) break;
+      const std::size_t one =
+          end == words.size() ? 0 : (width - length) * (width - length) + cost[end];
+      if (one >= cost[first]) continue;
+      cost[first] = one;
+      line_end[first] = end;
+    }
+  }
+  std::vector<std::string> out;
+  for (std::size_t first = 0; first < words.size(); first = line_end[first]) {
+    std::string line(words[first]);
+    for (std::size_t i = first + 1; i < line_end[first]; ++i) line += text(" {}", words[i]);
+    out.push_back(std::string(width - line.size(), ' ') + line);
+  }
+  return out;
+}
+
+std::string endpoint_table(const TableRow& headings, const std::vector<TableRow>& rows,
+                           const PrintStyle& style) {
+  if (!style.as_etcdctl) return table_text(headings, rows);
+  std::vector<TableRow> lines;
+  for (const TableRow& row : rows) {
+    const std::size_t top = lines.size();
+    for (std::size_t column = 0; column < row.size(); ++column) {
+      const std::vector<std::string> parts = wrapped(row[column]);
+      lines.resize(std::max(lines.size(), top + parts.size()), TableRow(row.size()));
+      for (std::size_t i = 0; i < parts.size(); ++i) lines[top + i][column] = parts[i];
+    }
+  }
+  const std::string table = table_text(headings, lines);
+  // 3.6 closes a table that has no rows, too.
+  const bool repeats_rule = rows.empty() && style.version == EtcdctlVersion::V3_6;
+  return repeats_rule ? table + table.substr(0, table.find('\n') + 1) : table;
 }
 
 // Why an endpoint is unhealthy, or nothing. "Permission denied" is healthy, because the request went through consensus.
@@ -94,7 +146,7 @@ Printed print_health(const client::Call& call, std::span<const server::PeerPlace
   if (call.style.write_out == WriteOut::Json) printed.out = "[" + joined(json, ",") + "]\n";
   if (call.style.write_out == WriteOut::Fields) printed.out = fields;
   if (call.style.write_out == WriteOut::Table) {
-    printed.out = table_text({"endpoint", "health", "took", "error"}, rows);
+    printed.out = endpoint_table({"endpoint", "health", "took", "error"}, rows, call.style);
   }
   if (printed.exit_status != 0) printed.err += "Error: unhealthy cluster\n";
   return printed;
@@ -185,7 +237,7 @@ Printed print_parts(const client::Call& call, std::span<const server::PeerPlace>
     }
   }
   if (format == WriteOut::Json) printed.out = json_list(json, call.style);
-  if (format == WriteOut::Table) printed.out = table_text(headings_of(call), rows);
+  if (format == WriteOut::Table) printed.out = endpoint_table(headings_of(call), rows, call.style);
   if (!is_status && call.style.as_etcdctl && !last_error.empty())
     printed.err += text("Error: {}\n", last_error);
   return printed;

@@ -178,7 +178,7 @@ struct MaintenanceLines : CommonLines {
     return header_fields(r.header) + endpoint() + text("\"Hash\" : {}\n", r.hash) +
            (is_before_36() ? "\n" : text("\"HashRevision\" : {}\n\n", r.hash_revision));
   }
-  // differs: etcd 3.4 sends no header with its alarms, and etcdctl panics if it has to print one with -w fields.
+  // differs: with -w fields, etcdctl panics at the missing header of `alarm disarm`, and of etcd 3.4's `alarm list`.
   //          Orrery prints the alarms alone.
   Lines operator()(const rpc::AlarmResponse& r) const {
     constexpr std::array<std::string_view, 3> kNames{"NONE", "NOSPACE", "CORRUPT"};

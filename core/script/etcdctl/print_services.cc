@@ -29,10 +29,7 @@ std::string permission_text(const rpc::Permission& permission) {
   return out + "\n";
 }
 
-std::string role_text(const std::string& role, const rpc::AuthRoleGetResponse& response,
-                      const PrintStyle& style) {
-  if (role == "root" && response.permissions.empty() && style.version == EtcdctlVersion::V3_6)
-    return "Role root\nKV Read:\n\t[, <open ended>\nKV Write:\n\t[, <open ended>\n";
+std::string role_text(const std::string& role, const rpc::AuthRoleGetResponse& response) {
   std::string out = text("Role {}\nKV Read:\n", role);
   for (const rpc::Permission& one : response.permissions) {
     if (one.type != rpc::PermissionType::Write) out += permission_text(one);
@@ -172,7 +169,7 @@ std::string simple(const client::Call& call, const rpc::AuthResponse& response) 
                    [&](const rpc::AuthUserListResponse& r) { return lines_text(r.users); },
                    [&](const rpc::AuthRoleListResponse& r) { return lines_text(r.roles); },
                    [&](const rpc::AuthRoleGetResponse& r) {
-                     return role_text(get<rpc::AuthRoleGetRequest>(request).role, r, call.style);
+                     return role_text(get<rpc::AuthRoleGetRequest>(request).role, r);
                    },
                    [&](const auto&) { return visit(DoneText{}, request); },
                },

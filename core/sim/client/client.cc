@@ -25,8 +25,9 @@ bool wants_new_token(const Call& call, const Error& error) {
          (error.code == Errc::UserEmpty && (!call.token.empty() || has_skipped_login));
 }
 
-// differs: a member that has no leader ends `member promote` with "no leader" at the client's own deadline, so timing
-//          decides whether etcdctl prints that or "context deadline exceeded". Orrery's prints the first.
+// differs: a member ends a call at the client's own deadline, so timing decides whether etcdctl prints the member's
+//          error or its own "context deadline exceeded". Orrery's prints its own, except "no leader" for
+//          `member promote`.
 Error error_at_deadline(const Effects& effects, const Call& call) {
   const bool promotes =
       get_if<rpc::MemberPromoteRequest>(get_if<rpc::ClusterRequest>(&call.request)) != nullptr;
@@ -181,13 +182,14 @@ void Client::begin(Effects& effects, const BeginCall& command) {
 std::uint64_t Client::open_call(Effects& effects, Call call, bool for_ever) {
   const std::uint64_t number = next_call_++;
   call.invoked = effects.now();
-  const Nanos timeout =
-      call.plan.timeout != Nanos(0) ? call.plan.timeout : effects.settings().calls.client_timeout;
-  call.deadline = for_ever ? kNever : effects.now() + timeout.value();
   // etcdctl lists the members over a connection of its own, for which it logs in only if it must.
   const bool logs_in_later =
       !call.plan.lists_members_at.empty() && call.plan.logins != CallPlan::Logins::Once;
   call.logging_in = !call.login.name.empty() && call.token.empty() && !logs_in_later;
+  const bool has_own_timeout = call.plan.timeout != Nanos(0) && !call.logging_in;
+  const Nanos timeout =
+      has_own_timeout ? call.plan.timeout : effects.settings().calls.client_timeout;
+  call.deadline = for_ever ? kNever : effects.now() + timeout.value();
   calls_.put(number, std::move(call));
   open_.put(number, true);
   errands_.opened.push_back(number);
@@ -243,7 +245,8 @@ void Client::logged_in(Effects& effects, std::uint64_t number, const CallAnswer&
     call->token = get<rpc::AuthenticateResponse>(auth).token;
   }
   if (call->login.keeps_token) kept_tokens_.put(call->login.name, call->token);
-  if (call->is_visiting()) call->via = call->among[call->parts.size()];
+  if (call->is_visiting() && call->asides.empty()) call->via = call->among[call->parts.size()];
+  if (call->plan.timeout != Nanos(0)) restart_deadline(effects, number);
   if (call->watches_on == 0) return send_call(effects, number);
   if (watches_.find(call->watches_on)->state == Watch::State::Leaving) {
     watches_.edit(call->watches_on)->state = Watch::State::Canceled;

@@ -29,9 +29,14 @@ bool says_it_leads(const rpc::Response& response) {
   return status.leader == NodeId(status.header.member_id);
 }
 
-CallPart::Stage stage_of(const Call& call) {
-  if (call.logging_in) return CallPart::Stage::Login;
-  return call.asides.empty() ? CallPart::Stage::Request : CallPart::Stage::Alarms;
+// An endpoint that has answered is unhealthy after all if it has alarms, or cannot list them. Returns its first answer.
+server::CallAnswer add_alarms(CallPart& part, server::CallAnswer alarms) {
+  const bool is_clear =
+      !alarms.error &&
+      get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(alarms.response)).alarms.empty();
+  if (is_clear) return part.answer;
+  part.stage = CallPart::Stage::Alarms;
+  return std::exchange(part.answer, std::move(alarms));
 }
 
 // Points the call at the next endpoint that it has to visit.
@@ -65,36 +70,47 @@ bool Client::searches_on(server::Effects& effects, std::uint64_t number,
                          const server::CallAnswer& answer) {
   Call& call = *calls_.edit(number);
   if (!call.plan.finds_leader && call.plan.lists_members_at.empty()) return false;
-  bool is_over = answer.error.has_value();
-  if (!is_over && !call.plan.finds_leader) {
+  if (answer.error) {
+    finish(effects, number, answer);
+    return true;
+  }
+  if (!call.plan.finds_leader) {
     std::vector<std::uint32_t> members = listed_endpoints(call.plan, answer.response);
     if (!members.empty()) call.among = std::move(members);
     call.plan.lists_members_at.clear();
     begin_visit(call);
     restart_deadline(effects, number);
-  } else if (!is_over && says_it_leads(answer.response)) {
+  } else if (says_it_leads(answer.response)) {
     call.plan.finds_leader = false;
     call.asides.clear();
-  } else if (!is_over) {
-    is_over = call.attempts >= call.among.size();
-    if (!is_over) call.via = call.among[call.attempts++];
+  } else if (call.attempts < call.among.size()) {
+    call.via = call.among[call.attempts++];
+  } else {
+    finish(effects, number,
+           {.call = number, .error = fail(Errc::NotLeader).value(), .response = {}});
+    return true;
   }
-  is_over ? finish(effects, number, answer) : send_call(effects, number);
+  send_call(effects, number);
   return true;
 }
 
 // Records one endpoint's response, and then calls the next endpoint or finishes the call.
 void Client::take_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer) {
   Call& call = *calls_.edit(number);
-  const bool has_answered = !answer.error || answer.error->code == Errc::PermissionDenied;
-  if (call.plan.checks_alarms && has_answered && stage_of(call) == CallPart::Stage::Request) {
-    call.asides = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
-    return send_call(effects, number);
+  if (!call.asides.empty()) {
+    answer = add_alarms(call.parts.back(), std::move(answer));
+  } else {
+    call.parts.push_back(
+        {.via = call.via,
+         .took = effects.now() - call.asked.value(),
+         .answer = answer,
+         .stage = call.logging_in ? CallPart::Stage::Login : CallPart::Stage::Request});
+    const bool has_answered = !answer.error || answer.error->code == Errc::PermissionDenied;
+    if (call.plan.checks_alarms && has_answered && !call.logging_in) {
+      call.asides = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
+      return send_call(effects, number);
+    }
   }
-  call.parts.push_back({.via = call.via,
-                        .took = effects.now() - call.asked.value(),
-                        .answer = answer,
-                        .stage = stage_of(call)});
   if (call.parts.size() >= call.among.size()) return finish(effects, number, std::move(answer));
   begin_visit(call);
   if (call.style.as_etcdctl || effects.now() >= call.deadline) restart_deadline(effects, number);
@@ -118,7 +134,9 @@ void Client::restart_deadline(server::Effects& effects, std::uint64_t number) {
   if (server::clients_ignore_silence(effects.settings().model())) return;
   Call& call = *calls_.edit(number);
   errands_.extended.emplace_back(number, call.deadline);
-  call.deadline = effects.now() + effects.settings().calls.client_timeout.value();
+  const Nanos timeout =
+      call.plan.timeout != Nanos(0) ? call.plan.timeout : effects.settings().calls.client_timeout;
+  call.deadline = effects.now() + timeout.value();
 }
 
 }  // namespace orrery::client

@@ -12,7 +12,7 @@ VARYING = [
     (rf'("(?:{NUMBERS})" ?: ?"?)(?!0+\b)[0-9a-f]+', r"\1#"),
     (r'("(?:leader|Leader)" ?: ?)<n\d>', r"\1#"),
     (r'("(?:ttl|TTL)" ?: ?|remaining\()(8\d\d|90\d)', r"\1#"),
-    (r'"key":"[bZ]S8[^"]*"', '"key":#'),  # base64 of a lock's or an election's key, which has its lease
+    (r'"key":"[bZ]S[89][^"]*"', '"key":#'),  # base64 of a lock's or an election's key, which has its lease
     (r"\\x(6d|65)\\x2f(\\x\w\w)+", "#"),
     (r" *\b[0-9a-f]{13,16}\b", " #"),
     (r"\b\d+(\.\d+)? [kM]B\b", "# kB"),
@@ -69,6 +69,15 @@ def is_listed(session: Session, block: list[Step], console: Result, real: Result
     command = block[0].text
     if command.startswith(NO_DEADLINE) and "context deadline exceeded" in console.err:
         return real.statuses == [STILL_RUNNING] or bool(re.search("deadline exceeded|request timed out", real.err))
+    if "rpc error: code = Unknown desc" in real.out + real.err and "context deadline exceeded" in console.out + console.err:
+        # The member's error has won the race at the deadline, in a table too.
+        unwrapped = re.sub(r"rpc error: code = Unknown desc(?: = | \|\n[| ]+= )", "", real.out + "\0" + real.err).split("\0")
+        if essence(block, console) == essence(block, Result(unwrapped[0], unwrapped[1], real.statuses)):
+            return True
     if command.startswith("member promote"):
-        return "no leader" in console.err and "context deadline exceeded" in real.err
-    return command.startswith("alarm") and session.release.startswith("3.4") and "panic: " in real.err
+        return all(re.search("no leader|context deadline exceeded|request timed out", one.err) for one in (console, real))
+    if command.startswith(("member add", "member remove")):
+        # Under "Limits of the simulator": a follower does not notice a cut link.
+        is_cut = any(step.kind == "partition" for step in session.blocks[0])
+        return is_cut and "unhealthy cluster" in real.err and "unhealthy cluster" not in console.err
+    return command.startswith("alarm") and "-w fields" in command and "panic: " in real.err

@@ -40,7 +40,7 @@ def with_names(text: str, ids: dict[str, int], addresses: dict[str, str]) -> str
 def console_lines(step: Step) -> list[str]:
     """Returns the lines for one step."""
     if step.kind == "start":
-        return [f"etcdctl {step.text} --name={step.name}", 'echo "#status $?"']
+        return [f"etcdctl {step.text} --name={step.name}", 'echo "#status $?"', "run 1s", 'echo "#status $?"']
     if step.kind == "run":
         stdin = f"printf '{step.stdin}' | ".replace("\n", "\\n") if step.stdin else ""
         # The console's lock takes the rest of its line for the command.

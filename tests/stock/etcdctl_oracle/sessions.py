@@ -145,6 +145,9 @@ class Generator:
         command = self.random.choice(["watch a --rev=2", "watch a", "lease keep-alive L2", "lock m", "elect e me", "elect -l e"])
         user = ROOT if self.session.has_auth else ""
         endpoints = self.random.sample(MEMBERS, self.random.choice([1, 1, 3]))
+        if command == "watch a" and len(endpoints) > 1:
+            # A watch without a revision repeats the newest event if it has to move, which depends on its first endpoint.
+            command += " --rev=2"
         flags = " --endpoints=" + ",".join(endpoints) + self.random.choice(["", "", " -w json", " -w fields"]) + user
         steps = [Step("start", command + flags, name="first")]
         if command == "elect -l e":
@@ -164,6 +167,8 @@ class Generator:
     def faults_for_running(self, command: str, endpoints: list[str], come_first: bool) -> list[Step]:
         """Returns faults whose effect does not depend on which endpoint has the stream, or on how long an election takes."""
         count = self.random.choice([1, 1, 2])
+        if self.session.has_auth and len(endpoints) > 1 and command.startswith("watch") and not come_first:
+            count = 1  # a watch that has to move would need a quorum for its login
         members, kinds = MEMBERS, ["kill", "pause", "partition"]
         if len(endpoints) > 1 and (count == 1 or command.startswith("watch")):
             is_safe = come_first or (command.startswith("watch") and count == 1)

@@ -189,7 +189,8 @@ class WatcherPainter {
     has_footer_ = high >= px(110);
     bottom_ = high - px(has_footer_ ? kWatcherFooter : 2);
     double free = bottom_ - px(has_column_header_ ? kColumnHeader : 3);
-    is_compact_ = free - headers < 3 * px(23);
+    // The footer that names a change takes room, and must not make the groups lose their headings.
+    is_compact_ = free - headers < 3 * px(changes_.empty() ? 23 : kTightWatcherRow);
     find_ghosts();
     const double for_changes =
         lay_out_changes(free - (is_compact_ ? px(kSectionHeader) : headers), count);

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "explain/narration/step_granularity.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/source/source_workspace.h"

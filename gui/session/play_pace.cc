@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/strings/split.h"
-#include "explain/narration/changes/state_change.h"
+#include "explain/narration/state_change.h"
 #include "explain/narration/step_granularity.h"
 #include "sim/branches.h"
 #include "sim/replay.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "explain/narration/invariant_text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/recent_sentences.h"

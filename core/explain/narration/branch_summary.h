@@ -92,7 +92,8 @@ class BranchSummary {
   std::vector<Landmark> landmarks_;
   std::vector<Landmark> faults_;
   std::vector<Bar> calls_;
-  std::shared_ptr<ChangeLog> changes_;  // copies of the summary share it until one of them changes
+  // Copies of the summary share it until one of them changes. It is never compared.
+  std::shared_ptr<ChangeLog> changes_;
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> open_;  // indexes into calls_
 };
 

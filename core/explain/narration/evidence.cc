@@ -9,9 +9,9 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
-#include "explain/narration/changes/watcher_owners.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
+#include "explain/narration/watcher_owners.h"
 
 namespace orrery::narration {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "explain/narration/changes/state_change.h"
+#include "explain/narration/state_change.h"
 #include "server/crash_points.h"
 #include "sim/heartbeats.h"
 

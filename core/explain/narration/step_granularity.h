@@ -39,7 +39,7 @@ class StepPress {
 
   // A press that ends only at a notable step.
   static StepPress to_notable();
-  // A press that ends at a narrated event or at a state change (changes/state_change.h).
+  // A press that ends at a narrated event or at a state change (state_change.h).
   static StepPress to_change();
 
   // `step story` and `without` keep the stops of earlier releases, because scripts and lab records depend on them.

@@ -4,7 +4,7 @@
 #include <span>
 #include <utility>
 
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

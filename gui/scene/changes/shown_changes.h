@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "explain/narration/changes/state_change.h"
+#include "explain/narration/state_change.h"
 #include "gui/scene/base/scene.h"
 
 namespace orrery::scene {

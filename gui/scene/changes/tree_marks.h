@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "explain/narration/changes/tree_edit.h"
+#include "explain/narration/tree_edit.h"
 #include "gui/scene/base/canvas.h"
 
 namespace orrery::scene {

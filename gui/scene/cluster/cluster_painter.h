@@ -1,5 +1,5 @@
 // ClusterPainter is the state that the parts of the cluster view share while they draw it.
-//   in: cluster_view.cc, draw_clients.cc, draw_links.cc, draw_members.cc, draw_messages.cc, cluster_marks.cc
+//   in: cluster_view.cc, draw_clients.cc, draw_links.cc, draw_members.cc, draw_messages.cc, draw_changes.cc
 #pragma once
 
 #include <map>

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "explain/narration/changes/tree_edit.h"
+#include "explain/narration/tree_edit.h"
 
 namespace orrery::scene {
 

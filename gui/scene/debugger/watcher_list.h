@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "explain/narration/changes/watcher_owners.h"
+#include "explain/narration/watcher_owners.h"
 #include "gui/scene/base/scene.h"
 #include "gui/scene/debugger/selection_links.h"
 

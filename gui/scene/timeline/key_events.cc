@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/changes/change_text.h"
 

@@ -1,7 +1,7 @@
 // Tests that the views draw and name what changed, keep it until the next change, and move their items.
 #include <map>
 
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/timeline/key_events.h"

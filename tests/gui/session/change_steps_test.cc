@@ -1,7 +1,7 @@
 // Tests the step size that stops at the changes that the views name.
 #include <algorithm>
 
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

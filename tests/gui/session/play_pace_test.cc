@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 #include "gui/session/explainer.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/session/headless_controller.h"

@@ -1,13 +1,13 @@
-#include "explain/narration/changes/state_change.h"
+#include "explain/narration/state_change.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "datadir/entry_payload.h"
-#include "explain/narration/changes/watcher_owners.h"
 #include "explain/narration/compare_operand.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
+#include "explain/narration/watcher_owners.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::narration {
@@ -235,9 +235,10 @@ class ChangeFinder {
 RunProgress progress_of(const sim::World& world, std::uint32_t member) {
   RunProgress out;
   const auto order = [](raft::EntryId id) { return std::pair(id.term, id.index); };
-  for (const server::VolatileState* memory : sim::all_running(world))
+  for (const server::VolatileState* memory : sim::all_running(world)) {
     out.newest_entry =
         std::ranges::max(out.newest_entry, memory->raft.log().last_entry(), {}, order);
+  }
   if (const server::VolatileState* memory = sim::find_running(world, member)) {
     out.applying = std::max(memory->applying, memory->applied);
     out.restarts = world.member(member).restarts();

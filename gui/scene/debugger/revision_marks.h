@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "explain/narration/changes/state_change.h"
+#include "explain/narration/state_change.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/debugger/revision_window.h"
 

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "explain/narration/changes/state_change.h"
+#include "explain/narration/state_change.h"
 
 namespace orrery::narration {
 

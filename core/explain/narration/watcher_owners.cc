@@ -1,4 +1,4 @@
-#include "explain/narration/changes/watcher_owners.h"
+#include "explain/narration/watcher_owners.h"
 
 #include "sim/world_lookups.h"
 

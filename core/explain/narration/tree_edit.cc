@@ -1,4 +1,4 @@
-#include "explain/narration/changes/tree_edit.h"
+#include "explain/narration/tree_edit.h"
 
 #include <algorithm>
 #include <cstddef>

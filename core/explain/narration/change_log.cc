@@ -1,4 +1,4 @@
-#include "explain/narration/changes/change_log.h"
+#include "explain/narration/change_log.h"
 
 #include <algorithm>
 #include <iterator>

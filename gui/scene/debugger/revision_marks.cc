@@ -1,4 +1,4 @@
-#include "gui/scene/changes/revision_marks.h"
+#include "gui/scene/debugger/revision_marks.h"
 
 #include <algorithm>
 

@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
-#include "explain/narration/changes/tree_edit.h"
 #include "explain/narration/entry_durability.h"
+#include "explain/narration/tree_edit.h"
 
 namespace orrery::narration {
 

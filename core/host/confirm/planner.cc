@@ -14,6 +14,22 @@
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::cli {
+namespace {
+
+bool is_armed_crash(const script::PlainCommand& command) {
+  return command.row->name == "crash" && command.arguments.is_on("--arm");
+}
+
+// Whether the command is mapped by the actions that it performs in the model.
+bool performs_actions(std::string_view name) {
+  return course::is_one_of(name, {"crash", "restart", "join", "partition", "cut", "heal", "hold",
+                                  "release", "fire", "perform", "link", "freeze", "thaw"}) ||
+         course::is_one_of(name, {"disk", "flip", "truncate", "wipe", "wallclock", "failpoint"}) ||
+         course::is_one_of(
+             name, {"deliver", "drop", "duplicate", "delay", "clock", "select", "campaign"});
+}
+
+}  // namespace
 
 tl::unexpected<Error> unmapped(std::string reason) {
   return fail(Errc::Unavailable, std::move(reason));
@@ -87,7 +103,7 @@ Result<void> Planner::map_command() {
     return wait(name, plain->arguments);
   }
   if (name == "stop") return stop();
-  if (name == "crash" && plain->arguments.is_on("--arm")) {
+  if (is_armed_crash(*plain)) {
     return unmapped(
         "`--arm` works only in the simulator; send the request with `&`, and then use `crash ... "
         "at POINT`");
@@ -96,13 +112,7 @@ Result<void> Planner::map_command() {
   if (name == "crash" && plain->arguments.text("POINT").find('.') == std::string::npos) {
     return crash(plain->arguments);
   }
-  if (course::is_one_of(name, {"crash", "restart", "join", "partition", "cut", "heal", "hold",
-                               "release", "fire", "perform", "link", "freeze", "thaw"}) ||
-      course::is_one_of(name, {"disk", "flip", "truncate", "wipe", "wallclock", "failpoint"}) ||
-      course::is_one_of(name,
-                        {"deliver", "drop", "duplicate", "delay", "clock", "select", "campaign"})) {
-    return map_actions();
-  }
+  if (performs_actions(name)) return map_actions();
   return unmapped(text("the command `{}` works only in the simulator", name));
 }
 

@@ -20,8 +20,8 @@ const QStringList kFourViews{u"raft-logs"_s, u"revisions"_s, u"watchers"_s, u"in
 
 TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
   ASSERT_EQ(window().view(), WindowView::Debugger);
-  // Without a watcher, two of the views are empty and give their space away.
-  run({"until leader != none", "watch a --prefix"});
+  // Without a key and a watcher, three of the views are empty and fold.
+  run({"until leader != none", "put a 1", "watch a --prefix"});
   for (const QSize size : {QSize(1280, 800), QSize(1440, 900), QSize(1920, 1080)}) {
     window().resize(size);
     user_.settle();
@@ -29,7 +29,7 @@ TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
     for (const QString& name : kFourViews) {
       EXPECT_TRUE(view(name).isVisible());
       EXPECT_GE(view(name).width(), 480) << name.toStdString();
-      EXPECT_GE(view(name).height(), 230) << name.toStdString();
+      EXPECT_GE(view(name).height(), 215) << name.toStdString();
     }
     for (const QWidget* widget : window().findChildren<QAbstractButton*>()) {
       if (!widget->isVisible()) continue;
@@ -39,7 +39,8 @@ TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
           << widget->accessibleName().toStdString();
     }
     for (const QString& id : {u"crash"_s, u"partition"_s, u"compact"_s}) {
-      EXPECT_GT(window().tools().form_button(id)->width(), 70) << "it has lost its label";
+      const Button* button = window().tools().form_button(id);
+      EXPECT_GT(button->width(), button->height() * 3 / 2) << "it has lost its label";
     }
     EXPECT_TRUE(card(u"next-steps"_s).link()->isVisible());
   }

@@ -163,8 +163,9 @@ TEST_F(Newcomer, TheGuidedTourCoversEveryPartOfEveryLayout) {
       driver_.press(Qt::Key_Return);
     }
     const Area root = shell().dock_area()->plan().root;
-    // The panels, the toolbar, the headline, the timeline and the console.
-    EXPECT_EQ(messages.size(), std::ssize(stacks_in(root)) + 4) << layout.name;
+    // The panels, the toolbar, the headline, the timeline and the console. A lecture hides the last two.
+    const int bars = layout.name == "lecture" ? 2 : 4;
+    EXPECT_EQ(messages.size(), std::ssize(stacks_in(root)) + bars) << layout.name;
     EXPECT_FALSE(messages.join(u' ').contains(u"three views"_s));
   }
   apply_theme(Theme());

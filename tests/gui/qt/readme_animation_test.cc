@@ -18,8 +18,6 @@ class ReadmeAnimation : public ::testing::Test {
   Session& session() { return user_.session(); }
   WindowShell& shell() { return user_.window().shell(); }
 
-  void SetUp() override { user_.window().set_motion(Motion::Moves); }
-
   void frame(int millis, const std::string& caption) { recorder_.film(millis, caption); }
 
   // Shows the events between the cursor and `end`, and stops at `end` without filming it. If there are too many for
@@ -66,7 +64,11 @@ class ReadmeAnimation : public ::testing::Test {
         std::ranges::find_if(calls, [](const auto& one) { return one.label.starts_with("del"); });
     ASSERT_NE(deletion, calls.end());
     const std::size_t deleted = deletion->to;
+    // The film begins at rest, in the layout that draws the revisions and the watchers.
+    user_.window().show_view(WindowView::Debugger);
     session().scrub(deletion->from);
+    testing::WindowDriver::settle();
+    user_.window().set_motion(Motion::Moves);
     ASSERT_TRUE(holds("n1.exists(\"k1\")"));
     const std::string deletes = "etcd bug #19179. A key is deleted.";
     frame(800, deletes);

@@ -7,7 +7,7 @@ add_library(orrery_scene STATIC
   queries/evidence_views.cc queries/step_index.cc queries/acknowledged_writes.cc
   actions/delivery_preview.cc actions/message_label.cc actions/context_actions.cc actions/fault_menus.cc actions/selected_item.cc actions/client_connections.cc actions/run_until_targets.cc
   actions/raft_log_durability.cc
-  base/evidence_marks.cc debugger/compared_revisions_view.cc member_detail/member_values.cc queries/member_release.cc
+  base/evidence_marks.cc debugger/compared_revisions_view.cc base/member_values.cc queries/member_release.cc
   actions/value_actions.cc
   actions/forms.cc actions/forms_auth.cc actions/forms_cluster.cc actions/forms_faults.cc actions/forms_keys.cc actions/forms_parts.cc actions/forms_services.cc
   views/clients_view.cc views/write_visibility_view.cc views/http2_frames_view.cc

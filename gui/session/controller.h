@@ -210,7 +210,7 @@ class Controller : public scene::RunFacts {
   std::uint32_t shown_member() const;
   // The member that was itself selected, as opposed to one of its items; 0 if none. select({}) unpins it.
   std::uint32_t pinned_member() const { return selection_.pinned_member(world()); }
-  // The member that a view shows: the chosen one, else the headline's. The web app keeps its own selection and passes it in.
+  // The member that a view shows: the chosen one, else the headline's. The web app passes its own selection.
   std::uint32_t member_for(scene::MemberTopic topic) const {
     return member_for(topic, selected(), pinned_member());
   }

@@ -1,5 +1,5 @@
-// Decides for both front ends which panels fold into chips, and where a view goes that the headline needs and the layout
-// lacks. The layout itself is never changed.
+// Decides for both front ends which panels fold into chips, and where a view goes that the headline needs and the
+// layout lacks. The layout itself is never changed.
 #pragma once
 
 #include <cstdint>

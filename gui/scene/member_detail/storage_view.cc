@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/base/member_values.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/word_wrap.h"
@@ -14,7 +15,6 @@
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/member_detail/after_crash.h"
 #include "gui/scene/member_detail/flow_labels.h"
-#include "gui/scene/member_detail/member_values.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
@@ -153,9 +153,10 @@ class StoragePainter {
     const double end =
         canvas_.write(title, is_ghost() ? "Memory: all of it would be gone" : "Memory",
                       is_ghost() ? Color::Bad : Color::Text, Face::LabelStrong);
-    if (!is_ghost())
+    if (!is_ghost()) {
       draw_member_values(canvas_, scene_, from_x(title, end + px(8)),
                          values_in_memory(scene_, *memory_));
+    }
     const double calls = px(kStorageRow) * static_cast<double>(call_rows());
     draw_calls(Rect(title.left(), title.bottom(), band.width() - px(16), px(kStorageRow)));
     const Rect lists = band.adjusted(0, px(23) + calls, 0, 0);

@@ -1,5 +1,5 @@
-// Turns a sentence's evidence into the views that it needs and the member that each of them shows. The debugger, the web
-// app and the figures all ask here. gui/scene/base/evidence_marks.h marks the items in the pictures.
+// Turns a sentence's evidence into the views that it needs and the member that each of them shows. The debugger, the
+// web app and the figures all ask here. gui/scene/base/evidence_marks.h marks the items in the pictures.
 #pragma once
 
 #include <cstdint>

@@ -526,9 +526,10 @@ class LandmarkPainter {
     const double radius = 9 * factor_;
     std::vector<double> out;
     out.reserve(links.size());
-    for (const explain::WhyLink& link : links)
+    for (const explain::WhyLink& link : links) {
       out.push_back(
           std::max(scale_.x_of(link.step), (out.empty() ? -radius : out.back()) + 2 * radius + 1));
+    }
     return out;
   }
 

@@ -510,6 +510,7 @@ std::vector<FigurePane> Figure::draw(double width, const scene::Metrics& metrics
 // The last view gives way to one that the caption needs.
 std::string Figure::view_of(std::size_t pane) const {
   std::vector<std::string> views;
+  views.reserve(definition_->views.size());
   for (const FigureView& one : definition_->views)
     views.emplace_back(scene::picture_row(one.name).name);
   const std::size_t index = pane % views.size();

@@ -294,6 +294,7 @@ TEST_F(Workspace, AWorkloadACrashDuringCompactionAndARewindCanAllBeDoneFromTheGu
   click_command(u"cluster"_s, "restart");
   EXPECT_TRUE(user_.world().member(leader).up());
 
+  session().set_detail(StepGranularity::Engineer);
   click(window().tools().back());
   EXPECT_FALSE(user_.world().member(leader).up());
   click(window().tools().reverse());

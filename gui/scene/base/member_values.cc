@@ -1,4 +1,4 @@
-#include "gui/scene/member_detail/member_values.h"
+#include "gui/scene/base/member_values.h"
 
 #include <algorithm>
 #include <functional>

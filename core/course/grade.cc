@@ -61,6 +61,11 @@ void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions
     out.points += conditions.open.size();
     return;
   }
+  if (has_left_setup(course)) {
+    out.lost.push_back(
+        {"The goals do not count, because the run does not continue from the task's start.", 0});
+    return;
+  }
   script::Interpreter& run = course.session().interpreter();
   const std::size_t before = out.points;
   const bool same_run = run.timeline().position() >= from;
@@ -72,13 +77,6 @@ void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions
       continue;
     }
     if (!counts && out.points > before) --out.points;
-    if (has_left_setup(course)) {
-      out.lost.push_back({text("{} does not count, because the run does not continue from the "
-                               "task's start.",
-                               one.goal_text()),
-                          0});
-      continue;
-    }
     if (!done) done = last_step_meeting(run, same_run ? from : 0, conditions.all);
     const std::string late =
         *done == 0 ? "" : text(" The goal held at step {}, but not afterward.", *done);

@@ -117,7 +117,7 @@ class Checker {
     const std::string word = answer_given_away(title, ask);
     if (word.empty()) return;
     const std::string note =
-        text("the title \"{}\" gives away the answer: only the right choice has the word \"{}\"",
+        text(R"(the title "{}" gives away the answer: only the right choice has the word "{}")",
              title, word);
     report_.notes.push_back(script::fail_at(place, note).value().detail);
   }
@@ -169,9 +169,10 @@ class Checker {
   // requires: the course is at the student's turn in this part
   std::vector<TestAttempt> attempts_at(const Part& part, const Way& way) {
     std::vector<TestAttempt> out = default_attempts(course_, way, place_of(part));
-    if (is_as_written() && !(part.goals.empty() && part.trials.empty()))
+    if (is_as_written() && !(part.goals.empty() && part.trials.empty())) {
       std::ranges::move(hint_attempts(course_.hints(), way, place_of(part)),
                         std::back_inserter(out));
+    }
     for (std::size_t i = part.first; i < part.behind; ++i) {
       if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "wrong")) {
         out.push_back(written_attempt(TestAttempt::Kind::Incorrect, *line, way));

@@ -109,7 +109,7 @@ std::string wrong_result(WatchStore& store, watch::SyncRound& round, watch::Send
   const watch::Sent sent = store.send_one(round, Guards());
   if (sent == expected) return "";
   if (sent.kind == right) return text("{}. The function returned another watcher.", situation);
-  return text("{}. Expected the result \"{}\", but the function returned \"{}\" (requirement {}).",
+  return text(R"({}. Expected the result "{}", but the function returned "{}" (requirement {}).)",
               situation, to_text(right), to_text(sent.kind),
               right == watch::SendKind::Gone ? 1 : 6);
 }

@@ -49,6 +49,17 @@ std::vector<ReceivedEvent> received_by(const client::Client& client, std::uint64
   return out;
 }
 
+// `revision`, `revisions` or `values`.
+Value received_term(std::string_view name, const std::vector<ReceivedEvent>& received) {
+  std::vector<Value> out;
+  std::int64_t highest = 0;
+  for (const ReceivedEvent& one : received) {
+    highest = std::max(highest, one.revision);
+    out.push_back(name == "values" ? Value(one.value) : Value(one.revision));
+  }
+  return name == "revision" ? Value(highest) : Value(std::move(out));
+}
+
 std::int64_t notified_revision(const client::Watch& watch) {
   std::int64_t out = 0;
   for (const rpc::WatchResponse& one : watch.responses) {
@@ -217,13 +228,7 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
   if (!follower) return fail(follower.error());
   if (name == "events") return counted(follower->received.size());
   if (name == "canceled") return Value(follower->over);
-  std::vector<Value> out;
-  std::int64_t highest = 0;
-  for (const ReceivedEvent& one : follower->received) {
-    highest = std::max(highest, one.revision);
-    out.push_back(name == "values" ? Value(one.value) : Value(one.revision));
-  }
-  return name == "revision" ? Value(highest) : Value(std::move(out));
+  return received_term(name, follower->received);
 }
 
 }  // namespace orrery::script

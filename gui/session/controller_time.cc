@@ -73,7 +73,9 @@ bool Controller::back_notable() {
 bool Controller::back() {
   if (position() == 0) return false;
   if (detail_ == scene::StepGranularity::Notable) return back_notable();
-  if (detail_ == scene::StepGranularity::Engineer) return execute("back");
+  // After a long command the summary catches up in slices, and its last stop may be thousands of steps back.
+  const bool is_summarized = branch_summary().ranks().size() >= position();
+  if (detail_ == scene::StepGranularity::Engineer || !is_summarized) return execute("back");
   const std::size_t to = detail_ == scene::StepGranularity::Change
                              ? branch_summary().change_stop_before(position())
                              : branch_summary().stop_before(position(), limit_of(detail_));

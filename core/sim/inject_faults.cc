@@ -18,9 +18,10 @@ Result<void> check_fault_duration(Nanos duration, Nanos least = {}) {
 }
 
 Result<void> check_flip(const server::Member& member, const FlipBit& flip) {
-  if (flip.bit > 7)
+  if (flip.bit > 7) {
     return fail(Errc::InvalidArgument,
                 "cannot flip that bit: the bits of a byte are numbered 0 to 7");
+  }
   const disk::File* file = member.disk().find_file(flip.path);
   if (file == nullptr) {
     return fail(Errc::NotFound,

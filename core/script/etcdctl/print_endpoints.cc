@@ -171,6 +171,12 @@ Printed print_defrag(const client::Call& call, std::span<const server::PeerPlace
   return printed;
 }
 
+std::string lines_of_endpoint(const client::Call& call, const rpc::Response& response,
+                              const std::string& endpoint) {
+  if (call.style.write_out != WriteOut::Fields) return simple_text(call, response, endpoint);
+  return fields_text(call, response, endpoint).value_or("");
+}
+
 std::string json_list(const std::vector<std::string>& items, const PrintStyle& style) {
   if (!items.empty()) return "[" + joined(items, ",") + "]\n";
   if (!style.as_etcdctl) return "";
@@ -191,8 +197,11 @@ std::vector<std::string> typed_endpoints(const client::Call& call) {
 std::vector<std::string> endpoint_names(const client::Call& call,
                                         std::span<const server::PeerPlace> places) {
   const std::vector<std::string> typed = typed_endpoints(call);
+  std::vector<std::uint32_t> members = call.among;
+  members.resize(std::max(members.size(), call.parts.size()));
+  std::ranges::transform(call.parts, members.begin(), &client::CallPart::via);
   std::vector<std::string> out;
-  for (const std::uint32_t member : call.among) {
+  for (const std::uint32_t member : members) {
     const std::size_t i = out.size();
     if (member <= call.plan.client_urls.size()) {
       out.push_back(call.plan.client_urls[member - 1]);
@@ -231,9 +240,7 @@ Printed print_parts(const client::Call& call, std::span<const server::PeerPlace>
     } else if (format == WriteOut::Table) {
       std::ranges::move(table_rows(answer.response, where, call.style), std::back_inserter(rows));
     } else {
-      printed.out += format == WriteOut::Fields
-                         ? fields_text(call, answer.response, where).value_or("")
-                         : simple_text(call, answer.response, where);
+      printed.out += lines_of_endpoint(call, answer.response, where);
     }
   }
   if (format == WriteOut::Json) printed.out = json_list(json, call.style);

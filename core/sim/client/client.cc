@@ -25,6 +25,13 @@ bool wants_new_token(const Call& call, const Error& error) {
          (error.code == Errc::UserEmpty && (!call.token.empty() || has_skipped_login));
 }
 
+// clientv3 keeps trying to reopen a watch's stream while its login fails for lack of a leader.
+bool logs_in_again(const Call& login, const Watch& watch, const Error& error) {
+  return !login.style.as_etcdctl && watch.state == Watch::State::Resuming &&
+         (watch.style.as_etcdctl || !watch.among.empty()) &&
+         grpc_code(error.code) == grpc_code(Errc::NoLeader);
+}
+
 // differs: a member ends a call at the client's own deadline, so timing decides whether etcdctl prints the member's
 //          error or its own "context deadline exceeded". Orrery's prints its own, except "no leader" for
 //          `member promote`.
@@ -226,6 +233,10 @@ void Client::login_failed(Effects& effects, std::uint64_t number, CallAnswer ans
   if (call.is_visiting() && call.plan.logins == CallPlan::Logins::EachOrReport)
     return take_part(effects, number, std::move(answer));
   call.logging_in = false;
+  if (call.watches_on != 0 && logs_in_again(call, *watches_.find(call.watches_on), *answer.error)) {
+    set_timer({TimerId::Kind::Watch, call.watches_on}, effects.now() + kRedial.value());
+    return finish(effects, number, std::move(answer));
+  }
   call.login_failed = true;
   // etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying.
   if (call.watches_on != 0 && call.style.as_etcdctl)

@@ -70,7 +70,9 @@ std::vector<ListItem> list_items(const SourceLine& line) {
   out.push_back({runs_if, line.part(begin)});
   const bool has_assignment =
       std::ranges::any_of(out, [](const ListItem& one) { return is_assignment(one.line); });
-  if (!has_assignment && outer.text == line.text) return {{RunsIf::Always, line}};
+  // $? is the status of the part before it, so that part has to run first too.
+  const bool has_status = line.text.find("$?") != std::string::npos;
+  if (!has_assignment && !has_status && outer.text == line.text) return {{RunsIf::Always, line}};
   return out;
 }
 

@@ -1,6 +1,7 @@
 #include "gui/scene/changes/shown_changes.h"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -118,7 +119,7 @@ std::optional<watch::WatcherKey> changed_watcher(const StateChange& change) {
 
 std::optional<Nanos> time_in_old_group(const Scene& scene, const StateChange& move) {
   const auto recent = recent_changes(scene, ChangeTopic::Group, move.position - 1);
-  const auto found = std::find_if(recent.rbegin(), recent.rend(), [&](const StateChange& one) {
+  const auto found = std::ranges::find_if(std::views::reverse(recent), [&](const StateChange& one) {
     return one.member == move.member && one.progress.restarts == move.progress.restarts &&
            changed_watcher(one) == changed_watcher(move);
   });

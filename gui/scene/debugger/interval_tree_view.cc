@@ -194,17 +194,7 @@ class TreePainter {
   template <class Add>
   void add_notable_nodes(const Add& add) const {
     const bool is_queried = has_lookup() && lookup_.source != TreeLookup::Source::Write;
-    const auto add_changed = [&] {
-      if (!lookup_.added.empty()) add(node_of(lookup_.added.back()));
-      if (!lookup_.shrunk.empty()) add(node_of(lookup_.shrunk.back()));
-      if (!edit_.added.empty()) add(node_of(edit_.added.back()));
-      for (const narration::Rotation& rotation : edit_.rotations) {
-        add(node_of(rotation.up));
-        add(node_of(rotation.down));
-      }
-      if (edit_.parent_of_removed) add(node_of(*edit_.parent_of_removed));
-    };
-    if (!is_queried) add_changed();
+    if (!is_queried) add_changed_nodes(add);
     if (links_.range) add(node_of(*links_.range));
     // The narrowest matches come last in key order and say the most about the key.
     std::size_t count = 0;
@@ -214,8 +204,20 @@ class TreePainter {
       count += at->second.hit ? 1U : 0U;
     }
     if (count == 0) add(deepest_on_path());
-    if (is_queried) add_changed();
+    if (is_queried) add_changed_nodes(add);
     for (const narration::NodeEdit& one : edit_.nodes) add(node_of(one.range));
+  }
+
+  template <class Add>
+  void add_changed_nodes(const Add& add) const {
+    if (!lookup_.added.empty()) add(node_of(lookup_.added.back()));
+    if (!lookup_.shrunk.empty()) add(node_of(lookup_.shrunk.back()));
+    if (!edit_.added.empty()) add(node_of(edit_.added.back()));
+    for (const narration::Rotation& rotation : edit_.rotations) {
+      add(node_of(rotation.up));
+      add(node_of(rotation.down));
+    }
+    if (edit_.parent_of_removed) add(node_of(*edit_.parent_of_removed));
   }
 
   std::optional<std::size_t> deepest_on_path() const {

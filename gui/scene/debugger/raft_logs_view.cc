@@ -302,17 +302,19 @@ class LogPainter {
     } else if (has_short_status() && has_two_lines) {
       write_short_status(memory, line.translated(0, px(15)).adjusted(0, 0, px(3), 0));
     }
-    const std::string state =
-        memory == nullptr
-            ? text("n{} is down", row.no)
-            : text("n{} {}, term {} commit {} applied {}", row.no,
-                   raft::to_text(memory->raft.role()), memory->raft.term().value(), commit_of(row),
-                   scene_.hides_commit ? "?" : std::to_string(applied_of(row)));
     canvas_.picture().item(
         {.area = area,
-         .name = text("{}; {}{}{}", state, first, second.empty() ? "" : "; ", second),
+         .name = text("{}; {}{}{}", state_of(row), first, second.empty() ? "" : "; ", second),
          .ref = {.kind = Ref::Kind::Member, .member = row.no}});
     if (is_blocked && has_status_) draw_blocked(row, {line.right() - px(8), line.centre().y()});
+  }
+
+  std::string state_of(const LogRow& row) const {
+    const server::VolatileState* memory = row.log.running();
+    if (memory == nullptr) return text("n{} is down", row.no);
+    return text("n{} {}, term {} commit {} applied {}", row.no, raft::to_text(memory->raft.role()),
+                memory->raft.term().value(), commit_of(row),
+                scene_.hides_commit ? "?" : std::to_string(applied_of(row)));
   }
 
   // requires: the member is up

@@ -366,6 +366,10 @@ class Lesson {
     if (!moves_on) note_end(command.body, body ? script::to_text(*body) : "");
     keep_typed();
     if (!moves_on) print_progress(command);
+    report_goal(command, moves_on);
+  }
+
+  void report_goal(const script::Command& command, bool moves_on) {
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
       out(over[i] + " `again` restarts this part, `back` undoes a step.\n");

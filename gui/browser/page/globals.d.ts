@@ -86,7 +86,7 @@ interface CoreApi {
 interface RunApi extends EventTarget {
   core: CoreApi;
   stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number; step: number; moment: string };
-    checking: boolean; why: WhyState; runs: OpenRun[]; saved?: string[] };
+    generation: number; branch: string; checking: boolean; why: WhyState; runs: OpenRun[]; saved?: string[] };
   chosen: Ref | null;
   member: number;
   pinned: number;

@@ -34,7 +34,7 @@ datadir::MemberInfo initial_member(std::uint64_t id) {
 // The log of a cluster of three, from which directories without a store are written.
 class WrittenLog {
  public:
-  void add(Bytes data, raftpb::EntryType type = raftpb::EntryType::Normal) {
+  void add(const Bytes& data, raftpb::EntryType type = raftpb::EntryType::Normal) {
     entries.push_back(
         {.type = type, .term = Term(2), .index = Index(entries.size() + 1), .data = Blob(data)});
   }

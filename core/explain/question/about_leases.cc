@@ -153,11 +153,28 @@ class LeaseInquiry {
         {"leases", timer.member});
   }
 
-  // Why the program that renews the lease did not. Empty if there is none, or if it was running.
+  // Whether the program ended by itself because its last keep-alive failed. Its end is then an effect, not the cause.
+  bool has_given_up(const client::Client& owner, std::uint64_t number, std::size_t position) {
+    const client::Program& program = *owner.programs().find(number);
+    if (!program.over) return false;
+    bool has_failed = false;
+    for (const auto& [no, call] : owner.calls()) {
+      if (call.program == number && renews(call, id_))
+        has_failed = !call.answer || call.answer->error.has_value();
+    }
+    const auto cancels = [&](const sim::Action& action) {
+      const auto* cancel = sim::submitted<client::CancelWatch>(action);
+      return cancel != nullptr && cancel->name == program.name;
+    };
+    return has_failed && trace::last_action(inquiry_.run(), position, cancels) == 0;
+  }
+
+  // Why the program that renews the lease did not. Empty if there is none, or if it tried to.
   std::string explain_idle_program(std::size_t position) {
     for (const auto& [no, client] : inquiry_.world_at(position).clients()) {
       for (const auto& [number, program] : client->programs()) {
         if (!keeps_alive(program, id_) || !(program.paused || program.over)) continue;
+        if (has_given_up(*client, number, position)) continue;
         const std::string& name = program.name;
         inquiry_.add_narrated(
             LinkRole::Trigger,

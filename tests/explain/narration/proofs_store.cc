@@ -256,6 +256,12 @@ bool hears_ok(const Statement& c) {
 bool hears_value(const Statement& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
+  // A transaction that only reads names no key.
+  if (const auto applied = read_as("transaction applied, revision {rev}", c.word("what"))) {
+    const auto* txn = get_if<rpc::TxnResponse>(&answer->response);
+    return txn != nullptr && txn->succeeded &&
+           txn->header.revision == leading_number<std::int64_t>(applied->at("rev"));
+  }
   const auto read = read_as("{pair}, revision {rev}", c.word("what"));
   return !read ||
          some_store_holds(c, read->at("pair"), leading_number<std::int64_t>(read->at("rev")));
@@ -281,6 +287,25 @@ bool gives_up(const Statement& c) {
   if (client == nullptr) return false;
   const bool asks_again = !(*client)->programs().empty();
   return asks_again || waiting_calls(c.step.after, no) < waiting_calls(c.step.before, no);
+}
+
+bool hears_no_leader(const Statement& c) {
+  const server::CallAnswer* answer = answer_to(c);
+  if (answer == nullptr || answer->error) return false;
+  const auto* status =
+      get_if<rpc::StatusResponse>(get_if<rpc::MaintenanceResponse>(&answer->response));
+  return status != nullptr && status->leader != NodeId(status->header.member_id) && gives_up(c);
+}
+
+bool gives_up_endpoint(const Statement& c) {
+  const auto* late = get_if<sim::ClientTimeout>(&c.step.action);
+  if (late == nullptr || late->client != c.no("c")) return false;
+  const client::Call& was =
+      *(*c.step.before.clients().find(late->client))->calls().find(late->call);
+  const client::Call& is = *(*c.step.after.clients().find(late->client))->calls().find(late->call);
+  return was.via == c.no("m") && !is.returned && is.parts.size() < is.among.size() &&
+         is.via == is.among[is.parts.size()] && is.parts.back().via == was.via &&
+         is.parts.back().answer.error.has_value();
 }
 
 bool hears_events(const Statement& c) {
@@ -399,6 +424,8 @@ const std::map<std::string_view, StatementCheck>& store_proofs() {
       {"loses-call", gives_up},
       {"gives-up", gives_up},
       {"gives-up-write", gives_up},
+      {"gives-up-endpoint", gives_up_endpoint},
+      {"hears-no-leader", hears_no_leader},
       {"hears-events", hears_events},
       {"hears-progress", hears_progress},
       {"reads-nothing", reads_nothing},

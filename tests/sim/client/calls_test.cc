@@ -38,12 +38,19 @@ TEST(Calls, EachEndpointIsQueriedAndTimedSeparately) {
   EXPECT_EQ(parts[1].took, Nanos(20)) << "since it was asked itself";
 }
 
-TEST(Calls, EndpointsNotReachedBeforeTheDeadlineTimeOut) {
+TEST(Calls, EachEndpointTimesOutAtADeadlineOfItsOwn) {
   ClientFixture fixture;
   fixture.submit(ask_each({3, 1, 2}));
 
-  fixture.time_out(1);
+  for (const std::uint32_t endpoint : {3U, 1U, 2U}) {
+    ASSERT_EQ(fixture.word(), "waiting");
+    EXPECT_EQ(fixture.last_target(), endpoint);
+    EXPECT_GT(fixture.call().deadline, fixture.now);
+    fixture.now = fixture.call().deadline;
+    fixture.time_out(1);
+  }
 
+  EXPECT_EQ(fixture.word(), "context deadline exceeded");
   ASSERT_EQ(fixture.call().parts.size(), 3U);
   for (std::size_t i = 0; i < 3; ++i) {
     EXPECT_EQ(fixture.call().parts[i].via, fixture.call().among[i]);

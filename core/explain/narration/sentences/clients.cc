@@ -85,6 +85,13 @@ bool hears_error(const StepScene& s, SentenceValues& v) {
   return true;
 }
 
+// `move-leader` asks each endpoint for its status. If none leads, the error is the client's own.
+bool finds_no_leader(const StepScene& s, SentenceValues& /*v*/) {
+  const auto call = answered(s);
+  return call && call->error && call->error->code == Errc::NotLeader &&
+         !s.arrived<server::CallAnswer>()->error;
+}
+
 bool hears_doubt(const StepScene& s, SentenceValues& v) {
   return hears_error(s, v) && ends_write(s) && is_uncertain(*answered(s)->error);
 }
@@ -104,6 +111,17 @@ bool gives_up(const StepScene& s, SentenceValues& /*v*/) {
 
 bool gives_up_write(const StepScene& s, SentenceValues& v) {
   return gives_up(s, v) && ends_write(s);
+}
+
+// A call that visits several endpoints outlives the deadline of each but the last.
+bool gives_up_endpoint(const StepScene& s, SentenceValues& v) {
+  const auto* late = s.act<sim::ClientTimeout>();
+  if (late == nullptr || s.client_was == nullptr || s.client_is == nullptr) return false;
+  if (!s.client_is->open_calls().contains(late->call)) return false;
+  const Call* call = s.client_was->calls().find(late->call);
+  if (call == nullptr || !call->is_visiting()) return false;
+  v.set("m", text("n{}", call->via));
+  return true;
 }
 
 bool answer_for_nobody(const StepScene& s, SentenceValues& v) {
@@ -224,6 +242,10 @@ constexpr auto kClientOutcomeRows = std::to_array<SentenceTemplate>({
      "A write is acknowledged only after it is committed and applied.", "{c} gets OK"},
     otherwise({"hears-value", kStory, kNeutral, hears_value, "{c} receives the response: {what}.",
                "{c} sent the request, and a member has served it."}),
+    otherwise({"hears-no-leader", kMark, kLost, finds_no_leader,
+               "{c} finds no leader among its endpoints.",
+               "Only the leader can transfer leadership, and no endpoint reported that it leads.",
+               "", "{c}: no leader"}),
     otherwise(
         {"hears-doubt", kMark, kLost, hears_doubt, "{c} receives an error: {reason}.",
          "The member timed out while it waited for the result. The request may still be committed.",
@@ -240,6 +262,10 @@ constexpr auto kClientOutcomeRows = std::to_array<SentenceTemplate>({
      "A timeout does not mean that the write failed: the outcome is unknown.", "{c} times out"},
     otherwise({"gives-up", kMark, kLost, gives_up, "{c} times out.",
                "No response arrived before {c}'s deadline.", "", "{c} times out"}),
+    otherwise({"gives-up-endpoint", kMark, kLost, gives_up_endpoint,
+               "{c} times out at {m}, and goes on to its next endpoint.",
+               "No response arrived from {m} in time. Each endpoint has a deadline of its own.", "",
+               "{c} times out"}),
     {"hears-events", kMark, kNeutral, hears_events, "{c}'s watch delivers: {what}.",
      "{c} watches these keys, and they have changed.",
      "A watch delivers every event exactly once, in revision order.", "{c} gets event"},

@@ -6,6 +6,17 @@
 #include "explain/narration/why/failure_reasons.h"
 
 namespace orrery::narration {
+namespace {
+
+// Whether one of the client's watches has gained a response that it does not read.
+bool leaves_unread(const client::Client& was, const client::Client& is) {
+  return std::ranges::any_of(was.watches(), [&](const auto& row) {
+    const client::Watch* now = is.watches().find(row.first);
+    return now != nullptr && now->unread.size() > row.second.unread.size();
+  });
+}
+
+}  // namespace
 
 std::size_t CausalChain::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
   return since(position - 1, [&](const sim::World& world) {
@@ -34,12 +45,14 @@ CausalChain::Steps CausalChain::of_client(std::size_t position, const sim::Clien
 std::size_t CausalChain::of_client_notification(std::size_t position,
                                                 const server::Payload& payload,
                                                 std::uint32_t client) {
-  if (holds_alternative<server::WatchAnswer>(payload)) return stopped_reading(position - 1, client);
-  if (!holds_alternative<server::ConnectionReset>(payload)) return 0;
-  // A connection reset also points at the request that it aborted.
+  const bool is_watch_answer = holds_alternative<server::WatchAnswer>(payload);
+  if (!is_watch_answer && !holds_alternative<server::ConnectionReset>(payload)) return 0;
   const client::Client* was = sim::find_client(at(position - 1), client);
   const client::Client* is = sim::find_client(at(position), client);
   if (was == nullptr || is == nullptr) return 0;
+  // A pause matters only to the watch that is paused, and not to the client's other watches.
+  if (is_watch_answer) return leaves_unread(*was, *is) ? stopped_reading(position - 1, client) : 0;
+  // A connection reset also points at the request that it aborted.
   for (const auto& [call, open] : was->open_calls()) {
     if (!is->open_calls().contains(call)) return called(position, client, call);
   }

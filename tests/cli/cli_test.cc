@@ -77,10 +77,11 @@ TEST(Program, AScriptSyntaxErrorReportsFileLineAndColumn) {
   const ProcessResult result = orrery("play " + file);
 
   EXPECT_EQ(result.status, 2);
-  EXPECT_EQ(result.err,
-            "orrery: " + file +
-                ":2:6: expected phase, event, round, story, notable or a positive number, found "
-                "\"fast\"\n");
+  EXPECT_EQ(
+      result.err,
+      "orrery: " + file +
+          ":2:6: expected phase, event, round, story, change, notable or a positive number, found "
+          "\"fast\"\n");
   ::unlink(file.c_str());
 }
 

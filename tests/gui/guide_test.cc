@@ -442,7 +442,8 @@ TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized
     WindowDriver::settle();
     const LabText* text = student.guide().goal()->text();
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << where;
-    EXPECT_TRUE(is_seen(student.window().shell().console()->line())) << where;
+    // A lecture shows the console only while it is used.
+    EXPECT_EQ(is_seen(student.window().shell().console()->line()), where != "lecture") << where;
   };
   for (const LayoutSpec& layout : layouts()) {
     student.window().show_view(view_of(layout));

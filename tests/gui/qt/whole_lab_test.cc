@@ -41,6 +41,8 @@ class WholeLab : public ::testing::Test {
       return;
     const LabText* text = guide().goal()->text();
     EXPECT_EQ(text->source_text(), lab().given);
+    // In a short guide, a goal that has been reached gives its room to the verdict.
+    if (is_done() && !guide().verdict().visibleRegion().isEmpty()) return;
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << "action " << actions_;
   }
 

@@ -161,7 +161,8 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
        "found 2"},
       {"applied(w1) == 3",
        "expression:1:9: `applied` is a property of a member (as in n2.applied == 5), but w1 is a "
-       "watch, whose properties are events, buffered, buffered_bytes, revision, revisions, values, "
+       "watch, whose properties are events, buffered, buffered_bytes, revision, "
+       "progress_revision, revisions, values, "
        "holds, token, canceled, "
        "pool"},
       {"rev(3) == 3", "expression:1:5: expected a member, found a number"},

@@ -48,10 +48,12 @@ TEST(ParserErrors, EachErrorGivesTheLineTheColumnAndWhatWasExpected) {
       {"get k --prefix --from-key", "t.crank:1:1: expected --prefix or --from-key, found both"},
       {"get k z --prefix", "t.crank:1:7: a range end cannot be combined with --prefix"},
       {"step fast",
-       "t.crank:1:6: expected phase, event, round, story, notable or a positive number, found "
+       "t.crank:1:6: expected phase, event, round, story, change, notable or a positive number, "
+       "found "
        "\"fast\""},
       {"step 0",
-       "t.crank:1:6: expected phase, event, round, story, notable or a positive number, found "
+       "t.crank:1:6: expected phase, event, round, story, change, notable or a positive number, "
+       "found "
        "\"0\""},
       {"run", "t.crank:1:4: expected a duration (e.g. 2s, 150ms), found the end of the line"},
       {"run 2", "t.crank:1:5: expected a duration (e.g. 2s, 150ms), found \"2\""},

@@ -81,7 +81,7 @@ TEST(Script, TheFirstParseErrorIsReportedWithItsLineAndColumn) {
   };
 
   EXPECT_EQ(error_of("put k v\n\nstep fast\n"),
-            "s.crank:3:6: expected phase, event, round, story, notable or a "
+            "s.crank:3:6: expected phase, event, round, story, change, notable or a "
             "positive number, found \"fast\"");
   EXPECT_EQ(error_of("\n----\nx\n"), "s.crank:2:1: expected a command before this ---- line");
   EXPECT_EQ(error_of("step\n----\n----\nx\n"),

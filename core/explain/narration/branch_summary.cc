@@ -237,8 +237,8 @@ std::size_t BranchSummary::change_stop_before(std::size_t position) const {
 }
 
 const ChangeLog& BranchSummary::changes() const {
-  static const ChangeLog kNone;
-  return changes_ ? *changes_ : kNone;
+  static const ChangeLog none;
+  return changes_ ? *changes_ : none;
 }
 
 ChangeLog& BranchSummary::own_changes() {

@@ -36,6 +36,7 @@ std::vector<KeyRange> joined_ranges(const IntervalTree<bool>& tree) {
     }
   }
   std::vector<KeyRange> out;
+  out.reserve(all.size());
   for (const Interval& one : all) {
     out.push_back({one.begin, range_end_of(one)});
   }

@@ -181,7 +181,8 @@ TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
   gather_entries(driver_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);
   // These need something that moves, a changed layout or a second run, and have tests of their own.
-  const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s,
+  // Only a lab offers its guide, and it shows the guide already.
+  const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s, u"Lab guide"_s,
                            u"Reset this layout\tCtrl+0"_s, u"Next open run\tCtrl+Tab"_s};
   for (const EntryPath& path : all) {
     if (unseen.contains(path.back())) continue;

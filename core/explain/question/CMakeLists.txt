@@ -2,5 +2,5 @@ orrery_library(question
   SOURCES
     about_elections.cc about_entries.cc about_keys.cc about_leases.cc about_members.cc about_requests.cc
     about_storage.cc about_watches.cc campaigns.cc inquiry.cc outcomes.cc question.cc topic_text.cc world_facts.cc
-    write_origin.cc
+    topic.cc write_origin.cc
   USES base proto raft mvcc watch server client sim narration trace why)

@@ -13,71 +13,11 @@
 #include "base/result.h"
 #include "base/strong_types.h"
 #include "explain/question/link.h"
+#include "explain/question/outcome.h"
+#include "explain/question/topic.h"
 #include "sim/timeline.h"
 
 namespace orrery::explain {
-
-// The thing that a question is about.
-struct WhyTopic {
-  enum class Kind : std::uint8_t {
-    Step,
-    Violation,
-    Panic,
-    Request,
-    Watch,
-    Key,
-    Lease,
-    Entry,
-    Member,
-    Election,
-    Compaction,
-    Snapshot,
-    Candidate,  // why `member` is not the leader
-    FileSize,   // of the backend's file
-  };
-  Kind kind = Kind::Step;
-  std::size_t step = 0;      // Step: the step; otherwise 0, or the step at which it happened
-  std::uint32_t member = 0;  // 0 = any
-  std::uint32_t client = 0;  // Request, Watch
-  // Request: the client's call. Watch: the client's watch. Otherwise a lease ID, log index, term or revision, where
-  // 0 means the latest. A real client's watch has the number of its stream, and `step` is the one that created it.
-  std::int64_t number = 0;
-  std::string name = {};  // Key: the key. Violation: the invariant, or empty for the first one.
-
-  friend bool operator==(const WhyTopic&, const WhyTopic&) = default;
-};
-
-// What happened to the topic, in a form that check_outcome() can look for in another world.
-struct WhyOutcome {
-  enum class Kind : std::uint8_t {
-    None,       // nothing that a replay could test; the answer has only untested links
-    Violation,  // the invariant `topic.name` is violated. WhyJob checks this kind itself.
-    // outcomes.cc says what the fields mean for each of the following.
-    CallUnanswered,
-    CallResult,
-    StaleRead,
-    EventMissing,
-    WatchEnded,
-    KeyState,
-    LeaseGone,
-    LeaseAlive,
-    EntryUncommitted,
-    MemberDown,
-    MemberBehind,
-    LeaderChanged,
-    NoLeader,
-    NotLeader,
-    SnapshotSent,
-    CompactionPending,
-  };
-  Kind kind = Kind::None;
-  std::int64_t number = 0;
-  std::string text = {};
-  std::uint32_t member = 0;
-  std::string key = {};
-
-  friend bool operator==(const WhyOutcome&, const WhyOutcome&) = default;
-};
 
 // What can be said without a replay.
 struct UntestedAnswer {
@@ -122,7 +62,7 @@ std::string to_text(const WhyTopic& topic);
 Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic& topic);
 
 // Looks for the outcome in a replayed world. If the replay omits a client's command, the caller has adjusted
-// `topic.number` of a Request or Watch, so an outcome must not keep a call or watch number elsewhere.
+// the topic's request_in() or watch_in(), so an outcome must not keep a call or watch number elsewhere.
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world);
 
 // Follows messages, locks and waits back from the outcome. For a Violation, it explains the step `position`.

@@ -26,10 +26,9 @@ struct StepTopic {
 };
 
 struct ViolationTopic {
-  std::string invariant = {friend bool operator==(const ViolationTopic&, const ViolationTopic&) =
-                               default;
-};  // empty = the one that the run opens with
-};  // namespace orrery::explain
+  std::string invariant = {};  // empty = the one that the run opens with
+  friend bool operator==(const ViolationTopic&, const ViolationTopic&) = default;
+};
 
 struct PanicTopic {
   std::uint32_t member = 0;
@@ -61,20 +60,16 @@ struct WatchTopic {
 // The user expected an event, even if the watch did all that it was asked to.
 struct MissedEventTopic {
   WatchTopic watch;
-  std::string key = {friend bool operator==(const MissedEventTopic&, const MissedEventTopic&) =
-                         default;
-};  // empty = of any key
-}
-;
+  std::string key = {};  // empty = of any key
+  friend bool operator==(const MissedEventTopic&, const MissedEventTopic&) = default;
+};
 
 // Why the last event of the key came without the previous value.
 struct PreviousValueTopic {
   WatchTopic watch;
-  std::string key = {friend bool operator==(const PreviousValueTopic&, const PreviousValueTopic&) =
-                         default;
-};  // empty = of any key
-}
-;
+  std::string key = {};  // empty = of any key
+  friend bool operator==(const PreviousValueTopic&, const PreviousValueTopic&) = default;
+};
 
 // -- the store
 
@@ -106,12 +101,11 @@ struct FileSizeTopic {
 // -- Raft
 
 struct EntryTopic {
-  Index index = {friend bool operator==(const EntryTopic&, const EntryTopic&) = default;
-};  // 0 = the oldest that is not committed, or else the last
-std::uint32_t member = 0;
-Expected expected = Expected::Unsaid;  // Present: that it is committed
-}
-;
+  Index index = {};  // 0 = the oldest that is not committed, or else the last
+  std::uint32_t member = 0;
+  Expected expected = Expected::Unsaid;  // Present: that it is committed
+  friend bool operator==(const EntryTopic&, const EntryTopic&) = default;
+};
 
 struct SnapshotTopic {
   std::uint32_t member = 0;
@@ -125,11 +119,10 @@ struct MemberTopic {
 };
 
 struct ElectionTopic {
-  Term term = {friend bool operator==(const ElectionTopic&, const ElectionTopic&) = default;
-};  // 0 = the latest
-Expected expected = Expected::Unsaid;  // Present: that there is a leader
-}
-;
+  Term term = {};                        // 0 = the latest
+  Expected expected = Expected::Unsaid;  // Present: that there is a leader
+  friend bool operator==(const ElectionTopic&, const ElectionTopic&) = default;
+};
 
 // Why the member is not the leader.
 struct CandidateTopic {

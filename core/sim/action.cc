@@ -134,6 +134,19 @@ Result<Action> read_crash(const ActionLine& line) {
   return Action(Crash{.member = *member, .survivors = *survivors});
 }
 
+// "--pre-vote", "--snapshot-count=5"
+server::ServerFlag read_flag(std::string_view word) {
+  const auto [name, value] = split_at(word.substr(2), "=");
+  return {std::string(name), std::string(value.empty() ? "true" : value)};
+}
+
+Result<Action> read_flags(const ActionLine& line) {
+  SetFlags out;
+  std::size_t at = 1;
+  for (; line[at].starts_with("--"); ++at) out.flags.push_back(read_flag(line[at]));
+  return at > 1 && at == line.size() ? Action(out) : line.bad();
+}
+
 Result<Action> read_restart(const ActionLine& line) {
   const auto member = read_party(line[1]);
   if (!member) return line.bad();
@@ -153,11 +166,10 @@ Result<Action> read_restart(const ActionLine& line) {
     at += 2;
   }
   for (; line[at].starts_with("--"); ++at) {
-    const auto [name, value] = split_at(line[at].substr(2), "=");
     if (line[at] == "--force-new-cluster") {
       out.force_new_cluster = true;
     } else {
-      out.flags.push_back({std::string(name), std::string(value.empty() ? "true" : value)});
+      out.flags.push_back(read_flag(line[at]));
     }
   }
   return at == line.size() ? Action(out) : line.bad();
@@ -310,6 +322,7 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"select", read_select, "select MEMBER SELECT CASE, e.g. select n1 read answer"},
     {"clock", read_clock, "clock MEMBER PERCENT, e.g. clock n2 150"},
     {"fix", read_fix, "fix BUG, e.g. fix auth_ops_skip_ci_save"},
+    {"flags", read_flags, "flags --FLAG=VALUE..., e.g. flags --election-timeout=3000"},
     {"rule", read_rule, "rule NAME (off | on) [MEMBER], e.g. rule commit_own_term off n1"},
     {"disk", read_member_fault,
      "disk MEMBER (free BYTES | errors AREA | fsync NANOSECONDSns), e.g. disk n2 errors wal"},
@@ -410,6 +423,7 @@ std::string to_text(const Action& action) {
           },
           [](const SetClock& a) { return text("clock n{} {}", a.member, a.pace); },
           [](const FixBug& a) { return text("fix {}", server::to_text(a.bug)); },
+          [](const SetFlags& a) { return "flags" + server::to_text(a.flags); },
           [](const SetRule& a) {
             return text("rule {} {}{}", server::row_of(a.rule).name, a.on ? "on" : "off",
                         member_suffix(a.member));

@@ -288,10 +288,19 @@ struct FixBug {
   friend bool operator==(const FixBug&, const FixBug&) = default;
 };
 
+// From here on, every member behaves as if it had been started with these flags. etcd needs a restart for that, which
+// would change who leads, so a replay could not show what the setting alone does. See server::adopt_settings().
+struct SetFlags {
+  server::ServerFlags flags = {};
+
+  ORRERY_FIELDS(flags);
+  friend bool operator==(const SetFlags&, const SetFlags&) = default;
+};
+
 using ActionKinds =
     Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart, Cut, HealLink,
           Hold, ReleaseHold, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply,
-          SetRule, SetSelect, MemberFault, SetLink, FixBug>;
+          SetRule, SetSelect, MemberFault, SetLink, FixBug, SetFlags>;
 using Action = Choice<ActionKinds>;
 
 // One line, e.g. "deliver n1->n2 append#17", "run n1 apply", "crash n2 keep none", "c1 put hello world1".

@@ -345,6 +345,7 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
           [&](const SetLink&) { return refused(); },
           [&](const SetRule&) { return refused(); },
           [&](const FixBug&) { return refused(); },
+          [&](const SetFlags&) { return refused(); },
           [&](const SetClock& a) { return in(a.member, SetClock{.member = 1, .pace = a.pace}); },
           [&](const Wait& a) { return joined.wait(common, a, guards); },
           [&](const Arrive& a) { return joined.arrive(common, a, guards, notes); },

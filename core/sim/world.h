@@ -211,6 +211,7 @@ class World {
   Result<void> act(ActionContext& effects, const Reply& action);
   Result<void> act(ActionContext& effects, const SetRule& action);
   Result<void> act(ActionContext& effects, const FixBug& action);
+  Result<void> act(ActionContext& effects, const SetFlags& action);
 
   void name_members(GuardRecord& record) const;
   Result<void> possible(const Deliver& action, const Guards& guards) const;

@@ -71,6 +71,7 @@ class AuthStore {
   const OrderedMap<std::string, Permissions>& cache() const { return cache_; }
   const SimpleTokens& tokens() const { return tokens_; }
   const AuthRules& rules() const { return rules_; }
+  void set_token_ttl(std::int64_t seconds) { rules_.token_ttl = seconds; }
 
   // -- enabling and disabling. Errors: RootUserNotExist, RootRoleNotExist
   Result<void> enable(Backend& backend, const Guards& guards = {});

@@ -196,6 +196,9 @@ void recreate_empty_backend(Effects& effects, Member& member, const std::string&
 
 // Starts the member from its disk, as etcd opens a data directory. Throws MemberPanic if it cannot.
 void restart(Effects& effects, Member& member);
+// Updates a running member's copies of its settings: pre-vote, the election timeout, the token TTL and whether it
+// compacts automatically. Any other setting that it reads only at its start has to wait for the next one.
+void adopt_settings(Effects& effects, Member& member);
 // Does to the disk what --force-new-cluster does before the member starts. Returns the index of the last removal.
 // Throws MemberPanic like restart().
 Index force_new_cluster(Effects& effects, Member& member);

@@ -167,6 +167,16 @@ std::uint64_t first_request_id(const Context& context) {
          (member.restarts() << 4U);
 }
 
+void set_compactor_timer(const Context& context) {
+  const CompactionSettings& settings = context.settings().compaction;
+  Nanos& next = context.memory.compactor.next;
+  if (settings.every == Nanos(0) && settings.keep_revisions == 0) {
+    next = Nanos(0);
+  } else if (next == Nanos(0)) {
+    next = context.now() + seconds(1).value();
+  }
+}
+
 void start_timers(const Context& context) {
   VolatileState& memory = context.memory;
   const Settings& settings = context.settings();
@@ -181,9 +191,7 @@ void start_timers(const Context& context) {
   memory.sync.next = next_tick_after(now, settings.watches.sync_interval);
   memory.victims.next = next_tick_after(now, settings.watches.victim_interval);
   memory.compactor.last = now;
-  if (settings.compaction.every != Nanos(0) || settings.compaction.keep_revisions != 0) {
-    memory.compactor.next = now + seconds(1).value();
-  }
+  set_compactor_timer(context);
 }
 
 // A restore, a wipe and a member's replacement also install a disk.
@@ -227,6 +235,19 @@ void restart(Effects& effects, Member& member) {
   if (context.release_does(Change::RepublishesAtRestart) && member.restarts() > 1) {
     context.memory.node.republishes = true;
   }
+}
+
+void adopt_settings(Effects& effects, Member& member) {
+  const Context context(effects, member);
+  const raft::Config config = raft_config(context);
+  raft::State& raft = context.memory.raft.edit_state();
+  // The member keeps its luck in the random timeout, and so its place among those that will campaign.
+  raft.randomized_election_timeout =
+      raft.randomized_election_timeout * config.election_ticks / raft.config.election_ticks;
+  raft.config.election_ticks = config.election_ticks;
+  raft.config.pre_vote = config.pre_vote;
+  context.memory.auth.set_token_ttl(context.settings().users.token_ttl);
+  set_compactor_timer(context);
 }
 
 // differs: the simulator performs --force-new-cluster as one step on the disk, which also commits the removals. etcd

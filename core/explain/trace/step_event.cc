@@ -43,7 +43,8 @@ EventKind kind_of_step(const sim::World& before, const sim::Action& action,
   }
   const bool is_injected =
       narration::is_act_of_people(action) && !holds_alternative<sim::Submit>(action) &&
-      !holds_alternative<sim::Wait>(action) && !holds_alternative<sim::FixBug>(action);
+      !holds_alternative<sim::Wait>(action) && !holds_alternative<sim::FixBug>(action) &&
+      !holds_alternative<sim::SetFlags>(action);
   return is_injected ? EventKind::Fault : EventKind::Step;
 }
 

@@ -44,6 +44,7 @@ StepMark mark_of(const sim::Action& action) {
           [](const sim::Install& a) { return StepMark{number(a.member), StepKind::Fault}; },
           [](const sim::SetClock& a) { return StepMark{number(a.member), StepKind::Fault}; },
           [](const sim::FixBug&) { return StepMark{0, StepKind::Fault}; },
+          [](const sim::SetFlags&) { return StepMark{0, StepKind::Fault}; },
           [](const sim::SetRule& a) { return StepMark{number(a.member), StepKind::Fault}; },
           [](const sim::MemberFault& a) { return StepMark{number(a.member), StepKind::Fault}; },
           [](const sim::SetLink& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },

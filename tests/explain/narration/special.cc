@@ -77,6 +77,7 @@ void narrate_checkpoints(const Look& look) {
   scenario.say("rule commit_own_term off n2");
   scenario.say("rule commit_own_term on");
   scenario.say("fix readindex_reuses_request_id");
+  scenario.say("flags --election-timeout=3000");
 }
 
 // A member whose cluster has others, in processes of their own, hears something from one.

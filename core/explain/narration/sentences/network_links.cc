@@ -138,6 +138,13 @@ bool fixes_bug(const StepScene& s, SentenceValues& v) {
   return true;
 }
 
+bool sets_flags(const StepScene& s, SentenceValues& v) {
+  const auto* action = s.act<sim::SetFlags>();
+  if (action == nullptr) return false;
+  v.set("name", server::to_text(action->flags).substr(1));
+  return true;
+}
+
 bool chooses_case(const StepScene& s, SentenceValues& v) {
   const auto* action = s.act<sim::SetSelect>();
   if (action == nullptr) return false;
@@ -210,6 +217,9 @@ constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
      "You enabled the rule again. Damage done while it was off remains."},
     {"bug-fixed", kStory, kSafe, fixes_bug, "The bug {name} is fixed on all members.",
      "The members run the corrected code from here on. Damage that the bug has done remains."},
+    {"flags-set", kStory, kNeutral, sets_flags, "From here on, all members run with {name}.",
+     "A real etcd needs a restart for that. This replay skips it, so that only the setting "
+     "differs."},
     {"select-case", kStory, kNeutral, chooses_case,
      "At {n}, {what} prefers the Go select case \"{name}\".",
      "You chose which case this Go select statement takes when several cases are ready.",

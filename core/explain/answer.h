@@ -12,6 +12,7 @@
 #include "explain/counterfactual.h"
 #include "explain/question/link.h"
 #include "explain/question/question.h"
+#include "explain/remedy.h"
 
 namespace orrery::explain {
 
@@ -55,8 +56,9 @@ struct WhyAnswer {
   // Whole sentences below the links: "Not a cause: ...", "Either of these is enough: ...", what was left untested.
   std::vector<std::string> notes;
   std::vector<WhatIfOffer> what_if;
-  std::string bug;   // the name of the bug on the faulty line, if any
-  std::string rule;  // or of the safety rule that is off
+  std::vector<Remedy> remedies;  // "What would have prevented it"; those that help come first
+  std::string bug;               // the name of the bug on the faulty line, if any
+  std::string rule;              // or of the safety rule that is off
   std::optional<StateDifference> first_difference;
   std::optional<Counterfactual> with_fix;
   bool is_complete = false;  // false while the tests run, and after they were canceled

@@ -1,4 +1,4 @@
-// A counterfactual is the run with one thing changed: a fault or command left out, or the bug fixed. What if?,
+// A counterfactual is the run with one thing changed: a fault or command left out, the bug fixed, or a remedy. What if?,
 // `without` and the side-by-side view all show one.
 #pragma once
 
@@ -11,6 +11,7 @@
 #include "base/progress_callback.h"
 #include "base/result.h"
 #include "explain/question/question.h"
+#include "explain/remedy.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
@@ -47,6 +48,15 @@ Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_
 // Errors: InvalidState, if no bug is on and no rule is off; InvalidArgument, if a name is not one of those.
 Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t step,
                                      std::string_view names, const WhatIfOptions& options = {});
+
+// Replays the branch with a remedy of an answer about it, at least until the moment that decided its verdict.
+Result<Counterfactual> what_if_remedy(const sim::Timeline& timeline, const Remedy& remedy,
+                                      const WhatIfOptions& options = {});
+// The same for a remedy that the user has typed, such as "pre-vote" or "election-timeout=3000". A setting changes
+// before this step, and an option is given to this step's request.
+// Errors: InvalidArgument, if there is no such remedy, its value is wrong, or the step is not a request that takes it.
+Result<Counterfactual> what_if_remedy(const sim::Timeline& timeline, std::size_t step,
+                                      std::string_view words, const WhatIfOptions& options = {});
 
 // Returns a copy of the timeline that has the counterfactual as a new branch, with the cursor at its tip. If it is
 // canceled, the branch is incomplete.

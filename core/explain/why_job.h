@@ -33,6 +33,7 @@ struct WhyOptions {
   // Runs a student's own Raft in the replays. Without it, the causes in such a run are not tested.
   sim::ExternalNodeInterface programs = {};
   bool finds_faulty_line = true;  // a lab leaves that to the student
+  bool tries_remedies = true;     // and that too
 };
 
 class WhyJob {

@@ -52,10 +52,13 @@ struct OutcomeCheck {
 // Parses the argument of `why`: "w2", "key k1", "n3", "353". An empty one names the step at the cursor.
 // Errors: InvalidArgument, if the words are malformed; NotFound, if the run has no thing of that name.
 Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view words);
-// Whether the words are meant as a thing, even a malformed one, and not as an action such as "n1 apply".
+// Whether the words have the shape of a topic, even of one that the run lacks. "key a" has, and "key is gone" has not.
 bool is_topic(const sim::Timeline& timeline, std::string_view words);
-// The inverse of parse_topic().
-std::string to_text(const WhyTopic& topic);
+// The inverse of parse_topic(). It calls a watch or a lease by its name if the world has one for it.
+std::string to_text(const WhyTopic& topic, const sim::World& world);
+// The client's watch behind a member's watcher, whose name is "s3/0". Errors: NotFound.
+Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t member,
+                                  std::string_view name);
 
 // The question about the topic as of the timeline's cursor. Errors: NotFound, if the run has no such thing.
 // WhyJob asks about violations and panics itself, so callers use explain::ask_why() and not this function.

@@ -1,0 +1,47 @@
+// Finds the questions that a run can answer as of its cursor: those that fit a user's words, those about one item, and
+// the most notable ones. It words questions without answering them, so it is quick enough for a menu.
+//   in: readings.cc
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "explain/question/topic.h"
+#include "sim/timeline.h"
+
+namespace orrery::explain {
+
+// One question that could be meant. ask_why() answers its topic.
+struct Reading {
+  WhyTopic topic;
+  std::string text;     // "Why did w1 miss the put of shelf?"
+  std::string command;  // "why no event w1", which asks the same in the console
+
+  friend bool operator==(const Reading&, const Reading&) = default;
+};
+
+struct Readings {
+  enum class Fit : std::uint8_t {
+    Exact,    // the text is a form of `why`. There is one reading, and it has no text.
+    Words,    // the first reading is how the words were understood, and the others fit less well
+    Nothing,  // no question fits, so the readings are the most notable ones, if the run has any
+  };
+  Fit fit = Fit::Nothing;
+  std::vector<Reading> all = {};  // at most kMaxReadings
+
+  friend bool operator==(const Readings&, const Readings&) = default;
+};
+
+inline constexpr std::size_t kMaxReadings = 4;
+
+// Matches a question in plain words, or a pasted error, against what happened in the run. It never gives Exact.
+// Front ends call script::read_question(), which tries the forms of `why` first.
+Readings match_words(const sim::Timeline& timeline, std::string_view words);
+
+// The questions about the key, watch, member, entry, lease, request or step of a topic, the likeliest first. It is empty
+// if the run has no such thing. parse_topic() gives the topic of "r12", and topic_of_watcher() that of "s3/0".
+std::vector<Reading> questions_about(const sim::Timeline& timeline, const WhyTopic& item);
+
+}  // namespace orrery::explain

@@ -1,0 +1,18 @@
+// Reads whatever a user typed as a question for Why?. The console's `why` and the panel's field both use it.
+#pragma once
+
+#include <string_view>
+
+#include "base/result.h"
+#include "explain/question/readings.h"
+
+namespace orrery::script {
+
+class Interpreter;
+
+// The text may begin with "why". It is a form such as `key a`, or `not CONDITION`, or else plain words. Unless the fit
+// is Nothing, the caller answers the first reading with explain::ask_why().
+// Errors: a form names a thing that the run lacks, or a condition is malformed.
+Result<explain::Readings> read_question(const Interpreter& run, std::string_view typed);
+
+}  // namespace orrery::script

@@ -5,11 +5,11 @@
 #include <optional>
 #include <set>
 
+#include "base/strings/search_terms.h"
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_lookup.h"
-#include "host/bug_catalog/search_terms.h"
 #include "host/bug_catalog/symptoms.h"
 
 namespace orrery::bug_catalog {

@@ -6,10 +6,10 @@
 
 #include <gtest/gtest.h>
 
+#include "base/strings/search_terms.h"
 #include "compat/bug_switches.h"
 #include "course/faq.h"
 #include "host/bug_catalog/log_clues.h"
-#include "host/bug_catalog/search_terms.h"
 #include "platform/files.h"
 
 namespace orrery::bug_catalog {

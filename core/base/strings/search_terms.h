@@ -6,9 +6,12 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::bug_catalog {
+namespace orrery {
+
+// Splits at everything but ASCII letters and digits, and inside names such as "ReadIndex".
+std::vector<std::string> lower_case_words(std::string_view text);
 
 // In the text's order, with repetitions. "ReadIndex" gives the terms of "read" and "index".
 std::vector<std::string> search_terms(std::string_view text);
 
-}  // namespace orrery::bug_catalog
+}  // namespace orrery

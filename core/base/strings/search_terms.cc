@@ -1,13 +1,12 @@
-#include "host/bug_catalog/search_terms.h"
+#include "base/strings/search_terms.h"
 
 #include <algorithm>
 #include <array>
 #include <map>
 
 #include "base/strings/split.h"
-#include "script/language/text/ascii.h"
 
-namespace orrery::bug_catalog {
+namespace orrery {
 namespace {
 
 constexpr std::string_view kCommonWords =
@@ -75,22 +74,11 @@ constexpr std::array<std::array<std::string_view, 3>, 8> kWordPairs{{{"time", "o
                                                                      {"to", "live", "ttl"}}};
 
 bool is_upper_case(char c) {
-  return script::lower_case(c) != c;
+  return c >= 'A' && c <= 'Z';
 }
 
-// Splits at everything but letters and digits, and inside names such as "ReadIndex".
-std::vector<std::string> lower_case_words(std::string_view text) {
-  std::vector<std::string> out(1);
-  char previous = ' ';
-  for (const char c : text) {
-    const bool is_part = script::is_letter(c) || script::is_digit(c);
-    const bool ends_word = !is_part || (is_upper_case(c) && !is_upper_case(previous));
-    if (ends_word && !out.back().empty()) out.emplace_back();
-    if (is_part) out.back() += script::lower_case(c);
-    previous = c;
-  }
-  if (out.back().empty()) out.pop_back();
-  return out;
+bool is_lower_case(char c) {
+  return c >= 'a' && c <= 'z';
 }
 
 void join_word_pairs(std::vector<std::string>& words) {
@@ -116,7 +104,7 @@ std::string stem_of(std::string word) {
   if (!word.ends_with("ss")) cut("s");
   if (!cut("ing") && !cut("ed") && !cut("ly")) cut("e");
   const bool is_doubled = word.size() > kShortestStem && word.back() == word[word.size() - 2];
-  if (is_doubled && script::is_letter(word.back()) && word.back() != 's') word.pop_back();
+  if (is_doubled && is_lower_case(word.back()) && word.back() != 's') word.pop_back();
   return word;
 }
 
@@ -134,6 +122,20 @@ std::map<std::string, std::string> synonym_stems() {
 
 }  // namespace
 
+std::vector<std::string> lower_case_words(std::string_view text) {
+  std::vector<std::string> out(1);
+  char previous = ' ';
+  for (const char c : text) {
+    const bool is_part = is_upper_case(c) || is_lower_case(c) || (c >= '0' && c <= '9');
+    const bool ends_word = !is_part || (is_upper_case(c) && !is_upper_case(previous));
+    if (ends_word && !out.back().empty()) out.emplace_back();
+    if (is_part) out.back() += is_upper_case(c) ? static_cast<char>(c - 'A' + 'a') : c;
+    previous = c;
+  }
+  if (out.back().empty()) out.pop_back();
+  return out;
+}
+
 std::vector<std::string> search_terms(std::string_view text) {
   static const auto synonyms = synonym_stems();
   static const auto common_words = split_fields(kCommonWords);
@@ -149,4 +151,4 @@ std::vector<std::string> search_terms(std::string_view text) {
   return out;
 }
 
-}  // namespace orrery::bug_catalog
+}  // namespace orrery

@@ -9,7 +9,7 @@
 
 namespace orrery::course {
 
-// Returns a place such as "store_restore.cc:39".
+// Returns a place such as "restore_index.cc:39".
 // Errors: NotFound or InvalidArgument, if `name` is no bug, function or FILE:LINE.
 Result<std::string> find_faulty_line(std::string_view name);
 

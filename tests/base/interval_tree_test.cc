@@ -66,14 +66,6 @@ Hits naive_hits(const Model& model, const std::string& begin, const std::string&
   return out;
 }
 
-bool naive_contains(const Model& model, const std::string& begin, const std::string& end) {
-  std::string covered = begin;
-  for (const auto& [range, value] : model) {
-    if (range.first <= covered && range.second > covered) covered = range.second;
-  }
-  return covered >= end;
-}
-
 void expect_same(const Tree& tree, const Model& model) {
   ASSERT_EQ(violations(tree), std::vector<std::string>{});
   ASSERT_EQ(tree.size(), model.size());
@@ -91,8 +83,6 @@ void expect_same_searches(const Tree& tree, const Model& model, RandomNumbers& r
     const auto [begin, end] = random_range(random);
     const Hits hits = naive_hits(model, begin, end);
     ASSERT_EQ(hits_of(tree, begin, end), hits);
-    ASSERT_EQ(tree.intersects(begin, end == "~" ? "" : end), !hits.empty());
-    ASSERT_EQ(tree.contains(begin, end == "~" ? "" : end), naive_contains(model, begin, end));
     const std::string key = random_key(random);
     Hits stabbed;
     tree.stab(key, [&](const Interval& range, std::uint64_t) {
@@ -230,33 +220,6 @@ TEST(IntervalTree, DigestsAreTheSameInEveryBuild) {
 
   EXPECT_EQ(Tree().digest(), mix(0));
   EXPECT_EQ(tree.digest(), 665429052865741013U);
-}
-
-TEST(IntervalTree, ContainsRequiresARangeToBeCoveredWithoutGaps) {
-  Tree tree;
-  tree.put(interval("a", "c"), 0);
-  tree.put(interval("c", "e"), 0);
-  tree.put(interval("f", "g"), 0);
-  tree.put(interval("x", "~"), 0);
-
-  EXPECT_TRUE(tree.contains("a", "e"));
-  EXPECT_TRUE(tree.contains("b", "d"));
-  EXPECT_TRUE(tree.contains("x", ""));
-  EXPECT_TRUE(tree.contains("y", "z"));
-  EXPECT_FALSE(tree.contains("a", "g"));
-  EXPECT_FALSE(tree.contains("a", ""));
-  EXPECT_FALSE(tree.contains("A", "b"));
-  EXPECT_FALSE(tree.contains("m", "n"));
-  EXPECT_FALSE(Tree().contains("a", "b"));
-}
-
-TEST(IntervalTree, AShortNestedRangeDoesNotHideTheEnclosingRangeFromContains) {
-  Tree tree;
-  tree.put(interval("a", "z"), 0);
-  tree.put(interval("b", "c"), 0);
-  tree.put(interval("m", "n"), 0);
-
-  EXPECT_TRUE(tree.contains("a", "y"));
 }
 
 TEST(IntervalTree, APointQueryVisitsFewNodesOfALargeTree) {

@@ -292,9 +292,9 @@ TEST(AnswerForm, AnAnswerOfAnotherKindIsMalformedAndAWrongOneIsNot) {
 
 TEST(FaultyLine, ABugsNameLeadsToTheLineThatTestsIt) {
   EXPECT_THAT(find_faulty_line("auth_ops_skip_ci_save").value_or(""),
-              testing::StartsWith("apply_lane.cc:"));
+              testing::StartsWith("save_index.cc:"));
   EXPECT_THAT(find_faulty_line("mvcc_restore_ignores_lone_tombstone").value_or(""),
-              testing::StartsWith("store_restore.cc:"));
+              testing::StartsWith("restore_index.cc:"));
   EXPECT_FALSE(find_faulty_line("no_such_thing"));
 }
 

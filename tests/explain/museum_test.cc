@@ -71,7 +71,7 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
   EXPECT_THAT(trigger.sentence, HasSubstr("Its compaction is unfinished."));
   EXPECT_EQ(links_of(answer, LinkRole::Violation).at(0).panel, "revisions");
   const WhyLink faulty = links_of(answer, LinkRole::FaultyLine).at(0);
-  EXPECT_EQ(faulty.file, "core/cluster/mvcc/store_restore.cc");
+  EXPECT_EQ(faulty.file, "core/cluster/mvcc/restore_index.cc");
   EXPECT_EQ(faulty.values, "key = k1, revision = 7, tombstone = true");
   EXPECT_EQ(answer.first_difference.value().path, "store.index.keys[k1]");
   EXPECT_EQ(answer.first_difference.value().here, "missing");
@@ -83,7 +83,7 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
 TEST(LostDelete, AQuestionAboutTheWatchFindsTheSameLine) {
   const WhyAnswer answer = ExplainedRun::of_museum("A1-lost-delete").why("watch late");
 
-  EXPECT_THAT(answer.sentence, AllOf(HasSubstr("the crash of n1"), HasSubstr("store_restore.cc:")));
+  EXPECT_THAT(answer.sentence, AllOf(HasSubstr("the crash of n1"), HasSubstr("restore_index.cc:")));
 }
 
 TEST(ZombieMembers, ADeletionInTheBatchIsCalledADeletion) {

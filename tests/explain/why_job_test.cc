@@ -75,7 +75,7 @@ TEST(FaultyLine, ALabDoesNotGiveItAway) {
   run.interpreter.enter_lab();
 
   EXPECT_THAT(run.run("why violation --report"),
-              AllOf(HasSubstr("the crash of n1"), Not(HasSubstr("store_restore")),
+              AllOf(HasSubstr("the crash of n1"), Not(HasSubstr("restore_index")),
                     Not(HasSubstr("cluster 1"))));
   EXPECT_THAT(run.error("without 214 --fix=all"), HasSubstr("not available in a lab"));
 }
@@ -116,7 +116,7 @@ TEST(WhyCommand, AViolatingStepGetsTheFullAnswerAndTheRunIsUnchanged) {
   EXPECT_THAT(run.run(text("why {}", step)),
               AllOf(StartsWith(text("step {}: ", step)),
                     HasSubstr("\n  Why did watch `late` miss DELETE k1 at revision 7?\n"),
-                    HasSubstr("store_restore.cc:")));
+                    HasSubstr("restore_index.cc:")));
   EXPECT_EQ(run.timeline().branches().size(), 1U);
   EXPECT_EQ(run.timeline().world().digest(), before);
 }

@@ -35,7 +35,7 @@ async function searchTheGallery() {
 async function findACauseInTwoClicks() {
   await page.click('#ways button', 'A watch that lost a delete');
   await page.click('#why');
-  await page.until('Boolean(document.querySelector("#run [aria-label*=\'store_restore.cc\']"))');
+  await page.until('Boolean(document.querySelector("#run [aria-label*=\'restore_index.cc\']"))');
 }
 
 try {

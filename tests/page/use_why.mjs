@@ -89,8 +89,8 @@ try {
   await followAPartition();
   await askWhatIf();
   await askAboutAWatcher();
-  await findTheFaultyLine(19179, 'store_restore.cc');
-  await findTheFaultyLine(11651, 'apply_lane.cc');
+  await findTheFaultyLine(19179, 'restore_index.cc');
+  await findTheFaultyLine(11651, 'save_index.cc');
   await searchForAnIssue();
   assert.deepEqual(page.faults, []);
 } finally {

@@ -1,4 +1,4 @@
-// IntervalTree<Value> finds the key ranges that contain a key, or that overlap or cover a range. It serves range
+// IntervalTree<Value> finds the key ranges that contain a key, or that overlap a range. It serves range
 // watchers, auth permissions and transaction validation. It is a red-black tree ordered by begin and then end, in
 // which each node stores the largest end in its subtree so that searches can skip the subtree. Nodes cache key
 // prefixes (packed_key_prefix.h) to avoid cache misses.
@@ -105,32 +105,6 @@ class IntervalTree {
   template <class Visit>
   std::uint64_t visit(BytesView begin, BytesView end, Visit&& visit) const {
     return search(RangeQuery(begin, end), visit);
-  }
-
-  bool intersects(BytesView begin, BytesView end) const {
-    bool found = false;
-    visit(begin, end, [&](const Interval&, const Value&) {
-      found = true;
-      return false;
-    });
-    return found;
-  }
-
-  // Reports whether the ranges together cover all of [begin, end).
-  bool contains(BytesView begin, BytesView end) const {
-    bool gap = true;  // until a first range covers the begin
-    Blob covered;
-    visit(begin, end, [&](const Interval& range, const Value&) {
-      if (gap) {
-        gap = begin < range.begin;
-        covered = range.end;
-        return !gap;
-      }
-      gap = !covered.empty() && covered < range.begin;
-      if (!gap && end_less_or_equal(covered, range.end)) covered = range.end;
-      return !gap;
-    });
-    return !gap && end_less_or_equal(end, covered);
   }
 
   // Entries {range, value} in ascending order; invalidated by any change.

@@ -101,13 +101,14 @@ class BugSet : public EnumSet<Bug> {
  public:
   using EnumSet::EnumSet;
 
-  // What has_bug() returns: whether the line at `where` takes the bug's branch.
-  bool runs(Bug bug, const std::source_location& where) const {
+  // Whether the line at `where` takes the bug's branch.
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return has(bug) && (recorder_ == nullptr || record(bug, where));
   }
 
   // Lists the values that the has_bug line just below `where` sees.
-  void trace_values(BugValues values, const std::source_location& where) const {
+  void trace_values(BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
     if (recorder_ != nullptr) [[unlikely]]
       record_values(values, where);
   }

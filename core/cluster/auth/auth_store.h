@@ -17,8 +17,9 @@
 // The buckets authUsers and authRoles map names to UserRow and RoleRow; the bucket auth holds authEnabled and
 // authRevision (8 bytes, big-endian).
 //
-// Reading order: permissions.h and auth_checks.cc for authorization; tokens.h and auth_store.cc for authentication;
-// auth_roles.cc; and auth_records.cc for what is stored. bcrypt.h, blowfish.h and jwt.h are standard algorithms.
+// Reading order: permissions.h, allows.cc and auth_checks.cc for authorization; tokens.h and auth_store.cc for
+// authentication; auth_roles.cc; and auth_records.cc for what is stored. bcrypt.h, blowfish.h and jwt.h are standard
+// algorithms.
 //
 //   invariant: the stored records match users(), roles(), revision() and enabled().
 //   invariant: cache() has an entry for each user, built from that user's current roles.

@@ -4,6 +4,7 @@
 // from different roles combine, so [a, m) and [m, z) together permit a request for [c, p). A range request must be
 // covered without gaps. If an overlap were enough, permission for one key would expose every range that contains it.
 //
+//   also in: allows.cc
 //   from: etcd server/auth/range_perm_cache.go
 #pragma once
 
@@ -14,12 +15,15 @@
 
 namespace orrery::auth {
 
+// The keys that a request or a permission names. An empty range_end means the key alone, and "\0" every key from it on.
+Interval interval_of(BytesView key, BytesView range_end);
+
 struct Permissions {
   IntervalTree<bool> readable;
   IntervalTree<bool> writable;
 
   void add(const rpc::Permission& permission);
-  // `type` is Read or Write; an empty range_end means the key alone, "\0" everything from it on.
+  // `type` is Read or Write.
   bool allows(rpc::PermissionType type, BytesView key, BytesView range_end) const;
 
   ORRERY_FIELDS(readable, writable);

@@ -18,7 +18,7 @@ struct ForceNewClusterBugs {
   switches::BugSet set;
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return set.runs(bug, where);
+    return set.has_bug(bug, where);
   }
   void trace_values(switches::BugValues values,
                     const std::source_location& where = std::source_location::current()) const {

@@ -1,4 +1,5 @@
 orrery_library(lease
   SOURCES
-    lessor.cc promotion.cc
+    countdown.cc lessor.cc promotion.cc
   USES base proto backend)
+orrery_replaceable(countdown.cc)

@@ -129,12 +129,13 @@ std::vector<LeaseId> Lessor::take_expired(Nanos now, const Guards& guards) {
   const auto limit = static_cast<std::size_t>(rules_.revoke_rate / 2);
   while (primary_ && out.size() < limit && !queue_.empty()) {
     const auto [at, id] = queue_.first()->first;
-    if (!guards(at <= now, "the lease has expired", {{"lease", id}, {"expires", at}})) break;
     Lease* lease = leases_.edit(id);
     check(lease != nullptr, "what is queued is there");
-    // Queue it again, because the caller's revocation may fail.
-    enqueue(id, *lease, now + rules_.retry.value());
-    if (*lease->expiry <= now) out.push_back(id);
+    const LeaseTimes times{lease->ttl, lease->remaining, lease->expiry, at};
+    const Countdown next = count_down(times, now, Nanos(0), rules_.retry);
+    set_countdown(id, *lease, next);
+    if (!guards(next.revoke, "the lease has expired", {{"lease", id}, {"expires", at}})) break;
+    out.push_back(id);
   }
   return out;
 }
@@ -209,14 +210,15 @@ void Lessor::write_row(Backend& backend, LeaseId id, const Lease& lease) const {
 }
 
 void Lessor::refresh(LeaseId id, Lease& lease, Nanos now, Nanos extend) {
-  lease.expiry = now + extend.value() + ttl_time(lease.start_ttl()).value();
-  enqueue(id, lease, *lease.expiry);
+  const LeaseTimes times{.ttl = lease.ttl, .remaining = lease.remaining};
+  set_countdown(id, lease, count_down(times, now, extend, rules_.retry));
 }
 
-void Lessor::enqueue(LeaseId id, Lease& lease, Nanos at) {
+void Lessor::set_countdown(LeaseId id, Lease& lease, const Countdown& countdown) {
   unqueue(id, lease);
-  lease.queued = at;
-  queue_.put(std::pair{at, id}, true);
+  lease.expiry = countdown.expiry;
+  lease.queued = countdown.next_check;
+  queue_.put(std::pair{countdown.next_check, id}, true);
 }
 
 void Lessor::unqueue(LeaseId id, Lease& lease) {

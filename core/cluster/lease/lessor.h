@@ -19,8 +19,8 @@
 // Renewal and revocation take several calls, because etcd releases its lock in between: begin_renew, a checkpoint
 // through the log, finish_renew; and keys_of, each deletion, erase.
 //
-// Reading order: Lease and Lessor below; grant, the renewal and take_expired in lessor.cc; then promotion.cc. The
-// server's side is in server/lanes/maintenance/lease_lane.h and server/lanes/handler/lease_calls.cc.
+// Reading order: Lease and Lessor below; countdown.cc; grant, the renewal and take_expired in lessor.cc; then
+// promotion.cc. The server's side is in server/lanes/maintenance/lease_lane.h and server/lanes/handler/lease_calls.cc.
 //
 //   invariant: each attached key belongs to exactly one lease, which items() names.
 //   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
@@ -43,6 +43,7 @@
 #include "base/strong_types.h"
 #include "base/switches/switch_sets.h"
 #include "base/violation.h"
+#include "lease/countdown.h"
 #include "proto/rpc/lease_messages.h"
 
 namespace orrery::lease {
@@ -67,7 +68,7 @@ struct LessorRules {
   bool reads_checkpoints = false;
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return bugs.runs(bug, where);
+    return bugs.has_bug(bug, where);
   }
   void trace_values(switches::BugValues values,
                     const std::source_location& where = std::source_location::current()) const {
@@ -172,7 +173,7 @@ class Lessor {
 
   void write_row(Backend& backend, LeaseId id, const Lease& lease) const;
   void refresh(LeaseId id, Lease& lease, Nanos now, Nanos extend);
-  void enqueue(LeaseId id, Lease& lease, Nanos at);
+  void set_countdown(LeaseId id, Lease& lease, const Countdown& countdown);
   void unqueue(LeaseId id, Lease& lease);
   void schedule_checkpoint(LeaseId id, Lease& lease, Nanos now);
   void spread(Nanos now, Nanos extend);
@@ -184,8 +185,5 @@ class Lessor {
   Queue queue_;        // (time of the next expiry check, lease)
   Queue checkpoints_;  // (checkpoint time, lease)
 };
-
-// Converts seconds to a duration, saturating at the maximum.
-Nanos ttl_time(std::int64_t ttl);
 
 }  // namespace orrery::lease

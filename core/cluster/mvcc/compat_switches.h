@@ -15,7 +15,7 @@ struct Rules {
   switches::ChangeSet changes = {};
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return bugs.runs(bug, where);
+    return bugs.has_bug(bug, where);
   }
   void trace_values(switches::BugValues values,
                     const std::source_location& where = std::source_location::current()) const {

@@ -12,21 +12,21 @@ std::uint32_t tag_of(Digest digest) {
 
 }  // namespace
 
-RestoredKey* RestoredKeys::find(BytesView key) {
+RestoredKey& RestoredKeys::find_or_add(BytesView key) {
   const Digest digest = digest_bytes(key);
   const std::size_t mask = slots_.size() - 1;
   for (std::size_t i = digest & mask; slots_[i].number != 0; i = (i + 1) & mask) {
     if (slots_[i].tag != tag_of(digest)) continue;
     RestoredKey& met = met_[slots_[i].number - 1];
-    if (met.key == key) return &met;
+    if (met.key == key) return met;
   }
-  return nullptr;
-}
-
-void RestoredKeys::add(RestoredKey met) {
-  met_.push_back(std::move(met));
-  if (met_.size() * 2 > slots_.size()) return grow();
-  place(digest_bytes(met_.back().key), static_cast<std::uint32_t>(met_.size()));
+  met_.push_back({.key = Blob(key), .index = {}});
+  if (met_.size() * 2 > slots_.size()) {
+    grow();
+  } else {
+    place(digest, static_cast<std::uint32_t>(met_.size()));
+  }
+  return met_.back();
 }
 
 std::vector<RestoredKey> RestoredKeys::sorted() && {

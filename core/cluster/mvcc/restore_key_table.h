@@ -24,10 +24,8 @@ struct RestoredKey {
 
 class RestoredKeys {
  public:
-  // Returns null if the key has not been seen. The pointer is valid until the next add().
-  RestoredKey* find(BytesView key);
-  // requires: the key has not been added before
-  void add(RestoredKey met);
+  // A key that has not been seen gets an index without generations. The reference is valid until the next call.
+  RestoredKey& find_or_add(BytesView key);
 
   std::size_t size() const { return met_.size(); }
 

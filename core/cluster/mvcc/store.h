@@ -17,8 +17,8 @@
 // The caller passes in the Backend, and Store holds only what can be rebuilt from it after a restart.
 //
 // Reading order: revision.h, key_index.h and tree_index.h for the data; store_range.cc for a read; txn.h,
-// store_txn_plan.cc and store_txn.cc for a write; compaction.h and store_compact.cc; and store_restore.cc for a
-// restart.
+// store_txn_plan.cc and store_txn.cc for a write; compaction.h and store_compact.cc; and store_restore.cc and
+// restore_index.cc for a restart.
 //
 //   invariant: compact_revision <= current_revision.
 //   invariant: every revision in the index has a record in the `key` bucket.

@@ -2,13 +2,13 @@
 #include "mvcc/store.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "base/assert.h"
 #include "base/switches/bugs.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"
+#include "mvcc/restore_index.h"
 #include "mvcc/restore_key_table.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
@@ -24,35 +24,6 @@ struct Rebuilt {
   std::int64_t last_revision = 1;
 };
 
-void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, const Rules& rules,
-             const Guards& guards) {
-  rebuilt.last_revision = row.revision.main;
-  RestoredKey* met = rebuilt.keys.find(kv.key);
-  if (guards(met != nullptr, "an earlier record of this key was already restored",
-             {{"row", row.revision.main}})) {
-    met->lease = row.tombstone ? LeaseId() : kv.lease;
-    if (!row.tombstone) return met->index.put(row.revision);
-    // Two consecutive tombstones cannot be written normally, so a second one is ignored.
-    std::ignore = met->index.tombstone(row.revision);
-    return;
-  }
-  rules.trace_values(
-      {{"key", kv.key}, {"revision", row.revision.main}, {"tombstone", row.tombstone}});
-  // etcd #19179: a tombstone without an earlier record is left out of the index.
-  if (rules.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && row.tombstone) return;
-  KeyIndex fresh;
-  if (row.tombstone) {
-    // Compaction removed the key's puts. A tombstone that is missing from the index would be deleted by a resumed
-    // compaction, and a watch from its revision would miss the deletion.
-    fresh.restore_tombstone(row.revision);
-  } else {
-    fresh.restore({kv.create_revision, 0}, row.revision, kv.version);
-  }
-  rebuilt.keys.add({.key = Blob(kv.key),
-                    .index = std::move(fresh),
-                    .lease = row.tombstone ? LeaseId() : kv.lease});
-}
-
 Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules, const Guards& guards) {
   Rebuilt rebuilt;
   std::optional<Error> unreadable;
@@ -60,7 +31,10 @@ Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules, const Guar
     const Result<BucketKey> row = decode_bucket_key(key);
     const auto kv = mvccpb::decode<KeyValueView>(value);
     if (row && kv) {
-      add_row(rebuilt, *row, *kv, rules, guards);
+      RestoredKey& met = rebuilt.keys.find_or_add(kv->key);
+      add_row(met.index, *row, *kv, rules, guards);
+      met.lease = row->tombstone ? LeaseId() : kv->lease;
+      rebuilt.last_revision = row->revision.main;
       return true;
     }
     const Error& error = row ? kv.error() : row.error();
@@ -87,6 +61,7 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   std::vector<TreeIndex::Map::value_type> keys;
   keys.reserve(rebuilt->keys.size());
   for (RestoredKey& met : std::move(rebuilt->keys).sorted()) {
+    if (met.index.generations().empty()) continue;
     if (met.lease != LeaseId()) out.leases.emplace_back(met.key, met.lease);
     keys.emplace_back(std::move(met.key), std::move(met.index));
   }

@@ -62,7 +62,7 @@ struct State {
 
   NodeId id() const { return config.id; }
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return config.bugs.set.runs(bug, where);
+    return config.bugs.set.has_bug(bug, where);
   }
   void trace_values(switches::BugValues values,
                     const std::source_location& where = std::source_location::current()) const {

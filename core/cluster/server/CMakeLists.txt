@@ -7,7 +7,7 @@ orrery_library(server
     lanes/apply_lane.cc lanes/backend_commit.cc lanes/backend_commit_lane.cc lanes/backend_defrag.cc
     lanes/handler_lane.cc lanes/node_lane.cc lanes/raft_lane.cc lanes/read_lane.cc lanes/snapshot_install.cc
     lanes/apply/apply_checks.cc lanes/apply/apply_conf_change.cc lanes/apply/apply_plan.cc
-    lanes/apply/apply_services.cc lanes/apply/apply_snapshots.cc lanes/apply/apply_trace.cc
+    lanes/apply/apply_services.cc lanes/apply/apply_snapshots.cc lanes/apply/apply_trace.cc lanes/apply/save_index.cc
     lanes/handler/auth_calls.cc lanes/handler/catch_up.cc lanes/handler/cluster_calls.cc lanes/handler/forwarding.cc
     lanes/handler/lease_calls.cc lanes/handler/maintenance_calls.cc lanes/handler/own_calls.cc
     lanes/handler/request_checks.cc lanes/handler/snapshot_call.cc lanes/handler/timeouts.cc
@@ -18,3 +18,4 @@ orrery_library(server
     lanes/watch/stream_lanes.cc lanes/watch/sync_lane.cc lanes/watch/transport_lane.cc lanes/watch/v2_watch.cc
     lanes/watch/victim_lane.cc
   USES base proto raft disk wal backend mvcc datadir watch lease auth v2watch compat)
+orrery_replaceable(lanes/apply/save_index.cc)

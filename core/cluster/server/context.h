@@ -43,7 +43,7 @@ struct Context {
 
   // -- the four kinds of switch (compat/release_behavior.h)
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return behavior().bugs.runs(bug, where);
+    return behavior().bugs.has_bug(bug, where);
   }
   void trace_values(switches::BugValues values,
                     const std::source_location& where = std::source_location::current()) const {
@@ -100,7 +100,7 @@ struct ConstContext {
   ConstContext(const Member& m, const Guards& g) : member(m), memory(m.running()), guards(g) {}
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return member.behavior().bugs.runs(bug, where);
+    return member.behavior().bugs.has_bug(bug, where);
   }
   bool release_does(Change change) const { return member.behavior().release_does(change); }
   bool has_correction(Correction which) const { return member.behavior().has_correction(which); }

@@ -163,7 +163,7 @@ class WatchStore {
 
   void switch_bugs(const switches::BugSet& bugs) { bugs_.set = bugs; }
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return bugs_.set.runs(bug, where);
+    return bugs_.set.has_bug(bug, where);
   }
   void trace_values(switches::BugValues values,
                     const std::source_location& where = std::source_location::current()) const {

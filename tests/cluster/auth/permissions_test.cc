@@ -29,6 +29,16 @@ TEST(Permissions, AnOpenEndedRangeCoversAllKeysFromItsStart) {
   EXPECT_FALSE(all.allows(PermissionType::Read, "a", kOpen));
 }
 
+TEST(Permissions, AdjacentRangesReachAnOpenEndOnlyWithoutAGap) {
+  Permissions all;
+  all.add({PermissionType::Read, Blob("a"), Blob("c")});
+  all.add({PermissionType::Read, Blob("d"), Blob("x")});
+  all.add({PermissionType::Read, Blob("x"), Blob(kOpen)});
+  EXPECT_TRUE(all.allows(PermissionType::Read, "d", kOpen));
+  EXPECT_FALSE(all.allows(PermissionType::Read, "a", kOpen));
+  EXPECT_FALSE(Permissions().allows(PermissionType::Read, "a", "b"));
+}
+
 TEST(Permissions, RandomRangeChecksAgreeWithAPerKeyReferenceModel) {
   std::uint64_t counter = 0;
   const auto pick = [&](std::uint64_t bound) {

@@ -291,13 +291,13 @@ TEST(KeepSet, ContainsWhatItWasGiven) {
 
 TEST(RestoredKeys, FindReturnsEachOfThousandsOfAddedKeys) {
   RestoredKeys met;
-  for (int i = 0; i < 3'000; ++i) met.add({.key = Blob(text("k{}", i)), .index = {}});
+  for (int i = 0; i < 3'000; ++i) met.find_or_add(text("k{}", i)).lease = LeaseId(i + 1);
   for (int i = 0; i < 3'000; ++i) {
-    const RestoredKey* found = met.find(text("k{}", i));
-    ASSERT_NE(found, nullptr) << i;
-    ASSERT_EQ(found->key, Blob(text("k{}", i)));
+    ASSERT_EQ(met.find_or_add(text("k{}", i)).lease, LeaseId(i + 1));
   }
-  EXPECT_EQ(met.find("k3000"), nullptr);
+  EXPECT_EQ(met.size(), 3'000U);
+  EXPECT_TRUE(met.find_or_add("k3000").index.generations().empty());
+  EXPECT_EQ(met.size(), 3'001U);
 }
 
 }  // namespace

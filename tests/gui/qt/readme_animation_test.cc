@@ -108,7 +108,7 @@ class ReadmeAnimation : public ::testing::Test {
       if (chain[link].role != explain::LinkRole::FaultyLine) frame(1000, "Each link rewinds time.");
     }
     ASSERT_EQ(chain[link].role, explain::LinkRole::FaultyLine);
-    ASSERT_TRUE(shell().headline()->source()->text().startsWith(u"store_restore.cc"_s));
+    ASSERT_TRUE(shell().headline()->source()->text().startsWith(u"restore_index.cc"_s));
     ASSERT_TRUE(shell().panel(u"source"_s)->isVisible() &&
                 shell().panel(u"compare"_s)->isVisible());
     frame(4000, "The faulty line, and the same run with the fix.");

@@ -55,7 +55,7 @@ TEST_F(WhyAboutABug, ALinkMovesTheWholeWindowAndEscapeBringsTheLayoutBack) {
 
   EXPECT_TRUE(shows(u"why"_s) && shows(u"compare"_s) && shows(u"source"_s));
   EXPECT_FALSE(shows(u"messages"_s));
-  EXPECT_TRUE(shell_.headline()->source()->text().startsWith(u"store_restore.cc"_s));
+  EXPECT_TRUE(shell_.headline()->source()->text().startsWith(u"restore_index.cc"_s));
   EXPECT_TRUE(shell_.saved_layouts().isEmpty());
 
   EXPECT_TRUE(shell_.leave_overlay());
@@ -78,7 +78,7 @@ TEST_F(WhyAboutABug, TheAnswerGoesAlongToAnotherLayoutAndEndsWhenItsPanelIsClose
 
 TEST_F(WhyAboutABug, CopyPutsTheReportOnTheClipboard) {
   press("Copy as a report");
-  EXPECT_TRUE(QApplication::clipboard()->text().contains(u"store_restore.cc"_s));
+  EXPECT_TRUE(QApplication::clipboard()->text().contains(u"restore_index.cc"_s));
 }
 
 }  // namespace

@@ -90,12 +90,12 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
 
   EXPECT_EQ(on_.cursor_narration().telling.sentence.text,
             scene::with_quotes(why().model().chosen_link()->sentence));
-  EXPECT_THAT(on_.headline_source().text, HasSubstr("store_restore.cc"));
+  EXPECT_THAT(on_.headline_source().text, HasSubstr("restore_index.cc"));
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
   EXPECT_THAT(
       shown("source"),
       ContainsRegex(
-          "row.tombstone\\) return;[^\n]*; shown\nstore_restore.cc:[0-9]+ is the bug: [^\n]*k1"));
+          "row.tombstone\\) return;[^\n]*; shown\nrestore_index.cc:[0-9]+ is the bug: [^\n]*k1"));
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);
 }
@@ -120,7 +120,7 @@ TEST_F(WhyInTheWindow, Bug11651OpensAtItsHarmAndWhyMarksItsLine) {
 
   click("why", "Faulty line");
 
-  EXPECT_THAT(shown("source"), ContainsRegex("apply_lane.cc:[0-9]+ is the bug"));
+  EXPECT_THAT(shown("source"), ContainsRegex("save_index.cc:[0-9]+ is the bug"));
   EXPECT_THAT(shown("source"), HasSubstr("etcd #11651"));
 }
 
@@ -154,11 +154,11 @@ TEST_F(WhyInTheWindow, TheChosenLinkIsWrittenOutInASmallPanel) {
 TEST_F(WhyInTheWindow, SearchingForAnIssueNumberFindsTheLineOfItsBug) {
   for (const char* query : {"11651", "#11651"}) {
     ASSERT_FALSE(scene::find_bug_lines(query).empty()) << query;
-    EXPECT_THAT(scene::find_bug_lines(query).front().label, HasSubstr("apply_lane.cc"));
+    EXPECT_THAT(scene::find_bug_lines(query).front().label, HasSubstr("save_index.cc"));
   }
   EXPECT_TRUE(scene::find_bug_lines("12").empty());
   source_.apply("source", "lookup 19179", on_.interpreter(), on_.runs());
-  EXPECT_THAT(shown("source"), ContainsRegex("store_restore.cc:[0-9]+ is the bug\n"));
+  EXPECT_THAT(shown("source"), ContainsRegex("restore_index.cc:[0-9]+ is the bug\n"));
 }
 
 TEST_F(WhyInTheWindow, ASelectedWatcherIsTheTopicAndItsSilenceLeadsToThePartition) {
@@ -283,7 +283,7 @@ TEST_F(WhyInTheWindow, PlayVisitsEveryLinkAndTheReportHasTheWholeScript) {
   click("why", "Play from 1");
   std::size_t visited = 1;
   EXPECT_THAT(why().report(),
-              ::testing::AllOf(HasSubstr("store_restore.cc"), HasSubstr("restart n1")));
+              ::testing::AllOf(HasSubstr("restore_index.cc"), HasSubstr("restart n1")));
   for (; why().model().is_playing; ++visited) on_.execute(why().apply("why tick"));
   EXPECT_EQ(visited, why().model().answer.links.size());
   EXPECT_EQ(on_.position(), why().model().answer.links.back().step);

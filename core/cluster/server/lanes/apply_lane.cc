@@ -10,6 +10,7 @@
 #include "datadir/entry_payload.h"
 #include "server/bugs.h"
 #include "server/lanes/apply/apply_parts.h"
+#include "server/lanes/apply/save_index.h"
 
 namespace orrery::server {
 namespace {
@@ -183,19 +184,15 @@ void change(Context& context) {
 
 // -- Notify, SendWatch and End
 
-// etcd 3.4 saves the consistent index with each transaction that changes a key or auth data. Other entries are applied
-// again after a crash.
-//   from: etcd 3.4 mvcc/kvstore_txn.go (End), auth/store.go
+// etcd 3.4 has no commit hook, so an entry saves the consistent index in its own transaction.
 void save_index_in_transaction(Context& context, bool in_store) {
   const ApplyLane& lane = context.memory.apply;
-  const bool changes_keys = in_store && !lane.txn.txn.changes.empty();
-  const bool changes_auth = lane.work == ApplyLane::Work::Whole && !lane.error &&
-                            holds_alternative<rpc::AuthRequest>(lane.request.request);
-  context.trace_values({{"entry", context.memory.applying.value()}});
-  // etcd #11651: an auth change reaches the disk without its index. A restart applies it again, which leaves this
-  // member's auth revision ahead of the others'.
-  if (context.has_bug(Bug::AuthOpsSkipCiSave) && changes_auth) return;
-  if (changes_keys || changes_auth) save_consistent_index(context);
+  const EndingEntry entry{
+      .index = context.memory.applying,
+      .request = lane.work == ApplyLane::Work::Operations ? nullptr : &lane.request.request,
+      .changed_keys = in_store ? lane.txn.txn.changes.size() : 0,
+      .is_refused = lane.error.has_value()};
+  if (must_save_index(entry, context.behavior().bugs)) save_consistent_index(context);
 }
 
 // Publishes the transaction's revision, and builds its response.

@@ -1,0 +1,21 @@
+// Decides whether an entry saves the consistent index. It is a separate file so that a lab can link a student's version
+// instead.
+#include "server/lanes/apply/save_index.h"
+
+#include "base/switches/bugs.h"
+
+namespace orrery::server {
+
+// A restart applies every entry after the saved index again. That is harmless unless the entry increments a counter:
+// the store's revision or the auth revision.
+bool must_save_index(const EndingEntry& entry, const switches::BugSet& bugs) {
+  using switches::Bug;
+  const bool changes_auth = get_if<rpc::AuthRequest>(entry.request) != nullptr && !entry.is_refused;
+  bugs.trace_values({{"entry", entry.index.value()}});
+  // etcd #11651: an auth change reaches the disk without its index. A restart applies it again, which leaves this
+  // member's auth revision ahead of the others'.
+  if (bugs.has_bug(Bug::AuthOpsSkipCiSave) && changes_auth) return false;
+  return entry.changed_keys > 0 || changes_auth;
+}
+
+}  // namespace orrery::server

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,8 @@
 #include "server/settings.h"
 
 namespace orrery::sim {
+
+struct StudentFunction;  // student_function.h
 
 struct WorldConfig {
   std::uint64_t seed = 1;
@@ -32,6 +35,9 @@ struct WorldConfig {
   Nanos ahead = {};            // in each of those worlds, the merged clock minus its own
 
   std::vector<SafetyRuleSet> omitted_rules = {};  // one set per member, or none
+
+  // Replaces a function of the core in every member. Its address is never compared by a step or a digest.
+  std::shared_ptr<const StudentFunction> function = {};
 
   server::Release release() const { return {.line = version, .patch = patch}; }
 

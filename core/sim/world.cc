@@ -10,6 +10,7 @@
 #include "server/client_disconnect.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
+#include "sim/student_function.h"
 
 namespace orrery::sim {
 
@@ -29,16 +30,19 @@ std::string running_cluster_version(const World& world) {
 }
 
 // Runs a member's code and returns the text of its panic, if any. A failed check is normally a bug in Orrery. Once a
-// safety rule has been omitted or a disk damaged, it is a consequence of that, and stops the member as etcd's own
-// assertions would.
+// safety rule has been omitted, a disk damaged or a function replaced, it is a consequence of that, and stops the
+// member as etcd's own assertions would.
 template <class Work>
 std::optional<std::string> panic_of(const World& world, const Work& work) {
   try {
     work();
   } catch (const server::MemberPanic& panic) {
     return panic.text;
+  } catch (const FunctionFailure& failure) {
+    return failure.invariant();
   } catch (const ContractViolation& violation) {
-    if (world.ever_omitted_rules().empty() && !world.has_damaged_data()) throw;
+    const bool is_intact = world.ever_omitted_rules().empty() && !world.has_damaged_data();
+    if (is_intact && world.config().function == nullptr) throw;
     return "assertion failed: " + violation.invariant();
   }
   return std::nullopt;
@@ -161,6 +165,7 @@ Effects World::step_of(const ActionContext& effects, std::uint32_t member) const
 
 Result<void> World::perform_guarded(const Action& action, const Guards& guards,
                                     std::vector<std::string>* notes) {
+  const FunctionScope scope(*this, /*is_step=*/true);
   ActionContext effects{.guards = guards, .notes = notes};
   external_responses_.clear();
   elsewhere_.outgoing.clear();

@@ -179,6 +179,8 @@ class WatchStore {
   friend bool operator==(const WatchStore&, const WatchStore&) = default;
 
  private:
+  friend struct CatchUpBridge;  // repeats here what a student's send_one did in its sandbox
+
   // Applies the watcher's filters and tries once to put the batch in its channel.
   SendKind deliver(WatcherKey watcher_key, const Watcher& watcher, const Events& events,
                    std::int64_t revision, const Guards& guards);

@@ -6,6 +6,7 @@
 
 #include "base/strings/split.h"
 #include "explain/narration/evidence.h"
+#include "explain/narration/plain_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::narration {
@@ -106,9 +107,16 @@ class NameReader {
     }
   }
 
-  // Narration writes an ID in hex. A word such as "added" is one too, so a short ID must exist.
+  // A lease without a number is written in hex. A word such as "added" is one too, so a short ID must exist.
   void read_lease(std::string_view name) {
     constexpr std::size_t kLongestHexWord = 8;
+    if (const auto number = name.starts_with('L') ? whole_number(name.substr(1)) : std::nullopt) {
+      const std::vector<LeaseId> all = granted_leases(world_);
+      if (*number < 1 || *number > all.size()) return;
+      const LeaseId lease = all[static_cast<std::size_t>(*number) - 1];
+      out_.add({.kind = NamedKind::Lease, .number = static_cast<std::uint64_t>(lease.value())});
+      return;
+    }
     const auto id = whole_number(name, 16);
     if (!id) return;
     const auto has_it = [&](const server::VolatileState* memory) {

@@ -12,5 +12,7 @@ std::string invariant_text(std::string_view name);
 std::string invariant_text_and_name(std::string_view name);
 // The same, with its definition beside a name that has no label and is no sentence.
 std::string invariant_with_meaning(std::string_view name);
+// What is so in a run that does not violate it, as a clause: "no watch misses an event".
+std::string invariant_kept(std::string_view name);
 
 }  // namespace orrery::narration

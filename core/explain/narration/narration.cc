@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/narration/sentence_conditions.h"
 
 namespace orrery::narration {
@@ -27,12 +28,12 @@ void set_actor_values(const StepScene& scene, SentenceValues& values) {
   values.about().message = scene.message;
 }
 
-Sentence sentence_of(const MatchedSentence& one) {
+Sentence sentence_of(const MatchedSentence& one, const sim::World& world) {
   const SentenceTemplate& row = *one.row;
   return {.kind = one.is_later ? row.later_kind : row.kind,
           .rank = one.is_later ? Rank::Story : row.rank,
           .tone = row.tone,
-          .text = one.values.fill(row.text),
+          .text = with_plain_names(one.values.fill(row.text), world),
           .why = one.values.fill(row.why),
           .label = one.is_later ? "" : cut(one.values.fill(row.label), kMaxLabelCharacters),
           .about = one.values.about()};
@@ -175,8 +176,8 @@ StepNarration narrate(const sim::World& before, const sim::Action& action,
                       const sim::World& after) {
   const std::vector<MatchedSentence> all = spoken_of(StepScene(before, action, after));
   if (all.empty()) return {};
-  StepNarration out{.sentence = sentence_of(all.front()), .more = {}};
-  for (std::size_t i = 1; i < all.size(); ++i) out.more.push_back(sentence_of(all[i]));
+  StepNarration out{.sentence = sentence_of(all.front(), after), .more = {}};
+  for (std::size_t i = 1; i < all.size(); ++i) out.more.push_back(sentence_of(all[i], after));
   return out;
 }
 

@@ -1,11 +1,10 @@
 #include "explain/trace/lease_names.h"
 
-#include <algorithm>
 #include <set>
-#include <tuple>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/plain_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::trace {
@@ -23,17 +22,7 @@ std::string name_by_id(LeaseId id) {
 }  // namespace
 
 LeaseNames::LeaseNames(const sim::World& world) {
-  std::vector<std::tuple<Nanos, std::uint32_t, std::uint64_t, LeaseId>> grants;
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      if (!call.answer || call.answer->error) continue;
-      const auto* grant =
-          get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call.answer->response));
-      if (grant != nullptr) grants.emplace_back(*call.returned, no, number, grant->id);
-    }
-  }
-  std::ranges::sort(grants);
-  for (const auto& [returned, no, number, id] : grants) add(id);
+  for (const LeaseId id : narration::granted_leases(world)) add(id);
 }
 
 void LeaseNames::add(LeaseId id) {

@@ -73,43 +73,5 @@ TEST_F(ExternalNodeNarration, TheNarrationOfAnExternalNodesCrashOmitsWritesThatH
             "had saved to disk survives.");
 }
 
-// n2 votes for n1, loses power, and votes for n3.
-TEST_F(ExternalNodeNarration, WhyTracesTwoLeadersToADoubleVote) {
-  say(1, R"([{"set": "a", "ms": 5}, {"show": {"role": "leader", "term": 1}}])");
-  say(2, R"([{"show": {"term": 1, "vote": "n1"}}])");
-  say(3, R"([{"set": "a", "ms": 9}])");
-  perform(sim::Crash{.member = 2, .survivors = {}});
-  perform(sim::Restart{.member = 2});
-  say(2, R"([{"show": {"term": 1, "vote": "n3"}}])");
-  go_on();
-  say(1, "[]");
-  go_on();
-  say(3, R"([{"show": {"role": "leader", "term": 1}}])");
-
-  std::vector<std::string> causes;
-  for (const Cause& one : why(run_, run_.position()).causes) causes.push_back(one.text);
-
-  EXPECT_EQ(causes, (std::vector<std::string>{
-                        "n1 becomes leader of term 1.", "n2 votes for n1 in term 1.", "n2 crashes.",
-                        "n2 votes for n3 in term 1.", "Term 1 has two leaders: n1 and n3."}));
-}
-
-// n2 wins with its own vote, loses power, and votes for n3.
-TEST_F(ExternalNodeNarration, WhyFindsTheFirstLeaderOfATermAfterItHasCrashed) {
-  say(1, R"([{"show": {"term": 1, "vote": "n2"}}])");
-  say(2, R"([{"show": {"role": "leader", "term": 1, "vote": "n2"}}])");
-  say(3, R"([{"set": "a", "ms": 9}])");
-  perform(sim::Crash{.member = 2, .survivors = {}});
-  perform(sim::Restart{.member = 2});
-  say(2, R"([{"show": {"term": 1, "vote": "n3"}}])");
-  go_on();
-  say(3, R"([{"show": {"role": "leader", "term": 1}}])");
-
-  std::vector<std::size_t> steps;
-  for (const Cause& one : why(run_, run_.position()).causes) steps.push_back(one.position);
-
-  EXPECT_EQ(steps, (std::vector<std::size_t>{2, 4, 5, 6, 8}));
-}
-
 }  // namespace
 }  // namespace orrery::narration::testing

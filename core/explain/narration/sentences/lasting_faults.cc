@@ -1,6 +1,7 @@
 // Sentences for faults of disks, processes, wall clocks and link quality, and for how a member reacts to them.
 #include "explain/narration/fault_summary.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/narration/sentence_conditions.h"
 #include "sim/fault_repairs.h"
 
@@ -74,7 +75,7 @@ bool sleeps_in_failpoint(const StepScene& s, SentenceValues& v) {
   if (s.lane == nullptr || !s.runs()) return false;
   const Nanos* until = s.after.member(s.member).faults().sleeping.find(*s.lane);
   if (until == nullptr) return false;
-  v.set("lane", std::string(server::to_text(s.lane->kind)));
+  v.set("lane", std::string(plain_lane_name(s.lane->kind)));
   v.set("time", time_text(*until - s.after.clock_of(s.member).value()));
   return true;
 }
@@ -162,7 +163,7 @@ constexpr auto kFaultOutcomeRows = std::to_array<SentenceTemplate>({
      "The process was sent SIGTERM, and has synced its WAL and committed its backend.", "",
      "{n} stops"},
     {"failpoint-sleeps", kStory, kNeutral, sleeps_in_failpoint,
-     "{n}'s {lane} lane (goroutine) sleeps in a failpoint for {time}.",
+     "{n}'s {lane} sleeps in a failpoint for {time}.",
      "The goroutine reached a failpoint that is set to sleep. It keeps its locks while it sleeps."},
     {"failpoint-drops", kDetail, kLost, drops_in_failpoint,
      "{n} discards a message from {m} at a failpoint.",

@@ -5,6 +5,7 @@
 #include "compat/safety_rule_table.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/narration/sentence_conditions.h"
 
 namespace orrery::narration {
@@ -101,7 +102,7 @@ bool on_part(const StepScene& s, SentenceValues& v) {
   if (s.act<Act>() == nullptr) return false;
   const auto& held = get<sim::RunLane>(s.act<Act>()->what);
   v.set_member("n", held.member);
-  v.set("lane", std::string(server::to_text(held.lane.kind)));
+  v.set("lane", std::string(plain_lane_name(held.lane.kind)));
   return true;
 }
 
@@ -193,14 +194,13 @@ constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
      "Messages from {a} to {b} are held until you release them.",
      "You paused delivery on this link. The messages stay in flight and are not lost."},
     {"holds-lane", kStory, kNeutral, on_part<sim::Hold>,
-     "{n}'s {lane} lane (goroutine) is paused until you release it.",
+     "{n}'s {lane} is paused until you release it.",
      "You paused this lane (a simulated goroutine). The other lanes of {n} keep running.",
      "A lane is one of etcd's goroutines, which the simulator runs step by step."},
     {"releases-link", kStory, kNeutral, on_channel<sim::ReleaseHold>,
      "Messages from {a} to {b} are released.",
      "You released the messages that were held on this link."},
-    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>,
-     "{n}'s {lane} lane (goroutine) resumes.",
+    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>, "{n}'s {lane} resumes.",
      "You released this lane (a simulated goroutine), which had been paused."},
     {"clock-stands", kStory, kLost, clock_stands, "{n}'s clock stops.",
      "This fault was injected. {n}'s timers, including its election timeout, no longer fire."},

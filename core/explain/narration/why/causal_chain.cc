@@ -3,14 +3,12 @@
 #include <algorithm>
 
 #include "explain/narration/entry_durability.h"
-#include "sim/replay.h"
 
 namespace orrery::narration {
 namespace {
 
 using server::VolatileState;
 
-constexpr std::size_t kNeighbours = 128;  // worlds that one replay caches
 constexpr std::size_t kMaxScanned = 20'000;
 
 std::uint32_t member_number(const server::Address& address) {
@@ -18,21 +16,6 @@ std::uint32_t member_number(const server::Address& address) {
 }
 
 }  // namespace
-
-const sim::World& CausalChain::at(std::size_t position) {
-  const auto found = at_.find(position);
-  if (found != at_.end()) return found->second;
-  const std::size_t length = run_.branches()[run_.branch()].length();
-  std::size_t here = position - position % kNeighbours;
-  const std::size_t end = std::min(here + kNeighbours, length + 1);
-  sim::World world = run_.world_at(here);
-  at_.insert_or_assign(here, world);
-  for (; here + 1 < end; ++here) {
-    sim::walk_on(run_, here, world);
-    at_.insert_or_assign(here + 1, world);
-  }
-  return at_.at(position);
-}
 
 void CausalChain::append(Steps& steps, const Steps& more) {
   steps.insert(steps.end(), more.begin(), more.end());
@@ -67,17 +50,9 @@ std::size_t CausalChain::watched(std::size_t position, std::uint32_t member,
   });
 }
 
-CausalChain::Steps CausalChain::faults_behind(const trace::Obstacle& obstacle,
-                                              std::size_t position) {
-  Steps out;
-  for (const trace::Blocker& blocker : obstacle.blockers)
-    out.push_back(trace::step_behind(blocker, run_, position));
-  return out;
-}
-
 std::size_t CausalChain::of_message(std::size_t position, const sim::MessageId& message) {
   const sim::ChannelId id{message.from, message.to, message.channel};
-  return since(position - 1, [&](const sim::World& world) {
+  return past_.since(position - 1, [&](const sim::World& world) {
     const sim::ChannelState* channel = world.network().channels().find(id);
     return channel != nullptr && channel->sent >= message.number;
   });
@@ -103,7 +78,8 @@ std::size_t CausalChain::of_act(std::size_t position) {
     return logged(position, s.member, s.was->raft.log().last_entry());
   }
   const auto cut = [&](const server::Address& from, const server::Address& to) {
-    return since(before, [&](const sim::World& world) { return world.network().is_cut(from, to); });
+    return past_.since(before,
+                       [&](const sim::World& world) { return world.network().is_cut(from, to); });
   };
   if (const auto* heal_link = s.act<sim::HealLink>()) return cut(heal_link->from, heal_link->to);
   if (s.act<sim::Submit>() != nullptr) {
@@ -113,14 +89,14 @@ std::size_t CausalChain::of_act(std::size_t position) {
   }
   if (s.act<sim::Join>() != nullptr) {
     const NodeId id = s.after.member(s.member).id();
-    return since(before, [&](const sim::World& world) {
+    return past_.since(before, [&](const sim::World& world) {
       return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* memory) {
         return memory->membership.find(id) != nullptr;
       });
     });
   }
   if (s.act<sim::Restart>() != nullptr) {
-    return since(before, [&](const sim::World& world) {
+    return past_.since(before, [&](const sim::World& world) {
       return s.member <= world.member_count() && !world.member(s.member).up();
     });
   }
@@ -143,7 +119,8 @@ CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::Mess
   }
   Steps out{sent};
   const bool is_down = no != 0 && memory(position - 1, no) == nullptr;
-  append(out, is_down ? faults_behind(trace::process_obstacle(at(position - 1), no), position - 1)
+  append(out, is_down ? past_.steps_behind(trace::process_obstacle(at(position - 1), no).blockers,
+                                           position - 1)
                       : of_lost_entries(position));
   return out;
 }
@@ -152,14 +129,14 @@ CausalChain::Steps CausalChain::of_step(std::size_t position) {
   const sim::Action& act = action(position);
   if (const auto* deliver = get_if<sim::Deliver>(&act))
     return of_arrival(position, deliver->message);
-  if (const auto* reply = get_if<sim::Reply>(&act)) return of_reply(position, reply->member);
+  if (const auto* reply = get_if<sim::Reply>(&act)) return {of_reply(position, reply->member)};
   if (const auto* run = get_if<sim::RunLane>(&act)) {
     const bool is_program = !at(position).config().program.empty();
     return is_program ? Steps{of_program_lane(position, *run)} : of_lane(position, *run);
   }
   if (const auto* late = get_if<sim::ClientTimeout>(&act)) return of_client(position, *late);
   if (const auto* wake = get_if<sim::ClientWake>(&act)) {
-    return {since(position - 1, [&](const sim::World& world) {
+    return {past_.since(position - 1, [&](const sim::World& world) {
       const client::Client* client = sim::find_client(world, wake->client);
       return client != nullptr && client->timers().contains(wake->timer);
     })};

@@ -1,48 +1,35 @@
 // Traces a step back to the earlier steps that caused it.
 // The cause of a delivery is the step that sent the message. The cause of a lane's step is the step that gave it the
-// work: an append, a commit or a request. Steps that merely happened earlier are not causes. The search goes backward
-// in doubling strides, so a long run costs little.
+// work: an append, a commit or a request. Steps that merely happened earlier are not causes.
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
-#include <utility>
 #include <vector>
 
 #include "explain/narration/step_context.h"
-#include "explain/trace/backward_search.h"
-#include "explain/trace/blocker.h"
 #include "explain/trace/request_trace.h"
-#include "sim/timeline.h"
+#include "explain/trace/run_past.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::narration {
 
-// Turns a predicate on a member's volatile state into one on the world. It is false while the member is down.
-template <class Fact>
-auto of_member(std::uint32_t no, Fact fact) {
-  return [no, fact](const sim::World& world) {
-    const server::VolatileState* memory = sim::find_running(world, no);
-    return memory != nullptr && fact(*memory);
-  };
-}
+using trace::of_member;
 
 class CausalChain {
  public:
-  explicit CausalChain(sim::Timeline timeline) : run_(std::move(timeline)) {}
+  // `past` must outlive this object.
+  explicit CausalChain(trace::RunPast& past) : past_(past) {}
 
   // Returns the direct causes of a step. There are none for most user actions and timers.
   std::vector<std::size_t> causes_of(std::size_t position);
   // Returns the fact behind the error or failed compare that the step carries, if it carries one. deciding_fact.cc
   std::optional<trace::DecidingFact> deciding_fact(std::size_t position);
 
-  const sim::World& at(std::size_t position);
-  const sim::World& world_at(std::size_t position) { return at(position); }
-  const sim::Timeline& run() const { return run_; }
-  sim::Action action(std::size_t position) const { return run_.action_before(position); }
+  const sim::World& at(std::size_t position) { return past_.world_at(position); }
+  sim::Action action(std::size_t position) const { return past_.run().action_before(position); }
 
  private:
   using Steps = std::vector<std::size_t>;  // 0 stands for an unknown step
@@ -50,28 +37,15 @@ class CausalChain {
   static void append(Steps& steps, const Steps& more);
   const server::VolatileState* memory(std::size_t position, std::uint32_t member);
 
-  // Finds the step that made a monotonic fact true. Returns 0 if it always held or does not hold at `until`.
-  template <class Fact>
-  std::size_t since(std::size_t until, const Fact& fact) {
-    return trace::first_step_since(*this, until, fact);
-  }
-  // Like since(), for a fact that can change back. It searches linearly, over a bounded number of steps.
-  template <class Fact>
-  std::size_t lately(std::size_t until, const Fact& fact);
-
   // Finds the step before `position` that made the fact true of the member's volatile state.
   template <class Fact>
   std::size_t earlier(std::size_t position, std::uint32_t member, const Fact& fact) {
-    return since(position - 1, of_member(member, fact));
+    return past_.since_on(member, position - 1, fact);
   }
   std::size_t logged(std::size_t position, std::uint32_t member, raft::EntryId entry);
   std::size_t committed(std::size_t position, std::uint32_t member, Index entry);
   std::size_t compacted(std::size_t position, std::uint32_t member, std::int64_t revision);
   std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey watcher_key);
-  std::size_t called(std::size_t position, std::uint32_t client, std::uint64_t call);
-
-  // Finds the faults behind an obstacle of the world at `position`.
-  Steps faults_behind(const trace::Obstacle& obstacle, std::size_t position);
 
   Steps of_step(std::size_t position);
   Steps of_arrival(std::size_t position, const sim::MessageId& message);
@@ -97,26 +71,12 @@ class CausalChain {
   std::size_t of_refusal(std::size_t position, std::uint32_t member, Errc why);
   std::size_t stopped_reading(std::size_t position, std::uint32_t client);
   std::size_t of_act(std::size_t position);
-  Steps of_reply(std::size_t position, std::uint32_t member);
-  Steps of_second_leader(std::size_t position, std::uint32_t member);
-  Steps of_two_votes(std::size_t position, std::uint32_t voter,
-                     std::pair<std::uint32_t, std::uint32_t> candidates);
+  std::size_t of_reply(std::size_t position, std::uint32_t member);
   std::size_t of_program_lane(std::size_t position, const sim::RunLane& run);
   std::optional<trace::DecidingFact> fact_of_request(std::size_t begun, std::size_t position);
   std::optional<trace::DecidingFact> fact_on_member(const StepScene& scene, std::size_t position);
 
-  sim::Timeline run_;                     // a copy, so that the caller's cursor does not move
-  std::map<std::size_t, sim::World> at_;  // cached worlds by position
+  trace::RunPast& past_;  // not state
 };
-
-template <class Fact>
-std::size_t CausalChain::lately(std::size_t until, const Fact& fact) {
-  constexpr std::size_t kMaxSteps = 4'000;
-  if (!fact(at(until))) return 0;
-  for (std::size_t i = 0; i < kMaxSteps && until > 0; ++i, --until) {
-    if (!fact(at(until - 1))) return until;
-  }
-  return 0;
-}
 
 }  // namespace orrery::narration

@@ -18,24 +18,17 @@ bool leaves_unread(const client::Client& was, const client::Client& is) {
 
 }  // namespace
 
-std::size_t CausalChain::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
-  return since(position - 1, [&](const sim::World& world) {
-    const client::Client* then = sim::find_client(world, client);
-    return then != nullptr && then->open_calls().contains(call);
-  });
-}
-
 CausalChain::Steps CausalChain::of_client(std::size_t position, const sim::ClientTimeout& late) {
   const client::Client* client = sim::find_client(at(position - 1), late.client);
   if (client == nullptr || !client->open_calls().contains(late.call)) return {};
-  Steps out{called(position, late.client, late.call)};
+  Steps out{past_.step_of_call(late.client, late.call, position - 1)};
   const client::Call* call = client->calls().find(late.call);
   if (call == nullptr || call->via == 0) return out;
   const trace::Obstacle link = trace::link_obstacle(
       at(position - 1), server::member_address(call->via), server::client_address(late.client));
-  append(out,
-         link.empty() ? hindrances(position - 1, call->via) : faults_behind(link, position - 1));
-  out.push_back(since(position - 1, [&](const sim::World& world) {
+  append(out, link.empty() ? hindrances(position - 1, call->via)
+                           : past_.steps_behind(link.blockers, position - 1));
+  out.push_back(past_.since(position - 1, [&](const sim::World& world) {
     return is_request_lost(world, late.client, late.call);
   }));
   return out;
@@ -54,7 +47,7 @@ std::size_t CausalChain::of_client_notification(std::size_t position,
   if (is_watch_answer) return leaves_unread(*was, *is) ? stopped_reading(position - 1, client) : 0;
   // A connection reset also points at the request that it aborted.
   for (const auto& [call, open] : was->open_calls()) {
-    if (!is->open_calls().contains(call)) return called(position, client, call);
+    if (!is->open_calls().contains(call)) return past_.step_of_call(client, call, position - 1);
   }
   return 0;
 }
@@ -77,7 +70,7 @@ std::size_t CausalChain::of_refusal(std::size_t position, std::uint32_t member, 
 
 // Finds the step that paused the client's watch. Returns 0 if it is reading.
 std::size_t CausalChain::stopped_reading(std::size_t position, std::uint32_t client) {
-  return since(position, [&](const sim::World& world) {
+  return past_.since(position, [&](const sim::World& world) {
     const client::Client* found = sim::find_client(world, client);
     return found != nullptr &&
            std::ranges::any_of(found->watches(), [](const auto& row) { return row.second.paused; });
@@ -97,17 +90,23 @@ CausalChain::Steps CausalChain::of_lost_entries(std::size_t position) {
   const raft::Log& log = scene.was->raft.log();
   const raft::EntryId entry{log.term_or_zero(lost->last), lost->last};
   const std::size_t put = logged(position, member, entry);
-  const std::size_t given_up = earlier(position, member, [&](const server::VolatileState& memory) {
-    return memory.raft.term() > entry.term || !memory.raft.is_leader();
-  });
   const sim::MessageId& message = *scene.message;
   const std::size_t elected =
-      since(of_message(position, message),
-            of_member(message.from.no, [&](const server::VolatileState& memory) {
-              return memory.raft.is_leader() && memory.raft.term() == append_message->term;
-            }));
+      past_.since(of_message(position, message),
+                  of_member(message.from.no, [&](const server::VolatileState& memory) {
+                    return memory.raft.is_leader() && memory.raft.term() == append_message->term;
+                  }));
   Steps out{put, elected};
-  if (given_up > put) append(out, hindrances(given_up - 1, member));
+  const server::VolatileState* holder = put == 0 ? nullptr : memory(put, member);
+  const std::uint32_t old = holder == nullptr ? 0 : at(put).number_of(holder->raft.leader());
+  if (old == 0) return out;
+  // The entry's leader could not reach a quorum when it was appended, or was lost before the election.
+  append(out, hindrances(put, old));
+  if (elected > put && old != message.from.no) {
+    const trace::Obstacle silence =
+        trace::heartbeat_obstacle(at(elected - 1), old, message.from.no);
+    append(out, past_.steps_behind(silence.blockers, elected - 1));
+  }
   return out;
 }
 

@@ -34,7 +34,7 @@ std::size_t CausalChain::back_since(std::size_t position, std::uint32_t member,
   const auto is_whole = [&](const sim::World& world) {
     return !world.network().is_cut(server::member_address(member), server::member_address(other));
   };
-  return std::max(since(position, is_up), since(position, is_whole));
+  return std::max(past_.since(position, is_up), past_.since(position, is_whole));
 }
 
 // Finds the step that took the previous Ready. Everything in the current Ready happened after it.
@@ -43,9 +43,9 @@ std::size_t CausalChain::ready_before(std::size_t position, std::uint32_t member
   const auto at_rest =
       of_member(member, [](const VolatileState& memory) { return !is_at_work(memory); });
   std::size_t here = position - 1;
-  if (at_work(at(here))) here = lately(here, at_work);
-  if (here > 0) here = lately(here - 1, at_rest);
-  return here == 0 ? 0 : lately(here - 1, at_work);
+  if (at_work(at(here))) here = past_.lately(here, at_work);
+  if (here > 0) here = past_.lately(here - 1, at_rest);
+  return here == 0 ? 0 : past_.lately(here - 1, at_work);
 }
 
 std::size_t CausalChain::of_message_to_send(std::size_t position, std::uint32_t member,
@@ -73,11 +73,11 @@ std::size_t CausalChain::of_message_to_send(std::size_t position, std::uint32_t 
   if (is_answer(message.type)) return answered();
   if (message.type == MessageType::Heartbeat) return 0;  // caused by a timer
   // For any other message, find the step that queued it.
-  const std::size_t taken = lately(position - 1, of_member(member, is_at_work));
-  return lately(std::max<std::size_t>(taken, 1) - 1,
-                of_member(member, [](const VolatileState& memory) {
-                  return !memory.raft.state().messages.empty();
-                }));
+  const std::size_t taken = past_.lately(position - 1, of_member(member, is_at_work));
+  return past_.lately(std::max<std::size_t>(taken, 1) - 1,
+                      of_member(member, [](const VolatileState& memory) {
+                        return !memory.raft.state().messages.empty();
+                      }));
 }
 
 // Before the fsync, the cause is the step that changed the state in memory. After it, the cause is the fsync.
@@ -91,9 +91,9 @@ std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member
   const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
                                              ready.hard_state->vote != saved.vote);
   if (lane.phase > RaftPhase::WalSync && (has_vote || !ready.entries.empty())) {
-    return lately(position - 1, of_member(member, [](const VolatileState& memory) {
-                    return memory.raft_lane.phase > RaftPhase::WalSync;
-                  }));
+    return past_.lately(position - 1, of_member(member, [](const VolatileState& memory) {
+                          return memory.raft_lane.phase > RaftPhase::WalSync;
+                        }));
   }
   if (!ready.entries.empty()) {
     const raftpb::Entry& last = ready.entries.back();
@@ -143,9 +143,9 @@ CausalChain::Steps CausalChain::hindrances(std::size_t position, std::uint32_t m
   // A member without a leader is hindered only if it cannot reach a quorum to elect one.
   const VolatileState* state = memory(position, member);
   const bool has_no_leader = state != nullptr && state->raft.leader() == NodeId(0);
-  return faults_behind(
-      has_no_leader ? trace::quorum_obstacle(world, member) : trace::leader_obstacle(world, member),
-      position);
+  const trace::Obstacle obstacle =
+      has_no_leader ? trace::quorum_obstacle(world, member) : trace::leader_obstacle(world, member);
+  return past_.steps_behind(obstacle.blockers, position);
 }
 
 // A tick has causes only if it fires an election timeout, fails CheckQuorum or stops a removed member.
@@ -178,12 +178,13 @@ CausalChain::Steps CausalChain::of_tick(std::size_t position, std::uint32_t memb
     return memory.raft.leader() == NodeId(0) || memory.raft.leader() == own;
   });
   std::size_t with = position - 1;
-  if (has_none(at(with))) with = since(with, has_none);
+  if (has_none(at(with))) with = past_.since(with, has_none);
   if (with == 0) return {};
   const VolatileState* then = memory(has_none(at(with)) ? with - 1 : with, member);
   const std::uint32_t leader = then == nullptr ? 0 : at(position).number_of(then->raft.leader());
   if (leader == 0 || leader == member) return {};
-  return faults_behind(trace::heartbeat_obstacle(at(position - 1), leader, member), position - 1);
+  return past_.steps_behind(trace::heartbeat_obstacle(at(position - 1), leader, member).blockers,
+                            position - 1);
 }
 
 CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t member,
@@ -203,7 +204,7 @@ CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t m
     append(out, hindrances(position - 1, member));
   }
   if (phase == Phase::WaitApply && !is_woken) {
-    out.push_back(since(position - 1, [&](const sim::World& world) {
+    out.push_back(past_.since(position - 1, [&](const sim::World& world) {
       return is_request_lost(world, handler->client.no, handler->call);
     }));
   }

@@ -88,7 +88,7 @@ std::optional<trace::DecidingFact> CausalChain::deciding_fact(std::size_t positi
   }
   if (!failure) return fact_on_member(scene, position);
   const std::size_t begun =
-      since(position - 1, [&](const sim::World& world) { return failure->has_begun(world); });
+      past_.since(position - 1, [&](const sim::World& world) { return failure->has_begun(world); });
   return begun == 0 ? fact_on_member(scene, position) : fact_of_request(begun, position);
 }
 
@@ -99,12 +99,12 @@ std::optional<trace::DecidingFact> CausalChain::fact_of_request(std::size_t begu
   trace::RequestLog log(world);
   for (std::size_t step = begun; step <= position; ++step) {
     const sim::World before = world;
-    sim::walk_on(run_, step - 1, world);
+    sim::walk_on(past_.run(), step - 1, world);
     log.observe(StepScene(before, action(step), world), step);
   }
   for (const trace::TracedRequest& request : log.all()) {
     if (request.last_step == position && request.outcome != trace::RequestOutcome::Ok) {
-      const trace::RequestTrace whole = trace::trace_request(request, run_, position);
+      const trace::RequestTrace whole = trace::trace_request(request, past_.run(), position);
       const bool is_in_doubt =
           whole.outcome == trace::RequestOutcome::TimedOut && !whole.note.empty();
       return trace::DecidingFact{is_in_doubt ? whole.cause + " " + whole.note : whole.cause,
@@ -114,7 +114,7 @@ std::optional<trace::DecidingFact> CausalChain::fact_of_request(std::size_t begu
       const bool is_concerned =
           !attempt.milestones.empty() && attempt.milestones.back().step == position;
       if (!is_concerned || request.is_watch) continue;
-      if (auto fact = trace::refusal_of(request, attempt, run_, position)) return fact;
+      if (auto fact = trace::refusal_of(request, attempt, past_.run(), position)) return fact;
     }
   }
   return std::nullopt;
@@ -140,14 +140,15 @@ std::optional<trace::DecidingFact> CausalChain::fact_on_member(const StepScene& 
     const server::HandlerLane* handler = memory.handlers.find(lane.no);
     return lane.kind == server::LaneKind::Handler && handler != nullptr && handler->error;
   });
-  const std::size_t step = lately(has_error(scene.after) ? position : position - 1, has_error);
+  const std::size_t step =
+      past_.lately(has_error(scene.after) ? position : position - 1, has_error);
   if (step == 0) return std::nullopt;
   const sim::Action taken = action(step);
   const StepScene setter(at(step - 1), taken, at(step));
   // A handler may have got its error from another lane, or from a peer.
   if (lane.kind == server::LaneKind::Handler && !setter.on_lane(lane.kind))
     return fact_on_member(setter, step);
-  const auto decision = trace::decision_at(run_, step);
+  const auto decision = trace::decision_at(past_.run(), step);
   if (!decision || !decision->error) return std::nullopt;
   return trace::DecidingFact{trace::error_cause(*decision), step};
 }

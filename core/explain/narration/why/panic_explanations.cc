@@ -2,6 +2,7 @@
 #include <array>
 
 #include "explain/narration/why/failure_reasons.h"
+#include "explain/narration/why/why.h"
 
 namespace orrery::narration {
 namespace {
@@ -14,8 +15,8 @@ struct Panic {
 constexpr auto kPanics = std::to_array<Panic>({
     {"tocommit(",
      "The member has lost entries that it had acknowledged. The leader still remembers its "
-     "matchIndex, and sent a commitIndex beyond the end of its log. Remove the member and add it "
-     "again."},
+     "matchIndex and sent a commitIndex beyond the end of its log, so the member must be removed "
+     "and added again."},
     {"nil pointer dereference",
      "A failed defragmentation left the backend's transaction nil, and the member then used it."},
     {"invalid downgrade",
@@ -27,14 +28,17 @@ constexpr auto kPanics = std::to_array<Panic>({
 
 }  // namespace
 
-bool explains_panic(const StepScene& s, SentenceValues& v) {
-  const std::string& text = s.after.member(s.member).panic_text();
-  std::string_view meaning;
+std::string_view panic_reason(std::string_view message) {
   for (const Panic& one : kPanics) {
-    if (text.find(one.part) != std::string::npos) meaning = one.text;
+    if (message.find(one.part) != std::string_view::npos) return one.text;
   }
-  v.set("reason-why", std::string(meaning));
-  return !meaning.empty();
+  return {};
+}
+
+bool explains_panic(const StepScene& s, SentenceValues& v) {
+  const std::string_view reason = panic_reason(s.after.member(s.member).panic_text());
+  v.set("reason-why", std::string(reason));
+  return !reason.empty();
 }
 
 }  // namespace orrery::narration

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/narration/why/causal_chain.h"
 #include "explain/narration/why/direct_cause.h"
 
@@ -58,14 +59,15 @@ bool is_election(const Sentence& sentence) {
 }
 
 // Collects the causes of a step, newest first.
-std::vector<Found> way_back(CausalChain& trail, std::size_t position) {
+std::vector<Found> way_back(trace::RunPast& past, std::size_t position) {
+  CausalChain trail(past);
   std::vector<Found> out;
   std::set<std::size_t> ahead;
   bool needs_election = false;
   const auto add = [&](std::size_t from) {
     needs_election = needs_election || overwrites_entries(trail, from);
     for (const std::size_t one : trail.causes_of(from)) {
-      if (one < from) ahead.insert(trace::end_of_partition(trail.run(), one, from - 1));
+      if (one < from) ahead.insert(trace::end_of_partition(past.run(), one, from - 1));
     }
   };
   add(position);
@@ -125,10 +127,15 @@ void add_named_members(DirectCause& reason, const sim::World& world) {
 }  // namespace
 
 Answer why(const sim::Timeline& timeline, std::size_t position) {
+  trace::RunPast past(timeline);
+  return why(past, position);
+}
+
+Answer why(trace::RunPast& past, std::size_t position) {
   if (position == 0) {
     return {.text = "This is the initial state: nothing has happened yet.", .causes = {}};
   }
-  CausalChain trail(timeline);
+  CausalChain trail(past);
   const sim::Action taken = trail.action(position);
   const StepScene scene(trail.at(position - 1), taken, trail.at(position));
   const std::vector<MatchedSentence> matches = spoken_of(scene);
@@ -139,8 +146,8 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
     reason.text = fact->sentence;
     add_named_members(reason, scene.after);
   }
-  Answer out{.text = std::move(reason.text), .causes = {}};
-  std::vector<Found> found = way_back(trail, position);
+  Answer out{.text = with_plain_names(std::move(reason.text), scene.after), .causes = {}};
+  std::vector<Found> found = way_back(past, position);
   if (fact) add_deciding_step(found, trail, fact->step, position);
   out.names_fact = fact.has_value();
   choose(found, kMaxChainLength - 1);

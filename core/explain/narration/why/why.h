@@ -4,10 +4,11 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "explain/narration/narration.h"
-#include "sim/timeline.h"
+#include "explain/trace/run_past.h"
 
 namespace orrery::narration {
 
@@ -29,6 +30,11 @@ struct Answer {
 };
 
 // requires: position <= the length of the timeline's branch
+Answer why(trace::RunPast& past, std::size_t position);
 Answer why(const sim::Timeline& timeline, std::size_t position);
+
+// Why a member panicked with this message, in one or two sentences; empty if the message is not a known one.
+//   in: panic_explanations.cc
+std::string_view panic_reason(std::string_view message);
 
 }  // namespace orrery::narration

@@ -11,7 +11,9 @@
 #include "explain/narration/invariant_text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/program_failure.h"
+#include "explain/short_answer.h"
 #include "explain/step_link.h"
 
 namespace orrery::explain {
@@ -346,47 +348,16 @@ class ChainBuilder {
 };
 
 // A folded link shows only its beginning, so the finding comes before a long label.
-std::string violation_sentence(const Violation& what) {
-  if (what.invariant == kPanicInvariant)
-    return as_sentence(std::string(what.sentence).insert(what.sentence.find(':'), " panics"));
-  const std::string invariant = narration::invariant_text_and_name(what.invariant);
-  if (invariant == narration::invariant_text(what.invariant))
-    return as_sentence(text("{} is violated: {}", invariant, what.sentence));
-  return text("{} This violates {}.", as_sentence(what.sentence), invariant);
+std::string violation_sentence(const Violation& what, const sim::World& world) {
+  const std::string fact = violation_fact(what, world);
+  if (what.invariant == kPanicInvariant) return fact;
+  return text("{} This violates {}.", fact, narration::invariant_text_and_name(what.invariant));
 }
 
-std::string faulty_line_name(const FaultyExecution& faulty) {
-  const std::string place = place_text(faulty.link);
-  if (faulty.flaw.is_rule) return text("the missing rule {} ({})", faulty.flaw.name(), place);
-  return text("the faulty line {}", place);
-}
-
-// "The causes are the crash of n1 (step 213) and the faulty line store_restore.cc:42."
-std::string causes_sentence(const CauseFindings& findings) {
-  std::vector<std::string> names;
-  names.reserve(findings.faults.triggers.size() + 1);
-  for (const TestedTrigger& one : findings.faults.triggers)
-    names.push_back(name_with_step(one.what));
-  if (findings.faulty) names.push_back(faulty_line_name(*findings.faulty));
-  if (names.empty()) return {};
-  return text("The {} {}.", plural(names.size(), "cause is", "causes are"),
-              narration::format_list(names));
-}
-
-// Whether the untested answer blamed a fault that the replays have cleared.
-bool is_refuted(const WhyAnswer& untested, const CauseFindings& findings) {
-  return std::ranges::any_of(findings.faults.non_causes, [&](const Intervention& cleared) {
-    return std::ranges::any_of(untested.links,
-                               [&](const WhyLink& link) { return cleared.has_step(link.step); });
-  });
-}
-
-void add_causes(WhyAnswer& answer, const CauseFindings& findings) {
-  const std::string causes = causes_sentence(findings);
-  // The faults only expose a mistake in a student's Raft, which must survive them.
-  if (causes.empty() || first_mistake(answer.links) != nullptr) return;
-  // A violation's own sentence is among the links.
-  answer.sentence = findings.violations.empty() ? answer.sentence + " " + causes : causes;
+// A question about a violation becomes one about its harm, or about the last violation on the way there.
+void reword_question(WhyAnswer& answer, const CauseFindings& findings) {
+  const bool has_cause = findings.faulty || !findings.faults.triggers.empty();
+  if (!has_cause || first_mistake(answer.links) != nullptr) return;
   if (findings.harm && has_client_noticed(findings)) {
     answer.question.text = findings.harm->question;
   } else if (findings.violations.size() > 1 || findings.first_violation) {
@@ -395,6 +366,25 @@ void add_causes(WhyAnswer& answer, const CauseFindings& findings) {
     return;
   }
   answer.question.about = text("step {}", answer.links.back().step);
+}
+
+// Commands, invariants and etcd's messages have IDs. A member that was replaced had its ID only at the start.
+void use_plain_names(sim::Timeline& timeline, WhyAnswer& answer) {
+  const sim::World first = timeline.world_at(0);
+  const std::size_t end = answer.links.empty() ? 0 : answer.links.back().step;
+  const sim::World last = end <= timeline.position() ? timeline.world() : timeline.world_at(end);
+  const auto rename = [&](std::string& some) {
+    some = narration::with_plain_names(narration::with_plain_names(std::move(some), last), first);
+  };
+  rename(answer.question.text);
+  rename(answer.sentence);
+  for (WhyLink& link : answer.links) {
+    rename(link.sentence);
+    rename(link.test);
+  }
+  for (NonCause& one : answer.non_causes) rename(one.name);
+  for (std::string& note : answer.notes) rename(note);
+  if (answer.first_difference) rename(answer.first_difference->sentence);
 }
 
 void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
@@ -441,15 +431,17 @@ std::string violation_question(const Violation& what) {
 WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation) {
   const Violation& what = violation.what;
   const bool is_panic = what.invariant == kPanicInvariant;
+  const sim::World world = timeline.world_at(violation.step);
   WhyLink out{.role = is_panic ? LinkRole::Harm : LinkRole::Violation,
               .step = violation.step,
-              .sentence = violation_sentence(what),
+              .sentence = violation_sentence(what, world),
               .label = is_panic ? "panic" : "violation",
               .panel = timeline.config().program.empty() ? panel_for(what.invariant) : ""};
-  for (const std::string_view word : split_fields(what.sentence, " ,.:'")) {
+  for (const std::string_view word : split_fields(out.sentence, " ,.:'")) {
     const auto no =
         word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
-    if (no && *no >= 1 && *no <= timeline.world_at(violation.step).member_count()) {
+    if (no && *no >= 1 && *no <= world.member_count() &&
+        std::ranges::count(out.about.members, *no) == 0) {
       out.about.members.push_back(*no);
     }
   }
@@ -475,6 +467,7 @@ WhyAnswer untested_chain(sim::Timeline& timeline, WhyQuestion question) {
   steps.reserve(out.links.size());
   for (const WhyLink& link : out.links) steps.push_back(link.step);
   out.what_if = what_if_offers(timeline, steps);
+  use_plain_names(timeline, out);
   return out;
 }
 
@@ -496,17 +489,17 @@ std::vector<WhatIfOffer> what_if_offers(const sim::Timeline& timeline,
 }
 
 WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFindings& findings) {
-  if (is_refuted(answer, findings) && findings.violations.empty()) {
-    answer.sentence = answer.links.back().sentence;
-  }
+  answer.sentence =
+      tested_short_answer(answer, findings, timeline.world_at(answer.question.position));
   answer.links = ChainBuilder(timeline, answer, findings).build();
-  add_causes(answer, findings);
+  reword_question(answer, findings);
   answer.what_if = offers_of(findings.faults.triggers);
   if (findings.faulty) {
     (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
     answer.first_difference = findings.faulty->difference;
   }
   add_notes(answer, findings);
+  use_plain_names(timeline, answer);
   return answer;
 }
 

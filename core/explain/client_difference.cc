@@ -248,8 +248,9 @@ std::string result_text(const client::Call& call) {
   const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response));
   if (list == nullptr) return "succeeds";
   const auto learners = std::ranges::count(list->members, true, &rpc::Member::is_learner);
-  return text("lists {}, {} of them learners", count_text(list->members.size(), "member"),
-              learners);
+  return text(
+      "lists {}, including {}", count_text(list->members.size(), "member"),
+      learners == 0 ? "no learner" : count_text(static_cast<std::uint64_t>(learners), "learner"));
 }
 
 std::string result_text(const client::Watch& watch) {

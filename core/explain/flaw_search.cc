@@ -54,7 +54,7 @@ std::optional<StateDifference> difference_made(const sim::World& before, const s
   if (!found) return std::nullopt;
   found->panel = panel_for(found->path);
   found->sentence =
-      difference_clause(*found) + (fixed ? "." : ", because this step cannot run yet.");
+      fixed ? difference_clause(*found) + "." : "With the fix, this step has to wait.";
   return found;
 }
 
@@ -118,6 +118,7 @@ bool describes_bug(const sim::World& before, const sim::Action& action,
   // A bug's description begins with what its line does, and goes on to the effects, which the replays must show.
   const std::string_view description =
       server::row_of(described_bug(execution->bug, action)).sentence;
+  out.description = description;
   out.link.sentence +=
       " " + as_sentence(std::string(description.substr(0, description.find(". "))));
   return true;
@@ -198,6 +199,7 @@ FaultyExecution describe_execution(const ReplaySource& source, const RunChange& 
   const sim::World before = timeline.world_at(step - 1);
   const sim::Action action = timeline.action_before(step);
   out.flaw = fix.fixed.front();
+  if (!out.flaw.is_rule) out.description = server::row_of(out.flaw.bug()).sentence;
   if (!describes_bug(before, action, fix.fixed, out))
     describes_rule(before, action, fix.fixed, out);
   out.link.label = "faulty line";

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "explain/answer.h"
@@ -24,6 +25,7 @@ struct FaultyExecution {
   Flaw flaw = {};
   WhyLink link = {};  // without its test
   std::optional<StateDifference> difference = {};
+  std::string_view description = {};  // of a bug, from its row
 };
 
 // Describes the execution at `fix.fixed_from` or, if that changes nothing, the last earlier one that does.

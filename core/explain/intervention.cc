@@ -8,6 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/trace/backward_search.h"
 #include "sim/armed_crash.h"
 #include "sim/branches.h"
@@ -20,37 +21,82 @@ namespace {
 struct FaultWording {
   std::string name;
   std::string question;
+  std::string clause;
 };
 
-FaultWording wording_by_name(std::string name) {
+FaultWording wording_by_name(std::string name, std::string clause = {}) {
   std::string question = text("What if {} had not happened?", name);
-  return {std::move(name), std::move(question)};
+  if (clause.empty()) clause = name;
+  return {std::move(name), std::move(question), std::move(clause)};
 }
 
+// "from n1 to n2"
 std::string link_text(const server::Address& from, const server::Address& to) {
-  return text("{}->{}", server::to_text(from), server::to_text(to));
+  return text("from {} to {}", server::to_text(from), server::to_text(to));
 }
 
-std::string held_text(const sim::Hold& hold) {
-  const auto* lane = get_if<sim::RunLane>(&hold.what);
-  return lane == nullptr ? sim::to_text(get<sim::ChannelId>(hold.what))
-                         : text("n{} {}", lane->member, server::to_text(lane->lane));
+FaultWording hold_wording(const sim::Hold& hold) {
+  if (const auto* lane = get_if<sim::RunLane>(&hold.what)) {
+    const std::string held =
+        text("n{}'s {}", lane->member, narration::plain_lane_name(lane->lane.kind));
+    return {"the pause of " + held, text("What if {} had not been paused?", held),
+            held + " was paused"};
+  }
+  const auto& channel = get<sim::ChannelId>(hold.what);
+  std::string_view carried = "messages";
+  if (channel.channel == server::Channel::Append) carried = "log entries";
+  if (channel.channel == server::Channel::Snapshot) carried = "snapshots";
+  const std::string held = text("{} {}", carried, link_text(channel.from, channel.to));
+  return {"the delay of " + held, text("What if {} had not been delayed?", held),
+          held + " were delayed"};
 }
 
-std::string member_fault_name(const sim::MemberFault& fault) {
-  const std::string_view what =
-      visit(Overloaded{[](const sim::LimitDisk&) { return "full disk"; },
-                       [](const sim::FailDisk&) { return "disk errors"; },
-                       [](const sim::SlowDisk&) { return "slow disk"; },
-                       [](const sim::FlipBit&) { return "flipped bit"; },
-                       [](const sim::WipeDisk&) { return "wiped disk"; },
-                       [](const sim::PauseProcess&) { return "pause"; },
-                       [](const sim::SetWallClock&) { return "clock jump"; },
-                       [](const sim::SetFailpoint&) { return "failpoint"; },
-                       [](const sim::TruncateFile&) { return "truncated file"; },
-                       [](const sim::StopProcess&) { return "shutdown"; }},
-            fault.what);
-  return text("the {} of n{}", what, fault.member);
+FaultWording message_wording(std::string_view done, const sim::MessageId& id) {
+  const std::string link = link_text(id.from, id.to);
+  return {text("the {} message {}", done, link), text("What if the message had not been {}?", done),
+          text("a message {} was {}", link, done)};
+}
+
+FaultWording member_fault_wording(const sim::MemberFault& fault) {
+  using Words = std::pair<std::string_view, std::string_view>;  // a noun, and what follows "n1"
+  const Words words = visit(
+      Overloaded{
+          [](const sim::LimitDisk&) { return Words("full disk", "'s disk filled up"); },
+          [](const sim::FailDisk&) { return Words("disk errors", "'s disk began to fail"); },
+          [](const sim::SlowDisk&) { return Words("slow disk", "'s disk became slow"); },
+          [](const sim::FlipBit&) { return Words("flipped bit", "'s disk was corrupted"); },
+          [](const sim::WipeDisk&) { return Words("wiped disk", "'s disk was wiped"); },
+          [](const sim::PauseProcess&) { return Words("pause", " was paused"); },
+          [](const sim::SetWallClock&) { return Words("clock jump", "'s wall clock jumped"); },
+          [](const sim::SetFailpoint&) { return Words("failpoint", " got a failpoint"); },
+          [](const sim::TruncateFile&) { return Words("truncated file", "'s file was truncated"); },
+          [](const sim::StopProcess&) { return Words("shutdown", " was shut down"); }},
+      fault.what);
+  return wording_by_name(text("the {} of n{}", words.first, fault.member),
+                         text("n{}{}", fault.member, words.second));
+}
+
+FaultWording crash_wording(std::uint32_t member, std::size_t count) {
+  if (count > 1) {
+    return wording_by_name(text("the crash of {} members", count),
+                           text("{} members crashed", count));
+  }
+  return {text("the crash of n{}", member), text("What if n{} hadn't crashed?", member),
+          text("n{} crashed", member)};
+}
+
+FaultWording cut_wording(const sim::Cut& cut, std::size_t count) {
+  const char* question = "What if the network had not been partitioned?";
+  if (count > 1) return {"the partition", question, "the network was partitioned"};
+  const std::string link = link_text(cut.from, cut.to);
+  return {"the cut link " + link, question, text("the link {} was cut", link)};
+}
+
+FaultWording clock_wording(const sim::SetClock& clock) {
+  const char* pace = clock.pace < sim::kRightPace ? "slow" : "fast";
+  return {text("the {} clock of n{}", pace, clock.member),
+          text("What if n{}'s clock had run normally?", clock.member),
+          text("n{}'s clock became {}", clock.member, pace)};
 }
 
 // These happen once, so no value of theirs means a repair.
@@ -63,52 +109,32 @@ bool is_single_event(const sim::MemberFault& fault) {
 // `count` is the number of actions in the fault.
 FaultWording fault_wording(const sim::Action& first, std::size_t count) {
   if (const auto armed = sim::crash_armed_by(first)) return fault_wording(armed->crash, 1);
-  const auto on_link = [](const sim::MessageId& id) { return link_text(id.from, id.to); };
   return visit(
-      Overloaded{[&](const sim::Crash& a) {
-                   if (count > 1) return wording_by_name(text("the crash of {} members", count));
-                   return FaultWording{text("the crash of n{}", a.member),
-                                       text("What if n{} hadn't crashed?", a.member)};
-                 },
-                 [&](const sim::Cut& a) {
-                   return FaultWording{
-                       count > 1 ? "the partition" : "the cut " + link_text(a.from, a.to),
-                       "What if the network had not been partitioned?"};
-                 },
-                 [](const sim::Hold& a) {
-                   return FaultWording{"the hold of " + held_text(a),
-                                       text("What if {} had not been held?", held_text(a))};
-                 },
-                 [&](const sim::Drop& a) {
-                   return FaultWording{"the dropped message " + on_link(a.message),
-                                       "What if the message had not been dropped?"};
-                 },
-                 [&](const sim::Delay& a) {
-                   return FaultWording{"the delayed message " + on_link(a.message),
-                                       "What if the message had not been delayed?"};
-                 },
-                 [&](const sim::Duplicate& a) {
-                   return FaultWording{"the duplicated message " + on_link(a.message),
-                                       "What if the message had not been duplicated?"};
-                 },
-                 [](const sim::SetClock& a) {
-                   return FaultWording{text("the {} clock of n{}",
-                                            a.pace < sim::kRightPace ? "slow" : "fast", a.member),
-                                       text("What if n{}'s clock had run normally?", a.member)};
-                 },
+      Overloaded{[&](const sim::Crash& a) { return crash_wording(a.member, count); },
+                 [&](const sim::Cut& a) { return cut_wording(a, count); },
+                 [](const sim::Hold& a) { return hold_wording(a); },
+                 [](const sim::Drop& a) { return message_wording("dropped", a.message); },
+                 [](const sim::Delay& a) { return message_wording("delayed", a.message); },
+                 [](const sim::Duplicate& a) { return message_wording("duplicated", a.message); },
+                 [](const sim::SetClock& a) { return clock_wording(a); },
                  [](const sim::Submit& a) {
                    return FaultWording{"the pause of " + get<client::PauseWatch>(a.command).name,
-                                       text("What if c{} had kept reading?", a.client)};
+                                       text("What if c{} had kept reading?", a.client),
+                                       text("c{} stopped reading", a.client)};
                  },
                  [](const sim::SetLink& a) {
-                   return wording_by_name("the degraded link " + link_text(a.from, a.to));
+                   const std::string link = link_text(a.from, a.to);
+                   return wording_by_name("the degraded link " + link,
+                                          text("the link {} was degraded", link));
                  },
-                 [](const sim::MemberFault& a) { return wording_by_name(member_fault_name(a)); },
+                 [](const sim::MemberFault& a) { return member_fault_wording(a); },
                  [](const sim::Install& a) {
-                   return wording_by_name(text("the replaced disk of n{}", a.member));
+                   return wording_by_name(text("the replaced disk of n{}", a.member),
+                                          text("n{}'s disk was replaced", a.member));
                  },
                  [](const sim::SetSelect& a) {
-                   return wording_by_name(text("the forced select case of n{}", a.member));
+                   return wording_by_name(text("the forced select case of n{}", a.member),
+                                          text("a select case was forced on n{}", a.member));
                  },
                  [&](const auto&) { return wording_by_name(text("`{}`", sim::to_text(first))); }},
       first);
@@ -212,6 +238,7 @@ std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::s
                                         : wording_by_name(command_name(first));
     one.name = std::move(wording.name);
     one.question = std::move(wording.question);
+    one.clause = std::move(wording.clause);
   }
   return out;
 }

@@ -17,6 +17,7 @@ struct Intervention {
   std::vector<std::size_t> steps = {};  // ascending
   std::string name = {};                // "the crash of n1", "`del k1`"
   std::string question = {};            // "What if n1 hadn't crashed?"
+  std::string clause = {};              // of a fault: "n1 crashed"
 
   // The step that stands for it. A partition is narrated at its last cut.
   std::size_t step() const { return is_fault ? steps.back() : steps.front(); }

@@ -42,19 +42,12 @@ constexpr auto kFieldNames = std::to_array<StateName>({
     {"raft.state.role.progress[*]", "replication progress for member *"},
     {"raft.state.messages[*]", "outgoing message"},
     {"raft.state.after_append[*]", "outgoing reply"},
-    {"raft_lane.phase", "next step in its Raft loop"},
-    {"read.phase", "next step in its read loop"},
-    {"apply.phase", "next step in its apply loop"},
-    {"apply.install.phase", "next step in installing the snapshot"},
     {"apply.keys[0]", "first key to delete"},
-    {"handlers[*].phase", "next step for the request"},
     {"handlers[*].error", "error for the request"},
+    {"handlers[*].who.username", "user for the request"},
     {"handlers[*].response.TTL", "TTL in the response"},
     {"compact.jobs[0].job.keep.revisions[*]", "entry in the list of revisions to keep"},
     {"backend.batch[5][*]", "backend write for member *"},  // Bucket::Members
-    {"disk.names.cached[*]", "inode for the file *"},
-    {"disk.names.durable[*]", "fsynced inode for the file *"},
-    {"disk.names.unordered", "rename that a crash can undo"},
 });
 
 // By the beginning of a path. The first match wins.
@@ -62,17 +55,18 @@ constexpr auto kComponentNames = std::to_array<StateName>({
     {"raft_lane", "Raft loop"},
     {"raft", "Raft state"},
     {"apply", "apply loop"},
+    {"read", "read loop"},
     {"handlers", "request handler"},
     {"compact", "compaction"},
     {"store", "MVCC store"},
     {"backend", "backend"},
-    {"watches", "watchers"},
+    {"watches", "watcher list"},
     {"streams", "watch stream"},
-    {"lessor", "leases"},
-    {"auth", "users and roles"},
+    {"lessor", "lessor"},
+    {"auth", "auth store"},
     {"membership", "member list"},
-    {"disk", "files"},
-    {"", "state"},
+    {"disk", "disk"},
+    {"", "memory"},
 });
 
 std::optional<std::string> name_if_matched(const StateName& field, std::string_view path) {
@@ -89,25 +83,47 @@ std::optional<std::string> name_if_matched(const StateName& field, std::string_v
   return name;
 }
 
-}  // namespace
-
-std::optional<std::string> state_name(std::string_view path) {
+std::optional<std::string> field_name(std::string_view path) {
   for (const StateName& field : kFieldNames) {
     if (auto name = name_if_matched(field, path)) return name;
   }
   return std::nullopt;
 }
 
+// A struct's fields and raw bytes mean nothing without the code. A key's revisions, "{2, 7 deleted}", do.
+bool is_readable(std::string_view value) {
+  const bool is_struct = value.size() > 1 && value[0] == '{' && value[1] > '9';
+  return !is_struct && !value.starts_with("0x") && value != "different" && value != "present";
+}
+
+bool is_nothing(std::string_view value) {
+  return value == "missing" || value == "none";
+}
+
+}  // namespace
+
+std::string state_name(std::string_view path) {
+  const auto is_in = [&](const StateName& one) { return path.starts_with(one.path); };
+  return field_name(path).value_or(std::string(std::ranges::find_if(kComponentNames, is_in)->name));
+}
+
 std::string difference_clause(const StateDifference& difference) {
-  const std::string& path = difference.path;
-  const std::string values =
-      text("is {}; with the fix it is {}", difference.here, difference.with_fix);
-  if (difference.member == 0) return text("The network's {} {}", path, values);
-  if (const auto name = state_name(path))
-    return text("n{}'s {} {}", difference.member, *name, values);
-  const StateName& component = *std::ranges::find_if(
-      kComponentNames, [&](const StateName& one) { return path.starts_with(one.path); });
-  return text("In n{}'s {}, `{}` {}", difference.member, component.name, path, values);
+  if (difference.member == 0) return "With the fix, other messages are in flight";
+  const std::string name = state_name(difference.path);
+  const std::uint32_t no = difference.member;
+  if (field_name(difference.path)) {
+    const auto shown = [&](const std::string& value) {
+      return difference.path.ends_with(".vote") && value == "0" ? std::string("none") : value;
+    };
+    if (is_readable(difference.here) && is_readable(difference.with_fix)) {
+      return text("n{}'s {} is {}; with the fix it is {}", no, name, shown(difference.here),
+                  shown(difference.with_fix));
+    }
+    if (is_nothing(difference.here))
+      return text("n{} has no {}; with the fix it has one", no, name);
+    if (is_nothing(difference.with_fix)) return text("With the fix, n{} has no {}", no, name);
+  }
+  return text("With the fix, n{}'s {} is different after this step", no, name);
 }
 
 }  // namespace orrery::explain

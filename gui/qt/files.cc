@@ -121,7 +121,10 @@ void MainWindow::fill_recent(QMenu* menu) {
   connect(recent, &QMenu::aboutToShow, this, [this, recent] {
     recent->clear();
     for (const QString& file : recent_) {
-      const QString label = QString(file).replace(u"&"_s, u"&&"_s).replace(u"\n"_s, u", "_s);
+      const QString title = museum_title(file);
+      const QString label = QString(title.isEmpty() ? file : title)
+                                .replace(u"&"_s, u"&&"_s)
+                                .replace(u"\n"_s, u", "_s);
       recent->addAction(label, this, [this, file] { open(file.split(u'\n')); });
     }
     if (recent_.isEmpty())

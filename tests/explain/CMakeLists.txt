@@ -1,1 +1,1 @@
-orrery_test(explain SOURCES counterfactual_test.cc museum_test.cc own_raft_test.cc why_job_test.cc USES explain console)
+orrery_test(explain SOURCES counterfactual_test.cc museum_test.cc own_raft_test.cc plain_names_test.cc why_job_test.cc USES explain console)

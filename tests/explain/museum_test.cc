@@ -30,6 +30,16 @@ bool violates(const sim::Timeline& timeline, const std::string& invariant) {
   return ask_why(timeline, {.kind = WhyTopic::Kind::Violation, .name = invariant}).has_value();
 }
 
+void expect_plain_words(const WhyAnswer& answer) {
+  using ::testing::ContainsRegex;
+  EXPECT_THAT(answer.sentence, Not(ContainsRegex(R"(\. .*\. |\.cc:|step [0-9])")));
+  std::string all = answer.question.text + answer.sentence + joined(answer.notes, " ");
+  for (const WhyLink& link : answer.links) all += link.sentence + link.test;
+  // IDs, field paths, Raft's term/index, and the scripts' names for lanes and channels.
+  EXPECT_THAT(all,
+              Not(ContainsRegex(R"([ =][0-9a-f]{15}|\]\.|entry [0-9]+/|the hold of|->n[0-9])")));
+}
+
 class MuseumWhy : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(MuseumWhy, NamesTheFaultyLineAndEachNeededFault) {
@@ -46,6 +56,7 @@ TEST_P(MuseumWhy, NamesTheFaultyLineAndEachNeededFault) {
   ASSERT_EQ(faulty.size(), 1U);
   EXPECT_THAT(source_line(faulty.front()), HasSubstr("has_bug("));
   EXPECT_TRUE(answer.first_difference);
+  expect_plain_words(answer);
   for (const Intervention& one : interventions_of(run.timeline(), question->position)) {
     if (!one.is_fault || std::ranges::count(answer.what_if, one.step(), &WhatIfOffer::step) > 0)
       continue;
@@ -67,7 +78,8 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
 
   SCOPED_TRACE(to_text(answer));
   const WhyLink trigger = links_of(answer, LinkRole::Trigger).at(0);
-  EXPECT_EQ(trigger.test, "Without the crash of n1, \"A watch misses nothing\" is not violated.");
+  EXPECT_EQ(trigger.test, "Without the crash of n1, no watch misses an event.");
+  EXPECT_THAT(answer.sentence, StartsWith("n1 hit etcd bug #19179: after a restart, the index"));
   EXPECT_THAT(trigger.sentence, HasSubstr("Its compaction is unfinished."));
   EXPECT_EQ(links_of(answer, LinkRole::Violation).at(0).panel, "revisions");
   const WhyLink faulty = links_of(answer, LinkRole::FaultyLine).at(0);
@@ -177,9 +189,8 @@ TEST(StateNames, AFieldWithoutACommonNameIsGivenByItsComponent) {
   };
 
   EXPECT_EQ(clause("auth.cache[a*]"), "n2's permission cache for a* is 1; with the fix it is 3");
-  EXPECT_THAT(clause("auth.cache[a].readable[0]"),
-              StartsWith("In n2's users and roles, `auth.cache[a].readable[0]`"));
-  EXPECT_THAT(clause("consistent_soon"), StartsWith("In n2's state, `consistent_soon` is 1"));
+  EXPECT_EQ(clause("auth.cache[a].readable[0]"),
+            "With the fix, n2's auth store is different after this step");
 }
 
 }  // namespace

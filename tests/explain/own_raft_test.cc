@@ -49,10 +49,12 @@ script::TestConsole two_leaders() {
 TEST(OwnRaft, TwoLeadersAreTracedToBothVotesAndTheCrashBetweenThem) {
   const std::string answer = two_leaders().run("why violation");
 
-  EXPECT_THAT(answer, ::testing::ContainsRegex(
-                          "n2 votes for n1 in term 1.*n2 crashes.*Tested. Without the crash of n2, "
-                          "Election Safety is not violated"
-                          ".*n2 restarts.*n2 votes for n3 in term 1.*Not a cause: the cut n1->n3"));
+  EXPECT_THAT(
+      answer,
+      ::testing::ContainsRegex(
+          "n2 votes for n1 in term 1.*n2 crashes.*Tested. Without the crash of n2, "
+          "no term has two leaders"
+          ".*n2 restarts.*n2 votes for n3 in term 1.*Not a cause: the cut link from n1 to n3"));
 }
 
 TEST(OwnRaft, WithoutTheProgramNothingIsMarkedAsTested) {

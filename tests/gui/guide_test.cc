@@ -723,7 +723,7 @@ TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep)
   while (driver.session().lab_player().continue_lab()) WindowDriver::settle();
   ASSERT_TRUE(is_seen(banner));
   EXPECT_TRUE(banner->promise().contains(u" (Watch"_s)) << banner->promise().toStdString();
-  EXPECT_TRUE(banner->witness().startsWith(u"n1: the compaction at 3 removed"_s))
+  EXPECT_TRUE(banner->witness().startsWith(u"on n1, the compaction at 3 removed"_s))
       << banner->witness().toStdString();
   const QString shorter = folder.filePath(u"shorter.crank"_s);
   const RunId original = driver.session().current_run().id;

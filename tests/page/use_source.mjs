@@ -30,7 +30,7 @@ async function breakOnTheCommitRule() {
   await click('safety-rules', 'Commit own term only. Without');
   assert.match(await namesIn('source'), /in etcd: .*maybeCommit/);
   await click('source', 'a click sets a breakpoint; shown');
-  await click('source', 'Stop if false');
+  await click('source', 'Stop if taken');
   await click('counterexample', 'Play with the rule on');
   await untilPaused();
   assert.match(await page.text('#source-link'), /^breakpoint: commit\.cc:\d+ is false$/);

@@ -149,12 +149,23 @@ void StartPage::show_labs(bool is_shown) {
   if (!labs().empty()) labs().front()->setFocus();
 }
 
+QString museum_title(const QString& path) {
+  if (!path.contains(u"/museum/"_s)) return {};
+  for (const bug_catalog::CatalogEntry& entry : bug_catalog::museum_entries()) {
+    if (QFileInfo(q(entry.script)).fileName() == QFileInfo(path).fileName()) return q(entry.title);
+  }
+  return {};
+}
+
 void StartPage::show_recent(const QStringList& files) {
   discard_all(recent_files_);
   const QFontMetricsF metrics(theme_->font(Face::BodyMedium));
   for (const QString& path : files.mid(0, kFilesShown)) {
+    const QString title = museum_title(path);
     const QString name =
-        metrics.elidedText(QFileInfo(path).fileName(), Qt::ElideMiddle, scaled(*theme_, 160));
+        title.isEmpty()
+            ? metrics.elidedText(QFileInfo(path).fileName(), Qt::ElideMiddle, scaled(*theme_, 160))
+            : metrics.elidedText(title, Qt::ElideRight, scaled(*theme_, 160));
     Button* file = explore_->add_link(name);
     file->set_label(Icon::Clock, name);
     file->setToolTip(path);

@@ -24,6 +24,9 @@ struct Bookmarks {
   QStringList files;                                  // the newest first
 };
 
+// The title of the bug or report whose script this is; empty for any other file.
+QString museum_title(const QString& path);
+
 class StartPage : public ScrollPage {
   Q_OBJECT
 

@@ -10,20 +10,33 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::array kMemberTerms{"role", "term",      "commit",           "applied",
-                                  "rev",  "compacted", "consistent_index", "auth_revision"};
-constexpr std::array kWatchTerms{"pool", "events", "revision"};
+// A term of the expression language, and the name that the views give its value.
+struct NamedTerm {
+  const char* term;
+  const char* label;
+};
+
+constexpr auto kMemberTerms = std::to_array<NamedTerm>({{"role", "Role"},
+                                                        {"term", "Term"},
+                                                        {"commit", "Commit index"},
+                                                        {"applied", "Applied index"},
+                                                        {"rev", "Revision"},
+                                                        {"compacted", "Compaction revision"},
+                                                        {"consistent_index", "Consistent index"},
+                                                        {"auth_revision", "Auth revision"}});
+constexpr auto kWatchTerms = std::to_array<NamedTerm>(
+    {{"pool", "Group"}, {"events", "Events received"}, {"revision", "Last revision received"}});
 
 template <std::size_t kCount>
 std::vector<Choice> choices_for_terms(const std::string& subject,
-                                      const std::array<const char*, kCount>& terms) {
+                                      const std::array<NamedTerm, kCount>& terms) {
   std::vector<Choice> rows = value_choices(subject);
   for (Choice& row : rows) row.command.clear();
-  for (const char* term : terms) {
+  for (const auto& [term, label] : terms) {
     const std::string expression = subject + "." + term;
     const std::vector<Choice> actions = value_choices(expression);
     for (std::size_t i = 0; i < rows.size(); ++i) {
-      rows[i].more.push_back({.label = expression, .command = actions[i].command});
+      rows[i].more.push_back({.label = label, .command = actions[i].command});
     }
   }
   return rows;

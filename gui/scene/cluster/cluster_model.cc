@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "explain/narration/fault_summary.h"
+#include "explain/narration/plain_names.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -148,7 +149,7 @@ void add_faults(const sim::World& world, ShownMember& member) {
     if (subject.kind != sim::Subject::Kind::Lane || subject.owner != member.no) continue;
     member.is_paused = true;
     member.faults.push_back(
-        text("n{}'s {} lane (goroutine) is paused", member.no, server::to_text(subject.lane)));
+        text("n{}'s {} is paused", member.no, narration::plain_lane_name(subject.lane.kind)));
   }
 }
 

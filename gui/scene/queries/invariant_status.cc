@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/invariant_catalog.h"
+#include "explain/narration/plain_names.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -207,6 +208,8 @@ std::vector<CheckStatus> lights_of(script::Interpreter& run, HashCache& hashes) 
     if (!report && has_program && status.state == State::Holds) mark_unchecked(status);
   }
   std::ranges::move(invariant_lights(report, world), std::back_inserter(out));
+  for (CheckStatus& status : out)
+    status.sentence = narration::with_plain_names(std::move(status.sentence), world);
   if (has_program) add_recorded_failure(out, run.timeline());
   for (script::WatchedInvariant invariant : run.invariants()) {
     // A violation after the cursor has not happened yet.

@@ -4,6 +4,7 @@
 
 #include "base/invariant_catalog.h"
 #include "base/text.h"
+#include "explain/narration/plain_names.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/member_status.h"
 #include "sim/external_node/go_raft.h"
@@ -66,11 +67,14 @@ std::string divergence_before(const std::string& witness, const sim::World& worl
 }  // namespace
 
 narration::Sentence violation_sentence(const CheckStatus& status, const sim::World& world) {
+  // A panic's message is etcd's or the student's own, and is read back below.
+  const bool is_panic = status.invariant == "NobodyPanics";
   const Violation violation{status.invariant,
-                            invariants::with_member_names(status.sentence, world)};
+                            is_panic ? invariants::with_member_names(status.sentence, world)
+                                     : narration::plain_violation(status.sentence, world)};
   narration::Sentence out = narration::violated_invariant(violation);
   if (world.config().program.empty()) out.why = divergence_before(out.why, world) + out.why;
-  if (world.config().program.empty() || status.invariant != "NobodyPanics") return out;
+  if (world.config().program.empty() || !is_panic) return out;
   const std::string kind = invariants::failure_kind(violation);
   out.text = kind.empty() ? "Your program failed." : text("Your program failed: {}.", kind);
   return out;

@@ -72,7 +72,7 @@ std::string break_command(const SourceSite& site, std::optional<bool> outcome,
 }
 
 std::string pill_text(const CodeRow& row) {
-  return script::outcome_text(*row.outcome) +
+  return script::outcome_text(*row.outcome, *row.site) +
          (row.more_outcomes == 0 ? "" : text(" (and {} more)", row.more_outcomes));
 }
 
@@ -390,7 +390,7 @@ class CodePainter {
       jump("next \u203a", "next", executions.last > timeline.position());
     }
     const std::string count =
-        script::to_text(executions, site) +
+        script::branch_counts_text(executions, site) +
         (is_partial ? text(" in the first {}", counted(model_.counts.counted_steps(), "step"))
                     : "");
     draw_link(line, count, Color::Muted, {.name = text("{} {}", place, count)});
@@ -418,8 +418,9 @@ class CodePainter {
     };
     draw_link(line, "stop", Color::Muted, {});
     choice("always", std::nullopt);
-    choice("if true", true);
-    choice("if false", false);
+    const std::optional<bool> branches = file_.outcome_that_branches(site);
+    choice(branches ? "if taken" : "if true", branches.value_or(true));
+    choice(branches ? "if not taken" : "if false", !branches.value_or(true));
   }
 
   void draw_member_choices(Rect line, const SourceSite& site) {

@@ -296,8 +296,7 @@ class SideBySidePainter {
                        Color color) {
     const Rect row(side.left() + px(4), side.bottom() - px(kDifferenceRow), side.width() - px(8),
                    px(kDifferenceRow - 2));
-    const std::string path =
-        explain::state_name(other_.difference->path).value_or(other_.difference->path);
+    const std::string path = explain::state_name(other_.difference->path);
     canvas_.outline(row, color == Color::Bad ? Color::RemovedTint : Color::AddedTint, color, 1.5,
                     false);
     const Rect line = row.adjusted(px(8), 0, -px(8), 0);

@@ -48,7 +48,7 @@ TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
   user_.click(window().tools().views()->part(4));
   click(u"safety-rules"_s, "Commit own term only. Without");
   click(u"source"_s, "a click sets a breakpoint; shown");
-  click(u"source"_s, "Stop if false");
+  click(u"source"_s, "Stop if taken");
   click(u"counterexample"_s, "Play with the rule on");
   wait_for_playback();
   const std::size_t stop = session().position();

@@ -191,7 +191,7 @@ TEST(ClusterView, OngoingFaultsAreMarkedAndTheirButtonsClearThem) {
     const Picture faulty = run.draw("cluster", viewport_size);
     EXPECT_EQ(count_icons(faulty, Icon::Pause), 2U);
     EXPECT_EQ(count_icons(faulty, Icon::Warn), 2U);
-    for (const char* expected : {"n2's apply lane (goroutine) is paused", "n1's fsyncs take 200 ms",
+    for (const char* expected : {"n2's apply loop is paused", "n1's fsyncs take 200 ms",
                                  "n3->n1 has 30% loss", "n3's clock runs at 0 %"}) {
       EXPECT_TRUE(names(faulty, expected));
     }

@@ -173,11 +173,21 @@ TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections)
   EXPECT_TRUE(0 < visited[0] && visited[0] < visited[1] && visited[1] < visited[2]);
   EXPECT_EQ(visited[3], visited[2]);
   EXPECT_TRUE(has(console.run("source maybe_commit"),
-                  "[true: index 6, term of the entry 2, term 2; ran 3"));
+                  "[not taken: index 6, term of the entry 2, term 2; ran 3 times, never taken"));
   console.run("previous-execution " + line);
   EXPECT_EQ(console.interpreter.timeline().position(), visited[1]);
   EXPECT_TRUE(
       has(console.notes("previous-execution " + line + " false"), "no recorded step before"));
+}
+
+TEST(Executions, ANoteSaysWhetherTheBranchWasTaken) {
+  const SourceSite site = find_site("auth_checks.cc:38").value();
+  GuardRecord denied;
+  denied.description = "it is permitted";
+  denied.held = false;
+
+  EXPECT_EQ(outcome_text(denied, site), "taken, because it is false that it is permitted");
+  EXPECT_EQ(branch_counts_text({.count = 33, .false_count = 0}, site), "ran 33 times, never taken");
 }
 
 TEST(Executions, AreRecountedAfterASwitchToAShorterBranch) {

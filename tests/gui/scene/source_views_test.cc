@@ -73,7 +73,7 @@ TEST_F(SourceViews, AStepShowsItsFunctionsInOrderAndItsConditionsInline) {
 TEST_F(SourceViews, TheGutterSetsNarrowsAndRemovesABreakpoint) {
   click("safety-rules", "Commit own term only. Without");
   click("source", "a click sets a breakpoint; shown");
-  click("source", "Stop if false");
+  click("source", "Stop if taken");
   click("source", "Stop on n2");
   ASSERT_EQ(console_.interpreter.breakpoints().size(), 1U);
   EXPECT_TRUE(to_text(console_.interpreter.breakpoints()[0].trigger).ends_with(" is false on n2"));

@@ -37,9 +37,9 @@ std::string annotation_of(const SourceSite& site, const StepTrace& trace,
   std::vector<std::string> parts;
   for (const TracedLine& one : trace.lines) {
     if (!one.condition || !site.contains(one.file, one.line)) continue;
-    if (parts.size() < kMaxOutcomes) parts.push_back(outcome_text(*one.condition));
+    if (parts.size() < kMaxOutcomes) parts.push_back(outcome_text(*one.condition, site));
   }
-  parts.push_back(to_text(counts.of(site), site));
+  parts.push_back(branch_counts_text(counts.of(site), site));
   return joined(parts, "; ");
 }
 
@@ -228,13 +228,13 @@ Result<void> find_counterexample(Interpreter& on, const Arguments& arguments) {
 }
 
 constexpr std::array kSourceCommands{
-    CommandRow{
-        .name = "source",
-        .usage = "[PLACE]",
-        .help = "prints a function from Orrery's source (default: the one that ran in the last "
-                "step), and marks each branch condition that the step evaluated as true or false",
-        .example = "source maybe_commit",
-        .act = list_source},
+    CommandRow{.name = "source",
+               .usage = "[PLACE]",
+               .help =
+                   "prints a function from Orrery's source (default: the one that ran in the last "
+                   "step), and says of each branch that the step reached whether it was taken",
+               .example = "source maybe_commit",
+               .act = list_source},
     CommandRow{
         .name = "executions",
         .usage = "FILE:LINE [on MEMBER]",

@@ -2,16 +2,34 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "script/console/debugger/source_file.h"
 #include "sim/branches.h"
 #include "sim/replay.h"
 
 namespace orrery::script {
 
+namespace {
+
+std::string times_text(std::uint64_t count) {
+  return count == 1 ? "once" : text("{} times", count);
+}
+
+}  // namespace
+
 std::string to_text(const Executions& executions, const SourceSite& site) {
   if (executions.count == 0) return "never ran";
-  const std::string count_text =
-      executions.count == 1 ? "ran once" : text("ran {} times", executions.count);
-  return site.is_condition ? text("{}, {} false", count_text, executions.false_count) : count_text;
+  const std::string ran = "ran " + times_text(executions.count);
+  return site.is_condition ? text("{}, {} false", ran, executions.false_count) : ran;
+}
+
+std::string branch_counts_text(const Executions& executions, const SourceSite& site) {
+  const std::optional<bool> branches =
+      site.is_condition ? source_file(site.file)->outcome_that_branches(site) : std::nullopt;
+  if (executions.count == 0 || !branches) return to_text(executions, {});
+  const std::uint64_t taken =
+      *branches ? executions.count - executions.false_count : executions.false_count;
+  return text("ran {}, {}", times_text(executions.count),
+              taken == 0 ? "never taken" : "taken " + times_text(taken));
 }
 
 bool ExecutionCounts::follow(const sim::Timeline& timeline, std::size_t budget) {

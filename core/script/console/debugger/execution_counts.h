@@ -15,6 +15,8 @@ namespace orrery::script {
 
 // For example "ran 12 times, 1 false".
 std::string to_text(const Executions& executions, const SourceSite& site);
+// The same for the note below a line of Orrery's source, in terms of its branch: "ran 33 times, never taken".
+std::string branch_counts_text(const Executions& executions, const SourceSite& site);
 
 class ExecutionCounts {
  public:

@@ -69,6 +69,14 @@ std::vector<std::vector<SourceToken>> call_arguments(std::span<const SourceToken
   return arguments;
 }
 
+std::vector<SourceToken> tokens_of_site(const SourceFile& file, const SourceSite& site) {
+  std::vector<SourceToken> out;
+  for (unsigned number = site.first_line; number <= site.last_line; ++number) {
+    for (const SourceToken& token : tokens_of(file.line(number))) out.push_back(token);
+  }
+  return out;
+}
+
 std::string code_without_blanks(std::span<const SourceToken> tokens) {
   std::string code;
   for (const SourceToken& token : tokens) code += token.text;
@@ -256,10 +264,7 @@ const SourceSite* SourceFile::site_at(unsigned line) const {
 }
 
 SourceCondition SourceFile::condition_at(const SourceSite& site) const {
-  std::vector<SourceToken> tokens;
-  for (unsigned number = site.first_line; number <= site.last_line; ++number) {
-    for (const SourceToken& token : tokens_of(line(number))) tokens.push_back(token);
-  }
+  const std::vector<SourceToken> tokens = tokens_of_site(*this, site);
   std::span<const SourceToken> call = tokens;
   while (!call.empty() && !starts_traced_call(call)) call = call.subspan(1);
   // rule() takes the rule's name first.
@@ -271,6 +276,24 @@ SourceCondition SourceFile::condition_at(const SourceSite& site) const {
   // The sentence is a parameter of the enclosing function.
   if (condition.sentence.empty()) condition.sentence = condition.code;
   return condition;
+}
+
+std::optional<bool> SourceFile::outcome_that_branches(const SourceSite& site) const {
+  const std::vector<SourceToken> tokens = tokens_of_site(*this, site);
+  std::span<const SourceToken> test = tokens;
+  while (!test.empty() && !tokens_start_with(test, {"if", "("})) test = test.subspan(1);
+  if (test.empty()) return std::nullopt;
+  const bool is_negated = tokens_start_with(test, {"if", "(", "!"});
+  bool has_call = false;
+  int depth = 0;
+  for (test = test.subspan(2); !test.empty(); test = test.subspan(1)) {
+    const std::string_view token = test.front().text;
+    has_call = has_call || (depth == 0 && starts_traced_call(test));
+    if (depth == 0 && token.find_first_of("&|?=") == 0) break;
+    if (token == "(") ++depth;
+    if (token == ")" && depth-- == 0) return has_call ? std::optional(!is_negated) : std::nullopt;
+  }
+  return std::nullopt;
 }
 
 std::string SourceFile::counterpart(unsigned line) const {

@@ -5,6 +5,7 @@
 // inside a class.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -46,6 +47,9 @@ class SourceFile {
 
   // requires: `site` is a condition of this file
   SourceCondition condition_at(const SourceSite& site) const;
+  // The outcome of the traced condition with which its `if` takes the branch: false for `if (!guards(...))`. Nothing if
+  // the condition is not all that an `if` tests. requires: the same
+  std::optional<bool> outcome_that_branches(const SourceSite& site) const;
 
   // Where etcd has this code, from the nearest `from:` comment: the function's, the file's or its header's. Empty for
   // code that only a simulator needs.

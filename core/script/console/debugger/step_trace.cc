@@ -108,10 +108,17 @@ std::vector<FunctionVisit> functions_of(const StepTrace& trace) {
   return out;
 }
 
-std::string outcome_text(const GuardRecord& condition) {
+std::string outcome_text(const GuardRecord& condition, const SourceSite& site) {
   const std::string operands = narration::operands_text(condition);
-  return text("{}{}: {}", condition.held, condition.ignored ? ", but the rule is off" : "",
-              operands.empty() ? condition.description : operands);
+  const std::string fact =
+      text("{}{}", condition.held ? "" : "it is false that ", condition.description);
+  const std::optional<bool> branches = source_file(site.file)->outcome_that_branches(site);
+  if (!branches || condition.ignored) {
+    return text("{}{}{}", fact, condition.ignored ? ", but the rule is off" : "",
+                operands.empty() ? "" : text(" ({})", operands));
+  }
+  const std::string_view branch = condition.held == *branches ? "taken" : "not taken";
+  return operands.empty() ? text("{}, because {}", branch, fact) : text("{}: {}", branch, operands);
 }
 
 }  // namespace orrery::script

@@ -50,7 +50,8 @@ struct FunctionVisit {
 // The functions that the step's work went through, each once, in the order in which it entered them.
 std::vector<FunctionVisit> functions_of(const StepTrace& trace);
 
-// For example "false: index 5, term 4", or the condition in words if it has no operands.
-std::string outcome_text(const GuardRecord& condition);
+// The note below a condition. A bare "false" would read as the opposite below `if (!allowed)`, so it says whether the
+// branch was taken: "taken: index 5, term 4", "taken, because it is false that the user's roles permit this access".
+std::string outcome_text(const GuardRecord& condition, const SourceSite& site);
 
 }  // namespace orrery::script

@@ -1,0 +1,140 @@
+#include "explain/short_answer.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "base/text.h"
+#include "compat/bug_switches.h"
+#include "compat/safety_rule_table.h"
+#include "explain/narration/list_format.h"
+#include "explain/narration/plain_names.h"
+#include "explain/narration/why/why.h"
+#include "explain/program_failure.h"
+#include "explain/step_link.h"
+
+namespace orrery::explain {
+namespace {
+
+// For the middle of a sentence. Names such as Raft and ReadIndex keep their capital.
+std::string as_clause(std::string_view sentence) {
+  std::string out(sentence);
+  const std::string_view word = sentence.substr(0, sentence.find_first_of(" ,'"));
+  const auto is_capital = [](char letter) { return letter >= 'A' && letter <= 'Z'; };
+  if (std::ranges::count_if(word, is_capital) == 1 && is_capital(word.front()) && word != "Raft")
+    out[0] = static_cast<char>(out[0] - 'A' + 'a');
+  if (out.ends_with('.')) out.pop_back();
+  return out;
+}
+
+std::string_view first_sentence_of(std::string_view some) {
+  const std::size_t end = some.find(". ");
+  return end == std::string_view::npos ? some : some.substr(0, end + 1);
+}
+
+std::string member_at(const FaultyExecution& faulty) {
+  const std::vector<std::uint32_t>& members = faulty.link.about.members;
+  return members.empty() ? "a member" : text("n{}", members.front());
+}
+
+// "n1 hit etcd bug #19179: after a restart, the index rebuild skips ..."
+std::string flaw_sentence(const FaultyExecution& faulty) {
+  if (faulty.flaw.is_rule) {
+    return text("The safety rule \"{}\" is off on {}.", server::row_of(faulty.flaw.rule()).title,
+                member_at(faulty));
+  }
+  const std::string_view issue = server::row_of(faulty.flaw.bug()).issue;
+  return as_sentence(text("{} hit {}: {}", member_at(faulty),
+                          issue.starts_with('#') ? text("etcd bug {}", issue) : "a bug of etcd",
+                          as_clause(first_sentence_of(faulty.description))));
+}
+
+// What follows from the flaw in general, if that is what this run shows.
+std::string consequence_sentence(const FaultyExecution& faulty, const CauseFindings& findings) {
+  if (faulty.flaw.is_rule) {
+    const server::SafetyRuleRow& row = server::row_of(faulty.flaw.rule());
+    const bool is_shown = std::ranges::any_of(findings.violations, [&](const FoundViolation& one) {
+      return one.what.invariant == row.invariant;
+    });
+    return is_shown ? text("Without it, {}.", as_clause(row.consequence)) : "";
+  }
+  std::string_view rest = faulty.description;
+  rest.remove_prefix(std::min(rest.size(), first_sentence_of(rest).size() + 1));
+  return rest.starts_with("With the fix") ? "" : std::string(first_sentence_of(rest));
+}
+
+// "n1 crashed and the network was partitioned". Empty if no fault is needed.
+std::string faults_clause(const std::vector<TestedTrigger>& triggers) {
+  constexpr std::size_t kMaxNamed = 3;
+  std::vector<std::string> clauses;
+  for (const TestedTrigger& one : triggers) {
+    if (std::ranges::count(clauses, one.what.clause) == 0) clauses.push_back(one.what.clause);
+  }
+  if (clauses.size() <= kMaxNamed) return narration::format_list(clauses);
+  return text("{} and {} more faults followed", clauses.front(), triggers.size() - 1);
+}
+
+// "After n1 crashed, watch `late` never receives ...". The harm to a client says more than the invariant.
+std::string what_happened(const CauseFindings& findings, const sim::World& world) {
+  const bool is_seen = findings.harm && findings.harm->client != 0;
+  std::string fact =
+      is_seen
+          ? findings.harm->here
+          : as_clause(first_sentence_of(violation_fact(findings.violations.back().what, world)));
+  const std::string faults = faults_clause(findings.faults.triggers);
+  return as_sentence(faults.empty() ? std::move(fact) : text("after {}, {}", faults, fact));
+}
+
+std::string violation_answer(const CauseFindings& findings, const sim::World& world) {
+  const std::string happened = what_happened(findings, world);
+  if (findings.faulty) {
+    const std::string consequence = consequence_sentence(*findings.faulty, findings);
+    return flaw_sentence(*findings.faulty) + " " + (consequence.empty() ? happened : consequence);
+  }
+  const Violation& what = findings.violations.back().what;
+  const std::string_view reason =
+      what.invariant == kPanicInvariant ? narration::panic_reason(what.sentence) : "";
+  return reason.empty() ? happened : text("{} {}", happened, first_sentence_of(reason));
+}
+
+bool has_link_of(const WhyAnswer& answer, const Intervention& one) {
+  return std::ranges::any_of(answer.links,
+                             [&](const WhyLink& link) { return one.has_step(link.step); });
+}
+
+// The untested answer describes the mechanism. It stands, unless the replays cleared every fault that it blames.
+std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& findings) {
+  const std::vector<TestedTrigger>& triggers = findings.faults.triggers;
+  const auto is_known = [&](const Intervention& one) { return has_link_of(untested, one); };
+  const bool is_confirmed = std::ranges::any_of(triggers, is_known, &TestedTrigger::what);
+  const auto cleared = std::ranges::find_if(findings.faults.non_causes, is_known);
+  const bool is_refuted = !is_confirmed && cleared != findings.faults.non_causes.end();
+  const std::string& mechanism = is_refuted ? untested.links.back().sentence : untested.sentence;
+  if (findings.faulty)
+    return text("{} {}", first_sentence_of(mechanism), flaw_sentence(*findings.faulty));
+  if (is_confirmed) return mechanism;
+  if (!triggers.empty()) return text("{} {}", mechanism, triggers.back().test);
+  return is_refuted
+             ? text("{} The outcome is the same without {}.", untested.sentence, cleared->name)
+             : mechanism;
+}
+
+}  // namespace
+
+std::string violation_fact(const Violation& what, const sim::World& world) {
+  if (what.invariant != kPanicInvariant)
+    return as_sentence(narration::plain_violation(what.sentence, world));
+  std::string sentence = narration::with_plain_names(what.sentence, world);
+  return as_sentence(sentence.insert(std::min(sentence.find(':'), sentence.size()), " panics"));
+}
+
+std::string tested_short_answer(const WhyAnswer& untested, const CauseFindings& findings,
+                                const sim::World& world) {
+  // The faults only expose a mistake in a student's Raft, which must survive them.
+  if (first_mistake(untested.links) != nullptr) return untested.sentence;
+  if (findings.violations.empty()) return answer_about_thing(untested, findings);
+  const bool is_own_raft = !world.config().program.empty();
+  if (is_own_raft && findings.faults.triggers.empty()) return untested.sentence;
+  return violation_answer(findings, world);
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,18 @@
+// Words the short answer once the replays are done: one or two sentences about the mechanism, without steps or lines.
+#pragma once
+
+#include <string>
+
+#include "explain/answer.h"
+#include "explain/answer_chain.h"
+
+namespace orrery::explain {
+
+// "On n1, the compaction at 7 removed ...", "n3 panics: ...". `world` gives the names.
+std::string violation_fact(const Violation& what, const sim::World& world);
+
+// `world` is the one at the question's position.
+std::string tested_short_answer(const WhyAnswer& untested, const CauseFindings& findings,
+                                const sim::World& world);
+
+}  // namespace orrery::explain

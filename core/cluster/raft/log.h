@@ -114,6 +114,8 @@ class Log {
   friend bool operator==(const Log&, const Log&) = default;
 
  private:
+  friend struct LogRepairBridge;  // repeats here what a student's maybe_append did in its sandbox
+
   Index find_conflict(const Io& io, std::span<const raftpb::Entry> entries) const;
   Index max_appliable(bool allow_unstable) const;
 

@@ -6,9 +6,9 @@
 # weight_of DIR OBJECT: in bytes of source. The constant stands for the headers.
 weight_of() {
   local sources=("$root/${2/CMakeFiles\/*.dir\//}")
-  sources[0]=${sources[0]%.o}
-  if [[ $2 == */Unity/* ]]; then mapfile -t sources < <(sed -n 's/^#include "\(.*\)"/\1/p' "$1/${2%.o}"); fi
-  echo $((10000 + $(cat "${sources[@]}" 2>/dev/null | wc -c)))
+  sources[0]=${sources[0]%.*}
+  if [[ $2 == */Unity/* ]]; then mapfile -t sources < <(sed -n 's/^#include "\(.*\)"/\1/p' "$1/${2%.*}"); fi
+  echo $((10000 + $(cat "${sources[@]}" </dev/null 2>/dev/null | wc -c)))
 }
 
 # describe_time_left DONE ALL SECONDS

@@ -220,7 +220,7 @@ void Controller::moved(const Place& before, Route route) {
     index_.follow();
   }
   if (is_another_run) pinned_ = false;
-  if (!is_same_branch) earlier_subject_ = {};
+  if (!is_same_branch) earlier_subject_ = {0, 0};
   forget_derived();
   // A breakpoint often stops at a minor step, and the headline must be about the line that it links to.
   narrates_exact_step_ = interpreter().break_met();
@@ -271,7 +271,7 @@ void Controller::forget_timeline() {
   ++run_changes_;
   timelines_ = interpreter().timelines();
   index_.reset();
-  earlier_subject_ = {};
+  earlier_subject_ = {0, 0};
   explainer_->reset();
 }
 

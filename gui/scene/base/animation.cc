@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <utility>
 
 namespace orrery::scene {
 namespace {
@@ -60,6 +61,27 @@ Rect around(const Shapes& shapes) {
   return out;
 }
 
+// For each shape of a part, the one that it was before, or null. A part that gains or loses a shape, such as a
+// highlight behind it, keeps those that look the same. What remains in `before` has no successor.
+Shapes take_predecessors(Shapes& before, const Shapes& now) {
+  const auto same_kind = [](const Shape* a, const Shape* b) { return a->kind == b->kind; };
+  if (std::ranges::equal(before, now, same_kind)) return std::exchange(before, {});
+  Shapes out(now.size());
+  const auto pair_up = [&](const auto& matches) {
+    for (std::size_t i = 0; i < now.size(); ++i) {
+      if (out[i] != nullptr) continue;
+      const auto found =
+          std::ranges::find_if(before, [&](const Shape* old) { return matches(old, now[i]); });
+      if (found == before.end()) continue;
+      out[i] = *found;
+      before.erase(found);
+    }
+  };
+  pair_up([](const Shape* a, const Shape* b) { return same_look(*a, *b); });
+  pair_up(same_kind);
+  return out;
+}
+
 class Passage {
  public:
   Passage(const Picture& before, const Picture& now, double share)
@@ -71,7 +93,7 @@ class Passage {
     }
     for (const Shape& shape : now.shapes) add(now, shape);
     for (const auto& [name, shapes] : before_) {
-      if (!after_.contains(name)) leave(name, shapes);
+      if (!after_.contains(name)) leave(shapes, way(name, shapes));
     }
   }
 
@@ -86,13 +108,14 @@ class Passage {
     const ShapeGroup& part = *part_of(now, shape);
     const std::size_t place = seen_[part.name]++;
     const auto found = before_.find(part.name);
-    if (found == before_.end()) {
-      come(shape, way(part.name, after_.at(part.name)));
-    } else if (place >= found->second.size() || found->second[place]->kind != shape.kind) {
-      come(shape, {});
-    } else {
-      change(*found->second[place], shape);
+    if (found == before_.end()) return come(shape, way(part.name, after_.at(part.name)));
+    Shapes& predecessors = predecessors_[part.name];
+    if (place == 0) {
+      predecessors = take_predecessors(found->second, after_.at(part.name));
+      leave(found->second, {});
     }
+    if (predecessors[place] == nullptr) return come(shape, {});
+    change(*predecessors[place], shape);
   }
 
   void come(Shape shape, Point way) {
@@ -101,8 +124,7 @@ class Passage {
     out_.shapes.push_back(std::move(shape));
   }
 
-  void leave(const std::string& name, const Shapes& shapes) {
-    const Point to = way(name, shapes);
+  void leave(const Shapes& shapes, Point to) {
     for (const Shape* gone : shapes) {
       Shape shape = *gone;
       shape.at.translate(to * share_);
@@ -143,6 +165,7 @@ class Passage {
 
   std::map<std::string, Shapes> before_;
   std::map<std::string, Shapes> after_;
+  std::map<std::string, Shapes> predecessors_;
   double share_;
   std::map<std::string, Point> elsewhere_;
   std::map<std::string, std::size_t> seen_;

@@ -34,6 +34,20 @@ TEST(Motion, AShapeIsInterpolatedFromItsOldBoundsToItsNewOnes) {
   EXPECT_EQ(between(before, now, 1).shapes, now.shapes);
 }
 
+TEST(Motion, TextStaysVisibleWhileAHighlightComesOrGoesBehindIt) {
+  Picture plain{.size = Size(400, 100)};
+  plain.begin({.name = "row"});
+  plain.text(Rect(0, 0, 50, 10), "k1");
+  Picture marked = with_box("row", Rect(0, 0, 400, 10), Color::Good);
+  marked.text(Rect(0, 0, 50, 10), "k1");
+  for (const Picture& frame : {between(plain, marked, 0.5), between(marked, plain, 0.5)}) {
+    ASSERT_EQ(frame.shapes.size(), 2U);
+    EXPECT_EQ(frame.shapes[0].alpha, 0.5);
+    EXPECT_EQ(frame.shapes[1].text, "k1");
+    EXPECT_EQ(frame.shapes[1].alpha, 1);
+  }
+}
+
 TEST(Motion, ANewShapeMovesInFromItsOriginAndARemovedOneMovesOutToItsDestination) {
   const Picture nothing{.size = Size(400, 100)};
   const Picture sent = with_box("m", Rect(100, 40, 20, 20), Color::Card, Point(10, 50));

@@ -69,7 +69,8 @@ std::string label_of(const rpc::WatchRequest& request) {
 std::string label_of(const rpc::WatchResponse& response) {
   if (!response.events.empty()) return describe_events(response.events);
   if (response.canceled) return "watch canceled";
-  return response.created ? "watch created" : "progress notify";
+  if (response.created) return "watch created";
+  return text("progress: revision {}", response.header.revision);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "server/membership.h"
@@ -101,6 +102,17 @@ void add_keys_of(std::vector<KeyRange>& out, const rpc::TxnRequest& txn) {
   }
 }
 
+std::string members_result(const rpc::MemberListResponse& response) {
+  std::vector<std::string> names;
+  names.reserve(response.members.size());
+  for (const rpc::Member& one : response.members) {
+    names.push_back((one.name.empty() ? "unstarted" : one.name) +
+                    (one.is_learner ? " (learner)" : ""));
+  }
+  std::ranges::sort(names);
+  return joined(names, ", ");
+}
+
 std::string lease_result(const rpc::LeaseResponse& response, const LeaseNames& leases) {
   if (const auto* grant = get_if<rpc::LeaseGrantResponse>(&response)) {
     return "lease " + leases.name_of(grant->id);
@@ -165,6 +177,8 @@ std::string result_text(const rpc::Request& request, const rpc::Response& respon
     return narration::describe_read(request, response);
   if (const auto* lease = get_if<rpc::LeaseResponse>(&response))
     return lease_result(*lease, leases);
+  if (const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response)))
+    return members_result(*list);
   const auto* txn = get_if<rpc::TxnResponse>(&response);
   if (txn != nullptr && !txn->succeeded) return "compare failed";
   const auto* erased = get_if<rpc::DeleteRangeResponse>(&response);

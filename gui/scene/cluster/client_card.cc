@@ -4,6 +4,7 @@
 
 #include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/trace/request_text.h"
 #include "explain/trace/watch_obstacles.h"
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/actions/message_label.h"
@@ -70,6 +71,15 @@ CardLine outcome(const client::Call& call) {
   }
   if (const auto* txn = get_if<rpc::TxnResponse>(&response); txn != nullptr && !txn->succeeded)
     return {.icon = Icon::Cross, .color = Color::Warn, .text = "compare failed"};
+  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+  const auto* kept = get_if<rpc::LeaseKeepAliveResponse>(lease);
+  if (kept != nullptr && kept->ttl <= 0)
+    return {.icon = Icon::Cross, .color = Color::Warn, .text = "lease is gone"};
+  if (get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response)) != nullptr) {
+    return {.icon = Icon::Check,
+            .color = Color::Good,
+            .text = trace::result_text(call.request, response, {})};
+  }
   const rpc::ResponseHeader* header = rpc::header_of(response);
   const bool revised = header != nullptr && header->revision > 0;
   return {.icon = Icon::Check,

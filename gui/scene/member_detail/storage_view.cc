@@ -135,7 +135,12 @@ class StoragePainter {
     if (scene_.hides_commit || (after_ != nullptr && !after_->refusal.empty())) return;
     const std::uint64_t index =
         after_ != nullptr ? after_->store_has : memory_->consistent_on_disk.value();
-    draw_member_values(canvas_, scene_, from_x(line, end + px(8)), {consistent_index_value(index)});
+    MemberValue value = consistent_index_value(index);
+    if (memory_ != nullptr && after_ == nullptr && memory_->snapshot_index.value() != 0) {
+      value.labels.insert(value.labels.begin(), text("{}, snapshot at {}", value.labels.front(),
+                                                     with_commas(memory_->snapshot_index.value())));
+    }
+    draw_member_values(canvas_, scene_, from_x(line, end + px(8)), {value});
   }
 
   void draw_memory(const Rect& band) {

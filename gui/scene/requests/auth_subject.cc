@@ -226,8 +226,18 @@ void describe_check(const trace::PermissionCheck& check, AuthSubject& out) {
   }
   const std::string reason =
       deciding == nullptr || deciding->reason.empty() ? check.sentence : deciding->reason;
-  out.verdicts.push_back(
-      {(check.refusal ? "No: " : "Yes: ") + reason, check.refusal ? Color::Bad : Color::Good});
+  const auto dissenter = std::ranges::find_if(check.members, [&](const trace::MemberVerdict& one) {
+    return one.step != 0 && one.refusal.has_value() != check.refusal.has_value();
+  });
+  const bool is_disputed = dissenter != check.members.end();
+  out.verdicts.push_back({text("{}{}: {}", check.refusal ? "No" : "Yes",
+                               is_disputed ? text(" on n{}", check.member) : "", reason),
+                          check.refusal ? Color::Bad : Color::Good});
+  if (is_disputed) {
+    out.verdicts.push_back(
+        {text("But n{} {} it", dissenter->member, check.refusal ? "allows" : "refuses"),
+         Color::Bad});
+  }
 }
 
 void try_key(const Scene& scene, std::uint32_t member, AuthSubject& out) {

@@ -114,6 +114,23 @@ async function openOldLinks() {
   assert.match(await page.text('#panel-pinned'), /n2\.term/);
 }
 
+async function armACrash() {
+  await page.type('crash n2 at walBeforeSync --arm');
+  assert.match(await page.text('#armed'), /n2 will crash before the WAL fsync/);
+  await page.click('#armed button', 'Send a put');
+  assert.match(await page.text('#told'), /n2 crashes/);
+  assert(await page.ask('at("armed").hidden'));
+  await page.type('restart n2');
+}
+
+async function reopenAForm() {
+  await page.click('#request');
+  await page.click('#menu button', 'Put');
+  await page.until('document.getElementById("form").open');
+  assert.equal(await page.ask('document.querySelector("#form [name=key]").value'), 'hello');
+  await page.click('#form button', 'Cancel');
+}
+
 async function refuseBadLinks() {
   for (const [fragment, sentence] of [['do=save+course.json', 'may only set breakpoints'], ['run=abc', 'damaged']]) {
     await page.ask(`location.hash = '${fragment}'`);
@@ -125,7 +142,9 @@ try {
   // The narrowest window that shows all panels.
   await page.driver.resize(1280, 800);
   await useForms();
+  await reopenAForm();
   await stopAtBreakpoint();
+  await armACrash();
   await reloadAndGoBack();
   await keepAddressWhileLeaving();
   await usePhone();

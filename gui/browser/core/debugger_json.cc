@@ -139,18 +139,23 @@ Json field_json(const scene::FormField& field, bool applies) {
           {"applies", applies}};
 }
 
-// Describes a form, with the commands for the given "values" or the reason why they are "invalid".
+// Describes a form, with the commands for the given "values" or the reason why they are "invalid". With
+// "recall", the values are those that were last given with "remember".
 Json form(PageSession& session, const Json& question) {
-  const auto made = scene::make_form(question.at("id").get<std::string>(), session.world(),
-                                     ref_of(question.value("chosen", Json())));
+  const scene::Ref chosen = ref_of(question.value("chosen", Json()));
+  const auto made = scene::make_form(question.at("id").get<std::string>(), session.world(), chosen);
   if (!made) return {{"error", made.error().detail}};
-  const auto values = question.value("values", scene::FormValues());
+  const auto values = question.value("recall", false)
+                          ? session.form_memory().recall(*made, chosen)
+                          : question.value("values", scene::FormValues());
   Json fields = Json::array();
   for (const scene::FormField& one : made->fields) {
     fields.push_back(field_json(one, scene::field_applies(*made, one, values)));
   }
   const auto commands = scene::form_commands(*made, values);
+  if (commands && question.value("remember", false)) session.form_memory().remember(*made, values);
   return {{"title", made->title},
+          {"values", values},
           {"summary", made->summary},
           {"submit", made->submit},
           {"fields", std::move(fields)},

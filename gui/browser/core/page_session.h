@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "gui/scene/actions/form_memory.h"
 #include "gui/scene/base/view_state.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
@@ -40,6 +41,7 @@ class PageSession : public gui::Controller {
   // The filter, zoom and scroll position of the panel with this name.
   scene::ViewState& view_state(const std::string& panel) { return view_states_[panel]; }
   scene::SourceWorkspace& source() { return source_; }
+  scene::FormMemory& form_memory() { return form_memory_; }
 
  private:
   void print(gui::LineKind kind, const std::string& text) override;
@@ -58,6 +60,7 @@ class PageSession : public gui::Controller {
   std::vector<std::string> saved_files_;
   std::map<std::string, scene::ViewState> view_states_;
   scene::SourceWorkspace source_;
+  scene::FormMemory form_memory_;
   std::uint64_t viewed_run_ = 0;  // runs() when view_states_ was last reset
 };
 

@@ -21,6 +21,7 @@
 #include "gui/browser/core/views.h"
 #include "gui/browser/core/why_json.h"
 #include "gui/scene/timeline/key_events_line.h"
+#include "gui/session/armed_crash_offers.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
@@ -70,6 +71,18 @@ Json roles_json(const sim::World& world) {
   return out;
 }
 
+Json armed_json(const PageSession& session) {
+  Json out = Json::array();
+  for (const gui::ArmedCrashOffer& one : gui::armed_crash_offers(session)) {
+    out.push_back({{"words", one.words},
+                   {"tooltip", one.tooltip},
+                   {"run_to_crash", one.run_to_crash},
+                   {"send_put", one.send_put},
+                   {"cancel", one.cancel}});
+  }
+  return out;
+}
+
 // The state of the run, and the lines printed since the last answer.
 Json stand_json(PageSession& session) {
   static constexpr std::array kKinds{"command", "output", "error", "note"};
@@ -87,6 +100,7 @@ Json stand_json(PageSession& session) {
           {"why", explainer_json(session)},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
           {"members", roles_json(timeline.world())},
+          {"armed", armed_json(session)},
           {"runs", open_runs_json(session)},
           {"checking", session.has_pending_checks()},
           {"generation", session.runs()},

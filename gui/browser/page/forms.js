@@ -9,7 +9,8 @@
  * @typedef {{value: string, label: string, hint: string}} FormOption
  * @typedef {{name: string, label: string, kind: 'text' | 'number' | 'toggle' | 'one' | 'many', value: string,
  *   options: FormOption[], placeholder: string, hint: string, applies: boolean}} FormField
- * @typedef {{title: string, summary: string, submit: string, fields: FormField[], commands: string[], invalid: string}} FormAnswer
+ * @typedef {{title: string, summary: string, submit: string, fields: FormField[], values: Record<string, string>,
+ *   commands: string[], invalid: string}} FormAnswer
  */
 
 const kInlineOptions = 9;
@@ -32,19 +33,23 @@ class FormDialog {
     this.button = make('button', { type: 'submit', className: 'first' });
   }
 
-  /** @returns {Promise<FormAnswer | null>} */
-  ask() {
-    return this.run.wait(this.run.core.ask('form', { id: this.id, chosen: this.run.chosen, values: this.values }));
+  /**
+   * @param {{recall?: boolean, remember?: boolean}} [memory]
+   * @returns {Promise<FormAnswer | null>}
+   */
+  ask(memory = {}) {
+    return this.run.wait(this.run.core.ask('form', { id: this.id, chosen: this.run.chosen, values: this.values, ...memory }));
   }
 
   /** @param {string} id */
   async open(id) {
     this.id = id;
     this.values = {};
-    const form = await this.ask();
+    const form = await this.ask({ recall: true });
     if (!form) return;
+    this.values = form.values;
     await Console.typingEnded();
-    this.rows = new Map(form.fields.map((field) => [field.name, this.row(field)]));
+    this.rows = new Map(form.fields.map((field) => [field.name, this.row({ ...field, value: form.values[field.name] ?? field.value })]));
     this.button.textContent = form.submit;
     const cancel = make('button', { type: 'button', onclick: () => this.dialog.close() }, 'Cancel');
     this.dialog.replaceChildren(make('form', { onsubmit: (/** @type {Event} */ event) => this.submit(event) },
@@ -79,7 +84,7 @@ class FormDialog {
     if (this.button.disabled) return;
     this.button.disabled = true;
     // The preview may be a keystroke behind.
-    const form = await this.ask();
+    const form = await this.ask({ remember: true });
     if (!form) return;
     this.show(form);
     if (form.invalid) return;

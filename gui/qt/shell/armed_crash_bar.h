@@ -7,7 +7,7 @@
 #include <QWidget>
 
 #include "gui/qt/session/session.h"
-#include "sim/armed_crash.h"
+#include "gui/session/armed_crash_offers.h"
 
 namespace orrery::gui {
 
@@ -17,12 +17,11 @@ class ArmedCrashBar : public QWidget {
 
  private:
   void refresh();
-  QWidget* make_row(const sim::ArmedCrash& armed);
-  void send_put(std::uint32_t member);
+  QWidget* make_row(const ArmedCrashOffer& offer);
 
   Session* session_;
   const Theme* theme_;
-  std::vector<sim::Action> shown_;  // the actions that armed them
+  std::vector<ArmedCrashOffer> shown_;
   std::vector<QWidget*> rows_;
 };
 

@@ -15,6 +15,7 @@
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/start_figure.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/session/explainer.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
@@ -395,6 +396,7 @@ void MainWindow::look_at(const QString& panel) {
     return;
   }
   show_shell();
+  if (is_why_action(panel.toStdString())) return shell().ask_why(panel);
   shell().raise_panel(panel);
 }
 

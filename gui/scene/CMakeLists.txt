@@ -35,7 +35,7 @@ add_library(orrery_scene STATIC
   program/program_goroutines_view.cc program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
   views/debugger_lists.cc base/picture_svg.cc
   views/side_by_side_view.cc views/what_happened.cc timeline/run_comparison.cc
-  why/why_model.cc why/why_topic.cc why/why_view.cc)
+  why/answer_column.cc why/why_model.cc why/why_topic.cc why/why_view.cc)
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_scene

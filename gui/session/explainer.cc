@@ -15,7 +15,6 @@
 namespace orrery::gui {
 namespace {
 
-using explain::WhyTopic;
 using Tests = scene::WhyModel::Tests;
 
 // About 10 ms, so that the window keeps up with the mouse.
@@ -30,6 +29,7 @@ Explainer::~Explainer() = default;
 void Explainer::open() {
   if (host_.is_busy()) return;
   is_open_ = true;
+  prefers_headline_ = false;
   ask(choose_question());
 }
 
@@ -57,9 +57,11 @@ std::optional<std::size_t> Explainer::violation_step() const {
 }
 
 // ask_why() would check every step of the run again. These two use what the banner has found.
-Result<explain::WhyQuestion> Explainer::question_about_first_violation() const {
+Result<explain::WhyQuestion> Explainer::question_about_violation() const {
+  if (harm_ && harm_->at.branch == host_.branch().name && harm_->length == host_.branch().length())
+    return harm_->answer.question;
   const auto found = host_.session().interpreter().report(false).steps;
-  if (found.empty()) return explain::ask_why(host_.timeline(), {.kind = WhyTopic::Kind::Violation});
+  if (found.empty()) return explain::ask_why(host_.timeline(), explain::ViolationTopic{});
   return explain::ask_about_known_violation(host_.timeline(), found[0].position, found[0].what);
 }
 
@@ -75,48 +77,56 @@ Result<explain::WhyQuestion> Explainer::question_about_step(std::size_t step) co
   // Panics and the violations of an idle cluster are not among the steps' findings.
   const bool needs_checks =
       step == host_.branch().length() || !invariants::panic_violations(host_.world()).empty();
-  return needs_checks ? explain::ask_why(host_.timeline(), {.step = step})
-                      : explain::question_about(host_.timeline(), {.step = step});
+  return needs_checks ? explain::ask_why(host_.timeline(), explain::StepTopic{step})
+                      : explain::question_about(host_.timeline(), explain::StepTopic{step});
 }
 
-Result<explain::WhyQuestion> Explainer::choose_question() const {
+Result<void> Explainer::may_answer() const {
   if (host_.lab_player().hidden_faults().until != 0) {
     return fail(Errc::InvalidState,
                 "this part of the lab asks you to find the faults, so Why? waits until you have");
   }
   if (host_.position() == 0) return fail(Errc::NotFound, "nothing has happened yet; take a step");
+  return {};
+}
+
+Result<explain::WhyQuestion> Explainer::choose_question() const {
+  if (const auto allowed = may_answer(); !allowed) return fail(allowed.error());
   const sim::Timeline& timeline = host_.timeline();
   // Users select a member to keep the panels on it, and that says nothing about a later step.
   const bool is_pin = selected_.kind == scene::Ref::Kind::Member &&
                       (selected_at_ != host_.stand() || host_.narrates_exact_step_);
-  if (const auto topic = is_pin ? std::nullopt : scene::topic_of(selected_)) {
+  if (const auto topic =
+          is_pin || prefers_headline_ ? std::nullopt : scene::topic_of(timeline, selected_)) {
     if (auto question = explain::ask_why(timeline, *topic)) return question;
   }
   if (harm_ && harm_->at == host_.stand()) return harm_->answer.question;
   // A banner that the last command raised is bigger news than the headline above it.
   const std::size_t since = violation_step().value_or(0);
   if (since > host_.base().steps() && since < host_.position()) {
-    if (auto question = question_about_first_violation()) return question;
+    if (auto question = question_about_violation()) return question;
   }
   const std::size_t narrated =
       since == host_.position() ? since : host_.cursor_narration().position;
-  const WhyTopic step{.step = narrated == 0 ? host_.position() : narrated};
+  const explain::StepTopic step{.step = narrated == 0 ? host_.position() : narrated};
   return since == 0 ? explain::question_about(timeline, step) : question_about_step(step.step);
 }
 
-// A lab that asks the student to find a bug or a missing rule must not have Why? point at the line.
+// A lab that asks the student to find a bug or a missing rule must not have Why? point at the line. Nor must it
+// name the setting that a task asks for.
 explain::WhyOptions Explainer::options() const {
   return {.programs = host_.session().interpreter().programs(),
-          .finds_faulty_line = !host_.lab().keeps_secret()};
+          .finds_faulty_line = !host_.lab().keeps_secret(),
+          .tries_remedies = host_.lab().number == 0};
 }
 
-void Explainer::ask(Result<explain::WhyQuestion> question) {
+void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed) {
   is_stale_ = false;
-  is_held_ = false;
+  is_held_ = !typed.text.empty();
   question_position_ = host_.stand();
   question_length_ = host_.branch().length();
   link_.reset();
-  model_ = {};
+  model_ = {.typed = std::move(typed)};
   job_.reset();
   if (question && harm_ && harm_->length == question_length_ &&
       harm_->at.branch == question_position_.branch && harm_->answer.question == *question) {
@@ -162,7 +172,7 @@ void Explainer::offer_questions() {
   model_.other_questions.clear();
   if (!is_open_ || is_stale_) return;
   if (is_held_ && !model_.chosen) {
-    const bool has_topic = scene::topic_of(selected_).has_value();
+    const bool has_topic = scene::topic_of(host_.timeline(), selected_).has_value();
     model_.other_questions.push_back(
         {has_topic ? "Ask about the selection instead" : "Ask about this step instead", "why ask"});
   }
@@ -173,6 +183,8 @@ void Explainer::offer_questions() {
 void Explainer::changed() {
   const bool is_there = link_ && model_.answer.links[*link_].step == host_.position();
   model_.chosen = is_there ? link_ : std::nullopt;
+  const bool is_beside = other_ && std::ranges::count(featured_, kSideBySidePanel) > 0;
+  model_.shown_remedy = is_beside ? other_->switch_command() : "";
   offer_questions();
   host_.cursor_narration_.reset();
   host_.notify(Controller::Change::Explanation);
@@ -195,6 +207,7 @@ void Explainer::follow_cursor() {
 void Explainer::follow_selection(const scene::Ref& item) {
   selected_at_ = host_.stand();
   if (std::exchange(selected_, item) == item && item.kind != scene::Ref::Kind::Member) return;
+  prefers_headline_ = false;
   if (item.member != 0) is_link_newer_ = false;
   if (!is_open_) return;
   is_stale_ = !is_held_;
@@ -241,7 +254,7 @@ narration::Evidence Explainer::evidence_of(const explain::WhyLink& link) const {
 }
 
 bool Explainer::explains_violation() const {
-  return is_open_ && model_.answer.question.topic.kind == WhyTopic::Kind::Violation;
+  return is_open_ && holds_alternative<explain::ViolationTopic>(model_.answer.question.topic);
 }
 
 std::string Explainer::report() {

@@ -8,13 +8,16 @@
 //   why play, pause  go through the links            why compare NAME   another branch, side by side
 //   why tick         the next link, while playing    why view NAME      the view on both sides
 //   why cancel, test stop or resume the tests        why uncompare      close side by side
-//   why ask          ask about the cursor again      why violation      ask about the first violation
-//   why failure      open_failure()
+//   why ask          ask about the cursor again      why violation      ask about the violation
+//   why failure      open_failure()                  why headline       ask about the headline
+//   why words TEXT   ask what the user typed         why reading N      its reading N, counted from 1
+//   why remedy N     remedy N, side by side
 // The front end handles `why copy` itself, with report().
-//   also in: explainer_actions.cc
+//   also in: explainer_actions.cc, explainer_words.cc
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,6 +25,7 @@
 #include <vector>
 
 #include "explain/why_job.h"
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/why/why_model.h"
 #include "gui/session/status_text.h"
 
@@ -32,6 +36,10 @@ class SideBySide;
 
 inline constexpr std::string_view kWhyPanel = "why";
 inline constexpr std::string_view kSideBySidePanel = "compare";
+
+inline bool is_why_action(std::string_view action) {
+  return action.starts_with("why ");
+}
 
 class Explainer {
  public:
@@ -65,6 +73,8 @@ class Explainer {
   // While the links play, the front end applies "why tick" after this time, which suffices to read the current one.
   int link_millis() const;
   const scene::WhyModel& model() const { return model_; }
+  // The first rows of an item's menu. The `look` of each is an action for apply().
+  std::vector<scene::Choice> questions_for(const scene::Ref& item) const;
   // The panels that replace the user's layout, for arrange_featured(); usually none.
   const std::vector<std::string>& featured_panels() const { return featured_; }
   // The link that the headline reports, or null.
@@ -95,12 +105,13 @@ class Explainer {
   };
 
   // -- explainer.cc
+  Result<void> may_answer() const;
   Result<explain::WhyQuestion> choose_question() const;
   std::optional<std::size_t> violation_step() const;
-  Result<explain::WhyQuestion> question_about_first_violation() const;
+  Result<explain::WhyQuestion> question_about_violation() const;
   Result<explain::WhyQuestion> question_about_step(std::size_t step) const;
   explain::WhyOptions options() const;
-  void ask(Result<explain::WhyQuestion> question);
+  void ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed = {});
   void take_answer();
   void offer_questions();
   void changed();
@@ -109,8 +120,16 @@ class Explainer {
   std::string show_link(std::size_t index);
   void feature_link(const explain::WhyLink& link);
   std::string play_next_link();
+  void choose_question_by(std::string_view verb, std::string_view argument);
   std::string what_if(std::size_t step);
+  std::string show_remedy(std::size_t index);
+  using Replay = std::function<Result<explain::Counterfactual>(const explain::WhatIfOptions&)>;
+  std::string show_beside(const Replay& replay);
   void follow_branch();
+
+  // -- explainer_words.cc
+  void ask_in_words(std::string_view typed);
+  void ask_reading(scene::TypedQuestion question, std::size_t index);
 
   Controller& host_;
   bool is_open_ = false;
@@ -124,6 +143,7 @@ class Explainer {
 
   scene::Ref selected_;
   CursorPosition selected_at_;
+  bool prefers_headline_ = false;  // to the selection, until that changes
   std::optional<Harm> harm_;
 
   std::optional<std::size_t> link_;  // the last one that the user chose

@@ -70,8 +70,8 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "without") return what_if(leading_number<std::size_t>(argument));
   if (verb == "failure") return open_failure();
-  if (verb == "ask") open();
-  if (verb == "violation" && is_open_) ask(question_about_first_violation());
+  if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
+  choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));
   if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
@@ -79,6 +79,16 @@ std::string Explainer::apply(std::string_view action) {
     other_->show_view(comparable_view(argument));
   changed();
   return {};
+}
+
+void Explainer::choose_question_by(std::string_view verb, std::string_view argument) {
+  if (verb == "ask") open();
+  if (verb == "words") ask_in_words(argument);
+  if (verb == "reading") ask_reading(model_.typed, leading_number<std::size_t>(argument) - 1);
+  if (verb == "violation" && is_open_) ask(question_about_violation());
+  if (verb != "headline") return;
+  is_open_ = prefers_headline_ = true;
+  ask(choose_question());
 }
 
 void Explainer::stop_featuring() {
@@ -91,11 +101,10 @@ void Explainer::stop_featuring() {
 // -- links
 
 std::string Explainer::open_failure(std::size_t step) {
-  using Kind = explain::WhyTopic::Kind;
   if (host_.world().config().program.empty() || host_.is_busy()) return {};
-  auto question = explain::ask_why(
-      host_.timeline(), {.kind = step == 0 ? Kind::Violation : Kind::Step, .step = step});
-  if (!question || question->topic.kind != Kind::Violation) return {};
+  auto question = step == 0 ? explain::ask_why(host_.timeline(), explain::ViolationTopic{})
+                            : explain::ask_why(host_.timeline(), explain::StepTopic{step});
+  if (!question || !holds_alternative<explain::ViolationTopic>(question->topic)) return {};
   is_open_ = true;
   ask(std::move(question));
   // The tests would start a program that the user has not approved, or one that was edited since the run.
@@ -143,6 +152,14 @@ void Explainer::feature_link(const explain::WhyLink& link) {
   const std::string view =
       comparable_view(link.role == explain::LinkRole::Harm ? own : single_view_of(own, evidence));
   featured_ = views_of(link, evidence);
+  const bool shows_remedy =
+      std::ranges::count(answer.remedies, model_.shown_remedy, &explain::Remedy::command) > 0;
+  if (shows_remedy && !model_.shown_remedy.empty()) {
+    // The user opened it to go through the links in both runs.
+    if (!view.empty()) other_->show_view(view);
+    featured_ = {std::string(kSideBySidePanel)};
+    return;
+  }
   if (answer.with_fix && link.step > answer.with_fix->fork && !view.empty()) {
     if (!other_ || other_->switch_command() != answer.with_fix->command)
       other_ = std::make_unique<SideBySide>(host_, *answer.with_fix, answer);
@@ -167,17 +184,28 @@ std::string Explainer::play_next_link() {
 
 // -- side by side
 
-// Goes to the outcome, because that is where the two runs are meant to differ.
 std::string Explainer::what_if(std::size_t step) {
+  return show_beside([this, step, question = model_.answer.question](const auto& settings) {
+    return explain::what_if_without(host_.timeline(), step, &question, settings);
+  });
+}
+
+std::string Explainer::show_remedy(std::size_t index) {
+  if (index >= model_.answer.remedies.size()) return {};
+  return show_beside([this, remedy = model_.answer.remedies[index]](const auto& settings) {
+    return explain::what_if_remedy(host_.timeline(), remedy, settings);
+  });
+}
+
+// Goes to the outcome, because that is where the two runs are meant to differ.
+std::string Explainer::show_beside(const Replay& replay) {
   if (!is_open_ || is_stale_ || model_.answer.links.empty()) return {};
   // The front end handles events during the replay, and may close the answer.
   const explain::WhyAnswer answer = model_.answer;
   Result<explain::Counterfactual> other;
   std::unique_ptr<SideBySide> side;
   host_.work("Replaying the run.", [&](const ProgressCallback& progress_callback) {
-    other = explain::what_if_without(
-        host_.timeline(), step, &answer.question,
-        {.programs = options().programs, .progress_callback = progress_callback});
+    other = replay({.programs = options().programs, .progress_callback = progress_callback});
     if (other) side = std::make_unique<SideBySide>(host_, *other, answer, progress_callback);
   });
   if (host_.work_.is_stopped() || !is_open_) return {};
@@ -187,7 +215,7 @@ std::string Explainer::what_if(std::size_t step) {
   }
   const explain::WhyLink& outcome = model_.answer.links.back();
   other_ = std::move(side);
-  const bool is_request = model_.answer.question.topic.kind == explain::WhyTopic::Kind::Request;
+  const bool is_request = explain::request_in(model_.answer.question.topic) != nullptr;
   const std::string view = comparable_view(panel_of(outcome));
   if (!is_request && !view.empty()) other_->show_view(view);
   is_held_ = true;

@@ -21,8 +21,13 @@ async function screenshot(name) {
   if (screenshots) writeFileSync(join(screenshots, `why-${name}.png`), await page.driver.shot());
 }
 
-async function askWhy() {
-  await page.click('#why');
+/** Asks about the headline, or with F4 about the selection. */
+async function askWhy(isAboutSelection = false) {
+  await (isAboutSelection ? page.press('F4') : page.click('#why'));
+  await waitForTheTests();
+}
+
+async function waitForTheTests() {
   await page.until(async () => (await namesIn('why')).includes('Copy'));
   await page.settle();
 }
@@ -55,9 +60,33 @@ async function askAboutAWatcher() {
   for (const line of ['watch /registry/nodes/node-1 --endpoints=n3 &', 'run 100ms', 'put /registry/nodes/node-1 v12 --endpoints=n2']) await page.type(line);
   await page.click('#to-requests');
   await click('events', 'watch /registry/nodes/node-1');
-  await askWhy();
+  await askWhy(true);
   assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/);
   await screenshot('watcher');
+  await page.press('Escape');
+}
+
+async function askInWords() {
+  for (const line of ['jump calm', 'partition n1', 'run 6s', 'heal', 'run 3s']) await page.type(line);
+  await askWhy();
+  await page.ask('document.querySelector("#panel-why .view-field").focus()');
+  await page.driver.insert('why did we lose the leader');
+  await page.press('Enter');
+  await page.until(async () => (await namesIn('why')).includes('--pre-vote helps'));
+  assert.match(await namesIn('why'), /^Understood as/);
+  await click('why', '--pre-vote helps');
+  assert.match(await namesIn('compare'), /--pre-vote/);
+  await screenshot('remedy');
+  await page.press('Escape');
+}
+
+async function askFromAMenu() {
+  await page.click('#to-debugger');
+  await click('cluster', 'n1');
+  assert.match(await page.text('#menu button'), /^Why .*n1/);
+  await page.click('#menu button');
+  await waitForTheTests();
+  assert.match(await namesIn('why'), /^Why .*n1/);
   await page.press('Escape');
 }
 
@@ -89,6 +118,8 @@ try {
   await followAPartition();
   await askWhatIf();
   await askAboutAWatcher();
+  await askInWords();
+  await askFromAMenu();
   await findTheFaultyLine(19179, 'restore_index.cc');
   await findTheFaultyLine(11651, 'save_index.cc');
   await searchForAnIssue();

@@ -83,7 +83,8 @@ std::string panel_members(const scene::Picture& picture) {
     fields.push_back({{"at", {one.area.x(), one.area.y(), one.area.width(), one.area.height()}},
                       {"verb", one.verb},
                       {"text", one.text},
-                      {"placeholder", one.placeholder}});
+                      {"placeholder", one.placeholder},
+                      {"sentence", one.takes_sentence}});
   }
   return text(R"(,"subtitle":{},"fields":{},"gestures":{})",
               json_string(valid_utf8(picture.subtitle)), json_text(fields),

@@ -18,6 +18,7 @@
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/program_lights.h"
 #include "gui/scene/queries/search_by_name.h"
+#include "gui/session/explainer.h"
 #include "script/console/syntax/completion.h"
 
 namespace orrery::browser {
@@ -44,11 +45,15 @@ Json choice_json(const scene::Choice& one) {
           {"more", std::move(more)}};
 }
 
-// With "values", the debugger's actions on the item's value follow its own.
+// With "values", the debugger's actions on the item's value follow its own. With "questions", those precede them.
 Json choices(PageSession& session, const Json& question) {
   const scene::Ref ref = ref_of(question.at("ref"));
   const scene::Choices found = session.choices_for(ref);
   Json rows = Json::array();
+  if (question.value("questions", false)) {
+    for (const scene::Choice& one : session.explainer().questions_for(ref))
+      rows.push_back(choice_json(one));
+  }
   for (const scene::Choice& one : scene::menu_rows(found.rows)) {
     rows.push_back(choice_json(one));
   }

@@ -1,5 +1,6 @@
 // Declares, for tsc --checkJs, the messages of the core and what the typed scripts use from the untyped ones.
 /// <reference path="./address.js" />
+/// <reference path="./armed_crashes.js" />
 /// <reference path="./bugs.js" />
 /// <reference path="./documents.js" />
 /// <reference path="./editor.js" />
@@ -35,7 +36,7 @@ interface Picture {
   subtitle: string;
   moves?: boolean;
   empty?: boolean;
-  fields: { at: Area; verb: string; text: string; placeholder: string }[];
+  fields: { at: Area; verb: string; text: string; placeholder: string; sentence: boolean }[];
   gestures: Record<string, string>;
 }
 
@@ -46,6 +47,7 @@ interface Placement { folded: string[]; guest: string; room: string; offer: stri
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
 interface Sentence { text: string; why: string; tone: number }
 interface WhyState { open: boolean; working: boolean; featured: string[]; of_violation: boolean; tick_after: number }
+interface ArmedCrash { words: string; tooltip: string; run_to_crash: string; send_put: string[]; cancel: string }
 interface Field { name: string; value: string; inside: Field[] }
 interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }
 interface MenuRow { words: string; icon?: string; then?: string; key?: string; act?: () => unknown; more?: MenuRow[] }
@@ -86,7 +88,7 @@ interface CoreApi {
 interface RunApi extends EventTarget {
   core: CoreApi;
   stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number; step: number; moment: string };
-    generation: number; branch: string; checking: boolean; why: WhyState; runs: OpenRun[]; saved?: string[] };
+    generation: number; branch: string; checking: boolean; why: WhyState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[] };
   chosen: Ref | null;
   member: number;
   pinned: number;

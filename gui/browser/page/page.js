@@ -19,6 +19,7 @@ class Page {
     this.guide = new Guide(run, draft, this.host, look.help.lab);
     this.why = new Why(this, look.help.why);
     this.headline = new Headline(this);
+    this.armedCrashes = new ArmedCrashes(run);
     this.timeline = new Timeline(this);
     this.crank = new Crank(run, this.menu, draft, this.host, look);
     this.find = new Find(run, this.itemMenu);
@@ -55,7 +56,7 @@ class Page {
     const deeds = { F10: press('step'), ArrowRight: press('step'), 'Shift+F10': press('back'), ArrowLeft: press('back'), ' ': press('play'),
       F11: () => crank.turn('execute', { line: 'step' }), F5: press('resume'), F8: press('resume'), 'Shift+F5': press('reverse'), 'Shift+F8': press('reverse'),
       Home: () => run.execute('jump 0'), End: () => run.execute(`jump ${run.stand.steps}`), 'Ctrl+Enter': () => this.guide.isOpen && this.guide.goOn(),
-      F4: press('why'), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
+      F4: () => this.why.toggle(), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
       Escape: () => (at('busy').hidden ? this.why.close() : at('stop').click()) };
     const inRun = Object.entries(deeds).map(([name, deed]) => [name, () => !at('run').hidden && deed()]);
     listenToKeys({ ...Object.fromEntries(inRun), F1: press('help'), 'Ctrl+o': () => this.open() });

@@ -26,7 +26,7 @@ class PicturePanel extends Panel {
     this.body.classList.add('board');
     this.board = new Board(this.body, (item, button, event) => this.press(item, button, event.detail > 1));
     this.board.onMenu = (item, button) => this.showMenu(item, button, false);
-    this.controls = new ViewControls(this.board, (action) => this.draw(action));
+    this.controls = new ViewControls(this.board, (action) => (action.startsWith('why ') ? page.why.apply(action) : this.draw(action)));
     this.board.canvas.onclick = () => this.run.choose(null);
     if (view.of_one) this.addMemberPicker(this.run);
   }
@@ -117,7 +117,7 @@ class ItemMenu {
     const { run, menu, host } = this.page;
     run.choose(ref, pins);
     /** @type {{title: string, rows: Choice[]} | null} */
-    const choices = await run.wait(run.core.ask('choices', { ref, values: true }));
+    const choices = await run.wait(run.core.ask('choices', { ref, values: true, questions: true }));
     if (choices?.rows.length) return menu.open(choices.title, choices.rows.map((row) => this.row(row, ref)), anchor);
     return command ? run.execute(command) : host.reveal('inspector');
   }
@@ -128,10 +128,11 @@ class ItemMenu {
    * @returns {MenuRow}
    */
   row(choice, ref) {
-    const { run, host, console } = this.page;
+    const { run, host, console, why } = this.page;
     const { command, draft, look } = choice;
     const act = () => {
       if (command) return draft ? console.draft(command) : run.execute(command);
+      if (look.startsWith('why ')) return why.open(look);
       return look === 'origin' ? run.act('origin', { ref }) : host.reveal(look);
     };
     return { ...choice, act, more: choice.more.map((one) => this.row(one, ref)) };

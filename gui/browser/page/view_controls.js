@@ -33,8 +33,8 @@ class ViewControls {
   show({ gestures = {}, fields = [] }) {
     this.gestures = gestures;
     for (const [verb, input] of this.inputs) input.hidden = fields.every((field) => field.verb !== verb);
-    for (const { at: [left, top, width, height], verb, text, placeholder } of fields) {
-      const input = this.inputs.get(verb) ?? this.addInput(verb);
+    for (const { at: [left, top, width, height], verb, text, placeholder, sentence } of fields) {
+      const input = this.inputs.get(verb) ?? this.addInput(verb, sentence);
       Object.assign(input.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
       input.placeholder = placeholder;
       input.setAttribute('aria-label', placeholder || verb);
@@ -42,10 +42,16 @@ class ViewControls {
     }
   }
 
-  /** @param {string} verb */
-  addInput(verb) {
+  /**
+   * @param {string} verb
+   * @param {boolean} takesSentence Whether the text is prose, which is applied on Enter and not after every edit.
+   */
+  addInput(verb, takesSentence) {
     const input = make('input', { className: 'view-field', autocomplete: 'off', spellcheck: false, 'data-verb': verb });
-    input.oninput = () => this.apply(`${verb} ${input.value}`);
+    const apply = () => this.apply(`${verb} ${input.value}`);
+    input.classList.toggle('sentence', takesSentence);
+    if (takesSentence) input.onkeydown = ({ key }) => { if (key === 'Enter') apply(); };
+    else input.oninput = apply;
     this.board.sheet.append(input);
     this.inputs.set(verb, input);
     return input;

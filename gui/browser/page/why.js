@@ -22,15 +22,16 @@ class Why {
     run.addEventListener('stand', () => this.follow(run.stand.why));
     run.addEventListener('chosen', () => this.apply('select'));
     run.addEventListener('layout', () => run.stand?.why.featured.length && this.apply('why uncompare'));
-    at('why').onclick = () => this.toggle();
+    at('why').onclick = () => this.toggle('why headline');
   }
 
-  toggle() {
-    return this.panel.isVisible ? this.close() : this.open();
+  toggle(action = 'open') {
+    return this.panel.isVisible ? this.close() : this.open(action);
   }
 
-  async open() {
-    await this.apply('open');
+  /** By default it asks about the selection, or else about the headline. */
+  async open(action = 'open') {
+    await this.apply(action);
     await this.page.host.reveal('why');
     Console.offerFocus(this.panel.body);
   }

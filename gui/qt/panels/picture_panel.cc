@@ -136,16 +136,21 @@ void PicturePanel::follow_session() {
 void PicturePanel::edit_field(const TextField& field) {
   if (editor_ == nullptr) {
     editor_ = new QLineEdit(viewport());
-    connect(editor_, &QLineEdit::textEdited, this,
-            [this](const QString& text) { change_view(edited_verb_ + " " + text.toStdString()); });
-    connect(editor_, &QLineEdit::returnPressed, this, [this] { setFocus(); });
+    const auto apply = [this] { change_view(edited_.verb + " " + editor_->text().toStdString()); };
+    connect(editor_, &QLineEdit::textEdited, this, [this, apply] {
+      if (!edited_.takes_sentence) apply();
+    });
+    connect(editor_, &QLineEdit::returnPressed, this, [this, apply] {
+      setFocus();
+      if (edited_.takes_sentence) apply();
+    });
     on_events(editor_, {QEvent::FocusOut}, [this] {
       // The editor's own context menu takes the focus, too.
       if (QApplication::activePopupWidget() == nullptr) editor_->hide();
     });
   }
-  edited_verb_ = field.verb;
-  editor_->setFont(theme_->font(Face::MonoDense));
+  edited_ = field;
+  editor_->setFont(theme_->font(field.takes_sentence ? Face::Label : Face::MonoDense));
   editor_->setGeometry(q(field.area).translated(-origin()).toAlignedRect());
   editor_->setText(q(field.text));
   editor_->setPlaceholderText(q(field.placeholder));
@@ -436,14 +441,15 @@ void PicturePanel::keyPressEvent(QKeyEvent* event) {
 
 void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
   const auto take = [this, ref = item.ref](const scene::Choice& choice) {
-    if (!choice.look.empty()) session_->select(ref);
+    if (!choice.look.empty() && !is_why_action(choice.look)) session_->select(ref);
     session_->take(choice);
   };
   const Choices choices = session_->choices_for(item.ref);
-  if (!choices.rows.empty()) {
-    menu.addSection(q(choices.title));
-    add_choices(menu, choices.rows, *theme_, take);
-  } else if (!item.command.empty()) {
+  if (!choices.rows.empty()) menu.addSection(q(choices.title));
+  add_choices(menu, session_->explainer().questions_for(item.ref), *theme_, take);
+  menu.addSeparator();
+  add_choices(menu, choices.rows, *theme_, take);
+  if (choices.rows.empty() && !item.command.empty()) {
     menu.addAction(q(item.command), this, [this, item] { session_->attempt(q(item.command)); });
   }
   menu.addSeparator();

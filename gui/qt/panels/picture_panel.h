@@ -134,7 +134,7 @@ class PicturePanel : public QAbstractScrollArea {
   std::uint32_t member_ = 0;
   std::optional<MemberTopic> topic_;
   QLineEdit* editor_ = nullptr;
-  std::string edited_verb_;
+  TextField edited_;
   QPoint wheel_;  // rotation that has not added up to a notch yet
   bool fresh_ = false;
   bool follow_due_ = true;

@@ -77,7 +77,8 @@ void WindowShell::connect_parts() {
     if (step != session_->position()) session_->jump(step);
     if (featured_.empty() || featured_.back() != "source") Q_EMIT source_requested();
   });
-  connect(headline_, &Headline::why_requested, this, &WindowShell::toggle_why);
+  connect(headline_, &Headline::why_requested, this,
+          [this] { why_->isVisible() ? toggle_why() : ask_why(u"why headline"_s); });
   connect(timeline_, &TimelineBar::comparison_requested, this, &WindowShell::compare_with);
   for (const auto signal : {&Session::explanation_changed, &Session::history_changed})
     connect(session_, signal, this, &WindowShell::follow_explainer);
@@ -107,6 +108,13 @@ void WindowShell::fit_bars() {
 void WindowShell::toggle_why() {
   if (why_->isVisible()) return session_->explainer().close();
   focus_before_why_ = QApplication::focusWidget();
+  raise_panel(q(kWhyPanel));
+  why_->setFocus(Qt::OtherFocusReason);
+}
+
+void WindowShell::ask_why(const QString& action) {
+  if (!why_->isVisible()) focus_before_why_ = QApplication::focusWidget();
+  session_->explainer().apply(action.toStdString());
   raise_panel(q(kWhyPanel));
   why_->setFocus(Qt::OtherFocusReason);
 }

@@ -61,6 +61,8 @@ class WindowShell : public QWidget {
   void feature_panel(const QString& name);
   void set_motion(Motion motion);
   void toggle_why();
+  // Opens Why? on the question that an action of explainer.h chooses.
+  void ask_why(const QString& action);
   // Shows the current branch beside another one.
   void compare_with(const QString& branch);
 

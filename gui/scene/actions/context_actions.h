@@ -18,7 +18,7 @@ struct Choice {
   std::string key = {};           // "X", "Enter"; empty = none
   std::string command = {};       // a console command; empty = use `look` or `more`
   bool is_draft = false;          // let the user edit the command before it runs
-  std::string look = {};          // the panel that shows more: "inspector", "logs", ...
+  std::string look = {};          // the panel that shows more, or an action of Why?
   std::vector<Choice> more = {};  // a submenu
 };
 

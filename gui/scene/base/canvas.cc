@@ -136,11 +136,14 @@ void Canvas::field(const TextField& field, const std::string& hint) {
   const Rect inner = at.adjusted(px(23), 0, -px(4), 0);
   const std::string& prompt = hint.empty() ? field.placeholder : hint;
   const std::string shown = is_set ? field.text : prompt;
-  const Face face = is_set || !hint.empty() ? Face::MonoSmall : Face::Small;
+  const Face prose = field.takes_sentence ? Face::Label : Face::Small;
+  const bool is_prompt = !is_set && hint.empty();
+  const Face face = is_prompt || field.takes_sentence ? prose : Face::MonoSmall;
   write(inner,
-        face == Face::Small
-            ? fitting({shown, shown.substr(0, shown.find_first_of(" ,")), ""}, inner.width(), face)
-            : elide_middle(shown, {*scene_.metrics.measurer, face, inner.width()}),
+        is_prompt ? fitting({shown, shown.substr(0, shown.find(',')),
+                             shown.substr(0, shown.find_first_of(" ,")), ""},
+                            inner.width(), face)
+                  : elide_middle(shown, {*scene_.metrics.measurer, face, inner.width()}),
         is_set ? Color::Text : Color::Muted, face);
   picture_.fields.push_back(field);
 }

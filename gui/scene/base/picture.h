@@ -102,6 +102,7 @@ struct TextField {
   std::string verb = {};  // "filter" or "lookup"
   std::string text = {};
   std::string placeholder = {};  // also the editor's accessible name
+  bool takes_sentence = false;   // the action is applied on Enter instead, and the text is prose
 };
 
 struct Picture {

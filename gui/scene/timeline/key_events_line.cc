@@ -518,7 +518,7 @@ class LandmarkPainter {
   static std::string link_label(const explain::WhyLink& link) {
     const bool is_cut =
         link.label.empty() || link.label.ends_with("...") || link.label.ends_with("\u2026");
-    return is_cut ? std::string(explain::to_text(link.role)) : link.label;
+    return is_cut ? role_label(link.role) : link.label;
   }
 
   // Close links move apart.

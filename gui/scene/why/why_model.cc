@@ -4,6 +4,11 @@
 
 namespace orrery::scene {
 
+std::string role_label(explain::LinkRole role) {
+  if (role == explain::LinkRole::Spread) return "Then";
+  return role == explain::LinkRole::Outcome ? "Result" : std::string(explain::to_text(role));
+}
+
 bool is_alarming(const explain::WhyLink& link) {
   using enum explain::LinkRole;
   return link.role == Trigger || link.role == FaultyLine || link.role == Violation ||

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "explain/answer.h"
+#include "explain/question/readings.h"
 #include "gui/scene/base/scene.h"
 
 namespace orrery::scene {
@@ -19,22 +20,34 @@ struct WhyButton {
   std::string action;
 };
 
+// What the user typed into the panel's field, and the questions that it could mean.
+struct TypedQuestion {
+  std::string text = {};
+  explain::Readings readings = {};
+  std::optional<std::size_t> understood = {};  // the reading that is answered
+};
+
 struct WhyModel {
   enum class Tests : std::uint8_t { Done, Running, Canceled };
 
   explain::WhyAnswer answer = {};
   std::string problem = {};  // why there is no answer; empty if there is one
+  TypedQuestion typed = {};
   Tests tests = Tests::Done;
   unsigned percent_done = 0;
   std::optional<std::size_t> chosen =
       {};  // an index into the links, while the cursor is at its step
   std::vector<WhyButton> other_questions = {};
+  std::string shown_remedy = {};  // the command of the one that side by side shows
   bool is_playing = false;
   bool is_copied = false;
 
   // Null if none is chosen.
   const explain::WhyLink* chosen_link() const { return chosen ? &answer.links[*chosen] : nullptr; }
 };
+
+// "Trigger", "Then", "Result". The console and JSON have older names for the last two.
+std::string role_label(explain::LinkRole role);
 
 // Whether the link is about something that went wrong, and is drawn in the color of a fault.
 bool is_alarming(const explain::WhyLink& link);

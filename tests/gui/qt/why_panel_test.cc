@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include <QClipboard>
+#include <QLineEdit>
+#include <QTest>
 #include <gtest/gtest.h>
 
 #include "gui/qt/shell/headline.h"
@@ -62,6 +64,20 @@ TEST_F(WhyAboutABug, ALinkMovesTheWholeWindowAndEscapeBringsTheLayoutBack) {
 
   EXPECT_FALSE(shows(u"why"_s) || shows(u"compare"_s) || has_marker());
   EXPECT_TRUE(shows(u"messages"_s));
+}
+
+TEST_F(WhyAboutABug, TheFieldAsksOnEnterAndNotWhileTheUserTypes) {
+  const std::string question = session_.explainer().model().answer.question.text;
+  QTest::keyClick(shell_.why(), Qt::Key_Slash);
+  QLineEdit* field = shell_.why()->field_editor();
+  ASSERT_NE(field, nullptr);
+
+  QTest::keyClicks(field, u"why is k1 gone"_s);
+  EXPECT_EQ(session_.explainer().model().answer.question.text, question);
+
+  QTest::keyClick(field, Qt::Key_Return);
+  EXPECT_NE(session_.explainer().model().answer.question.text, question);
+  EXPECT_NE(shell_.why()->picture().text_twin().find("k1"), std::string::npos);
 }
 
 TEST_F(WhyAboutABug, TheAnswerGoesAlongToAnotherLayoutAndEndsWhenItsPanelIsClosed) {

@@ -106,7 +106,12 @@ TEST_F(WhyInTheWindow, TheHarmIsInSightInAWindowOf1440By900AndNoMarkdownShows) {
     ask();
     const scene::Picture picture = draw("why", {415, 615});
     EXPECT_THAT(picture.text_twin(), HasSubstr("Harm, step")) << issue;
-    for (const scene::Shape& shape : picture.shapes) EXPECT_THAT(shape.text, Not(HasSubstr("`")));
+    const scene::Metrics metrics;
+    for (const scene::Shape& shape : picture.shapes) {
+      EXPECT_THAT(shape.text, Not(HasSubstr("`")));
+      EXPECT_LE(metrics.measurer->width(shape.text, shape.face), shape.at.normalized().width() + 1)
+          << "cut: " << shape.text;
+    }
   }
 }
 
@@ -159,6 +164,79 @@ TEST_F(WhyInTheWindow, SearchingForAnIssueNumberFindsTheLineOfItsBug) {
   EXPECT_TRUE(scene::find_bug_lines("12").empty());
   source_.apply("source", "lookup 19179", on_.interpreter(), on_.runs());
   EXPECT_THAT(shown("source"), ContainsRegex("restore_index.cc:[0-9]+ is the bug\n"));
+}
+
+TEST_F(WhyInTheWindow, TypedWordsAreAnsweredWithTheirReadingAndTheAnswerStays) {
+  time_out_a_put();
+  ask();
+  ASSERT_EQ(draw("why").fields.size(), 1U);
+  why().apply(draw("why").fields[0].verb + " why did my put time out");
+  finish();
+  EXPECT_THAT(shown("why"), HasSubstr("Understood as \"why "));
+  EXPECT_THAT(why().model().answer.question.text, HasSubstr("put"));
+  EXPECT_EQ(draw("why").fields[0].text, "why did my put time out");
+
+  const std::string question = why().model().answer.question.text;
+  on_.execute("back");
+  finish();
+  EXPECT_EQ(why().model().answer.question.text, question);
+}
+
+TEST_F(WhyInTheWindow, WordsThatFitNothingOfferTheRunsQuestions) {
+  time_out_a_put();
+  why().apply("why words purple elephants");
+  EXPECT_THAT(shown("why"), HasSubstr("This run can answer"));
+  click("why", "Why ");
+  finish();
+  EXPECT_EQ(why().model().problem, "");
+  EXPECT_FALSE(why().model().answer.links.empty());
+}
+
+TEST_F(WhyInTheWindow, AnItemsQuestionsOpenTheirAnswers) {
+  time_out_a_put();
+  using Kind = scene::Ref::Kind;
+  for (const scene::Ref& item :
+       {scene::Ref{.kind = Kind::Member, .member = 3},
+        scene::Ref{.kind = Kind::Entry, .member = 3, .number = 6},
+        scene::Ref{.kind = Kind::Revision, .member = 1, .text = "/registry/nodes/node-1"},
+        scene::Ref{.kind = Kind::Watcher, .member = 1, .text = "s1/0"}}) {
+    const std::vector<scene::Choice> questions = why().questions_for(item);
+    ASSERT_FALSE(questions.empty()) << item.text << item.number;
+    for (const scene::Choice& one : questions) {
+      why().apply(one.look);
+      EXPECT_EQ(why().model().problem, "") << one.look;
+      EXPECT_THAT(one.label, ::testing::StartsWith("Why "));
+    }
+  }
+}
+
+TEST_F(WhyInTheWindow, TheHeadlinesButtonIgnoresTheSelection) {
+  time_out_a_put();
+  ask();
+  const std::string of_headline = why().model().answer.question.text;
+  on_.select({.kind = scene::Ref::Kind::Entry, .member = 1, .number = 6});
+  ask();
+  ASSERT_NE(why().model().answer.question.text, of_headline);
+  why().apply("why headline");
+  EXPECT_EQ(why().model().answer.question.text, of_headline);
+}
+
+TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
+  on_.explore();
+  for (const char* line : {"partition n1", "run 6s", "heal", "run 3s"}) on_.type(line);
+  why().apply("why words leader");
+  finish();
+  EXPECT_THAT(shown("why"), HasSubstr("Setting: Pre-vote is off"));
+
+  click("why", "--pre-vote helps");
+  EXPECT_THAT(why().featured_panels(), ElementsAre("compare"));
+  EXPECT_THAT(shown("compare"), HasSubstr("--pre-vote"));
+  click("why", "1. ");
+  EXPECT_THAT(shown("why"), ContainsRegex("--pre-vote helps[^\n]*\\(shown\\)"));
+  EXPECT_EQ(on_.branches().size(), 1U);
+
+  on_.execute(std::string(why().model().shown_remedy));
+  EXPECT_EQ(on_.branches().size(), 2U);
 }
 
 TEST_F(WhyInTheWindow, ASelectedWatcherIsTheTopicAndItsSilenceLeadsToThePartition) {

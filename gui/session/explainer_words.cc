@@ -1,0 +1,47 @@
+// Lets the user choose the question of Why?: by typing it, or from an item's menu.
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/why/why_topic.h"
+#include "gui/session/controller.h"
+#include "gui/session/explainer.h"
+#include "script/console/debugger/question_reading.h"
+
+namespace orrery::gui {
+
+std::vector<scene::Choice> Explainer::questions_for(const scene::Ref& item) const {
+  constexpr std::size_t kMaxQuestions = 3;
+  std::vector<scene::Choice> out;
+  const auto topic = may_answer() ? scene::topic_of(host_.timeline(), item) : std::nullopt;
+  if (!topic) return out;
+  for (const explain::Reading& one : explain::questions_about(host_.timeline(), *topic)) {
+    if (out.size() == kMaxQuestions) break;
+    out.push_back({.icon = scene::Icon::Question,
+                   .label = scene::with_quotes(one.text),
+                   .look = text("why words {}", one.command)});
+  }
+  return out;
+}
+
+void Explainer::ask_in_words(std::string_view typed) {
+  if (trimmed(typed).empty()) return open();
+  is_open_ = true;
+  auto readings =
+      may_answer().and_then([&] { return script::read_question(host_.interpreter(), typed); });
+  if (!readings) return ask(fail(readings.error()), {.text = std::string(typed)});
+  scene::TypedQuestion question{.text = std::string(typed), .readings = *std::move(readings)};
+  if (question.readings.fit != explain::Readings::Fit::Nothing)
+    return ask_reading(std::move(question), 0);
+  ask(fail(Errc::NotFound, "these words fit nothing that has happened in this run"),
+      std::move(question));
+}
+
+void Explainer::ask_reading(scene::TypedQuestion question, std::size_t index) {
+  if (index >= question.readings.all.size()) return;
+  question.understood = index;
+  auto asked = explain::ask_why(host_.timeline(), question.readings.all[index].topic);
+  ask(std::move(asked), std::move(question));
+}
+
+}  // namespace orrery::gui

@@ -47,6 +47,24 @@ std::string difference_json(const std::optional<StateDifference>& one) {
               json_quoted(one->with_fix));
 }
 
+std::string remedy_json(const Remedy& one) {
+  return text(R"({{"name":{},"setting":{},"verdict":{},"helps":{},"tested":{},"current":{},)"
+              R"("instead":{},"limit":{},"price":{},"step":{},"command":{}}})",
+              json_quoted(one.name), json_quoted(one.setting), json_quoted(to_text(one.verdict)),
+              one.helps(), one.is_tested(), json_quoted(one.current), json_quoted(one.instead),
+              json_quoted(one.limit), json_quoted(one.price), one.step, json_quoted(one.command));
+}
+
+// What follows the setting: a line with the verdict, and those that only a helpful remedy has.
+std::vector<std::string> remedy_lines(const Remedy& one) {
+  std::vector<std::string> out{text("{}. {}", to_text(one.verdict), one.instead)};
+  if (!one.helps()) return out;
+  out.push_back("In this run: " + one.current);
+  if (!one.limit.empty()) out.push_back("Limit: " + one.limit);
+  out.push_back("Price: " + one.price);
+  return out;
+}
+
 // Keys and values are the users' text, and must not become markup. That includes the backquotes around a command,
 // which a key could close.
 std::string markdown_text(std::string_view plain) {
@@ -82,6 +100,17 @@ std::string_view to_text(LinkRole role) {
   return {};
 }
 
+std::string_view to_text(Remedy::Verdict verdict) {
+  switch (verdict) {
+    case Remedy::Verdict::Prevents: return "prevents it";
+    case Remedy::Verdict::Replaces: return "turns it into an error";
+    case Remedy::Verdict::Postpones: return "only postpones it";
+    case Remedy::Verdict::NoHelp: return "does not help";
+    case Remedy::Verdict::CannotTell: return "could not be tested";
+  }
+  return {};
+}
+
 std::string to_text(const WhyAnswer& answer) {
   std::string out = text("{}\n  {}\n", answer.question.text, answer.sentence);
   std::size_t number = 0;
@@ -102,6 +131,11 @@ std::string to_text(const WhyAnswer& answer) {
   for (const WhatIfOffer& one : answer.what_if) out += text("  {} {}\n", one.question, one.command);
   if (answer.with_fix)
     out += text("  {} {}\n", answer.with_fix->question, answer.with_fix->command);
+  if (!answer.remedies.empty()) out += text("  {}:\n", kRemediesHeading);
+  for (const Remedy& one : answer.remedies) {
+    out += text("    {} {}\n", one.setting, joined(remedy_lines(one), "\n      "));
+    if (one.helps()) out += text("      Replayed from step {}: {}\n", one.step, one.command);
+  }
   return out;
 }
 
@@ -115,14 +149,14 @@ std::string to_json(const WhyAnswer& answer) {
   };
   return text(R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
               R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
-              R"("complete":{},"replays":{}}})",
+              R"("complete":{},"replays":{},"remedies":{}}})",
               json_quoted(answer.question.text), answer.question.position,
               json_quoted(answer.sentence), json_array_of(answer.links, link_json),
               json_array_of(answer.non_causes, non_cause), json_array_of(answer.notes, json_quoted),
               json_quoted(answer.bug), json_quoted(answer.rule),
               difference_json(answer.first_difference), json_array_of(answer.what_if, offer),
               json_quoted(answer.with_fix ? answer.with_fix->command : ""), answer.is_complete,
-              answer.replays);
+              answer.replays, json_array_of(answer.remedies, remedy_json));
 }
 
 std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
@@ -140,6 +174,13 @@ std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
   }
   for (const std::string& note : answer.notes) out += text("\n{}\n", markdown_text(note));
   if (!answer.is_complete) out += text("\n{}\n", kNotFinished);
+  if (!answer.remedies.empty()) out += text("\n### {}\n\n", kRemediesHeading);
+  for (const Remedy& one : answer.remedies) {
+    std::vector<std::string> lines = remedy_lines(one);
+    if (one.helps()) lines.push_back(text("Replayed from step {}.", one.step));
+    for (std::string& line : lines) line = markdown_text(line);
+    out += text("- **{}** {}\n", markdown_text(one.setting), joined(lines, "\n  - "));
+  }
   if (script.empty()) return out;
   return out + "\nTo reproduce it, save this as `run.crank` and run `orrery play run.crank`:\n\n" +
          fenced(script);

@@ -74,8 +74,9 @@ std::optional<sim::Action> on_like_message(const sim::World& world, OnMessage ac
 }  // namespace
 
 std::size_t RunChange::first_step() const {
-  if (fixed.empty()) return omitted.front();
-  return omitted.empty() ? fixed_from : std::min(fixed_from, omitted.front());
+  std::size_t first = omitted.empty() ? SIZE_MAX : omitted.front();
+  if (!fixed.empty()) first = std::min(first, fixed_from);
+  return remedy.step == 0 ? first : std::min(first, remedy.step);
 }
 
 ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::size_t end,
@@ -117,6 +118,11 @@ void ChangedReplay::follow() {
   if (lets_program_reply()) return;
   if (fixes_done_ < change_.fixed.size() && next_ >= change_.fixed_from) {
     perform(fix_of(change_.fixed[fixes_done_++]));
+    return;
+  }
+  if (next_ >= change_.remedy.step && !std::exchange(has_set_flags_, true)) {
+    const sim::SetFlags set{change_.remedy.flags()};
+    if (!set.flags.empty() && !perform(set)) has_failed_ = true;
     return;
   }
   if (next_ > end_) {
@@ -188,7 +194,8 @@ bool ChangedReplay::follow_intervention(const sim::Action& action) {
   }
   if (is_omitted) return true;
   // It may have become impossible, such as the restart of a member that has not crashed.
-  if (const auto counterpart = counterpart_of(action)) perform(*counterpart);
+  if (const auto counterpart = counterpart_of(action))
+    perform(with_remedy(*counterpart, next_, change_.remedy));
   return true;
 }
 

@@ -1,5 +1,5 @@
-// ChangedReplay repeats a run with some steps left out, or with a flaw fixed. Every test of a cause, What if? and
-// `without` are such replays.
+// ChangedReplay repeats a run with some steps left out, with a flaw fixed, or with a remedy. Every test of a cause,
+// What if? and `without` are such replays.
 //
 // After the change, message numbers and due times drift, so a recorded action cannot simply be performed again. Running
 // the default schedule and injecting the faults by the clock would not do either: a crash between two phases of one
@@ -16,6 +16,7 @@
 #include <optional>
 #include <vector>
 
+#include "explain/remedy_table.h"
 #include "explain/replay_source.h"
 #include "sim/external_node_interface.h"
 
@@ -25,6 +26,7 @@ struct RunChange {
   std::vector<std::size_t> omitted = {};  // steps, ascending
   std::vector<Flaw> fixed = {};
   std::size_t fixed_from = 0;  // the first step that runs with the fix
+  RemedyChange remedy = {};
 
   // requires: something is changed
   std::size_t first_step() const;
@@ -42,6 +44,8 @@ class ChangedReplay {
 
   // Whether it has followed the recording to its end.
   bool has_caught_up() const;
+  // The recorded step that it has yet to follow.
+  std::size_t next_step() const { return next_; }
   // It cannot go on: a program does not reply, the members never stop sending, or Orrery has a bug.
   bool has_failed() const { return has_failed_; }
   // Does a small piece of the work. requires: !has_caught_up() && !has_failed()
@@ -82,6 +86,7 @@ class ChangedReplay {
   std::size_t first_changed_;
   std::size_t next_;  // the recorded step to follow
   std::size_t fixes_done_ = 0;
+  bool has_set_flags_ = false;
   std::int64_t drift_ = 0;  // how much later than in the recording the last matched step ran
   bool is_in_step_ = true;  // the last recorded event had a counterpart
   std::size_t steps_left_;

@@ -64,13 +64,13 @@ class WhatIfRun {
   }
 
   static std::size_t last_step(const RunChange& change) {
-    return change.omitted.empty() ? change.fixed_from : change.omitted.back();
+    return change.omitted.empty() ? change.first_step() : change.omitted.back();
   }
 
   std::optional<std::string> answer_to(const RunChange& change, const WhyQuestion* question) {
     if (question == nullptr || question->position < change.first_step() ||
-        question->position > source_.end() || question->outcome.kind == WhyOutcome::Kind::None ||
-        question->outcome.kind == WhyOutcome::Kind::Violation) {
+        question->position > source_.end() || holds_alternative<NoOutcome>(question->outcome) ||
+        holds_alternative<ViolationOutcome>(question->outcome)) {
       return std::nullopt;
     }
     trials_.set_goal(goal_of(*question));
@@ -159,6 +159,47 @@ std::size_t first_position_after(sim::Timeline& timeline, Nanos time) {
   return begin;
 }
 
+Result<void> check_remedy(const sim::Timeline& timeline, const RemedyChange& remedy) {
+  if (const auto valid = check_step(timeline, remedy.step); !valid) return valid;
+  sim::World before = sim::Timeline(timeline).world_at(remedy.step - 1);
+  sim::Action action = timeline.action_before(remedy.step);
+  const std::string step = trace::describe(before, action);
+  auto* submit = get_if<sim::Submit>(&action);
+  if (remedy.row->edit != nullptr &&
+      (submit == nullptr || !remedy.row->edit(submit->command, remedy.value))) {
+    return fail(Errc::InvalidArgument,
+                text("the remedy {} changes a client's command, but does not fit step {} ({}); "
+                     "give the step number of the command to change",
+                     remedy.row->name, remedy.step, step));
+  }
+  return remedy.flags().empty() ? Result<void>() : before.perform(sim::SetFlags{remedy.flags()});
+}
+
+// Without a test's result, the sentence is about the first thing that ends differently.
+Result<Counterfactual> replay_remedy(const sim::Timeline& timeline, const RemedyChange& remedy,
+                                     const Remedy* tested, const WhatIfOptions& options) {
+  if (const auto valid = check_remedy(timeline, remedy); !valid) return fail(valid.error());
+  const RunChange change{.remedy = remedy};
+  WhatIfRun run(timeline, change, options);
+  const auto whole = run.replay();
+  if (!whole) return fail(whole.error());
+  ChangedReplay replay = **whole;
+  while (tested != nullptr && replay.run_on(tested->seen_at)) {
+  }
+  const std::string setting = remedy_text(*remedy.row, remedy.row->setting, remedy.value);
+  const std::string start =
+      text("With {} {} step {}", setting, remedy.row->edit == nullptr ? "from" : "in", remedy.step);
+  return Counterfactual{
+      .title = "With " + setting,
+      .question = text("What if it had run with {}?", setting),
+      .sentence = tested != nullptr ? text("{}: {}", start, tested->instead)
+                                    : text("{}, {}.", start, run.changed_outcome(change, nullptr)),
+      .command = remedy.command(),
+      .branch = text("with-{}", remedy.row->name),
+      .fork = remedy.step - 1,
+      .actions = replay.actions()};
+}
+
 sim::World world_at_tip(sim::Timeline timeline) {
   return timeline.world_at(branch_length(timeline));
 }
@@ -217,6 +258,20 @@ Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t 
   const auto replay = run.replay();
   if (!replay) return fail(replay.error());
   return counterfactual_of_fix(change, **replay, run.changed_outcome(change, nullptr));
+}
+
+Result<Counterfactual> what_if_remedy(const sim::Timeline& timeline, const Remedy& remedy,
+                                      const WhatIfOptions& options) {
+  const auto row = std::ranges::find(remedy_table(), remedy.name, &RemedyRow::name);
+  check(row != remedy_table().end(), "an answer's remedy is one of the table");
+  return replay_remedy(timeline, {.row = &*row, .value = remedy.value, .step = remedy.step},
+                       &remedy, options);
+}
+
+Result<Counterfactual> what_if_remedy(const sim::Timeline& timeline, std::size_t step,
+                                      std::string_view words, const WhatIfOptions& options) {
+  const auto remedy = parse_remedy(words, step);
+  return remedy ? replay_remedy(timeline, *remedy, nullptr, options) : fail(remedy.error());
 }
 
 sim::Timeline with_branch(sim::Timeline timeline, const Counterfactual& other,

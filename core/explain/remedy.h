@@ -42,7 +42,7 @@ struct Remedy {
 
 inline constexpr std::string_view kRemediesHeading = "What would have prevented it";
 
-// "helps", "does not help"
+// What follows the setting in a sentence: "prevents it", "does not help"
 std::string_view to_text(Remedy::Verdict verdict);
 
 }  // namespace orrery::explain

@@ -99,6 +99,12 @@ std::size_t branch_length(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
+Leadership leadership_in(const sim::World& world) {
+  const std::uint32_t leader = sim::leader_number(world);
+  if (leader == 0) return {};
+  return {.member = leader, .term = world.member(leader).running().raft.term()};
+}
+
 std::uint64_t message_kind_of(const server::Payload& payload) {
   if (const auto* raft = get_if<raftpb::Message>(&payload)) return digest_of(raft->type);
   if (const auto* own = get_if<server::ProgramMessage>(&payload)) return digest_of(own->type);
@@ -137,6 +143,7 @@ ReplaySource::ReplaySource(sim::Timeline timeline, std::size_t end, bool is_chec
       walker_(timeline_.world_at(0), is_checking) {
   checkpoints_.emplace(0, walker_);
   timings_.push_back({.due = walker_.world().now(), .time = walker_.world().now()});
+  leaderships_.push_back(leadership_in(walker_.world()));
   walker_.record_bugs(recorder_.get());
 }
 
@@ -160,6 +167,8 @@ void ReplaySource::walk_one_step() {
   perform_traced(action, step);
   timings_.push_back(
       {.due = is_default ? due : world.now(), .time = world.now(), .is_default = is_default});
+  if (const Leadership now = leadership_in(world); !now.is_same_as(leaderships_.back()))
+    leaderships_.push_back({.member = now.member, .term = now.term, .since = step});
   for (const Violation& one : walker_.latest()) {
     if (violations_.size() < kMaxViolations) violations_.push_back({.step = step, .what = one});
   }
@@ -198,6 +207,10 @@ StepObject ReplaySource::object(std::size_t step) const {
 const std::pair<const std::size_t, CheckedWorld>& ReplaySource::checkpoint_before(
     std::size_t position) const {
   return *std::prev(checkpoints_.upper_bound(position));
+}
+
+const Leadership& ReplaySource::leadership_at(std::size_t position) const {
+  return *std::prev(std::ranges::upper_bound(leaderships_, position, {}, &Leadership::since));
 }
 
 const sim::Reply* ReplaySource::reply_in(Digest conversation) const {

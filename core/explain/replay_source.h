@@ -49,6 +49,19 @@ struct StepTiming {
   bool is_default = false;  // the default schedule chose it
 };
 
+// A member's time as the leader, or a time without one.
+struct Leadership {
+  std::uint32_t member = 0;
+  Term term = {};
+  std::size_t since = 0;  // a position
+
+  bool is_same_as(const Leadership& other) const {
+    return member == other.member && term == other.term;
+  }
+};
+
+Leadership leadership_in(const sim::World& world);
+
 // What identifies an action's object in a replay, where numbers differ.
 struct StepObject {
   std::uint64_t message_kind = 0;  // Drop, Duplicate, Delay
@@ -78,6 +91,8 @@ class ReplaySource {
   // requires: position <= end()
   const StepTiming& timing(std::size_t position) const { return timings_[position]; }
   StepObject object(std::size_t step) const;
+  const std::vector<Leadership>& leaderships() const { return leaderships_; }
+  const Leadership& leadership_at(std::size_t position) const;
   // The last checkpoint at or before the position.
   const std::pair<const std::size_t, CheckedWorld>& checkpoint_before(std::size_t position) const;
   const std::map<Flaw, std::vector<std::size_t>>& executions() const { return executions_; }
@@ -96,6 +111,7 @@ class ReplaySource {
   std::unique_ptr<switches::BugRecorder> recorder_;  // the walker points to it
   CheckedWorld walker_;
   std::vector<StepTiming> timings_;  // by position
+  std::vector<Leadership> leaderships_;
   std::map<std::size_t, StepObject> objects_;
   std::map<std::size_t, CheckedWorld> checkpoints_;
   std::map<Flaw, std::vector<std::size_t>> executions_;

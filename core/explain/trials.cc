@@ -33,8 +33,8 @@ Trial::Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
       question_time_(source.timing(goal_.question.position).time) {}
 
 std::optional<OutcomeCheck> Trial::advance() {
-  const bool is_violation = goal_.question.outcome.kind == WhyOutcome::Kind::Violation;
-  if (is_violation && replay_.state().has_violated(goal_.question.topic.name)) {
+  const bool is_violation = holds_alternative<ViolationOutcome>(goal_.question.outcome);
+  if (is_violation && replay_.state().has_violated(invariant_in(goal_.question.topic))) {
     return same_outcome();
   }
   if (replay_.has_failed()) return unknown_outcome();
@@ -55,7 +55,7 @@ std::optional<OutcomeCheck> Trial::advance() {
 }
 
 OutcomeCheck Trial::no_violation() const {
-  const std::string& name = goal_.question.topic.name;
+  const std::string& name = invariant_in(goal_.question.topic);
   return {.kind = OutcomeCheck::Kind::Different,
           .clause = name == kPanicInvariant
                         ? "no member panics"
@@ -65,8 +65,8 @@ OutcomeCheck Trial::no_violation() const {
 std::optional<OutcomeCheck> Trial::look_for_step_violation() {
   if (replay_.run_on(question_time_ + kViolationGrace.value())) return std::nullopt;
   // No step checks the history of a program's clients.
-  const bool is_about_history =
-      goal_.question.topic.name == "LinearizableReads" && !replay_.world().config().program.empty();
+  const bool is_about_history = invariant_in(goal_.question.topic) == "LinearizableReads" &&
+                                !replay_.world().config().program.empty();
   if (is_about_history && !invariants::order_of_answers(replay_.world()).empty())
     return same_outcome();
   return no_violation();
@@ -74,7 +74,7 @@ std::optional<OutcomeCheck> Trial::look_for_step_violation() {
 
 // Such an invariant has a meaning only in an idle cluster. One that does not become idle is repaired first.
 std::optional<OutcomeCheck> Trial::look_for_state_violation() {
-  const std::string& name = goal_.question.topic.name;
+  const std::string& name = invariant_in(goal_.question.topic);
   if (name == "Progress" || replay_.state().is_idle()) {
     const Violations found = replay_.state().state_violations();
     return std::ranges::count(found, name, &Violation::invariant) > 0 ? same_outcome()
@@ -87,30 +87,29 @@ std::optional<OutcomeCheck> Trial::look_for_state_violation() {
   return std::nullopt;
 }
 
-OutcomeCheck Trial::check_now() const {
-  WhyQuestion question = goal_.question;
-  WhyTopic& topic = question.topic;
-  const bool is_watch = topic.kind == WhyTopic::Kind::Watch;
-  if ((is_watch || topic.kind == WhyTopic::Kind::Request) && topic.number > 0) {
-    const auto recorded = static_cast<std::uint64_t>(topic.number);
-    topic.number =
-        static_cast<std::int64_t>(is_watch ? replay_.watch_number(topic.client, recorded)
-                                           : replay_.call_number(topic.client, recorded));
-    if (topic.number == 0) return unknown_outcome();
+OutcomeCheck check_in_replay(WhyQuestion question, const ChangedReplay& replay) {
+  if (RequestTopic* one = request_in(question.topic); one != nullptr && one->call != 0) {
+    one->call = replay.call_number(one->client, one->call);
+    if (one->call == 0) return unknown_outcome();
   }
-  return check_outcome(question, replay_.world());
+  if (WatchTopic* one = watch_in(question.topic); one != nullptr && one->watch != 0) {
+    one->watch = replay.watch_number(one->client, one->watch);
+    if (one->watch == 0) return unknown_outcome();
+  }
+  return check_outcome(question, replay.world());
 }
 
 std::optional<OutcomeCheck> Trial::look_for_outcome() {
   // The replay can be a few steps short of where the run was asked about, so it always gets a moment.
   constexpr Nanos kLeastGrace = millis(2);
   if (steps_after_ % kStepsBetweenChecks == kStepsBetweenChecks - 1) {
-    if (OutcomeCheck check = check_now(); is_different(check)) return check;
+    if (OutcomeCheck check = check_in_replay(goal_.question, replay_); is_different(check))
+      return check;
   }
   if (replay_.run_on(question_time_ + std::max(goal_.question.grace, kLeastGrace).value())) {
     return std::nullopt;
   }
-  return check_now();
+  return check_in_replay(goal_.question, replay_);
 }
 
 void Trials::set_goal(TrialGoal goal) {

@@ -34,7 +34,6 @@ class Trial {
   std::optional<OutcomeCheck> look_for_step_violation();
   std::optional<OutcomeCheck> look_for_state_violation();
   std::optional<OutcomeCheck> look_for_outcome();
-  OutcomeCheck check_now() const;
   OutcomeCheck no_violation() const;
 
   ChangedReplay replay_;
@@ -81,6 +80,9 @@ class Trials {
   std::size_t limit_ = SIZE_MAX;
   std::size_t count_ = 0;
 };
+
+// check_outcome() for a replay, in which calls and watches can have other numbers.
+OutcomeCheck check_in_replay(WhyQuestion question, const ChangedReplay& replay);
 
 inline bool is_same(const OutcomeCheck& check) {
   return check.kind == OutcomeCheck::Kind::Same;

@@ -9,13 +9,14 @@
 #include "base/text.h"
 #include "explain/answer_chain.h"
 #include "explain/counterfactual_of_replay.h"
+#include "explain/remedy_search.h"
 #include "explain/step_link.h"
 #include "explain/visible_effect.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
 
-enum class JobStage : std::uint8_t { Walk, Fix, Spread, Line, Faults, Commands, Done };
+enum class JobStage : std::uint8_t { Walk, Fix, Spread, Line, Faults, Commands, Remedies, Done };
 
 namespace {
 
@@ -30,7 +31,8 @@ constexpr auto kJobStages = std::to_array<JobStageRow>({
     {20, 1'000'000},
     {25, 1'000'000},
     {40, 4'000'000},
-    {80, 300'000},
+    {70, 300'000},
+    {80, 0},
     {100, 0},
 });
 
@@ -39,14 +41,15 @@ const JobStageRow& stage_row(JobStage stage) {
 }
 
 bool is_about_violation(const WhyQuestion& question) {
-  return question.outcome.kind == WhyOutcome::Kind::Violation;
+  return holds_alternative<ViolationOutcome>(question.outcome);
 }
 
-// ask_why() keeps the violation's sentence and kind in the outcome.
+// requires: is_about_violation(question)
 FoundViolation violation_in(const WhyQuestion& question) {
+  const auto& outcome = get<ViolationOutcome>(question.outcome);
   return {.step = question.position,
-          .what = {question.topic.name, question.outcome.text},
-          .is_of_state = question.outcome.number != 0};
+          .what = {invariant_in(question.topic), outcome.sentence},
+          .is_of_state = outcome.is_of_state};
 }
 
 // Why the causes cannot be tested, or nothing if they can.
@@ -76,6 +79,7 @@ struct WhyJob::Work {
 
   void begin();
   void advance(std::size_t steps);
+  std::size_t advance_stage(std::size_t steps);
   // Each stage is tried again whenever a trial has ended, and keeps its results once it leaves no trial pending.
   void try_stage();
   void find_fix();
@@ -96,6 +100,7 @@ struct WhyJob::Work {
   std::size_t steps_in_stage = 0;
   std::optional<ReplaySource> source = {};
   std::unique_ptr<Trials> trials = {};
+  std::unique_ptr<RemedySearch> remedies = {};
   std::optional<RunChange> fix = {};
   std::optional<Counterfactual> with_fix = {};
   std::vector<Intervention> faults = {};
@@ -105,7 +110,7 @@ struct WhyJob::Work {
 
 void WhyJob::Work::begin() {
   const WhyQuestion& question = answer.question;
-  const bool is_testable = question.outcome.kind != WhyOutcome::Kind::None && !answer.links.empty();
+  const bool is_testable = !holds_alternative<NoOutcome>(question.outcome) && !answer.links.empty();
   const auto obstacle = replay_obstacle(timeline.config(), options);
   if (is_testable && obstacle) answer.notes.push_back(*obstacle);
   if (is_testable && !obstacle) return;
@@ -123,12 +128,16 @@ void WhyJob::Work::advance(std::size_t steps) {
     trials->set_goal(goal_of(answer.question));
   }
   while (steps > 0 && stage != JobStage::Done) {
-    const std::size_t done =
-        stage == JobStage::Walk ? source->advance(steps) : trials->advance(steps);
+    const std::size_t done = advance_stage(steps);
     steps -= done;
     steps_in_stage += done;
     if (source->is_done() && !trials->is_pending()) try_stage();
   }
+}
+
+std::size_t WhyJob::Work::advance_stage(std::size_t steps) {
+  if (stage == JobStage::Walk) return source->advance(steps);
+  return remedies ? remedies->advance(steps) : trials->advance(steps);
 }
 
 void WhyJob::Work::try_stage() {
@@ -143,6 +152,9 @@ void WhyJob::Work::try_stage() {
       break;
     case JobStage::Faults: test_faults(); break;
     case JobStage::Commands: test_commands(); break;
+    case JobStage::Remedies:
+      if (remedies && !remedies->is_done()) return;
+      break;
     case JobStage::Done: return;
   }
   if (!trials->is_pending()) enter(static_cast<JobStage>(static_cast<int>(stage) + 1));
@@ -165,10 +177,15 @@ void WhyJob::Work::enter(JobStage next) {
       (one.is_fault ? faults : commands).push_back(std::move(one));
     }
   }
+  // The remedy for a faulty line is its fix, and a student's program has none of etcd's settings.
+  if (stage == JobStage::Remedies && options.tries_remedies && !findings.faulty &&
+      !is_about_violation(answer.question) && timeline.config().program.empty())
+    remedies = std::make_unique<RemedySearch>(timeline, answer.question, suspects());
   if (stage != JobStage::Done) return;
   answer = tested_chain(timeline, std::move(answer), findings);
   answer.with_fix = std::move(with_fix);
-  answer.replays = trials->count();
+  if (remedies) answer.remedies = remedies->remedies();
+  answer.replays = trials->count() + (remedies ? remedies->replays() : 0);
   answer.is_complete = true;
 }
 
@@ -183,7 +200,7 @@ void WhyJob::Work::find_fix() {
   if (!options.finds_faulty_line) return;
   fix = find_helpful_fix(*trials, *source);
   if (fix || trials->is_pending() || findings.violations.empty() ||
-      answer.question.topic.name != "Progress")
+      invariant_in(answer.question.topic) != "Progress")
     return;
   findings.faulty = find_coming_execution(timeline, answer.question.position);
   findings.with_fix = "Progress is not violated";
@@ -221,7 +238,7 @@ void WhyJob::Work::follow_spread(const RunChange& helpful) {
   if (last == nullptr) return;
   findings.violations.push_back(*last);
   WhyQuestion later = answer.question;
-  later.topic.name = last->what.invariant;
+  later.topic = ViolationTopic{last->what.invariant};
   later.position = last->step;
   trials->set_goal(goal_of(later));
 }

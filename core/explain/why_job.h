@@ -1,4 +1,4 @@
-// Answers Why? about a thing, and tests each cause by replaying the run without it. This is the header to start from.
+// Answers Why? about a thing, and tests each cause and each remedy by a replay. This is the header to start from.
 //
 //   WhyJob job(timeline, *ask_why(timeline, topic));  // answer() has the first sentence and untested links
 //   while (!job.is_done()) job.advance(2000);         // between two calls, a front end paints

@@ -8,7 +8,6 @@
 #include "explain/client_difference.h"
 #include "explain/intervention.h"
 #include "explain/narration/invariant_text.h"
-#include "explain/question/world_facts.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/session/controller.h"
 #include "sim/branches.h"
@@ -29,32 +28,36 @@ sim::Timeline at_tip(const sim::Timeline& timeline) {
 
 // A run without one of a client's commands numbers the later ones differently. Returns 0 if it lacks this one.
 template <class Records>
-std::int64_t number_among(const Records& theirs, const Records& own, std::int64_t number) {
-  const auto* wanted = own.find(static_cast<std::uint64_t>(number));
+std::uint64_t number_among(const Records& theirs, const Records& own, std::uint64_t number) {
+  const auto* wanted = own.find(number);
   if (wanted == nullptr) return 0;
+  // A remedy changes the line of a command, and leaves none out.
+  if (theirs.size() == own.size() && theirs.contains(number)) return number;
   const auto is_alike = [&](const auto& one) {
     return explain::short_line(one.line) == explain::short_line(wanted->line);
   };
   std::size_t later = 0;
-  for (const auto& [no, one] : own)
-    later += std::cmp_greater(no, number) && is_alike(one) ? 1U : 0U;
+  for (const auto& [no, one] : own) later += no > number && is_alike(one) ? 1U : 0U;
   std::vector<std::uint64_t> alike;
   for (const auto& [no, one] : theirs) {
     if (is_alike(one)) alike.push_back(no);
   }
-  return alike.size() > later ? static_cast<std::int64_t>(alike[alike.size() - 1 - later]) : 0;
+  return alike.size() > later ? alike[alike.size() - 1 - later] : 0;
 }
 
 explain::WhyQuestion renumbered(explain::WhyQuestion question, const sim::World& own,
                                 const sim::World& other) {
-  explain::WhyTopic& topic = question.topic;
-  const client::Client* here = sim::find_client(own, topic.client);
-  const client::Client* there = sim::find_client(other, topic.client);
+  explain::RequestTopic* request = explain::request_in(question.topic);
+  explain::WatchTopic* watch = explain::watch_in(question.topic);
+  if (request == nullptr && watch == nullptr) return question;
+  const std::uint32_t no = request != nullptr ? request->client : watch->client;
+  const client::Client* here = sim::find_client(own, no);
+  const client::Client* there = sim::find_client(other, no);
   if (here == nullptr || there == nullptr) return question;
-  if (topic.kind == explain::WhyTopic::Kind::Request)
-    topic.number = number_among(there->calls(), here->calls(), topic.number);
-  if (topic.kind == explain::WhyTopic::Kind::Watch)
-    topic.number = number_among(there->watches(), here->watches(), topic.number);
+  if (request != nullptr)
+    request->call = number_among(there->calls(), here->calls(), request->call);
+  if (watch != nullptr)
+    watch->watch = number_among(there->watches(), here->watches(), watch->watch);
   return question;
 }
 
@@ -164,9 +167,10 @@ SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& ot
 // The test behind the sentence let the run go on for the question's grace, which can be past the end of the replay.
 std::optional<scene::ComparedRow> SideBySide::run_to_outcome(const explain::WhyQuestion& question,
                                                              sim::Timeline own) {
-  using enum explain::WhyOutcome::Kind;
   constexpr std::size_t kStepsBetweenChecks = 8;
-  if (question.outcome.kind == None || question.outcome.kind == Violation) return std::nullopt;
+  if (holds_alternative<explain::NoOutcome>(question.outcome) ||
+      holds_alternative<explain::ViolationOutcome>(question.outcome))
+    return std::nullopt;
   const explain::WhyQuestion theirs = renumbered(question, own.world(), timeline_.world());
   const sim::World asked = own.world_at(question.position);
   const Nanos until = asked.now() + std::max(question.grace, millis(2)).value();
@@ -190,16 +194,19 @@ std::optional<scene::ComparedRow> SideBySide::run_to_outcome(const explain::WhyQ
 // The row of a call or watch that differs already says it, with more detail.
 void SideBySide::add_outcome(scene::ComparedRow row, const explain::WhyTopic& topic,
                              const sim::World& own) {
-  using enum explain::WhyTopic::Kind;
   if (!row.differs()) return;
   std::vector<scene::ComparedRow>& rows = shown_.rows;
-  const client::Watch* watch =
-      topic.kind == Watch ? explain::find_watch(own, topic.client, topic.number) : nullptr;
+  const explain::RequestTopic* request = explain::request_in(topic);
+  const explain::WatchTopic* watched = explain::watch_in(topic);
+  const client::Client* owner =
+      watched == nullptr ? nullptr : sim::find_client(own, watched->client);
+  const client::Watch* watch = owner == nullptr ? nullptr : owner->watches().find(watched->watch);
   auto at = std::ranges::find_if(rows, [&](const scene::ComparedRow& one) {
     const bool is_it = watch != nullptr
-                           ? one.own.watch == watch->name
-                           : topic.kind == Request && std::cmp_equal(one.own.call, topic.number);
-    return is_it && one.own.client == topic.client && one.own.key == one.other.key && one.differs();
+                           ? one.own.client == watched->client && one.own.watch == watch->name
+                           : request != nullptr && one.own.client == request->client &&
+                                 one.own.call == request->call;
+    return is_it && one.own.key == one.other.key && one.differs();
   });
   if (at == rows.end()) {
     at = std::ranges::find_if(
@@ -221,8 +228,8 @@ void SideBySide::compare_rows(const sim::Timeline& own, const explain::WhyQuesti
     add_violations(there, violations_);
   }
   // No step violates an invariant of an idle cluster, so only the answer's test knows about it.
-  if (question != nullptr && question->outcome.kind == explain::WhyOutcome::Kind::Violation) {
-    const std::string& name = question->topic.name;
+  if (question != nullptr && holds_alternative<explain::ViolationOutcome>(question->outcome)) {
+    const std::string& name = explain::invariant_in(question->topic);
     const script::Report end = violations_.report(timeline_, true);
     const bool is_gone = shown_.sentence.find(narration::invariant_text(name)) != std::string::npos;
     if (end.settled || is_gone) add_violation(here, name, question->position);

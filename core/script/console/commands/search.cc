@@ -114,6 +114,10 @@ Result<void> futures(Interpreter& on, const Arguments& arguments) {
 constexpr std::array kWithoutFlags{
     FlagRow{"fix", '\0', "NAME", "",
             "omit no fault, but from step N on fix these bugs or missing safety rules, or `all`"},
+    FlagRow{
+        "remedy", '\0', "TEXT", "",
+        "omit no fault, but change a setting from step N on, or an option of the command of step "
+        "N, as `why` suggests: pre-vote, election-timeout=3000"},
     FlagRow{"to-end", '\0', "", "",
             "replay to the end of the branch, not only to the current step"},
 };

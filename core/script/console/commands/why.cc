@@ -182,11 +182,13 @@ bool takes_flag(std::string& words, const Arguments& arguments, const std::strin
   return true;
 }
 
-// A replay adds a flag to `lease grant`. A saved run needs the line as the parser would have written it.
-Result<sim::Action> as_parsed(const sim::Action& action, const sim::World& world) {
+// A replay adds a flag to `lease grant`, and a remedy edits the first command. A saved run needs the line as the parser
+// would have written it.
+Result<sim::Action> as_parsed(const sim::Action& action, const sim::World& world, bool is_edited) {
   const auto* call = sim::submitted<client::BeginCall>(action);
   const bool is_grant = call != nullptr && call->line.starts_with("lease grant");
-  return is_grant ? parse_any_action(sim::to_text(action), world) : Result<sim::Action>(action);
+  return is_grant || is_edited ? parse_any_action(sim::to_text(action), world)
+                               : Result<sim::Action>(action);
 }
 
 Result<void> enter_branch(Interpreter& on, const explain::Counterfactual& other) {
@@ -195,14 +197,29 @@ Result<void> enter_branch(Interpreter& on, const explain::Counterfactual& other)
       std::ranges::count(on.timeline().branches(), other.branch, &sim::Branch::name) > 0;
   if (const auto begun = on.start_branch(is_taken ? std::string() : other.branch); !begun)
     return begun;
+  bool is_first = true;
   for (const sim::Action& recorded : other.actions) {
     // The interpreter asks the programs for their replies itself.
     if (holds_alternative<sim::Reply>(recorded)) continue;
-    const auto action = as_parsed(recorded, on.world());
+    const bool is_edited =
+        holds_alternative<sim::Submit>(recorded) && std::exchange(is_first, false);
+    const auto action = as_parsed(recorded, on.world(), is_edited);
     if (!action) return fail(action.error());
     if (const auto done = on.perform(*action); !done) return done;
   }
   return on.process_program_replies();
+}
+
+Result<explain::Counterfactual> counterfactual_for(const sim::Timeline& run, std::size_t step,
+                                                   const Arguments& arguments,
+                                                   const explain::WhatIfOptions& options) {
+  if (arguments.has("--fix") && arguments.has("--remedy"))
+    return fail(Errc::InvalidArgument, "give either --fix or --remedy, not both");
+  if (arguments.has("--fix"))
+    return explain::what_if_fixed(run, step, arguments.text("--fix"), options);
+  if (arguments.has("--remedy"))
+    return explain::what_if_remedy(run, step, arguments.text("--remedy"), options);
+  return explain::what_if_without(run, step, nullptr, options);
 }
 
 Result<void> go_to_next_event(Interpreter& on) {
@@ -217,7 +234,9 @@ Result<void> go_to_next_event(Interpreter& on) {
 }  // namespace
 
 explain::WhyOptions why_options(const Interpreter& run) {
-  return {.programs = run.programs(), .finds_faulty_line = !run.in_lab()};
+  return {.programs = run.programs(),
+          .finds_faulty_line = !run.in_lab(),
+          .tries_remedies = !run.in_lab()};
 }
 
 Result<void> why_command(Interpreter& on, const Arguments& arguments) {
@@ -254,10 +273,10 @@ Result<void> without_command(Interpreter& on, const Arguments& arguments) {
     return fail(Errc::Unsupported,
                 "--fix is not available in a lab, where finding the flaw is the task");
   }
-  const auto other =
-      arguments.has("--fix")
-          ? explain::what_if_fixed(on.timeline(), step, arguments.text("--fix"), options)
-          : explain::what_if_without(on.timeline(), step, nullptr, options);
+  if (arguments.has("--remedy") && on.in_lab())
+    return fail(Errc::Unsupported,
+                "--remedy is not available in a lab, which chooses the settings");
+  const auto other = counterfactual_for(on.timeline(), step, arguments, options);
   if (!other) return fail(other.error());
   if (const auto entered = enter_branch(on, *other); !entered) return entered;
   // Nothing has happened since the fault, so advance to what happens instead of it.

@@ -1,0 +1,156 @@
+// Tests "What would have prevented it", and the branches that its commands build.
+#include "base/text.h"
+#include "explain/remedy_table.h"
+#include "script/console/runs/run_file.h"
+#include "tests/explain/explained_run.h"
+
+namespace orrery::explain::testing {
+namespace {
+
+constexpr std::string_view kReturningFollower = "partition n2\nput a 2\nrun 8s\nheal\nrun 5s";
+constexpr std::string_view kSilentWatch =
+    "watch a --endpoints=n2 --require-leader=false\npartition n2\nrun 3s\n"
+    "put a 1 --endpoints=n1\nrun 10s";
+constexpr std::string_view kLostLease =
+    "lease grant 5\nput a 1 --lease=L1\nlease keep-alive L1 --client=c2 &\nrun 1s\npartition c2\n"
+    "run 8s\nheal\nrun 1s";
+
+Remedy remedy_named(const WhyAnswer& answer, std::string_view name) {
+  const auto found = std::ranges::find(answer.remedies, name, &Remedy::name);
+  if (found != answer.remedies.end()) return *found;
+  ADD_FAILURE() << name << " was not tried:\n" << to_text(answer);
+  return {};
+}
+
+// Builds the remedy's branch, and checks that a saved copy replays to the same state.
+void enter_remedy(ExplainedRun& run, const Remedy& remedy) {
+  run.run(remedy.command);
+  const auto loaded = script::replay("", script::record_all(run.timeline(), {}).value());
+  ASSERT_TRUE(loaded) << loaded.error().detail;
+  EXPECT_EQ(loaded->world().digest(), run.timeline().world().digest());
+}
+
+TEST(Remedies, PreVoteKeepsAReturningFollowerFromDeposingTheLeader) {
+  ExplainedRun run(kReturningFollower, "--as v3.4.23");
+  const WhyAnswer answer = run.why("leader");
+  const Remedy remedy = remedy_named(answer, "pre-vote");
+  const sim::Timeline shown =
+      with_branch(run.timeline(), what_if_remedy(run.timeline(), remedy).value());
+
+  EXPECT_EQ(remedy.verdict, Remedy::Verdict::Prevents);
+  EXPECT_EQ(remedy.instead, "n1 stays the leader, in term 2.");
+  EXPECT_EQ(remedy.limit, "");
+  EXPECT_THAT(remedy_named(answer, "election-timeout").limit, HasSubstr("a silence of up to"));
+  enter_remedy(run, remedy);
+  run.run("expect leader == n1 and n2.term == 2");
+  EXPECT_EQ(run.timeline().world().digest(), shown.world().digest());
+}
+
+TEST(Remedies, ALongerElectionTimeoutOutlastsASlowDiskAndPreVoteDoesNot) {
+  ExplainedRun run("disk n1 slow 2500ms\nput a 1 --endpoints=n1 &\nrun 6s", "--as v3.4.23");
+  const WhyAnswer answer = run.why("leader");
+
+  EXPECT_EQ(remedy_named(answer, "pre-vote").verdict, Remedy::Verdict::NoHelp);
+  EXPECT_EQ(answer.remedies.at(0).setting, "--election-timeout 3000");
+  EXPECT_EQ(answer.remedies.at(0).price, "Replacing a failed leader takes at least 3 s.");
+  enter_remedy(run, answer.remedies.at(0));
+  run.run("expect all m: m.term == 2");
+}
+
+TEST(Remedies, ATimerThatOnlyOutlastsTheRunIsNoRemedy) {
+  const ExplainedRun leader("freeze n1\nrun 2500ms");
+  const ExplainedRun lease("lease grant 2\nrun 4s");
+
+  EXPECT_EQ(remedy_named(leader.why("leader"), "election-timeout").verdict,
+            Remedy::Verdict::Postpones);
+  EXPECT_EQ(remedy_named(lease.why("L1"), "lease-ttl").verdict, Remedy::Verdict::Postpones);
+}
+
+// With pre-vote n1 still leads, so the crash of the member that succeeded it would hit a follower.
+TEST(Remedies, AFaultMustHitAMemberOfTheSameRole) {
+  ExplainedRun run("partition n2\nput a 2\nrun 4s\nheal\nuntil n1.term > 2 within 1s",
+                   "--as v3.4.23");
+  run.run("crash n1\nrun 1ms");
+
+  const Remedy remedy = remedy_named(run.why("no leader"), "pre-vote");
+
+  EXPECT_FALSE(remedy.helps()) << remedy.instead;
+}
+
+TEST(Remedies, RequiringALeaderTurnsASilentWatchIntoAnError) {
+  ExplainedRun run(kSilentWatch);
+  const WhyAnswer answer = run.why("w1");
+  const Remedy remedy = remedy_named(answer, "require-leader");
+
+  EXPECT_EQ(remedy.verdict, Remedy::Verdict::Replaces);
+  EXPECT_THAT(to_text(answer),
+              AllOf(HasSubstr("it does not require a leader"),
+                    HasSubstr("canceled with \"no leader\""), HasSubstr(remedy.command)));
+  EXPECT_THAT(to_json(answer), HasSubstr(R"("remedies":[{"name":"require-leader",)"));
+  EXPECT_THAT(to_markdown(answer, ""), HasSubstr("- **--require-leader** turns it into an error."));
+  enter_remedy(run, remedy);
+  run.run("expect w1.canceled and events(w1) == 0");
+}
+
+TEST(Remedies, ALongerTtlIsAThreshold) {
+  ExplainedRun run(kLostLease);
+  const Remedy remedy = remedy_named(run.why("L1"), "lease-ttl");
+
+  EXPECT_EQ(remedy.setting, "a lease TTL of 15 s");
+  EXPECT_THAT(remedy.limit, HasSubstr("up to 10 s"));
+  EXPECT_TRUE(remedy_named(run.why("key a"), "lease-ttl").helps());
+  enter_remedy(run, remedy);
+  run.run("expect n1.exists(\"a\")");
+}
+
+TEST(Remedies, ALinearizableReadFailsInsteadOfBeingStale) {
+  ExplainedRun run(
+      "put k old\nsettle\npartition n2\nput k new --via n1\n"
+      "get k --consistency s --via n2\nrun 6s");
+  const Remedy remedy = remedy_named(run.why("request"), "linearizable");
+
+  EXPECT_EQ(remedy.verdict, Remedy::Verdict::Replaces);
+  enter_remedy(run, remedy);
+}
+
+TEST(Remedies, AnOutcomeThatNobodyMindsHasNone) {
+  EXPECT_THAT(ExplainedRun("put a 1").why("request").remedies, IsEmpty());
+}
+
+TEST(Remedies, TheyDoNotDependOnHowTheWorkIsDivided) {
+  const ExplainedRun run(kLostLease);
+  WhyJob job(run.timeline(), run.question("L1"));
+  while (!job.is_done()) job.advance(7);
+
+  EXPECT_EQ(job.answer().remedies, run.why("L1").remedies);
+}
+
+TEST(Remedies, EveryRowCanBeTypedAndHasItsWords) {
+  for (const RemedyRow& row : remedy_table()) {
+    const RemedyChange change{&row, row.unit == RemedyRow::Unit::Switch ? 0 : 3'000, 7};
+
+    EXPECT_EQ(parse_remedy(change.words(), 7).value(), change);
+    EXPECT_TRUE(server::with_flags({}, change.flags())) << row.name;
+    EXPECT_EQ(row.limit.empty(), row.unit == RemedyRow::Unit::Switch) << row.name;
+    for (const std::string_view pattern : {row.setting, row.as_recorded, row.limit, row.price})
+      EXPECT_THAT(remedy_text(row, pattern, 3), Not(HasSubstr("{")));
+  }
+}
+
+TEST(Remedies, AWrongOneIsRefusedWithWhatWouldBeRight) {
+  const ExplainedRun run("put a 1");
+  const auto error = [&](std::string_view words, std::size_t step = 1) {
+    const auto other = what_if_remedy(run.timeline(), step, words);
+    return other ? "" : other.error().detail;
+  };
+
+  EXPECT_THAT(error("prevote"), HasSubstr("expected a remedy (pre-vote, election-timeout,"));
+  EXPECT_THAT(error("pre-vote=1"), HasSubstr("takes no value"));
+  EXPECT_THAT(error("lease-ttl=-1"), HasSubstr("a positive whole number"));
+  EXPECT_THAT(error("election-timeout=7"), HasSubstr("from 500ms"));
+  EXPECT_THAT(error("require-leader"), HasSubstr("does not fit step 1"));
+  EXPECT_THAT(error("pre-vote", 1'000'000), HasSubstr("expected a step number from 1"));
+}
+
+}  // namespace
+}  // namespace orrery::explain::testing

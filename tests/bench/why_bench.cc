@@ -1,4 +1,4 @@
-// Benchmarks Why?: the time to its first sentence, and the time until its causes are tested.
+// Benchmarks Why?: the time to its first sentence, and the time until its causes and remedies are tested.
 #include <fstream>
 #include <sstream>
 #include <string>
@@ -73,6 +73,48 @@ BENCHMARK_CAPTURE(BM_WhyTestedCauses, 19179, museum_script("A1-lost-delete"))
 BENCHMARK_CAPTURE(BM_WhyTestedCauses, 11651, museum_script("A2-three-years"))
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(BM_WhyTestedCauses, long_run, long_script())->Unit(benchmark::kMillisecond);
+
+// Each has about 5,000 steps. Neither election timeout helps in the first, and both only postpone the second.
+constexpr const char* kDeposedLeader =
+    "cluster 3 --as v3.4.23\nsettle election\nrepeat 20 put k% v\npartition n2\nrun 26s\nheal\n"
+    "until leader != none and leader.term > 2 within 10s\n";
+constexpr const char* kFrozenLeader =
+    "cluster 3 --as v3.4.23\nsettle election\nrun 25s\nfreeze n3\nrun 3s\n";
+constexpr const char* kLostLease =
+    "cluster 3\nsettle election\nlease grant 5\nlease keep-alive L1 --client=c2 &\nrun 8s\n"
+    "partition c2\nrun 17s\nheal\nrun 1s\n";
+
+void measure_remedies(benchmark::State& state, const char* lines, const char* words, bool replays) {
+  script::Interpreter console;
+  play(console, lines);
+  const sim::Timeline& run = console.timeline();
+  WhyAnswer answer;
+  for (auto _ : state) {
+    WhyJob job(run, ask_why(run, parse_topic(run, words).value()).value());
+    while (replays && !job.is_done()) job.advance(2'000);
+    answer = job.answer();
+  }
+  if (replays && answer.remedies.empty()) state.SkipWithError("no remedy was tried");
+  state.counters["steps"] = static_cast<double>(run.position());
+  state.counters["replays"] = static_cast<double>(answer.replays);
+}
+
+void BM_WhyBeforeRemedies(benchmark::State& state, const char* lines, const char* words) {
+  measure_remedies(state, lines, words, false);
+}
+BENCHMARK_CAPTURE(BM_WhyBeforeRemedies, deposed_leader, kDeposedLeader, "leader")
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(BM_WhyBeforeRemedies, lost_lease, kLostLease, "L1")
+    ->Unit(benchmark::kMillisecond);
+
+void BM_WhyRemedies(benchmark::State& state, const char* lines, const char* words) {
+  measure_remedies(state, lines, words, true);
+}
+BENCHMARK_CAPTURE(BM_WhyRemedies, deposed_leader, kDeposedLeader, "leader")
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(BM_WhyRemedies, frozen_leader, kFrozenLeader, "leader")
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(BM_WhyRemedies, lost_lease, kLostLease, "L1")->Unit(benchmark::kMillisecond);
 
 }  // namespace
 }  // namespace orrery::explain

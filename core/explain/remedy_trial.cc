@@ -236,10 +236,10 @@ std::optional<RemedyResult> RemedyTrial::look_for_recurrence() {
                        is_renewed_since(world, goal_->symptoms.lease, question_time_);
   if (!is_safe && goes_on_for(reprieve_)) return std::nullopt;
   if (so_far_) return so_far_;
-  RemedyResult out =
-      result(RemedyVerdict::Prevents, is_lease ? "the lease lives until its client renews it"
-                                               : text("n{} stays the leader, in term {}",
-                                                      goal_->deposed.member, goal_->deposed.term));
+  RemedyResult out = result(RemedyVerdict::Prevents,
+                            is_lease ? "the lease lives until its client renews it"
+                                     : text("n{} stays the leader, in term {}",
+                                            goal_->deposed.member, goal_->deposed.term.value()));
   out.seen_at = question_time_;
   return out;
 }

@@ -52,6 +52,7 @@ class FailureSearch {
   HandlerLinks links() const {
     if (history_.handlers.empty()) return {};
     HandlerLinks out = is(kPanicInvariant) ? mistake_behind_crash() : broken_rule();
+    if (out.empty()) out = step_backward();
     if (out.empty()) return is("LinearizableReads") ? last_response() : last_exchange();
     out.front().role = LinkRole::Mistake;
     for (WhyLink& link : out) {
@@ -82,6 +83,28 @@ class FailureSearch {
       if (last != nullptr && world.member(no).up()) out = missing_timer(history_, *last);
     }
     return out.empty() ? first_broken_rule(history_, {liveness_rules()}) : out;
+  }
+
+  // These invariants compare a member's state before and after one handler, which is therefore the mistake.
+  HandlerLinks step_backward() const {
+    const HandlerRun& now = end();
+    const HandlerRun* before = history_.previous(now);
+    if (now.step != failure_.step || before == nullptr || history_.is_go) return {};
+    const auto mistake = [&](std::string_view subject, const std::string& change) {
+      return HandlerLinks{handler_link(
+          now, subject, text("n{} handles {}, and {}.", now.member, now.event_text(), change))};
+    };
+    if (is("one vote in a term") && now.vote == 0) {
+      return mistake("vote", text("clears its vote of term {}. Only a later term frees a vote",
+                                  now.term.value()));
+    }
+    if (is("the term never falls")) {
+      return mistake("term", text("goes back from term {} to term {}", before->term.value(),
+                                  now.term.value()));
+    }
+    if (!is("the commit index never falls")) return {};
+    return mistake("commit", text("lowers its commit index from {} to {}", before->commit.value(),
+                                  now.commit.value()));
   }
 
   // A damaged log can crash correct code later, but it does not make it hang.

@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "gui/scene/why/why_model.h"
 #include "script/console/debugger/program_assignments.h"
+#include "script/console/debugger/program_links.h"
 
 namespace orrery::scene {
 namespace {
@@ -131,7 +132,13 @@ void ProgramWorkspace::follow_link(const WhyModel* why) {
   const explain::WhyLink* link = why == nullptr ? nullptr : why->chosen_link();
   if (link == nullptr) return;
   const script::ProgramPlace place{link->file, link->line};
-  if (std::exchange(link_, place) != place) show(place);
+  if (std::exchange(link_, place) == place) return;
+  show(place);
+  std::string variable = script::variable_about(step_.trace, link->label);
+  if (variable.empty()) return;
+  selected_ = {step_.member, std::move(variable)};
+  is_assignment_shown_ = true;
+  views_["variables"].row.reset();
 }
 
 // "Go to last change" leads to a step, and this finds the line in it.

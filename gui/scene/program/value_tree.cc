@@ -73,6 +73,15 @@ std::vector<std::string> value_forms(const std::string& json) {
   return out;
 }
 
+// Until the reader scrolls, the list moves just far enough to show the selected value.
+std::size_t first_row_for(const ValueCell* selected, const std::vector<ValueRow>& rows,
+                          std::size_t visible) {
+  if (selected == nullptr) return 0;
+  const auto row = std::ranges::find(rows, selected->path, &ValueRow::path);
+  const auto at = static_cast<std::size_t>(row - rows.begin());
+  return row == rows.end() || at < visible ? 0 : at + 1 - visible;
+}
+
 class ValueTreePainter {
  public:
   ValueTreePainter(Canvas& canvas, const std::vector<ValueRow>& rows, std::size_t columns)
@@ -157,7 +166,8 @@ std::size_t draw_value_tree(Canvas& canvas, const Scene& scene, const Rect& area
   const Rect body = area.adjusted(0, height, 0, 0);
   const auto visible = static_cast<std::size_t>(std::max(1.0, body.height() / height));
   const std::size_t first =
-      scroll_list(canvas, body, scene.view.row.value_or(0), visible, rows.size());
+      scroll_list(canvas, body, scene.view.row.value_or(first_row_for(selected, rows, visible)),
+                  visible, rows.size());
   for (std::size_t at = first; at < std::min(rows.size(), first + visible); ++at) {
     const ValueRow& row = rows[at];
     line.translate(0, height);

@@ -113,6 +113,19 @@ TEST_F(PlantedMistake, AForgottenVoteHasBothVotesAndTheRestartWithTheirLines) {
       ContainsRegex("n2 votes for n1[^\n]*node.py:.*Tested.*n2 votes for n3[^\n]*node.py:"));
 }
 
+TEST_F(PlantedMistake, AClearedVoteOpensAtItsLineWithItsVariableInView) {
+  edit("        index, term = before\n",
+       "        self.vote = None\n        index, term = before\n");
+  open_failure(23, scenarios::second_candidate_after_heartbeat);
+  expect_opening("clears its vote", "self.vote = None");
+
+  scene::Scene scene{.now = on_.world(), .before = on_.base(), .viewport_size = {300, 200}};
+  on_.explainer().complete(scene, "variables");
+  scene::SourceWorkspace source;
+  EXPECT_THAT(source.draw("variables", on_.interpreter(), on_.runs(), scene).text_twin(),
+              ContainsRegex("n[1-3] vote: "));
+}
+
 TEST_F(PlantedMistake, AVoteForAnOutdatedLogOpensAtTheVote) {
   edit(" and last >= [self.term_at(self.last()), self.last()]", "");
   open_failure(25, scenarios::candidate_with_shorter_log);

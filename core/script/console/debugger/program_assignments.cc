@@ -14,14 +14,6 @@ namespace {
 constexpr std::string_view kIdentifierLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
 
-std::string folded_identifier(std::string_view name) {
-  std::string out;
-  for (const char c : name) {
-    if (c != '_') out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  }
-  return out;
-}
-
 // Removes comments, strings, subscripts and arguments, and leaves "(" for a call: "s.log[i].add(x)" gives "s.log.add(".
 std::string outermost_code(std::string_view line) {
   std::string out;
@@ -96,6 +88,14 @@ ProgramPlace last_best_line(const EventTrace& trace, const Rank& rank_of) {
 }
 
 }  // namespace
+
+std::string folded_identifier(std::string_view name) {
+  std::string out;
+  for (const char c : name) {
+    if (c != '_') out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  }
+  return out;
+}
 
 ProgramPlace assignment_line(const EventTrace& trace, const std::vector<std::string_view>& names) {
   return last_best_line(trace, [&](std::string_view line) { return assignment_rank(line, names); });

@@ -2,12 +2,16 @@
 // only the values after the whole event, and the program may be in any language, so this goes by the text of the lines.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "script/console/show/program_tracer.h"
 
 namespace orrery::script {
+
+// The name without case and underscores, so that votedFor and voted_for are equal.
+std::string folded_identifier(std::string_view name);
 
 // The last line that assigns to a field of one of these names, or else to such a variable. Names match regardless of
 // case and underscores, but exact ones come first. The result has no file if there is no such line.

@@ -50,6 +50,18 @@ std::size_t last_step_through(ProgramTracer& tracer, sim::Timeline& timeline, st
 
 }  // namespace
 
+std::string variable_about(const EventTrace& trace, std::string_view subject) {
+  const auto usual = std::ranges::find(kUsualNames, subject, &UsualNames::subject);
+  if (usual == kUsualNames.end()) return {};
+  const auto variables = trace.named_values();
+  for (const std::string_view wanted : split_fields(usual->variables)) {
+    for (const auto& [name, value] : variables) {
+      if (folded_identifier(name) == folded_identifier(wanted)) return name;
+    }
+  }
+  return {};
+}
+
 void add_program_lines(const Interpreter& run, explain::WhyAnswer& answer) {
   if (run.timeline().config().program.empty()) return;
   sim::Timeline timeline = run.timeline();

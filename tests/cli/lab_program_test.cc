@@ -87,7 +87,7 @@ TEST(LabProgram, TheListOfRevisionsHasTheRecordsThatACompactionKept) {
 
 TEST(LabProgram, ALabWithCodeSaysSoAndSoDoesItsGrade) {
   const std::string record = scratch("code.crank");
-  for (const std::string lab : {"10", "11", "25"}) {
+  for (const std::string lab : {"10", "11", "14", "17", "18", "25", "30"}) {
     const ProcessResult begun = orrery(text("lab {} --record {}", lab, record), "step\n");
     EXPECT_NE(begun.out.find("also has a programming task"), std::string::npos) << begun.out;
   }

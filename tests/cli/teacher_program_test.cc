@@ -152,6 +152,21 @@ TEST_F(Teacher, ClassGradingAlsoScoresEachStudentsSubmittedFunction) {
   EXPECT_NE(result.out.find("0/9"), std::string::npos) << result.out;
 }
 
+TEST_F(Teacher, AnAttemptAtAnEditionWithoutCodeKeepsItsTotal) {
+  const std::string hand_ins = folder_ + "/leases";
+  fs::create_directories(hand_ins + "/new");
+  fs::copy(ORRERY_SOURCE_DIR "/labs/14-leases/hand-out/countdown.cc", hand_ins + "/new");
+  for (const auto& [file, edition] : {std::pair{"/old.crank", "4"}, {"/new/new.crank", "5"}}) {
+    ASSERT_TRUE(platform::write_file(
+        hand_ins + file, std::string("# Part 1\n# Edition: ") + edition + "\ncrash n1\nrun 10s\n"));
+  }
+
+  const ProcessResult result = orrery("grade leases --class " + hand_ins);
+
+  EXPECT_NE(result.out.find(" 2 of 13 "), std::string::npos) << result.out;
+  EXPECT_NE(result.out.find(" 2 of 21 "), std::string::npos) << result.out;
+}
+
 TEST_F(Teacher, AHandEditedLabRecordScoresZero) {
   const std::string record = folder_ + "/hand-ins/anna.json";
   ASSERT_EQ(orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\nmark here\n").status, 0);

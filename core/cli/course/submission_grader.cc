@@ -309,7 +309,11 @@ GradedSubmission SubmissionGrader::grade(const course::StudentSubmission& one) c
   } else {
     out = grade_record(one);
     const bool has_parts = !counts_record_ || !out.row.parts.empty();
-    if (counts_code_ && has_parts) add_code(one, out.row);
+    // The lab had no code when this student took it.
+    const bool predates_code = counts_record_ && task_ != nullptr &&
+                               out.row.edition < task_->first_edition && !one.has_code() &&
+                               !code_scores_.contains(one.owner.name);
+    if (counts_code_ && has_parts && !predates_code) add_code(one, out.row);
   }
   for (const std::string& unread : one.unread) out.row.notes += unread + "\n";
   return out;

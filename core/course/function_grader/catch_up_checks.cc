@@ -362,7 +362,7 @@ std::span<const GradedPoint> catch_up_points() {
       GradedPoint{.rule = "A client that watches from the past hears of each change once",
                   .says = "A client that watches from a past revision receives each event once",
                   .story = kPast},
-      kRandomSchedules,
+      random_schedules(),
   };
   return checks;
 }

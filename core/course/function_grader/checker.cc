@@ -28,8 +28,9 @@ constexpr std::size_t kHeavy = 100'000;           // units: bytes
 constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
 
 Verdict lost(std::string why, const sim::Timeline& run) {
-  return {
-      .why = std::move(why), .run = script::to_text(step_by_step(run)), .presses = presses_of(run)};
+  Verdict out{.why = why, .run = script::to_text(step_by_step(run)), .presses = presses_of(run)};
+  out.harm = std::move(why);
+  return out;
 }
 
 // The invariant's description, without the final period.
@@ -60,17 +61,18 @@ bool goes_on(void* player) {
   return static_cast<script::Interpreter*>(player)->timeline().position() < kMaxSteps;
 }
 
-// Plays a scenario that depends on the rule. The point is earned if nothing fails.
-Verdict play(const GradedPoint& point) {
+// Plays a scenario that depends on the rule. The point is earned if nothing fails. After a failed case, the verdict has
+// the run even then, because it may have a wrong call that did no harm.
+Verdict play(const GradedPoint& point, bool has_failed_case) {
   const auto script = script::read_script(kStory, point.story);
   check(script.has_value(), "a story can be read");
   script::Interpreter player;
   player.set_look_up(goes_on, &player);
   std::string stopped_by;
-  std::size_t begin = 0;
+  std::vector<std::size_t> begins{0};
   for (const script::Command* command : commands_of(*script)) {
     const std::string line = script::to_text(command->body);
-    if (line == kBegin) begin = player.timeline().position();
+    if (line == kBegin) begins.push_back(player.timeline().position());
     const script::Outcome outcome = player.execute(*command, line);
     if (outcome.error)
       stopped_by = describe_unmet_goal(*command, outcome.error->detail, player.world());
@@ -83,14 +85,17 @@ Verdict play(const GradedPoint& point) {
     recorder.perform(run.action_before(at));
   }
   const auto broken = static_cast<std::size_t>(trial.world().steps());
-  const bool has_begun = begin > 0 && begin < broken;
-  if (trial.found() && (has_begun || point.story.size() > kHeavy)) {
+  while (trial.found() && begins.size() > 1 && begins.back() >= broken) begins.pop_back();
+  const std::size_t begin = begins.back();
+  if (trial.found() && (begin > 0 || point.story.size() > kHeavy)) {
     return lost(broken_at(*trial.found(), broken, trial.world()), shown_up_to(run, broken, begin));
   }
   if (trial.found()) return shortest(point, *recorder.finish());
   const std::optional<Seen> seen = point.look != nullptr ? point.look(run) : std::nullopt;
   if (seen) return lost(seen->why, shown_up_to(run, seen->step, begin));
-  if (stopped_by.empty()) return {};
+  if (stopped_by.empty()) {
+    return has_failed_case ? lost("", shown_up_to(run, run.position())) : Verdict{};
+  }
   return lost(text("At step {}: {}", run.position(), stopped_by),
               shown_up_to(run, run.position(), begin));
 }
@@ -105,7 +110,9 @@ bool has_committed(const sim::World& world) {
 Verdict roam(const GradedPoint& point) {
   constexpr std::size_t kUntilFirstCommit = 1'000;  // units: steps
   fuzz::FuzzOptions options;
-  options.members = 3;
+  options.release = point.clusters.release;
+  options.members = point.clusters.members;
+  options.only = fuzz::parse_features(point.clusters.features).value();
   options.budget = point.steps;
   sim::Timeline calm{sim::WorldConfig{}};
   while (calm.position() < std::min<std::uint64_t>(kUntilFirstCommit, point.steps) &&
@@ -120,7 +127,7 @@ Verdict roam(const GradedPoint& point) {
         shown_up_to(calm, calm.position()));
   }
   const auto result = fuzz::search_seed(options, 1);
-  check(result.has_value(), "three members are a cluster");
+  check(result.has_value(), "the options describe a cluster");
   return result->find ? shortest(point, *result->find) : Verdict{};
 }
 
@@ -129,7 +136,7 @@ Verdict try_all(const GradedPoint& point) {
   std::string failed_case = point.cases != nullptr ? point.cases() : "";
   if (point.cases != nullptr && failed_case.empty()) return {};
   Verdict played;
-  if (!point.story.empty()) played = play(point);
+  if (!point.story.empty()) played = play(point, !failed_case.empty());
   const bool has_seen_more = point.look != nullptr && !played.is_won();
   if (!failed_case.empty() && !has_seen_more) played.why = std::move(failed_case);
   if (!played.is_won()) return played;

@@ -175,32 +175,34 @@ expect n1.value("a") == "1"
 
 std::span<const GradedPoint> commit_points() {
   static const std::array checks{
-      GradedPoint{.rule = "What a majority has of the leader's own term is committed",
-                  .says = "An entry of the current term that is on a majority is committed",
-                  .cases = majority,
-                  .story = one_member_down_scenario},
+      GradedPoint{
+          .rule = "What a majority has of the leader's own term is committed",
+          .says = "An entry of the current term that is on a majority is committed (requirement 1)",
+          .cases = majority,
+          .story = one_member_down_scenario},
       GradedPoint{.rule = "What fewer have is not",
-                  .says = "An entry on a minority is not committed",
+                  .says = "An entry on a minority is not committed (requirement 2)",
                   .cases = minority,
                   .story = isolated_leader_scenario},
       GradedPoint{.rule = "An entry of an earlier term is not committed by counting",
-                  .says = "An entry of an earlier term is not committed by counting replicas",
+                  .says = "An entry of an earlier term is not committed by counting replicas, "
+                          "because a later leader could overwrite it (requirement 3)",
                   .cases = earlier_term,
                   .story = figure_8()},
-      GradedPoint{
-          .rule = "It is committed with the first of the leader's own term",
-          .says =
-              "An entry of an earlier term is committed with the first entry of the current term",
-          .cases = with_own_entry,
-          .story = inherited_entry_scenario},
+      GradedPoint{.rule = "It is committed with the first of the leader's own term",
+                  .says = "An entry of an earlier term is committed with the first entry of the "
+                          "current term (requirement 1)",
+                  .cases = with_own_entry,
+                  .story = inherited_entry_scenario},
       GradedPoint{.rule = "Nothing is committed twice, and nothing taken back",
-                  .says = "No entry is committed twice, and commitIndex never decreases",
+                  .says = "commitIndex never decreases, and the function returns whether it "
+                          "advanced (requirement 4)",
                   .cases = nothing_new,
                   .story = no_new_commit_scenario},
       GradedPoint{.rule = "Clients hear OK also while one of three members is down",
                   .says = "Requests succeed while one of three members is down",
                   .story = one_member_down_scenario},
-      kRandomSchedules,
+      random_schedules(),
   };
   return checks;
 }

@@ -195,7 +195,7 @@ std::span<const GradedPoint> survivors_points() {
       GradedPoint{.rule = "Behind a compaction a watch hears of the deletion, and reads are true",
                   .says = "After a compaction, a watch receives the deletion and reads are correct",
                   .story = kDeletion},
-      kRandomSchedules,
+      random_schedules(),
   };
   return checks;
 }

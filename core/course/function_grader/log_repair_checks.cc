@@ -252,7 +252,7 @@ std::span<const GradedPoint> repair_points() {
       GradedPoint{.rule = "In a running cluster two logs become one",
                   .says = "In a running cluster, diverged logs converge",
                   .story = two_logs_scenario},
-      kRandomSchedules,
+      random_schedules(),
   };
   return checks;
 }

@@ -146,6 +146,16 @@ settle
 expect early.events == 0 and middle.events == 1 and late.events == 1
 )";
 
+constexpr std::string_view kNotBegun = R"(cluster 1
+until leader != none within 5s
+watch n z --name late
+settle
+mark begin
+put m 1
+settle
+expect late.events == 0
+)";
+
 constexpr std::string_view kWatched = R"(cluster 1
 until leader != none within 5s
 watch a z --name long
@@ -191,7 +201,8 @@ std::span<const GradedPoint> search_points() {
           .story = kWatched},
       GradedPoint{.rule = "A range that begins behind the key is not found",
                   .says = "A range that begins after the key is not found (requirement 1)",
-                  .cases = not_begun},
+                  .cases = not_begun,
+                  .story = kNotBegun},
       GradedPoint{.rule = "What has ended altogether is left alone",
                   .says = "A subtree that ends before the key is skipped (requirement 2)",
                   .cases = near_the_end,
@@ -205,7 +216,7 @@ std::span<const GradedPoint> search_points() {
       GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
                   .says = "A range watcher receives events for its keys and no others",
                   .story = kWatched},
-      kRandomSchedules,
+      random_schedules(),
   });
   return checks;
 }

@@ -13,6 +13,10 @@ std::span<const Task> all_tasks() {
       Task{"survivors", "KeyIndex::survivors", survivors_points()},
       Task{"catch_up", "WatchStore::send_one", catch_up_points()},
       Task{"search", "turn_at", search_points()},
+      Task{"countdown", "count_down", countdown_points(), 5},
+      Task{"restore_index", "add_row", restore_index_points(), 5},
+      Task{"save_index", "must_save_index", save_index_points(), 3},
+      Task{"allows", "Permissions::allows", allows_points(), 3},
   };
   return all;
 }

@@ -21,18 +21,26 @@ struct Seen {
   std::size_t step = 0;
 };
 
+// The clusters of a point's random schedules. They must call the function often.
+struct RandomClusters {
+  std::string_view release = {};      // empty = the fuzzer's choice
+  std::string_view features = "all";  // as `orrery fuzz --only` takes them
+  std::uint32_t members = 3;
+};
+
 struct GradedPoint {
   std::string_view rule;       // identifies the point in JSON output, so it must not be reworded
   std::string_view says = {};  // the rule as a sentence for display
   // Describes the first failing unit case, or returns an empty string.
   std::string (*cases)() = nullptr;
   // A script that depends on the rule, or empty. It shows the consequence of a failing case. Without cases, it
-  // decides the point itself.
+  // decides the point itself. A failure is shown from the last `mark begin` before it.
   std::string_view story = {};
   // An optional check of the run, beyond the invariants.
   std::optional<Seen> (*look)(const sim::Timeline& run) = nullptr;
   // Steps of random schedules to run, or 0 for none.
   std::uint64_t steps = 0;
+  RandomClusters clusters = {};
   // Raises the time limit. A failing scenario is replayed several times, and that time is not the function's.
   bool has_long_story = false;
   // Describes why the function cannot earn this point even if it passes, or returns an empty string.
@@ -40,14 +48,19 @@ struct GradedPoint {
 };
 
 // The last point of every function.
-inline constexpr GradedPoint kRandomSchedules{.rule = "No random schedule breaks a claim",
-                                              .says = "No random schedule violates an invariant",
-                                              .steps = 8'000};
+constexpr GradedPoint random_schedules(RandomClusters clusters = {}) {
+  return {.rule = "No random schedule breaks a claim",
+          .says = "No random schedule violates an invariant",
+          .steps = 8'000,
+          .clusters = clusters};
+}
 
 struct Task {
   std::string_view name;      // the file name without its extension: "vote"
   std::string_view function;  // as a student knows it: "on_vote_request"
   std::span<const GradedPoint> points;
+  // The edition of its lab that added it. Attempts at earlier editions keep their totals without it.
+  std::uint32_t first_edition = 1;
 
   std::string file() const { return std::string(name) + ".cc"; }
 };
@@ -63,5 +76,9 @@ std::span<const GradedPoint> commit_points();
 std::span<const GradedPoint> survivors_points();
 std::span<const GradedPoint> catch_up_points();
 std::span<const GradedPoint> search_points();
+std::span<const GradedPoint> allows_points();
+std::span<const GradedPoint> countdown_points();
+std::span<const GradedPoint> restore_index_points();
+std::span<const GradedPoint> save_index_points();
 
 }  // namespace orrery::course::function_grader

@@ -263,8 +263,8 @@ run 5ms
 std::span<const GradedPoint> vote_points() {
   static const std::array checks{
       GradedPoint{.rule = "A free vote goes to whoever asks with a good log",
-                  .says = "A member that has not voted grants its vote to an up-to-date candidate "
-                          "(requirements 1 and 2)",
+                  .says = "A member that has not voted grants its vote to an up-to-date candidate, "
+                          "and replies exactly once (requirements 1, 2 and 4)",
                   .cases = free_vote,
                   .story = kElection},
       GradedPoint{.rule = "One vote in a term",
@@ -294,7 +294,7 @@ std::span<const GradedPoint> vote_points() {
       GradedPoint{.rule = "A new leader has every write that a client was told of",
                   .says = "A new leader has every acknowledged write",
                   .story = long_old_log_scenario},
-      kRandomSchedules,
+      random_schedules(),
   };
   return checks;
 }

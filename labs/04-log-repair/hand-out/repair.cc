@@ -4,13 +4,17 @@
 // for each AppendEntries. It can use:
 //
 //   previous               prevLogTerm and prevLogIndex, as .term and .index; index 0 = the start of the log
-//   entries                the new entries in order, each with .term and .index; may be empty
+//   entries                a std::span of the new entries in order, each with .term and .index; may be empty
 //   leader_commit          leaderCommit, the leader's commitIndex
-//   term(index)            the term of this log's entry at the index, or std::nullopt if there is none
+//   term(index)            the term of this log's entry at the index, or std::nullopt if there is none. You can compare
+//                          that std::optional<Term> with a Term. term(Index(0)) is Term(0)
 //   last_index()           the index of this log's last entry
 //   append(io, some)       truncates the log at the first of these entries and appends them. `some` must not be
 //                          empty. entries.subspan(2) skips the first two entries
 //   commit_to(index)       raises commitIndex to the index; it never lowers it
+//
+// Indexes have the type Index, and terms the type Term. You can compare two of one type, also with std::min, and add a
+// number to an Index, as in index + 1.
 //
 // Requirements:
 //   1. If the log has no entry at previous.index with the term previous.term, change nothing and return std::nullopt.

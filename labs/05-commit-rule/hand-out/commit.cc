@@ -9,7 +9,15 @@
 //   raft.log.term_or_zero(index)              the term of the entry at the index
 //   raft.term                                 currentTerm
 //
-// The code below has a bug: as in Figure 8, it can commit an entry that is later overwritten. Find the bug and fix it.
+// Indexes have the type Index, and terms the type Term. You can compare two of one type.
+//
+// Requirements:
+//   1. Commit an entry, and with it all earlier ones, as soon as a majority has it and requirement 3 allows it.
+//   2. Commit no entry that only a minority has.
+//   3. Commit no entry that a later leader could overwrite, as in Figure 8.
+//   4. commitIndex never decreases. Return whether it advanced.
+//
+// The code below violates one of them. Find the bug and fix it.
 //
 // Grade it with: orrery grade commit-rule commit.cc
 #include "raft/replication.h"

@@ -3,18 +3,20 @@
 // The member syncs watchers in rounds. It reads the missed events of many watchers from the store at once, and then
 // calls your function once for each watcher. Your function can use:
 //
-//   round.sends.front()            the next watcher: .who identifies it, .events holds its missed events (possibly
-//                                  none), and .more_revision is the first revision that did not fit in this batch,
-//                                  or 0 if all did
-//                                  .events acts as a pointer to a std::vector<Event>, as in events->empty()
-//   round.sends.drop_front(1)      removes that watcher from the round
+//   round.sends.front()            the next watcher, as a PendingSend with three fields:
+//     .who                         a WatcherKey that identifies the watcher
+//     .events                      its missed events, possibly none. The type, Events, acts as a pointer to a
+//                                  std::vector<Event>, as in events->empty()
+//     .more_revision               the first revision that did not fit in this batch, or 0 if all did
+//   round.sends.drop_front(1)      removes that watcher from the round. Copy what you need of it first
 //   round.current_revision         the store's revision when the events were read
-//   watchers_.edit(who)            the watcher, or nullptr if its client has canceled it
+//   watchers_.edit(who)            a Watcher*, or nullptr if its client has canceled it
 //   watcher->place                 its group, such as Place::Unsynced
-//   watcher->min_revision          the next revision that it needs (minRev)
+//   watcher->min_revision          the next revision that it needs (minRev), which only your function advances.
+//                                  It is a std::int64_t, like every revision
 //   deliver(who, *watcher, events, round.current_revision, guards)
-//                                  puts the events on the watch channel. If the channel is full, it sends nothing and
-//                                  returns SendKind::ChannelFull
+//                                  puts the events on the watch channel, and returns a SendKind. If the channel is
+//                                  full, it sends nothing and returns SendKind::ChannelFull
 //   make_victim(who, *watcher, {events, more_revision}, round.has_victims)
 //                                  moves the watcher to the victims with these pending events, for a later retry.
 //                                  After that retry, the watcher continues from its min_revision
@@ -24,8 +26,8 @@
 // Requirements:
 //   1. If the watcher no longer exists or is no longer unsynced, return {who, SendKind::Gone}.
 //   2. Deliver its events, if there are any.
-//   3. The watcher is then synced up to round.current_revision. After a partial batch it has only the revisions before
-//      more_revision, and stays unsynced for the next round.
+//   3. The watcher is then synced up to and including round.current_revision: set its min_revision and its group. After
+//      a partial batch it has only the revisions before more_revision, and stays unsynced for the next round.
 //   4. A watcher that starts at a future revision keeps its min_revision.
 //   5. If the channel is full, no event may be lost or repeated.
 //   6. Return {who, kind}, where kind is the result of deliver() or SendKind::NothingToSend.

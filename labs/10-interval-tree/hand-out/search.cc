@@ -1,13 +1,13 @@
 // Implement one step of a stabbing query, which finds all ranges in an interval tree that contain a key.
 //
 // The tree is ordered by range start, and each node also stores the largest range end in its subtree. The search starts
-// at the root, calls your function at each node, and visits only the children that you choose. The inputs are:
+// at the root, calls your function at each node, and visits only the children that you choose. The inputs are bools:
 //
 //   node.begins_later      the node's range starts after the key
 //   node.has_ended         the node's range ends at or before the key
 //   node.all_have_ended    every range in the node's subtree ends at or before the key
 //
-// Return three decisions:
+// Return a Turn with three bools, in this order:
 //   .left    can the left subtree, whose ranges start earlier, contain a match?
 //   .here    does the node's own range contain the key?
 //   .right   can the right subtree, whose ranges start later, contain a match?

@@ -6,9 +6,12 @@
 // A key's history is a list of generations. A generation starts with a put and ends with a tombstone. The last
 // generation is still open, and it is empty if the key is currently deleted. Your function can use:
 //
-//   generations_[i].revisions     the revisions of generation i in ascending order; has .size(), .back() and iterators
+//   generations_.size()           the number of generations, oldest first; it can be 0
+//   generations_[i].revisions     the revisions of generation i in ascending order. Like a std::vector<Revision>, it
+//                                 has .empty(), .size(), .front(), .back(), [] and forward iterators
 //   is_last(i)                    whether i is the last generation; in every other one, .back() is the tombstone
-//   r.main                        the revision number; r.sub numbers the changes within one transaction
+//   r.main                        the number of a Revision r (std::int64_t); r.sub numbers the changes within one
+//                                 transaction, which can delete a key and create it again. Revisions compare with ==
 //   kept.push_back(r)             keeps the revision r
 //
 // Requirements, for the revisions with r.main <= at:

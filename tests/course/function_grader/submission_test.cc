@@ -28,9 +28,10 @@ fs::path lab_of(const Task& task) {
   return {};
 }
 
-std::vector<std::string> incorrect_solutions(const Task& task) {
+// `kind` is "right" or "wrong".
+std::vector<std::string> solutions_of(const Task& task, const char* kind) {
   std::vector<std::string> out;
-  for (const auto& file : fs::directory_iterator(lab_of(task) / "key" / "wrong")) {
+  for (const auto& file : fs::directory_iterator(lab_of(task) / "key" / kind)) {
     if (file.path().filename().string().starts_with(std::string(task.name) + "-")) {
       out.push_back(file.path().string());
     }
@@ -53,14 +54,24 @@ TEST_P(Functions, TheSolutionGetsEveryPointAndTheStarterCodeDoesNot) {
   EXPECT_LT(begun->points, begun->max_points);
 }
 
+TEST_P(Functions, SolutionsOfAnotherDesignGetEveryPoint) {
+  const std::vector<std::string> answers = solutions_of(*GetParam(), "right");
+  EXPECT_FALSE(answers.empty());
+  for (const std::string& answer : answers) {
+    const auto grade = grade_submission(*GetParam(), answer);
+    ASSERT_TRUE(grade) << grade.error().detail;
+    for (const LostRule& lost : grade->lost) ADD_FAILURE() << answer << ": " << lost.why;
+  }
+}
+
 // Their cases say what is wrong, and no cluster comes so far: a leader's message never ends before the follower's
 // entries contradict it, no transaction creates a key that it deletes, and who takes a lost watcher crashes at once.
-const std::set<std::string> kWithoutRun{"repair-boasts.cc", "repair-commits.cc", "catch_up-gone.cc",
-                                        "survivors-first-life.cc"};
+const std::set<std::string> kWithoutHarm{"repair-boasts.cc", "repair-commits.cc",
+                                         "catch_up-gone.cc", "survivors-first-life.cc"};
 
 TEST_P(Functions, EachWrongSolutionLosesDifferentPointsAndAnyReplayShowsWhyWithinThirtySteps) {
   std::map<std::set<std::string>, std::string> patterns;
-  const std::vector<std::string> answers = incorrect_solutions(*GetParam());
+  const std::vector<std::string> answers = solutions_of(*GetParam(), "wrong");
   int shown = 0;
   for (const std::string& answer : answers) {
     const auto grade = grade_submission(*GetParam(), answer);
@@ -71,11 +82,11 @@ TEST_P(Functions, EachWrongSolutionLosesDifferentPointsAndAnyReplayShowsWhyWithi
       lost.insert(one.rule);
       EXPECT_FALSE(one.why.empty());
       EXPECT_LE(one.presses, 30U) << answer << ": " << one.rule;
-      runs += one.run.empty() ? 0U : 1U;
+      runs += one.harm.empty() ? 0U : 1U;
     }
     EXPECT_FALSE(lost.empty()) << answer << " is wrong and loses nothing";
     shown += runs == 0 ? 0 : 1;
-    EXPECT_EQ(runs == 0, kWithoutRun.contains(fs::path(answer).filename().string())) << answer;
+    EXPECT_EQ(runs == 0, kWithoutHarm.contains(fs::path(answer).filename().string())) << answer;
     const auto [same, is_new] = patterns.emplace(lost, answer);
     EXPECT_TRUE(is_new) << answer << " loses the same points as " << same->second;
   }
@@ -269,7 +280,7 @@ TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothingForItsMatches) {
 }
 
 TEST(Submission, GradingTheSameFileTwiceGivesTheSameGrade) {
-  const std::string file = incorrect_solutions(*find_task("vote")).front();
+  const std::string file = solutions_of(*find_task("vote"), "wrong").front();
 
   const auto once = grade_submission(*find_task("vote"), file);
   const auto again = grade_submission(*find_task("vote"), file);

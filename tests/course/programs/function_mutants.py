@@ -2,8 +2,8 @@
 """Tests the C++ exercises' graders with mutants of their solutions: function_mutants.py ORRERY [options] [FILTER...]
 
 A mutant has one operator or constant changed, one condition made false, or one statement dropped. A mutant that loses
-no point must be listed, with the reason, in function_mutants_explained.txt. FILTER selects the mutants whose names
-contain it.
+no point must be listed, with the reason, in function_mutants_explained.txt, and each numbered requirement of a hand-out
+must cost some mutant a point. FILTER selects the mutants whose names contain it.
 """
 
 import argparse
@@ -40,9 +40,15 @@ CHANGES = [
     (r"\bfalse\b", "true"),
     (r"std::(?:min|max)\(([^,]+), ([^)]+)\)", r"\1"),
     (r"std::(?:min|max)\(([^,]+), ([^)]+)\)", r"\2"),
+    (r"(?<=[=>] )0\b", "1"),
+    (r"[\w.]+ \? ([\w.]+) : ([\w.]+)", r"\1"),
+    (r"[\w.]+ \? ([\w.]+) : ([\w.]+)", r"\2"),
+    (r"(?<=\()row\.revision(?=\))", "{row.revision.main + 1}"),
+    (r"\bkv\.(?:create_revision|version)\b", "row.revision.main"),
+    (r"\*lease\.expiry", "now"),
     (r"SendKind::(?:Gone|NothingToSend)", "SendKind::Delivered"),
     (r"if \(.*\)(?= (?:\{$|return|continue|[\w>-]+ =|\w+\())", "if (false)"),
-    (r"^ {2,4}(?:break|[\w.>-]+\(.*\)|[\w.>-]+ = .*);$", ";"),
+    (r"^ {2,4}(?:break|[\w.>-]+\(.*\)|[\w.:>-]+ = .*);$", ";"),
 ]
 
 
@@ -99,6 +105,14 @@ def verdict_of(mutant: Mutant, lost: list[str] | None) -> str:
     return "survived as explained" if mutant.name in explained_names() else "SURVIVED"
 
 
+def requirements_without_mutant(solution: Path, titles: list[str]) -> list[int]:
+    """`titles` are those of the points that the solution's mutants lost, such as "... (requirements 1 and 2)"."""
+    hand_out = (solution.parents[1] / "hand-out" / solution.name).read_text("utf-8")
+    listed = {int(number) for number in re.findall(r"^//   (\d)\. ", hand_out, re.MULTILINE)}
+    named = {int(number) for title in titles for number in re.findall(r"\d", title.partition("(requirement")[2])}
+    return sorted(listed - named)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", type=lambda path: str(Path(path).resolve()))
@@ -106,7 +120,7 @@ def main() -> int:
     parser.add_argument("--list", action="store_true", help="print the mutants' names, and grade nothing")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     arguments = parser.parse_intermixed_args()
-    everything = (mutant for solution in solutions() for mutant in mutants_of(solution))
+    everything = [mutant for solution in solutions() for mutant in mutants_of(solution)]
     mutants = [one for one in everything if any(word in one.name for word in arguments.filters or [""])]
     if not mutants:
         sys.exit("no mutant's name contains the filter; --list prints the names")
@@ -114,12 +128,19 @@ def main() -> int:
         print("\n".join(mutant.name for mutant in mutants))
         return 0
     verdicts: Counter[str] = Counter()
+    partly_graded = {one.solution for one in everything if one not in mutants}
+    titles: dict[Path, list[str]] = {one: [] for one in solutions()}
     with ThreadPoolExecutor(arguments.jobs) as pool:
         grades = pool.map(lambda one: lost_points(arguments.orrery, one), mutants)
         for mutant, lost in zip(mutants, grades, strict=True):
             verdict = verdict_of(mutant, lost)
             verdicts[verdict] += 1
+            titles[mutant.solution] += lost or []
             print(f"{mutant.name}\n    {verdict}{': ' + '; '.join(lost) if lost else ''}", flush=True)
+    for solution in sorted(titles.keys() - partly_graded):
+        for number in requirements_without_mutant(solution, titles[solution]):
+            verdicts["REQUIREMENT WITHOUT A MUTANT"] += 1
+            print(f"{solution.stem}: no mutant breaks requirement {number}")
     print(", ".join(f"{verdict}: {count}" for verdict, count in sorted(verdicts.items())))
     return 1 if any(verdict.isupper() for verdict in verdicts) else 0
 

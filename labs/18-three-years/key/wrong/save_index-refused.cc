@@ -1,0 +1,12 @@
+// Bug: saves the index for a refused request too.
+#include "server/lanes/apply/save_index.h"
+
+namespace orrery::server {
+
+bool must_save_index(const EndingEntry& entry, const switches::BugSet& /*bugs*/) {
+  if (entry.changed_keys > 0) return true;
+  const auto* auth = get_if<rpc::AuthRequest>(entry.request);
+  return auth != nullptr;
+}
+
+}  // namespace orrery::server

@@ -16,6 +16,8 @@
 namespace orrery::sim {
 
 struct StudentFunction;  // student_function.h
+using SharedFunction =
+    std::shared_ptr<const StudentFunction>;  // never compared by a step or a digest
 
 struct WorldConfig {
   std::uint64_t seed = 1;
@@ -36,8 +38,7 @@ struct WorldConfig {
 
   std::vector<SafetyRuleSet> omitted_rules = {};  // one set per member, or none
 
-  // Replaces a function of the core in every member. Its address is never compared by a step or a digest.
-  std::shared_ptr<const StudentFunction> function = {};
+  SharedFunction function = {};  // replaces a function of the core in every member
 
   server::Release release() const { return {.line = version, .patch = patch}; }
 

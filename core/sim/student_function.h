@@ -26,6 +26,7 @@ struct NamedValue {
 };
 
 struct FunctionCall {
+  std::uint32_t member = 0;  // the caller
   std::vector<NamedValue> arguments = {};
   std::vector<NamedValue> result = {};  // empty if the call did not return
   std::vector<NamedValue> expected =
@@ -53,6 +54,9 @@ struct StudentFunction {
   std::string panel;   // the view that shows its effects
 
   FunctionInUse& (*in_use)() = nullptr;
+  // Compiles another version of the file. Errors: the compiler's first.
+  Result<SharedFunction> (*with_source)(const StudentFunction& old,
+                                        const std::string& source) = nullptr;
   std::shared_ptr<void> runner;  // its process and its results; never compared
 };
 
@@ -84,9 +88,21 @@ class FunctionScope {
   FunctionInUse before_;
 };
 
-// Performs the action, and returns its distinct calls of the student's function, in order. Of very many, it returns the
-// first ones and the first wrong one.
-std::vector<FunctionCall> perform_and_list_calls(World& world, const Action& action);
+// Collects the calls of the student's function while it exists.
+class CallRecorder {
+ public:
+  explicit CallRecorder(const World& world) : scope_(world) {
+    if (world.config().function != nullptr) world.config().function->in_use().calls = &calls_;
+  }
+
+  // The distinct calls of the step that performed `action`, in order. Of very many, these are the first ones and the
+  // first wrong one. `world` has the members' names.
+  std::vector<FunctionCall> calls_in(const Action& action, const World& world) const;
+
+ private:
+  std::vector<FunctionCall> calls_;
+  FunctionScope scope_;
+};
 
 struct WrongCall {
   std::size_t step = 0;
@@ -98,7 +114,7 @@ std::vector<WrongCall> wrong_calls(const Timeline& timeline, std::size_t end);
 
 // "history = [[2, 6t][]]; at = 6"
 std::string to_text(const std::vector<NamedValue>& values);
-// What is wrong with the call: "kept is empty, but should be 6". requires: call.is_wrong()
-std::string describe_mistake(const FunctionCall& call);
+// "n1 calls your KeyIndex::survivors, and the result is wrong: kept is [], but should be [6]."
+std::string describe_call(const StudentFunction& function, const FunctionCall& call);
 
 }  // namespace orrery::sim

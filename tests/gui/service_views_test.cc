@@ -130,6 +130,16 @@ TEST_F(ServiceViews, ClientsShowCallsFromInvocationToReturn) {
   EXPECT_TRUE(names(picture, u"w1"_s));
 }
 
+TEST_F(ServiceViews, ClientsShowWhatAReadReturned) {
+  elect();
+  type({u"put hello world1"_s, u"get hello"_s, u"get other"_s});
+
+  const Picture picture = drawn(draw_clients);
+
+  EXPECT_TRUE(names(picture, u"get hello  \u2192 hello=world1, rev 2"_s)) << picture.text_twin();
+  EXPECT_TRUE(names(picture, u"get other  \u2192 no key, rev 2"_s));
+}
+
 TEST_F(ServiceViews, TheClientsViewMasksPasswordHashes) {
   elect();
   type({u"user add root:secret"_s, u"role list"_s});

@@ -97,6 +97,9 @@ std::vector<std::size_t> items_showing(const Picture& picture, const NamedItem& 
   if (named.kind == Member) {
     // Its votes and badges refer to the member too.
     keep_best(out, picture, [](const Item& one) { return one.area.width() * one.area.height(); });
+  } else if (named.kind == Client && !out.empty()) {
+    // In a list of its calls, the latest one is meant.
+    out.erase(out.begin(), out.end() - 1);
   } else if (named.kind == Key) {
     keep_best(out, picture, [](const Item& one) { return one.ref.number; });
   } else if (named.kind == Revision) {

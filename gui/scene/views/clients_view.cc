@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "base/strings/plural.h"
+#include "base/strings/split.h"
+#include "explain/narration/evidence.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
@@ -46,10 +48,30 @@ Moments moments_of(const sim::World& world) {
   return out;
 }
 
+std::string found_keys_text(const rpc::RangeResponse& found) {
+  constexpr std::size_t kMostListed = 3;
+  if (found.count == 0) return "no key";
+  if (found.kvs.empty() || found.kvs.size() > kMostListed)
+    return counted(static_cast<std::size_t>(found.count), "key");
+  std::vector<std::string> pairs;
+  pairs.reserve(found.kvs.size());
+  for (const mvccpb::KeyValue& one : found.kvs) {
+    pairs.push_back(text("{}={}", bytes_text(single_line(std::string(one.key)), 24),
+                         bytes_text(single_line(std::string(one.value)), 24)));
+  }
+  return joined(pairs, " ");
+}
+
 std::string answer_of(const Call& call) {
   if (!call.answer) return "waits";
   if (call.answer->error) return call.answer->error->detail;
-  const rpc::ResponseHeader* header = rpc::header_of(call.answer->response);
+  const rpc::Response& response = call.answer->response;
+  if (const auto* found = get_if<rpc::RangeResponse>(&response))
+    return text("{}, rev {}", found_keys_text(*found), found->header.revision);
+  if (holds_alternative<rpc::LeaseResponse>(response) ||
+      holds_alternative<rpc::TxnResponse>(response))
+    return narration::describe_write(call.request, response);
+  const rpc::ResponseHeader* header = rpc::header_of(response);
   return header == nullptr ? "ok" : "ok, rev " + std::to_string(header->revision);
 }
 
@@ -166,13 +188,17 @@ class ClientsPainter {
       progress = "waiting for " + awaited;
     }
     const std::string state(client::to_text(watch.state));
+    Ref ref{.kind = Ref::Kind::Client, .number = no};
+    if (const auto watcher = narration::watcher_item(scene_.now, no, watch))
+      ref = {.kind = Ref::Kind::Watcher, .member = watcher->member, .text = watcher->text};
     list_.row({{"watch " + watch.name},
                {text("n{}", watch.via)},
                {text("{}, {}", state, counted(watch.events, "event")),
                 is_open ? Color::Text : Color::Warn},
                {progress, Color::Muted}},
               {.name = text("c{} {} at n{}: {}, {} events{}", no, watch.name, watch.via, state,
-                            watch.events, progress.empty() ? "" : ", " + progress)});
+                            watch.events, progress.empty() ? "" : ", " + progress),
+               .ref = std::move(ref)});
   }
 
   void draw_effect(Point at) { canvas_.picture().circle(at, canvas_.px(3), Color::Accent); }

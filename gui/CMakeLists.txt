@@ -20,6 +20,7 @@ add_library(orrery_gui STATIC
   qt/reports/history_page.cc qt/reports/divergence_page.cc qt/reports/report_page.cc
   qt/start_page/bug_gallery.cc qt/start_page/cards.cc qt/start_page/figure_pane.cc qt/start_page/lab_grid.cc
   qt/start_page/opening_replay.cc qt/start_page/rewind_slider.cc qt/start_page/start_figure.cc qt/start_page/start_page.cc
+  qt/start_page/story_page.cc
   qt/code_editor/code_card.cc qt/code_editor/code_editor.cc
   qt/pages/form_dialog.cc qt/pages/program_prompt.cc qt/pages/result_text.cc
   qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/result_page.cc

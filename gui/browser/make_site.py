@@ -40,6 +40,7 @@ def texts() -> dict[str, str]:
     kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
     kinds += ["labs/*/hand-out/python/*", "labs/*/hand-out/javascript/*"]
     kinds += ["docs/own-raft.md"]  # shown beside the editor
+    kinds += ["docs/figures/bugs/*.figure", "docs/bugs/*.md"]  # the bugs' stories
     found = sorted(path for kind in kinds for path in ROOT.glob(kind) if path.is_file())
     found = [path for path in found if not (path.parent.name == "museum" and path.stem.endswith("-fixed"))]
     return {str(path.relative_to(ROOT)): path.read_text("utf-8") for path in found}

@@ -13,6 +13,7 @@
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/qt/start_page/bug_gallery.h"
+#include "gui/qt/start_page/story_page.h"
 #include "gui/scene/base/panel_help.h"
 
 namespace orrery::gui {
@@ -246,6 +247,10 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
   }
   if (view_ == WindowView::Symptoms) {
     part(&gallery(), u"symptoms"_s);
+    return out;
+  }
+  if (view_ == WindowView::BugStory) {
+    part(&story(), u"bug-story"_s);
     return out;
   }
   if (view_ == WindowView::History) {

@@ -30,8 +30,11 @@
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/opening_replay.h"
 #include "gui/qt/start_page/start_figure.h"
+#include "gui/qt/start_page/story_page.h"
 #include "gui/scene/timeline/imported_members.h"
 #include "gui/session/explainer.h"
+#include "gui/session/figure/story.h"
+#include "host/bug_catalog/story_files.h"
 #include "host/importer/run_to_script.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
@@ -379,9 +382,22 @@ void MainWindow::recover_runs(const QStringList& files) {
 
 // -- the start page
 
-// Plays the script to its end, so that the banner shows any violation.
-void MainWindow::play_script(const QString& path) {
-  if (open(path)) session_->play_to_harm();
+void MainWindow::open_bug(const bug_catalog::CatalogEntry& entry) {
+  const std::string path = bug_catalog::story_path(entry);
+  if (path.empty()) {
+    if (open(q(entry.script))) session_->play_to_harm();
+    return;
+  }
+  Result<Figure> opened = open_story(path);
+  if (!opened) return notices_->complain(opened.error(), phrase("This can't be opened. "));
+  story().show_story(entry, *std::move(opened));
+  show_view(WindowView::BugStory);
+}
+
+void MainWindow::continue_story() {
+  const auto opened = debug_story(*session_, story().story(), story().title().toStdString());
+  if (!opened) return notices_->complain(opened.error(), phrase("This can't be opened. "));
+  show_shell();
 }
 
 // Both functions agree up to that step, so the stage shows what the student's function did.

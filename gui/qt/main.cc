@@ -26,6 +26,7 @@
 
 #include "base/allocator.h"
 #include "base/orrery_version.h"
+#include "compat/bug_lookup.h"
 #include "gui/qt/classroom_client.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/render.h"
@@ -200,6 +201,14 @@ void override_saved_settings(MainWindow& window, const QCommandLineParser& parse
   }
 }
 
+// Null unless the word is a bug's issue or its whole name. A file of that name comes first.
+const server::BugRow* bug_named_by(const std::string& word) {
+  const auto bugs = server::find_bugs(word);
+  if (!bugs || platform::file_exists(word) || platform::folder_exists(word)) return nullptr;
+  const server::BugRow* first = bugs->front();
+  return bug_catalog::is_issue_reference(word) || first->name == word ? first : nullptr;
+}
+
 int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   Session session;
   const Theme theme(order.mode, order.scale);
@@ -211,11 +220,14 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   window.set_motion(Motion::Moves);
   QStringList given = parser.positionalArguments();
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
-  // A path on the command line that cannot be opened is a fatal error.
-  if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
-  const bool is_bug =
-      given.size() == 1 && bug_catalog::is_issue_reference(given.front().toStdString());
-  if (is_bug && !order.stop) session.play_to_harm();
+  const std::string word = given.size() == 1 ? given.front().toStdString() : "";
+  if (const server::BugRow* bug = parser.optionNames().isEmpty() ? bug_named_by(word) : nullptr) {
+    window.open_bug(bug_catalog::entry_of(*bug));
+  } else {
+    // A path on the command line that cannot be opened is a fatal error.
+    if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
+    if (bug_catalog::is_issue_reference(word) && !order.stop) session.play_to_harm();
+  }
   const QString home = q(platform::data_home());
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.lab_player().begin_part(*order.stop - 1);

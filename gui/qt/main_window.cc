@@ -14,6 +14,7 @@
 #include "gui/qt/reports/report_page.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/start_figure.h"
+#include "gui/qt/start_page/story_page.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/session/explainer.h"
 #include "sim/world_lookups.h"
@@ -195,7 +196,7 @@ StartPage& MainWindow::start() {
           [this](const QString& file) { open(file.split(u'\n')); });
   connect(start_, &StartPage::lab_chosen, this, &MainWindow::open_lab);
   connect(start_, &StartPage::way_chosen, this, &MainWindow::take_way);
-  connect(start_, &StartPage::bug_chosen, this, &MainWindow::play_script);
+  connect(start_, &StartPage::bug_chosen, this, &MainWindow::open_bug);
   StartFigure* figure = &start_->figure();
   figure->set_animated(motion_ == Motion::Moves);
   connect(figure, &StartFigure::debugger_requested, this, &MainWindow::continue_start_figure);
@@ -213,10 +214,19 @@ BugGallery& MainWindow::gallery() {
   gallery_ = new BugGallery(&theme_, this);
   pages_->addWidget(gallery_);
   connect(gallery_, &BugGallery::left, this, [this] { show_view(WindowView::Start); });
-  connect(gallery_, &BugGallery::bug_chosen, this, &MainWindow::play_script);
+  connect(gallery_, &BugGallery::bug_chosen, this, &MainWindow::open_bug);
   connect(gallery_, &BugGallery::question_chosen, this,
           [this](const QString& script) { open(script); });
   return *gallery_;
+}
+
+StoryPage& MainWindow::story() {
+  if (story_ != nullptr) return *story_;
+  story_ = new StoryPage(&theme_, this);
+  pages_->addWidget(story_);
+  connect(story_, &StoryPage::left, this, [this] { show_view(WindowView::Symptoms); });
+  connect(story_, &StoryPage::debugger_requested, this, &MainWindow::continue_story);
+  return *story_;
 }
 
 WindowShell& MainWindow::shell() {
@@ -288,6 +298,7 @@ ReportPage& MainWindow::report() {
 QWidget* MainWindow::page_in_view() {
   if (view_ == WindowView::Start) return &start();
   if (view_ == WindowView::Symptoms) return &gallery();
+  if (view_ == WindowView::BugStory) return &story();
   if (view_ == WindowView::History) return &history();
   if (view_ == WindowView::Diverged) return &diverged();
   if (view_ == WindowView::Report) return &report();
@@ -299,6 +310,7 @@ QWidget* MainWindow::main_part() {
     case WindowView::Start: return start().invitations().front();
     case WindowView::Result: return &result();
     case WindowView::Symptoms: return gallery().query();
+    case WindowView::BugStory: return story().steps().front();
     case WindowView::History: return history().panel();
     case WindowView::Diverged: return diverged().logs();
     case WindowView::Report: return report().panel();

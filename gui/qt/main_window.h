@@ -42,10 +42,12 @@ enum class WindowView : std::uint8_t {
   Requests,
   History,
   Diverged,  // imported members whose data differs
-  Report     // a report of etcd's robustness tests
+  Report,    // a report of etcd's robustness tests
+  BugStory
 };
 
-// The names for --view, in the order of WindowView. The last three views are reached only by opening files.
+// The names for --view, in the order of WindowView. The views after Requests are reached only by opening
+// something.
 inline constexpr std::array kViewNames{"start",  "overview", "storage", "debugger", "lecture",
                                        "result", "symptoms", "source",  "requests"};
 
@@ -55,6 +57,7 @@ QSize first_window_size(QSize screen_size);
 
 class BugGallery;
 class ReportPage;
+class StoryPage;
 
 class MainWindow : public QMainWindow {
  public:
@@ -72,6 +75,8 @@ class MainWindow : public QMainWindow {
   bool open(const QString& path);
   // Several paths are the data directories of one cluster's members.
   bool open(const QStringList& paths);
+  // Shows the bug's story. An entry without one plays in the debugger.
+  void open_bug(const bug_catalog::CatalogEntry& entry);
   // Reports how the imported members differ.
   void report_findings();
   // Opens the form with this id; see gui/scene/actions/forms.h.
@@ -82,6 +87,7 @@ class MainWindow : public QMainWindow {
   ResultPage& result();
   StartPage& start();
   BugGallery& gallery();
+  StoryPage& story();
   HistoryPage& history();
   DivergencePage& diverged();
   ReportPage& report();
@@ -232,7 +238,7 @@ class MainWindow : public QMainWindow {
   void take_way(StartPage::Way way);
   // Opens the start page's run in the debugger.
   void continue_start_figure();
-  void play_script(const QString& path);
+  void continue_story();
   // Plays a run up to the first step at which the student's function is wrong.
   void watch_function(const QString& run, const QString& why);
   void fill_recent(QMenu* menu);
@@ -259,6 +265,7 @@ class MainWindow : public QMainWindow {
   QMenu* goals_ = nullptr;
   StartPage* start_ = nullptr;
   BugGallery* gallery_ = nullptr;
+  StoryPage* story_ = nullptr;
   WindowShell* shell_ = nullptr;
   QPointer<QDialog> form_;
   scene::FormMemory form_memory_;

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The start page in a real browser: its cluster answers a click and rewinds, the gallery searches, and a bug is on screen
-// with its cause in two clicks.
+// The start page in a real browser: its cluster answers a click and rewinds, the gallery searches, and a bug opens on its
+// story, two clicks from its cause.
 //   use: use_start.mjs BROWSER SITE
 import assert from 'node:assert/strict';
 import { Browser } from './browser.mjs';
@@ -32,8 +32,18 @@ async function searchTheGallery() {
   await page.click('#gallery button', 'Start page');
 }
 
-async function findACauseInTwoClicks() {
+async function readAStory() {
   await page.click('#ways button', 'A watch that lost a delete');
+  await untilText('#story', 'What the fix changed');
+  await page.reload();
+  await untilText('#story .caption', 'A client writes');
+  await page.click('#story .controls button', 'Compact and crash');
+  await untilText('#story .caption', 'n1 crashes');
+}
+
+async function findItsCauseInTwoClicks() {
+  await page.click('#story .controls button', 'Open in the debugger');
+  await page.until('document.querySelector("#headline").matches(".lost")');
   await page.click('#why');
   await page.until('Boolean(document.querySelector("#run [aria-label*=\'restore_index.cc\']"))');
 }
@@ -41,7 +51,8 @@ async function findACauseInTwoClicks() {
 try {
   await crashTheLeaderAndRewind();
   await searchTheGallery();
-  await findACauseInTwoClicks();
+  await readAStory();
+  await findItsCauseInTwoClicks();
   assert.deepEqual(page.faults, []);
 } finally {
   await page.close();

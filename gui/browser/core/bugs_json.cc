@@ -4,6 +4,7 @@
 
 #include "base/json.h"
 #include "course/faq.h"
+#include "host/bug_catalog/story_files.h"
 
 namespace orrery::browser {
 
@@ -19,7 +20,9 @@ Json bugs_answer(PageSession& /*session*/, const Json& question) {
                     {"label", bug_catalog::label_of(*entry)},
                     {"summary", entry->summary},
                     {"note", note},
-                    {"script", entry->script}});
+                    {"script", entry->script},
+                    {"story", bug_catalog::story_path(*entry)},
+                    {"background", bug_catalog::background_of(*entry)}});
   }
   return {{"heading", found.heading},
           {"hits", std::move(hits)},

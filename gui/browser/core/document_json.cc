@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/session/example_cluster.h"
+#include "gui/session/figure/story.h"
 #include "gui/session/violation_script.h"
 #include "host/importer/run_to_script.h"
 #include "script/language/text/scanner.h"
@@ -120,6 +121,11 @@ Result<void> change_runs(PageSession& session, const Json& question) {
   if (operation == "recover") return session.recover(path);
   if (operation == "open") return load_beside(session, path);
   if (operation == "bug") return open_bug(session, path);
+  if (operation == "story") {
+    return gui::open_story(path).and_then([&](const gui::Figure& story) {
+      return gui::debug_story(session, story, question.value("name", path));
+    });
+  }
   if (operation == "explore") {
     session.explore();
     if (question.value("rewind", false)) session.scrub(gui::before_last_put(session.branch()));
@@ -127,7 +133,7 @@ Result<void> change_runs(PageSession& session, const Json& question) {
     session.begin_again();
   } else if (operation != "switch" && operation != "close") {
     return fail(Errc::InvalidArgument,
-                "`do` must be explore, new, open, bug, recover, switch or close");
+                "`do` must be explore, new, open, bug, story, recover, switch or close");
   } else if (!(operation == "switch" ? session.switch_run(id)
                                      : session.close_run(id, gui::Unsaved::Discard))) {
     return fail(Errc::NotFound, text("no open run has the id {}", id));

@@ -3,6 +3,7 @@
 //   #run=DATA&step=N&view=LAYOUT      a saved run (deflated, base64url) and the cursor
 //   #kept=1&step=N                    a run too large for a URL, which only this browser has
 //   #bug=19179, #bugs=QUERY, #labs    one bug at its harm, the gallery of bugs, the map of labs
+//   #story=19179                      a bug's story; with `view`, its run in the debugger
 // Links of earlier releases name a panel in `view`, and have breakpoints and pinned values in `do=LINE`.
 // A link is data from a stranger. It can hold only a saved run, never a script, and only `break` and `pin` commands.
 /* exported Address */
@@ -15,6 +16,7 @@ const kMostLinkedCommands = 100;
 /**
  * @typedef {object} PageState
  * @property {string} [bug]
+ * @property {string} [story]
  * @property {string} [bugs] What the gallery searches for.
  * @property {boolean} [labs]
  * @property {string} [lab]
@@ -60,7 +62,8 @@ const Address = {
     const run = packed === null ? undefined : await Address.unpack(packed);
     if (run !== undefined && !/^orrery \d+\n/.test(run)) throw new Error('This link was not opened: it does not contain a saved run.');
     return { lab: query.get('lab') ?? undefined, part: number('part'), run, kept: query.has('kept'), step: number('step'),
-      view: query.get('view') ?? undefined, setup, bug: query.get('bug') ?? undefined, bugs: query.get('bugs') ?? undefined, labs: query.has('labs') };
+      view: query.get('view') ?? undefined, setup, bug: query.get('bug') ?? undefined, bugs: query.get('bugs') ?? undefined, labs: query.has('labs'),
+      story: query.get('story') ?? undefined };
   },
 
   /** @param {string} text */

@@ -1,10 +1,11 @@
-// The gallery of etcd's bugs and common questions, with its search box. The core does the searching.
+// The gallery of etcd's bugs and common questions, with its search box, and a bug's story. The core does the searching.
 /// <reference path="./globals.d.ts" />
-/* global at, make */
+/* global at, LiveFigure, make, Words */
 /* exported BugGallery */
 'use strict';
 
-/** @typedef {{kind: 'bug' | 'report' | 'question', name: string, title: string, label: string, summary: string, note: string, script: string}} BugHit */
+/** @typedef {{kind: 'bug' | 'report' | 'question', name: string, title: string, label: string, summary: string, note: string, script: string,
+ *   story: string, background: string}} BugHit */
 
 class BugGallery {
   /** @param {PageApi} page */
@@ -38,19 +39,44 @@ class BugGallery {
     const address = { bug: `bugs/${hit.name}.html`, question: `questions.html#${hit.name}`, report: '' }[hit.kind];
     // Only the site has the text pages. orrery.html and a classroom have the app alone.
     const read = address && at('texts') ? make('a', { href: address, 'aria-label': `Read about: ${hit.title}` }, 'Read about it') : '';
-    return make('li', {}, make('button', { type: 'button', onclick: () => this.play(hit) },
+    return make('li', {}, make('button', { type: 'button', onclick: () => (hit.story ? this.page.showStart('story', hit.name) : this.play(hit)) },
       make('b', {}, hit.title), make('small', {}, hit.label), make('span', {}, hit.summary), hit.note ? make('strong', {}, hit.note) : ''), read);
   }
 
   /**
-   * Opens the bug with this issue number or name.
+   * The bug with this issue number or name.
    * @param {string} name
    */
-  async open(name) {
+  async find(name) {
     /** @type {{heading: string, hits: BugHit[]}} */
     const { heading, hits } = await this.page.run.core.ask('bugs', { query: name });
     if (hits.length === 0) throw new Error(heading);
-    return this.play(hits[0]);
+    return hits.find((hit) => hit.name === name) ?? hits[0];
+  }
+
+  /** @param {string} name */
+  async showStory(name) {
+    const { page, page: { run: { core } } } = this;
+    const article = /** @type {HTMLElement} */ (at('story').querySelector('article'));
+    article.replaceChildren();
+    const hit = await this.find(name);
+    if (!hit.story) return this.play(hit);
+    const { text } = await core.ask('file', { path: hit.story });
+    const figure = make('figure', { className: 'live' }, make('div', { className: 'panes' }), make('p', { className: 'caption', role: 'status' }), make('div', { className: 'controls' }));
+    figure.dataset.figure = JSON.stringify({ path: hit.story, text, files: {} });
+    const title = make('h1', { tabIndex: -1 }, hit.title);
+    article.replaceChildren(title, make('small', {}, hit.label), make('p', {}, hit.summary), figure, ...Words.page(hit.background));
+    title.focus();
+    page.router?.showPlace('story', hit.name);
+    return new LiveFigure(figure, core, () => this.debugStory(hit)).ready;
+  }
+
+  /**
+   * Opens the story's run with the bug, at its harm.
+   * @param {BugHit} hit
+   */
+  debugStory({ story, title }, layout = 'overview') {
+    return this.page.enter(() => this.page.run.act('runs', { do: 'story', path: story, name: title }), layout);
   }
 
   /** @param {BugHit} hit */

@@ -138,7 +138,7 @@ interface PageApi {
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
     open(lab: object, record?: string, part?: number): Promise<boolean> };
   start: { gallery: BugGallery };
-  showStart(place?: 'front' | 'lab-map' | 'gallery', query?: string): Promise<void>;
+  showStart(place?: 'front' | 'lab-map' | 'gallery' | 'story', query?: string): Promise<void>;
   beginFree(isEmpty?: boolean): Promise<boolean>;
   goOn(key: string): Promise<boolean>;
   enter(begin: () => Promise<boolean>, layout?: string): Promise<boolean>;

@@ -37,8 +37,8 @@ class Router {
   }
 
   /**
-   * Puts the map of labs or the gallery into the address. A pasted log stays out of the browser's history.
-   * @param {'labs' | 'bugs'} place
+   * Puts the map of labs, the gallery or a story into the address. A pasted log stays out of the browser's history.
+   * @param {'labs' | 'bugs' | 'story'} place
    */
   showPlace(place, query = '') {
     const isShort = query !== '' && query.length <= kLongestLinkedQuery;
@@ -84,7 +84,9 @@ class Router {
     const { page } = this;
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     if (state.lab) return this.openLab(state);
-    if (state.bug) return page.start.gallery.open(state.bug);
+    const { gallery } = page.start;
+    if (state.bug) return gallery.play(await gallery.find(state.bug));
+    if (state.story) return state.view ? gallery.debugStory(await gallery.find(state.story), state.view) : page.showStart('story', state.story);
     if (state.bugs !== undefined) return page.showStart('gallery', state.bugs);
     if (state.labs) return page.showStart('lab-map');
     return state.run || state.kept ? this.openRun(state) : page.showStart();

@@ -24,7 +24,7 @@ class Start {
       tour: () => location.assign('tour/index.html'),
       raft: () => page.beginLab(this.labs.find((one) => one.name === 'it-answers')),
       labs: () => page.showStart('lab-map'),
-      bug: () => this.gallery.open(button.value),
+      bug: () => page.showStart('story', button.value),
       bugs: () => page.showStart('gallery'),
       questions: () => page.showStart('gallery', 'questions'),
       explore: () => page.beginFree(),
@@ -37,11 +37,12 @@ class Start {
     return ways[button?.dataset.way]?.();
   }
 
-  // `place`: 'front', 'lab-map' or 'gallery'.
+  // `place`: 'front', 'lab-map', 'gallery' or 'story'. `query` is what the gallery searches for, or the story's bug.
   async show(place, query) {
     const { labs, tracks } = await this.run.core.ask('labs', { records: Kept.get('labs', {}) });
     this.labs = labs;
-    for (const id of ['front', 'lab-map', 'gallery']) at(id).hidden = id !== place;
+    for (const id of ['front', 'lab-map', 'gallery', 'story']) at(id).hidden = id !== place;
+    if (place === 'story') return this.gallery.showStory(query);
     if (place === 'gallery') {
       at('bug-query').focus();
       return this.gallery.search(query);

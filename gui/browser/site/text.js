@@ -26,16 +26,21 @@ function sharedCore() {
   return startedCore;
 }
 
+function openApp(state) {
+  location.href = new URL(`${isOnDisk ? 'orrery' : 'index'}.html#${new URLSearchParams(state)}`, siteRoot);
+}
+
 // Address.encode() would leave a long run out, because it makes links for sharing.
 async function openInDebugger({ text, step, view }) {
-  const query = new URLSearchParams({ step, view, run: await Address.pack(text) });
-  location.href = new URL(`${isOnDisk ? 'orrery' : 'index'}.html#${query}`, siteRoot);
+  openApp({ step, view, run: await Address.pack(text) });
 }
 
 // Resolves to null if the core cannot start. The still then stays.
 function liveFigure(element) {
   const start = async () => {
-    const figure = new LiveFigure(element, await sharedCore(), openInDebugger);
+    // A bug's story opens whole and at its harm, where Why? explains the violation.
+    const story = JSON.parse(element.dataset.figure).path.match(/^docs\/figures\/bugs\/(.+)\.figure$/)?.[1];
+    const figure = new LiveFigure(element, await sharedCore(), story ? () => openApp({ story, view: 'overview' }) : openInDebugger);
     await figure.ready;
     return figure;
   };

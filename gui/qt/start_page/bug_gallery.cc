@@ -97,7 +97,7 @@ void BugGallery::make_cards() {
       if (entry.kind == bug_catalog::CatalogEntry::Kind::Question) {
         Q_EMIT question_chosen(q(entry.script));
       } else {
-        Q_EMIT bug_chosen(q(entry.script));
+        Q_EMIT bug_chosen(entry);
       }
     });
   }

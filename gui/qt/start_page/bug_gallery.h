@@ -10,10 +10,7 @@
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/start_page/cards.h"
-
-namespace orrery::bug_catalog {
-struct CatalogEntry;
-}  // namespace orrery::bug_catalog
+#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 
@@ -46,7 +43,7 @@ class BugGallery : public ScrollPage {
   const std::vector<BugCard*>& hits() const { return hits_; }
 
  Q_SIGNALS:
-  void bug_chosen(const QString& script);
+  void bug_chosen(const orrery::bug_catalog::CatalogEntry& entry);
   void question_chosen(const QString& script);
   void left();
 

@@ -56,13 +56,16 @@ void FigurePaneView::show_picture(Picture picture, bool moves) {
 }
 
 void FigurePaneView::place_members() {
+  for (const auto& [number, button] : members_) {
+    if (circle_of(picture_, number) == nullptr) button->hide();
+  }
   for (std::uint32_t number = 1; const scene::Item* item = circle_of(picture_, number); ++number) {
     QAbstractButton*& button = members_[number];
     if (button == nullptr) {
       button = new MemberButton(theme_, this);
       connect(button, &QAbstractButton::clicked, this, [this, number] { click_member(number); });
-      button->show();
     }
+    button->show();
     button->setGeometry(q(item->area).toAlignedRect().adjusted(-6, -6, 6, 6));
     button->setAccessibleName(q(item->name));
   }

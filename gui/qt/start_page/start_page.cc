@@ -11,7 +11,6 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/start_page/start_figure.h"
-#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 namespace {
@@ -110,8 +109,7 @@ UseCard* StartPage::make_bugs() {
     const bug_catalog::CatalogEntry entry = bug_catalog::entry_of(server::row_of(bug));
     StartCard* row = card->add_row(q(entry.title));
     row->setToolTip(phrase("etcd %1. %2").arg(q(entry.issue), q(entry.summary)));
-    connect(row, &QAbstractButton::clicked, this,
-            [this, script = q(entry.script)] { Q_EMIT bug_chosen(script); });
+    connect(row, &QAbstractButton::clicked, this, [this, entry] { Q_EMIT bug_chosen(entry); });
   }
   lead_to(card->add_link(phrase("All bugs")), Way::Bugs);
   return card;

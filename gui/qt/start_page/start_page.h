@@ -11,6 +11,7 @@
 #include "gui/qt/controls/label.h"
 #include "gui/qt/start_page/cards.h"
 #include "gui/qt/start_page/lab_grid.h"
+#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 
@@ -52,7 +53,7 @@ class StartPage : public ScrollPage {
  Q_SIGNALS:
   // A lab's folder, and the part to go on with.
   void lab_chosen(const QString& folder, std::size_t part);
-  void bug_chosen(const QString& script);
+  void bug_chosen(const orrery::bug_catalog::CatalogEntry& entry);
   void cluster_chosen();
   void opening_chosen();
   void file_chosen(const QString& path);

@@ -23,6 +23,9 @@ constexpr std::array kParts{
             "The labs by track, in teaching order. The bars below a name are its parts, green when "
             "done. Type a lab's "
             "number to open it."},
+    PartRow{"bug-story",
+            "One of etcd's bugs, with the bug on the left and the fix on the right. The arrow keys "
+            "go through its steps."},
     PartRow{"symptoms",
             "Search etcd's bugs by symptom, issue number, release or log text. Click a bug to "
             "replay it."},

@@ -83,8 +83,8 @@ class Figure {
   // The `click` block that applies to this member now, or null.
   const FigureBlock* click_block(std::uint32_t member) const;
   bool answers_click(std::uint32_t member) const { return click_block(member) != nullptr; }
-  // The run that the time slider moves and that "Open in the debugger" continues.
-  const FigureRun& run() const { return state_.runs.front(); }
+  // The first side's run is the one that the time slider moves.
+  const FigureRun& run(std::size_t side = 0) const { return state_.runs[side]; }
 
   // Replaces the definition's height of each view, in pixels at 100 %.
   void set_height(double height) { height_ = height; }

@@ -45,7 +45,8 @@ TEST_P(PublishedFigure, IsTrueAndHasACurrentStill) {
                           .and_then(Figure::open);
   ASSERT_TRUE(figure) << figure.error().detail;
   for (const std::string& problem : problems_of(*figure)) ADD_FAILURE() << problem;
-  const std::string still = still_of(*figure);
+  const std::string still = still_of(
+      *figure, GetParam().starts_with("bugs/") ? StillParts::WholeStory : StillParts::Opening);
   if (platform::read_file(path + ".svg").value_or("") == still) return;
   ASSERT_NE(std::getenv("ORRERY_REWRITE"), nullptr)
       << path << ".svg is stale; ORRERY_REWRITE=1 build/bin/figure_test writes it";

@@ -4,7 +4,10 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "compat/bug_switches.h"
 #include "course/faq.h"
+#include "gui/qt/start_page/story_page.h"
+#include "gui/session/explainer.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/texts.h"
 
@@ -44,15 +47,39 @@ TEST_F(BugGalleryTest, ListsEverythingUnclippedAndTypingNarrowsIt) {
   EXPECT_TRUE(gallery().heading().startsWith(u"Nothing matches"_s));
 }
 
-TEST_F(BugGalleryTest, ABugPlaysWithOneClickAndShowsTheViolationBanner) {
+TEST_F(BugGalleryTest, ABugOpensOnItsStoryAndTheDebuggerIsOneClickAway) {
   search(u"single member lost a write 3.5.4"_s);
   ASSERT_EQ(gallery().hits().front()->entry().issue, "#14370");
   driver_.click(gallery().hits().front());
+  ASSERT_EQ(driver_.window().view(), WindowView::BugStory);
+  EXPECT_EQ(driver_.session().position(), 0U) << "the story has its own runs";
+  driver_.click(driver_.window().story().debugger());
   EXPECT_GT(driver_.session().position(), 0U);
   EXPECT_TRUE(QTest::qWaitFor([&] {
     auto* banner = driver_.window().findChild<ViolationBanner*>();
     return banner != nullptr && banner->isVisible();
   }));
+  Explainer& why = driver_.session().explainer();
+  why.open();
+  while (why.has_work()) why.advance();
+  EXPECT_EQ(why.model().answer.bug, gallery().hits().front()->entry().row->name);
+}
+
+TEST_F(BugGalleryTest, AStorysStepsAreTakenByMouseAndKeysAndEscapeReturnsToTheGallery) {
+  search(u"19179"_s);
+  driver_.press(Qt::Key_Return);
+  StoryPage& story = driver_.window().story();
+  ASSERT_EQ(story.steps().size(), 5U);
+  EXPECT_EQ(testing::find_text_problems(*story.widget()).join(u"; "_s).toStdString(), "");
+  driver_.press(Qt::Key_Right);
+  EXPECT_TRUE(story.caption().contains(u"n1 crashes"_s));
+  driver_.click(story.steps().back());
+  driver_.press(Qt::Key_Right);
+  EXPECT_TRUE(story.caption().contains(u"neither the deletion nor an error"_s));
+  driver_.press(Qt::Key_0);
+  EXPECT_TRUE(story.caption().startsWith(u"A client writes"_s));
+  driver_.press(Qt::Key_Escape);
+  EXPECT_EQ(driver_.window().view(), WindowView::Symptoms);
 }
 
 TEST_F(BugGalleryTest, EnterOpensTheBestMatchEvenIfItIsAQuestion) {

@@ -43,11 +43,9 @@ class ReadmeAnimation : public ::testing::Test {
   }
 
   void open_the_bug() {
-    const auto buttons = user_.window().start().findChildren<QAbstractButton*>();
-    const auto bug =
-        std::ranges::find(buttons, u"A watch that lost a delete"_s, &QAbstractButton::text);
-    ASSERT_NE(bug, buttons.end());
-    user_.click(*bug);
+    ASSERT_TRUE(user_.window().open(u"19179"_s));
+    session().play_to_harm();
+    testing::WindowDriver::settle();
   }
 
   void show_the_bug_happening() {

@@ -1,13 +1,15 @@
-// Checks that each bug's page and figure are what bug_page.h generates. ORRERY_REWRITE=1 writes them.
+// Checks that each bug's page is what bug_page.h generates. ORRERY_REWRITE=1 writes the pages.
 #include <algorithm>
 #include <cstdlib>
 
 #include <gtest/gtest.h>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "host/bug_catalog/confirmations.h"
 #include "host/bug_catalog/museum_scripts.h"
+#include "host/bug_catalog/story_files.h"
 #include "platform/files.h"
 #include "source_dir.h"
 #include "tests/host/bug_catalog/bug_page.h"
@@ -42,19 +44,16 @@ TEST(BugPages, TheReadmeCountsTheBugsAndTheConfirmedOnes) {
             std::string::npos);
 }
 
-class BugFigure : public testing::TestWithParam<const server::BugRow*> {};
-
-TEST_P(BugFigure, PlaysTheAnswerThatWhyGives) {
-  const CatalogEntry entry = entry_of(*GetParam());
-  const std::string path = text("docs/figures/bugs/{}.figure", entry.name);
-  const auto present = platform::read_file(ORRERY_SOURCE_DIR "/" + path);
-  if (present && !present->starts_with("# Generated"))
-    GTEST_SKIP() << "the figure is written, and figure_test checks its captions";
-  expect_generated(path, bug_figure(entry));
+TEST(BugPages, EachSaysBrieflyWhatIsBehindTheBug) {
+  constexpr std::size_t kMostWords = 130;
+  for (const server::BugRow& row : server::bug_table()) {
+    const std::string written = background_of(entry_of(row));
+    EXPECT_TRUE(written.find("- **What the fix changed.** ") != std::string::npos ||
+                written.find("- **The proposed fix.** ") != std::string::npos)
+        << row.name;
+    EXPECT_LE(split_fields(written).size(), kMostWords) << row.name;
+  }
 }
-
-INSTANTIATE_TEST_SUITE_P(Bugs, BugFigure, testing::ValuesIn(server::bugs_by_card()),
-                         [](const auto& bug) { return std::string(bug.param->name); });
 
 }  // namespace
 }  // namespace orrery::bug_catalog

@@ -9,6 +9,7 @@
 #include "base/strings/split.h"
 #include "explain/narration/evidence.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -159,7 +160,8 @@ class ClientsPainter {
     const bool is_violation = moment != moments_.end() && !effect;
     const Color color = call_color(call, is_violation);
     const std::string request = bytes_text(single_line(call.line), 160);
-    const std::string result = answer_of(call) + (is_violation ? "; not linearizable" : "");
+    const std::string result = narration::with_plain_names(answer_of(call), scene_.now) +
+                               (is_violation ? "; not linearizable" : "");
     const Client* before = sim::find_client(scene_.before, no);
     const Call* old = before == nullptr ? nullptr : before->calls().find(number);
     list_.row({{request},

@@ -475,7 +475,7 @@ ORRERY_BUG(TxnEndBeforePanic,
 
 ORRERY_BUG(LeaseRevokeUnsorted,
     .name = "lease_revoke_unsorted",
-    .card = "B30", .issue = "#6558", .fix = "#6558", .severity = Critical,
+    .card = "B30", .issue = "#6558", .fix = "#6559", .severity = Critical,
     .affected = "before 3.1.0",
     .invariant = "HashesAgree",
     .sentence = "Each member deletes the keys of a revoked lease in a different order, so the same revision "

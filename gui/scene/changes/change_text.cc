@@ -108,13 +108,14 @@ std::pair<std::string, std::string> vote_reason(const StateChange& change,
       return {text("It has voted for {} in term {}.", other, vote.term.value()),
               "it voted for " + other};
     case VoteRefused::Reason::HigherTerm:
-      return {text("Its own term, {}, is higher.", vote.term.value()), "its term is higher"};
+      return {text("Its own term, {}, is higher.", vote.term.value()),
+              text("n{}'s term is higher", change.member)};
     case VoteRefused::Reason::NewerLog:
       return {text("Its log is more up to date: it ends at entry {} of term {}, and n{}'s at entry "
                    "{} of term {}.",
                    vote.own_last.index.value(), vote.own_last.term.value(), vote.candidate,
                    vote.candidate_last.index.value(), vote.candidate_last.term.value()),
-              "its log is more up to date"};
+              text("n{}'s log is more up to date", change.member)};
     case VoteRefused::Reason::HasLeader: break;
   }
   if (vote.preferred == change.member) return {"It is the leader itself.", "it is the leader"};
@@ -354,38 +355,38 @@ ChangeSentences describe_change(const StateChange& change, const ShownChanges& o
 
 std::vector<std::string> change_labels(const StateChange& change) {
   return std::visit(
-      Overloaded{[&](const EntriesRemoved& one) { return removal_labels(change, one); },
-                 [&](const EntryRefused& one) -> ChangeLabels {
-                   const std::uint64_t index = one.entry.index.value();
-                   const std::string brief = text("n{} refuses entry {}", change.member, index);
-                   return {brief + ": " + one.error, brief, text("{} refused", index)};
-                 },
-                 [&](const VoteRefused& one) -> ChangeLabels {
-                   const std::string brief = describe_vote(change, one);
-                   return {brief + ": " + vote_reason(change, one).second, brief, "vote refused"};
-                 },
-                 [&](const RevisionsCompacted& one) -> ChangeLabels {
-                   return {text("history before revision {} is compacted", one.revision),
-                           text("compacted at {}", one.revision)};
-                 },
-                 [&](const RevisionRead& one) -> ChangeLabels {
-                   const std::string brief = text("read at {}", one.revision);
-                   return {describe_read_of(one) + ": " + read_outcome(one),
-                           brief + ": " + read_outcome(one), brief};
-                 },
-                 [&](const CompareFailed& one) -> ChangeLabels {
-                   const std::string fails = compare_label(one.compare) + " fails";
-                   return {text("txn compare {}: {}", fails, compare_finding(one)),
-                           text("{}: {}", fails, compare_finding(one)), "compare fails"};
-                 },
-                 [&](const WatcherMoved& one) -> ChangeLabels {
-                   const std::string_view to = narration::group_name(one.to);
-                   return {text("{} moves from {} to {}", one.name, narration::group_name(one.from),
-                                to),
-                           text("{} \u2192 {}", one.name, to)};
-                 },
-                 [&](const WatchDelivered& one) { return delivery_labels(one); },
-                 [&](const TreeChanged& one) { return tree_labels(one); }},
+      Overloaded{
+          [&](const EntriesRemoved& one) { return removal_labels(change, one); },
+          [&](const EntryRefused& one) -> ChangeLabels {
+            const std::uint64_t index = one.entry.index.value();
+            const std::string brief = text("n{} fails to apply entry {}", change.member, index);
+            return {brief + ": " + one.error, brief, text("{} refused", index)};
+          },
+          [&](const VoteRefused& one) -> ChangeLabels {
+            const std::string brief = describe_vote(change, one);
+            return {brief + ": " + vote_reason(change, one).second, brief, "vote refused"};
+          },
+          [&](const RevisionsCompacted& one) -> ChangeLabels {
+            return {text("history before revision {} is compacted", one.revision),
+                    text("compacted at {}", one.revision)};
+          },
+          [&](const RevisionRead& one) -> ChangeLabels {
+            const std::string brief = text("read at {}", one.revision);
+            return {describe_read_of(one) + ": " + read_outcome(one),
+                    brief + ": " + read_outcome(one), brief};
+          },
+          [&](const CompareFailed& one) -> ChangeLabels {
+            const std::string fails = compare_label(one.compare) + " fails";
+            return {text("txn compare {}: {}", fails, compare_finding(one)),
+                    text("{}: {}", fails, compare_finding(one)), "compare fails"};
+          },
+          [&](const WatcherMoved& one) -> ChangeLabels {
+            const std::string_view to = narration::group_name(one.to);
+            return {text("{} moves from {} to {}", one.name, narration::group_name(one.from), to),
+                    text("{} \u2192 {}", one.name, to)};
+          },
+          [&](const WatchDelivered& one) { return delivery_labels(one); },
+          [&](const TreeChanged& one) { return tree_labels(one); }},
       change.detail);
 }
 

@@ -257,7 +257,7 @@ std::string awaited_text(const sim::World& world, std::uint32_t client,
   if (!starved.empty()) return starved;
   const std::int64_t next =
       watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
-  return next == 0 || is_synced ? "awaits new events" : text("next {}", next);
+  return next == 0 || is_synced ? "awaits new events" : text("awaits revision {}", next);
 }
 
 std::string describe_received_events(const client::Watch& watch, std::vector<std::string> revisions,

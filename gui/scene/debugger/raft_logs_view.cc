@@ -4,6 +4,7 @@
 #include <cmath>
 #include <set>
 #include <span>
+#include <tuple>
 
 #include "base/text.h"
 #include "explain/narration/entry_durability.h"
@@ -154,12 +155,18 @@ class LogPainter {
     if (step_ >= least_width_for_content() - 1e-6) label_contents();
   }
 
+  // After --force-new-cluster or a bug, entries of the same index and term can differ.
+  using CellKey = std::tuple<std::uint64_t, std::uint64_t, BytesView>;
+  static CellKey key_of(const raftpb::Entry& entry) {
+    return {entry.index.value(), entry.term.value(), entry.data.view()};
+  }
+
   void label_contents() {
-    std::map<std::pair<std::uint64_t, std::uint64_t>, const raftpb::Entry*> entries;
+    std::map<CellKey, const raftpb::Entry*> entries;
     for (const LogRow& row : window_.rows()) {
       for (const std::uint64_t index : columns()) {
         for (const raftpb::Entry* entry : {row.log.at(index), ghost_at(row.change, index)}) {
-          if (entry != nullptr) entries[{index, entry->term.value()}] = entry;
+          if (entry != nullptr) entries[key_of(*entry)] = entry;
         }
       }
     }
@@ -530,7 +537,7 @@ class LogPainter {
   void write_cell(const Rect& at, const raftpb::Entry& entry, const EntryLook& look) {
     const Color ink = cell_ink(look);
     const std::string term = text("t{}", look.term);
-    const auto content = contents_.find({entry.index.value(), look.term});
+    const auto content = contents_.find(key_of(entry));
     if (content == contents_.end()) {
       const std::string label = look.refused ? "\u00d7" + term : term;
       const std::string kind = at.height() < px(26) ? ""
@@ -754,6 +761,10 @@ class LogPainter {
       add(touch_legend(*followed),
           [&](const Rect& at) { canvas_.outline(at, kTouchedTint, Color::Accent, 2, false); });
     }
+    if (scene_.evidence.names(narration::NamedItem::Kind::Entries)) {
+      add("in the headline",
+          [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Accent, 1.8, false); });
+    }
     add("selected",
         [&](const Rect& at) { canvas_.outline(at, kRelatedTint, Color::None, 1, false); });
   }
@@ -786,14 +797,11 @@ class LogPainter {
                 is_whole ? "" : text(" of {}", window_.last()), where);
   }
 
-  using EntryTexts =
-      std::map<std::pair<std::uint64_t, std::uint64_t>, std::string>;  // by index and term
-
   const Scene& scene_;
   Canvas canvas_;
   LogWindow window_;
   SelectionLinks links_;
-  EntryTexts contents_;  // empty unless the cells are wide
+  std::map<CellKey, std::string> contents_;  // empty unless the cells are wide
   EntryTexts summaries_;
   std::set<std::uint32_t> noted_;  // the members whose change has a line of its own
   std::vector<bool> related_;      // by column

@@ -67,6 +67,16 @@ TEST_F(DrawnChanges, OverwrittenEntriesStayAsGhostsUntilTheNextEntry) {
   EXPECT_FALSE(names(draw("raft-logs"), "n3 had at index 6"));
 }
 
+TEST_F(DrawnChanges, EntriesOfTheSameIndexAndTermShowTheirOwnContents) {
+  run_.run(
+      "cluster 2 --as v3.6.0 --bug force_new_cluster_ignores_applied\n"
+      "until leader != none within 5s\nrun 200ms\nput k 1\nrun 200ms\ncrash n2\ncrash n1\n"
+      "restart n1 --force-new-cluster\nrun 3s");
+  const Picture logs = run_.draw("raft-logs", {1400, 400});
+  EXPECT_TRUE(shows(logs, "k = 1|"));
+  EXPECT_TRUE(shows(logs, "remove n2|"));
+}
+
 TEST_F(DrawnChanges, AnOverwrittenEntryMovesToItsGhostAndBack) {
   strand_two_entries();
   run_.run("heal\nrun 1s");

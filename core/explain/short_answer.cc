@@ -111,6 +111,10 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
   const std::string& mechanism = is_refuted ? untested.links.back().sentence : untested.sentence;
   if (findings.faulty)
     return text("{} {}", first_sentence_of(mechanism), flaw_sentence(*findings.faulty));
+  if (holds_alternative<MemberDownOutcome>(untested.question.outcome) && !triggers.empty()) {
+    return text("After {}, {} {}", faults_clause(triggers),
+                first_sentence_of(untested.links.back().sentence), first_sentence_of(mechanism));
+  }
   if (is_confirmed) return mechanism;
   if (!triggers.empty()) return text("{} {}", mechanism, triggers.back().test);
   return is_refuted

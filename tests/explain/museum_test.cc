@@ -95,7 +95,8 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
 TEST(LostDelete, AQuestionAboutTheWatchFindsTheSameLine) {
   const WhyAnswer answer = ExplainedRun::of_museum("A1-lost-delete").why("watch late");
 
-  EXPECT_THAT(answer.sentence, AllOf(HasSubstr("the crash of n1"), HasSubstr("restore_index.cc:")));
+  EXPECT_THAT(answer.sentence, HasSubstr("n1 hit etcd bug #19179"));
+  EXPECT_EQ(links_of(answer, LinkRole::FaultyLine).size(), 1U);
 }
 
 TEST(ZombieMembers, ADeletionInTheBatchIsCalledADeletion) {

@@ -26,9 +26,11 @@ TEST(PlainNames, IdsAreReplacedButKeysAndValuesAreNot) {
 }
 
 TEST(PlainNames, APanicWithoutABugIsExplainedByItsFault) {
-  ExplainedRun run("put a 1\nsettle\nwipe n2\nrestart n2\nrun 1s");
+  ExplainedRun run("put a 1\nsettle\ncrash n2\ntruncate n2 wal by 60\nrestart n2\nrun 1s");
 
-  EXPECT_THAT(run.why("panic").sentence, StartsWith("After n2's disk was wiped, n2 panics"));
+  EXPECT_THAT(run.why("panic").sentence,
+              AllOf(StartsWith("After n2 crashed and n2's file was truncated, n2 stops"),
+                    HasSubstr("has lost entries that it had acknowledged")));
 }
 
 TEST(PlainNames, AMissingRuleIsExplainedByWhatItPrevents) {

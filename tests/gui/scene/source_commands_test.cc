@@ -181,7 +181,7 @@ TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections)
 }
 
 TEST(Executions, ANoteSaysWhetherTheBranchWasTaken) {
-  const SourceSite site = find_site("auth_checks.cc:38").value();
+  const SourceSite site = find_site(line_with("auth_checks.cc", "CheckPermission")).value();
   GuardRecord denied;
   denied.description = "it is permitted";
   denied.held = false;

@@ -83,8 +83,10 @@ void complete_link(sim::Timeline& timeline, WhyLink& link) {
   if (link.label.empty()) link.label = told.label.empty() ? narration::cut(told.text) : told.label;
   if (link.about == narration::About{}) link.about = std::move(told.about);
   const bool runs_etcd = before.config().program.empty();
-  // A heartbeat or tick can only be the step at which the question happened to be asked.
-  if (link.file.empty() && runs_etcd && told.rank != narration::Rank::Quiet &&
+  // A link about a state is at the step where the question happened to be asked, whose code has nothing to do with it.
+  const bool is_of_state = link.step == timeline.position() && link.role != LinkRole::Violation &&
+                           told.rank > narration::Rank::Story && link.sentence != told.text;
+  if (link.file.empty() && runs_etcd && told.rank != narration::Rank::Quiet && !is_of_state &&
       !sim::reads_large_store(before, action)) {
     set_work_line(before.explain(action), link);
   }

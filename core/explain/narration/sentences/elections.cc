@@ -256,7 +256,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<SentenceTemplate>({
          "Too few members voted for this candidate in term {term}.",
          "A candidate needs the votes of a quorum: a majority of the voters.", "{n} not elected"}),
     {"stands-alone", kStory, kNeutral, stands_alone,
-     "{n}'s election timeout fires. It becomes a candidate in term {term}.",
+     "{n}, the only voter, becomes a candidate in term {term}.",
      "There is no leader, and {n} needs no vote but its own.",
      "The member is the only voter, so its own vote is a quorum."},
     otherwise({"stands-after-asking", kStory, kNeutral, stands_after_asking,

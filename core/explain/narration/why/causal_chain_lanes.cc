@@ -122,7 +122,13 @@ CausalChain::Steps CausalChain::of_apply_lane(std::size_t position, std::uint32_
     return {committed(position, member, lane.jobs.front()->snapshot.index)};
   }
   if (current_entry(lane) == nullptr) return {};
-  const std::size_t commit = committed(position, member, current_entry(lane)->index);
+  std::size_t commit = committed(position, member, current_entry(lane)->index);
+  // News of the commit may have come with a later entry, whose request is no cause of this one.
+  const raft::EntryId entry{current_entry(lane)->term, current_entry(lane)->index};
+  const VolatileState* before = commit == 0 ? nullptr : memory(commit - 1, member);
+  if (before != nullptr && before->raft.log().has(entry) &&
+      before->raft.log().last_index() < memory(commit, member)->raft.log().last_index())
+    commit = logged(position, member, entry);
   if (lane.phase == server::ApplyLane::Phase::Applied && lane.error) {
     return {commit, of_refusal(position, member, lane.error->code)};
   }

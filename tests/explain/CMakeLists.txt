@@ -1,2 +1,5 @@
 orrery_test(explain SOURCES known_remedies_test.cc remedies_test.cc
   counterfactual_test.cc museum_test.cc own_raft_test.cc plain_names_test.cc why_job_test.cc USES explain console)
+add_test(NAME explain_planted_falsehoods COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/truth/planted_test.py $<TARGET_FILE:orrery>)
+add_test(NAME explain_true_sentences COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/truth/check.py $<TARGET_FILE:orrery> 300)
+set_tests_properties(explain_planted_falsehoods explain_true_sentences PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

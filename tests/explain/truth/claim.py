@@ -1,0 +1,215 @@
+"""A claim is a phrase that says something about a run, with the test that the recorded states must pass."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from enum import Enum
+
+from record import Call, Change, Entry, Member, Record, Store, Watch, gist
+
+NUMBER = r"\d+"
+PLACEHOLDERS = {
+    **dict.fromkeys(["n", "m", "o"], r"n\d"),
+    **dict.fromkeys(["ns", "ms"], r"n\d(?:(?:, | and )n\d(?!'s| is | was ))*"),
+    **dict.fromkeys(["i", "j", "k", "t"], NUMBER),
+    "e": r"[Ee]ntr(?:y|ies) \d+(?: (?:to|and) \d+)?",
+    "key": r"[a-d]",
+    "value": r"v\d+",
+    "change": r"the put of [a-d] = v\d+|the deletion of [a-d]|[a-d] = v\d+",
+    "lease": r"L\d|[0-9a-f]{15,16}",
+    "w": r"w\d+",
+    "q": r"[^\"`]+",
+    "time": r"[\d.]+ (?:us|ms|s)",
+    "words": r"[^:;.]+",
+}
+
+
+class When(Enum):
+    EVENT = "in a link's step"
+    STATE = "just before or after a link's step"
+    PAST = "at some time up to a link's step"
+
+
+@dataclass
+class Answer:
+    """Only what a reader sees: the question, the short answer, and the links' steps and sentences."""
+
+    cursor: int
+    step: int
+    question: str
+    links: list[tuple[int, str]]
+    text: str = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.text = " ".join([self.question, *(sentence for _, sentence in self.links)])
+
+
+def names_in(text: str) -> list[str]:
+    return re.findall(r"\bn\d\b", text)
+
+
+def seconds_in(text: str) -> float:
+    number, unit = text.split()
+    return float(number) / {"us": 1e6, "ms": 1e3, "s": 1}[unit]
+
+
+def is_about(actual: float, text: str) -> bool:
+    """Times are cut, not rounded, to their last digit."""
+    slack = 0.1 if text.endswith(" s") else 0.001
+    return -1e-5 <= actual - seconds_in(text) <= slack + 1e-5
+
+
+@dataclass
+class Said:
+    """One match of a claim's phrase, to be compared with the run at the position `at`."""
+
+    run: Record
+    at: int
+    answer: Answer
+    match: re.Match[str]
+
+    def __getitem__(self, name: str) -> str:
+        return self.match[name] or ""
+
+    @property
+    def n(self) -> str:
+        return self["n"]
+
+    @property
+    def m(self) -> str:
+        return self["m"]
+
+    @property
+    def ns(self) -> list[str]:
+        return names_in(self["ns"])
+
+    @property
+    def i(self) -> int:
+        return int(self["i"])
+
+    @property
+    def j(self) -> int:
+        return int(self["j"])
+
+    @property
+    def k(self) -> int:
+        return int(self["k"])
+
+    @property
+    def t(self) -> int:
+        return int(self["t"])
+
+    @property
+    def entries(self) -> range:
+        numbers = [int(one) for one in re.findall(NUMBER, self["e"])]
+        return range(numbers[0], numbers[-1] + 1)
+
+    @property
+    def change(self) -> Change:
+        words = self["change"].split()
+        return Change(words[-3], words[-1]) if "=" in words else Change(words[-1], None)
+
+    @property
+    def lease(self) -> str:
+        return self.run.leases.get(self["lease"], self["lease"])
+
+    @property
+    def watch(self) -> Watch:
+        return self.run.watches[self["w"]]
+
+    @property
+    def action(self) -> str:
+        return self.run.actions[self.at]
+
+    @property
+    def actor(self) -> str:
+        """The member that the step runs on, delivers to or strikes."""
+        names = names_in(self.action.split(" (")[0])
+        return names[-1] if self.action.startswith("deliver") and "->c" not in self.action else "".join(names[:1])
+
+    @property
+    def up(self) -> list[str]:
+        return [name for name, member in self.run.members(self.at).items() if member.is_up]
+
+    @property
+    def quorum(self) -> int:
+        return len(self.run.names) // 2 + 1
+
+    def moved(self, at: int) -> "Said":
+        return Said(self.run, at, self.answer, self.match)
+
+    def now(self, name: str = "") -> Member:
+        return self.run.members(self.at)[name or self.n]
+
+    def was(self, name: str = "") -> Member:
+        return self.run.members(max(self.at - 1, 0))[name or self.n]
+
+    def log(self, name: str = "") -> dict[int, Entry]:
+        return self.run.log(self.at, name or self.n)
+
+    def store(self, name: str = "") -> Store:
+        return self.run.store(self.at, name or self.n)
+
+    def has(self, fault: str) -> bool:
+        return any(one.startswith(fault) for one in self.run.faults[self.at])
+
+    def asked(self, pattern: str) -> str:
+        """What the question, or else a link, says the answer is about: the first group of the pattern."""
+        found = re.search(pattern, self.answer.text)
+        if not found:
+            raise NoSubject
+        return found[1]
+
+    def calls(self, text: str) -> list[Call]:
+        return [
+            one
+            for one in self.run.calls
+            if one.step <= self.at and gist(self.run.with_ids(one.line)) == gist(self.run.with_ids(text))
+        ]
+
+    @property
+    def call(self) -> Call:
+        """The request that a link says was sent, the last one up to this position."""
+        steps = [step for step, sentence in self.answer.links if sentence.startswith("c1 ")]
+        sent = [one for one in self.run.calls if one.step in steps]
+        if not sent:
+            raise NoSubject
+        return ([one for one in sent if one.step <= self.at] or sent)[-1]
+
+    def steps(self, pattern: str, since: int = 1) -> list[int]:
+        """The steps up to this position whose action matches."""
+        return [step for step in self.run.steps(pattern) if since <= step <= self.at]
+
+
+class NoSubject(Exception):
+    """The text does not say what the phrase is about, so nothing can be compared."""
+
+
+@dataclass
+class Claim:
+    phrase: str
+    when: When
+    holds: Callable[[Said], object]
+    pattern: re.Pattern[str] = field(init=False)
+
+    def __post_init__(self) -> None:
+        source = re.sub(r"\{([a-z]+)\}", lambda one: rf"\b(?P<{one[1]}>{PLACEHOLDERS[one[1]]})(?!\w)", self.phrase)
+        self.pattern = re.compile(source.replace(r"\b(?P<q>", "(?P<q>"))
+
+
+def event(phrase: str, holds: Callable[[Said], object]) -> Claim:
+    return Claim(phrase, When.EVENT, holds)
+
+
+def state(phrase: str, holds: Callable[[Said], object]) -> Claim:
+    return Claim(phrase, When.STATE, holds)
+
+
+def past(phrase: str, holds: Callable[[Said], object]) -> Claim:
+    return Claim(phrase, When.PAST, holds)
+
+
+def in_both_tenses(phrase: str, holds: Callable[[Said], object]) -> list[Claim]:
+    """The phrase has pairs such as <is/was>."""
+    pair = r"<([^<>/]*)/([^<>/]*)>"
+    return [state(re.sub(pair, r"(?:\1)", phrase), holds), past(re.sub(pair, r"(?:\2)", phrase), holds)]

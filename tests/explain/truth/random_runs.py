@@ -1,0 +1,120 @@
+"""Generates runs with random requests and faults, and random questions about them."""
+
+import random
+
+from record import Record
+
+KEYS = ["a", "b", "c", "d"]
+
+
+class ScriptWriter:
+    def __init__(self, seed: int) -> None:
+        self.random = random.Random(seed)
+        self.seed = seed
+        self.members = [f"n{no}" for no in range(1, self.random.choice([1, 3, 3, 3, 3, 3, 3, 5, 5]) + 1)]
+        self.repairs: list[str] = []
+        self.stopped: set[str] = set()
+        self.values = 0
+        self.watches = 0
+
+    def cluster(self) -> str:
+        flags = [f"cluster {len(self.members)} --seed {self.seed} --election-timeout 500"]
+        flags.append(self.random.choice(["", "", "--as v3.4.23", "--as v3.5.21"]))
+        if self.random.random() < 0.4:
+            flags.append("--snapshot-count 5 --snapshot-catchup-entries 2")
+        return " ".join(flags)
+
+    def value(self) -> str:
+        self.values += 1
+        return f"v{self.values}"
+
+    def watch(self) -> str:
+        self.watches += 1
+        start = self.random.choice(["", "", "", f" --rev={self.random.randint(1, 9)}"])
+        return f"watch {self.random.choice(KEYS)}{start} --name=w{self.watches} --endpoints={self.random.choice(self.members)}"
+
+    def request(self) -> str:
+        key, lease = self.random.choice(KEYS), f"L{self.random.randint(1, 2)}"
+        kinds = {
+            f"put {key} {self.value()}": 8,
+            f"put {key} {self.value()} --lease={lease}": 2,
+            f"del {key}": 2,
+            f"get {key}": 3,
+            f"get {key} --consistency=s": 2,
+            f"get {key} --rev={self.random.randint(1, 12)}": 1,
+            f"compaction {self.random.randint(2, 8)}": 2,
+            f"lease keep-alive {lease} --once": 1,
+            f"lease revoke {lease}": 0.5,
+        }
+        line = self.random.choices(list(kinds), list(kinds.values()))[0]
+        return f"{line} --endpoints={self.random.choice(self.members)} &"
+
+    def fault(self) -> list[str]:
+        running = [one for one in self.members if one not in self.stopped]
+        if not running:
+            return []
+        one, other = self.random.choice(running), self.random.choice(self.members)
+        kinds = [(f"crash {one}", f"restart {one}")] * 3 + [(f"freeze {one}", f"thaw {one}")]
+        kinds += [(f"disk {one} slow {self.random.choice([150, 400, 900])}ms", f"disk {one} ok")]
+        kinds += [(f"hold {one} {self.random.choice(['apply', 'raft'])}", "release")]
+        if other != one:
+            kinds += [(f"partition {one}", "heal")] * 4 + [(f"cut {one}->{other}", "heal"), (f"hold {one}->{other}", "release")]
+        if other != one and len(self.members) == 5:
+            kinds += [(f"partition {one} {other}", "heal")] * 3
+        fault, repair = self.random.choice(kinds)
+        if repair in self.repairs:
+            return []
+        if fault.startswith(("crash", "freeze", "disk")):
+            self.stopped.add(one)
+        self.repairs.append(repair)
+        return [fault]
+
+    def repair(self) -> list[str]:
+        if not self.repairs:
+            return []
+        line = self.repairs.pop(self.random.randrange(len(self.repairs)))
+        self.stopped -= set(line.split())
+        return [line]
+
+    def lines(self) -> list[str]:
+        out = [self.cluster(), "settle", f"lease grant {self.random.choice([1, 2])}", "lease grant 60", self.watch()]
+        for _ in range(self.random.randint(5, 8)):
+            if self.random.random() < 0.45:
+                out += self.repair()
+            if self.random.random() < 0.55:
+                out += self.fault()
+            if self.random.random() < 0.25:
+                out.append(self.watch() + " &")
+            for _ in range(self.random.randint(1, 3)):
+                out += [self.request(), f"run {self.random.choice(['1ms', '2ms', '10ms', '10ms'])}"]
+            out.append(f"run {self.random.choice([20, 200, 600, 1100, 1500])}ms")
+        return out
+
+
+def questions(record: Record, position: int, chance: random.Random, has_expectations: bool) -> list[str]:
+    """The arguments of `why` that have a subject at this position: a few of each kind, in a random order."""
+    up = [name for name, member in record.members(position).items() if member.is_up]
+    if not up:
+        return []
+    member = lambda: chance.choice(record.names)  # noqa: E731
+    running = lambda: chance.choice(up)  # noqa: E731
+    entry = lambda: max(1, max(record.members(position)[one].last for one in up) - chance.randrange(6))  # noqa: E731
+    requests = [f"r{no}" for no in range(1, record.requests_until(position) + 1)]
+    watches = [one.name for one in record.watches.values() if one.step <= position]
+    terms = [term for term, (_, step) in record.leaders.items() if step <= position]
+    others = [one for one in record.names if record.members(position)[one].role != "leader"]
+    some = lambda things, count: chance.sample(things, min(count, len(things)))  # noqa: E731
+    out = some(requests, 5) + some(watches, 2) + ["L1", "L2", "leader", member(), member(), "no commit"]
+    out += [f"key {chance.choice(KEYS)}", f"key {chance.choice(KEYS)} on {running()}"]
+    out += [f"entry {entry()}", f"entry {entry()} on {running()}"]
+    out += [f"election {term}" for term in some(terms, 1)] + [f"not {one}" for one in some(others, 1)]
+    out += [f"compaction {running()}", f"snapshot {running()}", f"size {running()}"]
+    out += [str(step) for step in some(record.eventful_steps(position), 3)]
+    if has_expectations:
+        one = running()
+        out += [f"slow {one}" for one in some(requests, 1)] + [
+            f"no event {one} {chance.choice(KEYS)}" for one in some(watches, 1)
+        ]
+        out += ["no election", f"no key {chance.choice(KEYS)}", f"not {one}.commit >= {record.members(position)[one].commit + 1}"]
+    chance.shuffle(out)
+    return out

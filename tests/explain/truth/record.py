@@ -1,0 +1,244 @@
+"""The recorded states of a run, read from `history` and `show`. None of it comes from narration or from Why?."""
+
+import bisect
+import re
+from dataclasses import dataclass, field
+from functools import cache
+
+from console import Console
+
+ROLES = {
+    "StateFollower": "follower",
+    "StatePreCandidate": "pre-candidate",
+    "StateCandidate": "candidate",
+    "StateLeader": "leader",
+}
+
+
+@dataclass(frozen=True)
+class Member:
+    role: str = "down"
+    term: int = 0
+    lead: str = ""
+    last: int = 0
+    commit: int = 0
+    applied: int = 0
+    revision: int = 0
+
+    @property
+    def is_up(self) -> bool:
+        return self.role != "down"
+
+
+@dataclass(frozen=True)
+class Entry:
+    term: int
+    state: str  # such as "applied" or "on disk"
+    text: str
+
+
+@dataclass
+class Call:
+    step: int
+    line: str
+    via: str = ""
+    ended: int = 0  # the step; 0 = it still waits at the end of the run
+    error: str = ""
+
+
+@dataclass
+class Watch:
+    name: str
+    step: int
+    key: str
+    start: int
+    via: str
+
+
+@dataclass(frozen=True)
+class Change:
+    key: str
+    value: str | None  # None = deleted
+
+
+@dataclass
+class Store:
+    revision: int = 0
+    compacted: int = 0
+    values: dict[str, str] = field(default_factory=dict)
+    modified: dict[str, int] = field(default_factory=dict)
+
+
+def members_in(table: str) -> dict[str, Member]:
+    out = {}
+    for name, rest in re.findall(r"^(n\d) +(.*)$", table, re.MULTILINE):
+        row = rest.split()
+        if row[0] in ROLES:
+            out[name] = Member(ROLES[row[0]], int(row[1]), row[2], int(row[3]), int(row[4]), int(row[5]), int(row[7]))
+        elif row[0] in ("down", "panicked"):
+            out[name] = Member()
+    return out
+
+
+def faults_after(faults: frozenset[str], action: str) -> frozenset[str]:
+    """A fault is spelled like the action that began it, such as "cut n1->n2" or "hold n2 apply"."""
+    verb, _, rest = action.partition(" ")
+    if verb == "disk":
+        kept = {one for one in faults if not one.startswith(f"disk {rest.split()[0]}")}
+        return frozenset(kept | {action} if re.search(r"fsync [1-9]", action) else kept)
+    if verb in ("cut", "hold", "freeze"):
+        return faults | {action}
+    begun = {"mend": "cut", "release": "hold", "thaw": "freeze"}.get(verb)
+    return faults - {f"{begun} {rest}"} if begun else faults
+
+
+def gist(text: str) -> tuple[str, ...]:
+    """One spelling for a command, a log entry and their descriptions: ("put", "a", "v1"), ("compact", "5")."""
+    words = [word for word in text.replace('"', "").split(" --")[0].split() if word not in ("lease", "at", "etcdctl")]
+    if words[1:2] == ["="]:
+        return ("put", words[0], words[2].rstrip(","))
+    if words[:2] == ["a", "of"]:
+        return ("grant", words[2])
+    verb = {"delete": "del", "compaction": "compact", "keep-alive": "renew"}.get(words[0], words[0])
+    return (verb, *(word.rstrip(",") for word in words[1 : 3 if verb == "put" else 2]))
+
+
+class Record:
+    """A position is the state after the step with that number."""
+
+    def __init__(self, console: Console, script: list[str], output: str) -> None:
+        self.console = console
+        self.script = script
+        steps = re.findall(r"^ *\d+ +([\d.]+)s  (.*)$", console.run("history 1000000"), re.MULTILINE)
+        self.times = [0.0] + [float(time) for time, _ in steps]
+        self.actions: list[str] = [""] + [action for _, action in steps]
+        self.end = len(steps)
+        self.shown = cache(self.show)
+        self.log = cache(self.read_log)
+        self.store = cache(self.read_store)
+        self.changes = cache(self.read_changes)
+        self.steps = cache(self.find_steps)
+        self.election_timeout = int(script[0].split("--election-timeout ")[1].split()[0]) / 1000
+        self.leases = {f"L{no}": one for no, one in enumerate(re.findall(r"^lease (\w+) granted", output, re.MULTILINE), 1)}
+        self.faults = [frozenset[str]()]
+        for action in self.actions[1:]:
+            self.faults.append(faults_after(self.faults[-1], action))
+        self.changed_at: list[int] = []
+        self.tables: list[dict[str, Member]] = []
+        self.read_tables()
+        self.names = list(self.tables[0])
+        self.leaders: dict[int, tuple[str, int]] = {}  # by term, with the step of the election
+        self.revisions: dict[int, int] = {}  # the step at which a member first reached it
+        for step, table in zip(self.changed_at, self.tables, strict=True):
+            for name, member in table.items():
+                if member.role == "leader":
+                    self.leaders.setdefault(member.term, (name, step))
+                self.revisions.setdefault(member.revision, step)
+        self.calls: list[Call] = []
+        self.watches: dict[str, Watch] = {}
+        self.read_clients()
+
+    def read_tables(self) -> None:
+        """Reads the members after every step but those that only write or send."""
+        idle = re.compile(r"\((take-ready|leader-send|wal-write|commit: .*)\)$")
+        steps = [step for step in range(1, self.end + 1) if not idle.search(self.actions[step])]
+        tables = [self.show(0, "members")]
+        moves = [f"forward {step - before}\nshow" for before, step in zip([0, *steps], steps, strict=False)]
+        for at in range(0, len(moves), 1000):
+            tables += re.split(r"^step \d+, .*$", self.console.run(*moves[at : at + 1000]), flags=re.MULTILINE)[1:]
+        last = ""
+        for step, table in zip([0, *steps], tables, strict=True):
+            rows = table.split("    step ")[0]
+            if rows != last and (members := members_in(rows)) != (self.tables or [{}])[-1]:
+                self.changed_at.append(step)
+                self.tables.append(members)
+            last = rows
+
+    def read_clients(self) -> None:
+        for step, action in enumerate(self.actions):
+            if found := re.match(r"c1 watch (\S+)(?: --rev=(\d+))?.* --name=(\w+) --endpoints=(n\d)", action):
+                self.watches[found[3]] = Watch(found[3], step, found[1], int(found[2] or 0), found[4])
+            elif found := re.match(r"c1 (?:etcdctl )?((put|get|del|compaction|lease) .*)", action):
+                self.calls.append(Call(step, found[1]))
+        for no, outcome, via in re.findall(r"^c1 call +(\d+) .*?: (.*) by (n\d)$", self.shown(self.end, "clients"), re.MULTILINE):
+            call = self.calls[int(no) - 1]
+            call.via, call.error = via, "" if outcome in ("answered", "waits") else outcome
+            if outcome != "waits":
+                waits = re.compile(rf"^c1 call +{no} .*: waits by", re.MULTILINE)
+                steps = [step for step in range(call.step, self.end + 1) if "c1" in self.actions[step]]
+                call.ended = steps[bisect.bisect(steps, False, key=lambda step: not waits.search(self.shown(step, "clients")))]
+
+    def show(self, position: int, what: str) -> str:
+        command = what if what.startswith("print ") else f"show {what}"
+        return self.console.run(f"jump {position}", command).partition("\n")[2]
+
+    def members(self, position: int) -> dict[str, Member]:
+        return self.tables[bisect.bisect(self.changed_at, position) - 1]
+
+    def detail(self, position: int, name: str, what: str) -> str:
+        """A line of `show n1`, such as "vote" or "durable"; empty if the member is down."""
+        found = re.search(rf"^{name} {what}: (.*)$", self.shown(position, name), re.MULTILINE)
+        return found[1] if found else ""
+
+    def durable(self, position: int, name: str) -> int:
+        """The last index on a running member's disk. `show` reports an fsync only once Raft has been told of it."""
+        work = [
+            step for step in self.steps(rf"run {name} raft \((take-ready|wal-sync|append)|restart {name}") if step <= position
+        ]
+        if work and self.actions[work[-1]].endswith("(wal-sync)"):
+            return self.members(work[-2])[name].last
+        return int(self.detail(position, name, "durable"))
+
+    def read_log(self, position: int, name: str) -> dict[int, Entry]:
+        rows = re.findall(r"^ *(\d+) term (\d+) +(.{9}) (.*)$", self.shown(position, f"{name} log"), re.MULTILINE)
+        return {int(index): Entry(int(term), state, text) for index, term, state, text in rows}
+
+    def read_store(self, position: int, name: str) -> Store:
+        shown = self.shown(position, f"{name} store") if self.members(position)[name].is_up else ""
+        head = re.match(r"revision (\d+), compacted at (-?\d+)", shown)
+        out = Store(int(head[1]), int(head[2])) if head else Store()
+        for key, value, modified in re.findall(r'^"(.*)" = "(.*)"  create \d+ mod (\d+)', shown, re.MULTILINE):
+            out.values[key], out.modified[key] = value, int(modified)
+        return out
+
+    def read_changes(self, revision: int) -> list[Change]:
+        """What the revision changed, on the member that reached it first."""
+        step = self.revisions.get(revision, 0)
+        if revision < 2 or step == 0:
+            return []
+        name = next(name for name, member in self.members(step).items() if member.revision == revision)
+        begun = max(at for at in range(step) if at == 0 or self.actions[at] == f"run {name} apply (begin)")
+        before, after = self.store(begun, name), self.store(step, name)
+        puts = [Change(key, after.values[key]) for key, modified in after.modified.items() if modified == revision]
+        return puts + [Change(key, None) for key in before.values if key not in after.values]
+
+    def value_at(self, key: str, revision: int) -> str | None:
+        values = [one.value for past in range(2, revision + 1) for one in self.changes(past) if one.key == key]
+        return values[-1] if values else None
+
+    def received(self, position: int, watch: str) -> list[int]:
+        """The revisions of the watch's events."""
+        shown = self.shown(position, f"print {watch}.revisions") if self.watches[watch].step <= position else ""
+        return [int(one) for one in re.findall(r"\d+", shown)]
+
+    def with_ids(self, text: str) -> str:
+        return re.sub(r"\bL\d\b", lambda name: self.leases.get(name[0], name[0]), text)
+
+    def find_steps(self, pattern: str) -> list[int]:
+        """The steps whose action begins with the pattern."""
+        matches = re.compile(pattern).match
+        return [step for step, action in enumerate(self.actions) if matches(action)]
+
+    def requests_until(self, position: int) -> int:
+        """At least this many requests have a name such as r1."""
+        return sum(one.step <= position for one in self.calls) + sum(one.step <= position for one in self.watches.values())
+
+    def steps_of_note(self, position: int) -> list[int]:
+        """The steps up to the position that a sentence in the past tense may be about."""
+        others = self.steps(r"(?!run|deliver).|.*(\(propose\)|\(serve\)|\(Msg(Pre)?Vote )")
+        return sorted(step for step in {*self.changed_at, *others} if step <= position)
+
+    def eventful_steps(self, position: int) -> list[int]:
+        """The steps that change a member's role, term, log or store, or that a client or a fault takes part in."""
+        outside = (step for step in range(1, position + 1) if "c1" in self.actions[step] or "(" not in self.actions[step])
+        return sorted({*outside, *(step for step in self.changed_at if 0 < step <= position)})

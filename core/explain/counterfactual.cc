@@ -88,8 +88,7 @@ class WhatIfRun {
       return {};
     };
     if (const std::string gone = only_in(source_.at_end(), replay_->state()); !gone.empty()) {
-      return gone == kPanicInvariant ? "no member panics"
-                                     : text("{} is not violated", narration::invariant_text(gone));
+      return narration::invariant_kept(gone);
     }
     const std::string fresh = only_in(replay_->state(), source_.at_end());
     if (fresh.empty()) return std::nullopt;

@@ -56,10 +56,7 @@ std::optional<OutcomeCheck> Trial::advance() {
 
 OutcomeCheck Trial::no_violation() const {
   const std::string& name = invariant_in(goal_.question.topic);
-  return {.kind = OutcomeCheck::Kind::Different,
-          .clause = name == kPanicInvariant
-                        ? "no member panics"
-                        : text("{} is not violated", narration::invariant_text(name))};
+  return {.kind = OutcomeCheck::Kind::Different, .clause = narration::invariant_kept(name)};
 }
 
 std::optional<OutcomeCheck> Trial::look_for_step_violation() {

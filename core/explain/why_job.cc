@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "explain/answer_chain.h"
 #include "explain/counterfactual_of_replay.h"
+#include "explain/narration/invariant_text.h"
 #include "explain/remedy_search.h"
 #include "explain/step_link.h"
 #include "explain/visible_effect.h"
@@ -203,7 +204,7 @@ void WhyJob::Work::find_fix() {
       invariant_in(answer.question.topic) != "Progress")
     return;
   findings.faulty = find_coming_execution(timeline, answer.question.position);
-  findings.with_fix = "Progress is not violated";
+  findings.with_fix = narration::invariant_kept("Progress");
 }
 
 void WhyJob::Work::compare_clients(const ChangedReplay& fixed) {

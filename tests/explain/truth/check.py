@@ -161,9 +161,7 @@ def report(tally: Tally, details: int) -> bool:
             print(f"{title} {count} times: {kind}")
     checked = 1 - tally.unchecked.total() / tally.sentences
     rejected = 1 - tally.accepted.total() / max(tally.planted, 1)
-    print(
-        f"{tally.answers} answers ({tally.refused} more questions were refused), {tally.sentences} sentences, {checked:.1%} checked"
-    )
+    print(f"{tally.answers} answers ({tally.refused} more were refused), {tally.sentences} sentences, {checked:.1%} checked")
     print(f"{tally.false_sentences} false sentences in {tally.false_answers} answers")
     print(f"{rejected:.1%} of {tally.planted} changed sentences were rejected")
     return tally.false_sentences == 0 and checked >= 0.9 and rejected >= 0.7

@@ -53,12 +53,6 @@ def seconds_in(text: str) -> float:
     return float(number) / {"us": 1e6, "ms": 1e3, "s": 1}[unit]
 
 
-def is_about(actual: float, text: str) -> bool:
-    """Times are cut, not rounded, to their last digit."""
-    slack = 0.1 if text.endswith(" s") else 0.001
-    return -1e-5 <= actual - seconds_in(text) <= slack + 1e-5
-
-
 @dataclass
 class Said:
     """One match of a claim's phrase, to be compared with the run at the position `at`."""
@@ -111,7 +105,7 @@ class Said:
 
     @property
     def lease(self) -> str:
-        return self.run.leases.get(self["lease"], self["lease"])
+        return self.run.with_ids(self["lease"])
 
     @property
     def watch(self) -> Watch:
@@ -158,7 +152,7 @@ class Said:
         found = re.search(pattern, self.answer.text)
         if not found:
             raise NoSubject
-        return found[1]
+        return str(found[1])
 
     def calls(self, text: str) -> list[Call]:
         return [

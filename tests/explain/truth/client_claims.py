@@ -2,7 +2,7 @@
 
 import re
 
-from claim import Said, event, in_both_tenses, is_about, past, state
+from claim import Said, event, in_both_tenses, past, state
 from record import Call, Change, gist
 
 # -- requests

@@ -34,7 +34,7 @@ class Console:
         assert self.process.stdin and self.process.stdout
         self.process.stdin.write("\n".join(commands) + f'\nprint "{END}"\n')
         self.process.stdin.flush()
-        lines = []
+        lines: list[str] = []
         for line in self.process.stdout:
             if END in line:
                 return "".join(lines)

@@ -1,6 +1,7 @@
 """Claims about faults: which one happened when, and which are in force."""
 
 import re
+from functools import partial
 
 from claim import Said, event, in_both_tenses, names_in, past, seconds_in, state
 
@@ -18,7 +19,7 @@ NAMED_FAULTS = {
 }
 
 
-def is_named_fault(s: Said, name: str, action: str) -> bool:
+def is_named_fault(name: str, action: str, s: Said) -> bool:
     named = re.match(name, s.match[0])
     assert named
     steps = s.run.steps(named.expand(action))
@@ -65,10 +66,7 @@ def has_stayed_down(s: Said) -> bool:
 
 CLAIMS = [
     *(
-        past(
-            name + r"[a-z ]*?(?: \(step {i}\)|(?=[,.]| and ))",
-            lambda s, name=name, action=action: is_named_fault(s, name, action),
-        )  # type: ignore[misc]
+        past(name + r"[a-z ]*?(?: \(step {i}\)|(?=[,.]| and ))", partial(is_named_fault, name, action))
         for name, action in NAMED_FAULTS.items()
     ),
     event("{n} crashes", lambda s: s.action.startswith(f"crash {s.n}")),

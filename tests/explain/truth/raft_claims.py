@@ -2,7 +2,7 @@
 
 import re
 
-from claim import Said, event, in_both_tenses, is_about, names_in, past, seconds_in, state
+from claim import Said, event, in_both_tenses, names_in, past, seconds_in, state
 from fault_claims import is_apart, is_stopped, reaches_quorum
 from record import gist
 

@@ -1,6 +1,7 @@
 """Generates runs with random requests and faults, and random questions about them."""
 
 import random
+from collections.abc import Iterable
 
 from record import Record
 
@@ -93,28 +94,28 @@ class ScriptWriter:
 
 def questions(record: Record, position: int, chance: random.Random, has_expectations: bool) -> list[str]:
     """The arguments of `why` that have a subject at this position: a few of each kind, in a random order."""
-    up = [name for name, member in record.members(position).items() if member.is_up]
+    members = record.members(position)
+    up = [name for name, member in members.items() if member.is_up]
     if not up:
         return []
-    member = lambda: chance.choice(record.names)  # noqa: E731
-    running = lambda: chance.choice(up)  # noqa: E731
-    entry = lambda: max(1, max(record.members(position)[one].last for one in up) - chance.randrange(6))  # noqa: E731
-    requests = [f"r{no}" for no in range(1, record.requests_until(position) + 1)]
+
+    def some(form: str, things: Iterable[object], count: int = 1) -> list[str]:
+        all_things = list(things)
+        return [form.format(one) for one in chance.sample(all_things, min(count, len(all_things)))]
+
+    last = max(members[one].last for one in up)
+    entries = range(max(1, last - 5), last + 1)
+    requests = range(1, record.requests_until(position) + 1)
     watches = [one.name for one in record.watches.values() if one.step <= position]
-    terms = [term for term, (_, step) in record.leaders.items() if step <= position]
-    others = [one for one in record.names if record.members(position)[one].role != "leader"]
-    some = lambda things, count: chance.sample(things, min(count, len(things)))  # noqa: E731
-    out = some(requests, 5) + some(watches, 2) + ["L1", "L2", "leader", member(), member(), "no commit"]
-    out += [f"key {chance.choice(KEYS)}", f"key {chance.choice(KEYS)} on {running()}"]
-    out += [f"entry {entry()}", f"entry {entry()} on {running()}"]
-    out += [f"election {term}" for term in some(terms, 1)] + [f"not {one}" for one in some(others, 1)]
-    out += [f"compaction {running()}", f"snapshot {running()}", f"size {running()}"]
-    out += [str(step) for step in some(record.eventful_steps(position), 3)]
+    out = ["L1", "L2", "leader", "no commit"] + some("r{}", requests, 5) + some("{}", watches, 2) + some("{}", members, 2)
+    out += some("key {}", KEYS) + some(f"key {chance.choice(KEYS)} on {{}}", up)
+    out += some("entry {}", entries) + some(f"entry {chance.choice(entries)} on {{}}", up)
+    out += some("election {}", [term for term, (_, step) in record.leaders.items() if step <= position])
+    out += some("not {}", [name for name, one in members.items() if one.role != "leader"])
+    out += some("compaction {}", up) + some("snapshot {}", up) + some("size {}", up)
+    out += some("{}", record.eventful_steps(position), 3)
     if has_expectations:
-        one = running()
-        out += [f"slow {one}" for one in some(requests, 1)] + [
-            f"no event {one} {chance.choice(KEYS)}" for one in some(watches, 1)
-        ]
-        out += ["no election", f"no key {chance.choice(KEYS)}", f"not {one}.commit >= {record.members(position)[one].commit + 1}"]
+        out += ["no election"] + some("slow r{}", requests) + some(f"no event {{}} {chance.choice(KEYS)}", watches)
+        out += some("no key {}", KEYS) + some("not {}", [f"{one}.commit > {members[one].commit}" for one in up])
     chance.shuffle(out)
     return out

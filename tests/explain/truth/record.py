@@ -119,7 +119,9 @@ class Record:
         self.changes = cache(self.read_changes)
         self.steps = cache(self.find_steps)
         self.election_timeout = int(script[0].split("--election-timeout ")[1].split()[0]) / 1000
-        self.leases = {f"L{no}": one for no, one in enumerate(re.findall(r"^lease (\w+) granted", output, re.MULTILINE), 1)}
+        self.leases: dict[str, str] = {
+            f"L{no}": one for no, one in enumerate(re.findall(r"^lease (\w+) granted", output, re.MULTILINE), 1)
+        }
         self.faults = [frozenset[str]()]
         for action in self.actions[1:]:
             self.faults.append(faults_after(self.faults[-1], action))

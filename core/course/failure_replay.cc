@@ -7,7 +7,6 @@
 
 #include "explain/narration/narration.h"
 #include "script/console/runs/run_file.h"
-#include "script/language/text/source_location.h"
 
 namespace orrery::course::function_grader {
 
@@ -74,23 +73,6 @@ script::SavedRun step_by_step(const sim::Timeline& run) {
     }
   }
   return out;
-}
-
-Result<script::SavedRun> agreed_part(std::string_view file, std::string_view run) {
-  auto read = script::read_run(file, run);
-  if (!read) return read;
-  const auto replayed = script::replay(file, *read);
-  const auto place = replayed ? std::nullopt : script::place_of(replayed.error());
-  if (!place) return replayed ? std::move(read) : fail(replayed.error());
-  for (std::size_t i = 0; i < read->commands.size(); ++i) {
-    std::vector<script::RecordedAction>& actions = read->commands[i].actions;
-    const auto parts = std::ranges::find(actions, place->line, &script::RecordedAction::line);
-    if (parts == actions.end()) continue;
-    actions.erase(parts, actions.end());
-    read->commands.resize(i + 1);
-    break;
-  }
-  return read;
 }
 
 std::size_t presses_of(const sim::Timeline& shown) {

@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <string_view>
 
-#include "base/result.h"
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
 
@@ -27,9 +26,5 @@ std::size_t presses_of(const sim::Timeline& shown);
 
 // Records a digest after every step, so that a replay elsewhere shows exactly where it diverges.
 script::SavedRun step_by_step(const sim::Timeline& run);
-
-// The prefix of the run on which the student's function agrees with the core's. `file` names the run in errors.
-// Errors: the run cannot be parsed.
-Result<script::SavedRun> agreed_part(std::string_view file, std::string_view run);
 
 }  // namespace orrery::course::function_grader

@@ -109,14 +109,5 @@ TEST(Sandboxed, ChildProcessesInheritTheFilesystemLimits) {
   EXPECT_EQ(names_in(others.folder()), std::vector<std::string>{"theirs"});
 }
 
-TEST(Sandboxed, AProgramRunOnTheTerminalReturnsItsStatusAndCannotWriteFiles) {
-  const TempDirectory scratch;
-  const std::string file = scratch.folder() + "/file";
-
-  EXPECT_EQ(run_at_terminal(shell("exit 7")), 7);
-  EXPECT_NE(run_at_terminal(shell("exec 2>&-; echo words > " + file)), 0);
-  EXPECT_FALSE(file_exists(file));
-}
-
 }  // namespace
 }  // namespace orrery::platform

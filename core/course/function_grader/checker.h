@@ -12,6 +12,6 @@ Verdict try_point(const GradedPoint& point);
 
 }  // namespace orrery::course::function_grader
 
-// `judge try TASK POINT` checks one point inside the sandbox. `judge open FILE` opens a saved run at its last step in
-// the console.
+// `judge try TASK POINT` checks one point inside the sandbox. `judge serve TASK` answers a debugger's calls of the
+// function (bridge/runner.h).
 extern "C" int orrery_judge(int count, char** argv);

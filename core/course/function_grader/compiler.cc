@@ -334,9 +334,7 @@ Result<void> compile_for_page(const Sources& sources) {
                    done ? first_line_with_error(done->printed) : "no clang++-19"));
 }
 
-Result<void> compile(const Sources& sources) {
-  const auto source = platform::read_file(sources.file);
-  if (!source) return fail(source.error());
+Result<void> compile(const Sources& sources, const std::string& source) {
   if (libraries_in(sources.build).empty()) {
     return fail(Errc::Io, text("{}: this directory contains no complete build; create one "
                                "with `./labs/start`, or name another with --build",
@@ -349,7 +347,7 @@ Result<void> compile(const Sources& sources) {
   // Compiles a copy, so that files next to the student's cannot shadow the core's headers.
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   if (const auto written = platform::write_file(main, kMain); !written) return written;
-  if (const auto written = platform::write_file(copy, *source); !written) return written;
+  if (const auto written = platform::write_file(copy, source); !written) return written;
   const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),
                                           kCompiling, sandbox_paths_of(sources, tools->folders()));
   if (!done) {
@@ -365,7 +363,7 @@ Result<void> compile(const Sources& sources) {
                                  "differ from the starter code",
                                  sources.function));
   }
-  if (done->status != 0) return compile_failure(sources, *tools, done->printed, copy, *source);
+  if (done->status != 0) return compile_failure(sources, *tools, done->printed, copy, source);
   const auto rules = platform::read_file(includes);
   const std::string foreign = rules ? foreign_include(*rules, copy) : "";
   return foreign.empty() ? Result<void>() : refusal_of_include(sources, foreign);

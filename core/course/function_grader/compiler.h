@@ -17,9 +17,10 @@ struct Sources {
   std::string program;   // the path of the executable to create
 };
 
+// `source` is the text of the student's file.
 // Errors: one sentence for the student. An error in the student's code starts with its file and line.
 // Errc::Io means that this computer cannot grade, whatever the student wrote.
-Result<void> compile(const Sources& sources);
+Result<void> compile(const Sources& sources, const std::string& source);
 
 // The same for the browser: links the function into the web app's WebAssembly module. `build` is the web app's build,
 // and compile() must have accepted the file. Errors: that build or its compiler is missing.

@@ -75,26 +75,31 @@ std::string given_file(const std::string& lab_folder, const Task& task) {
 
 Result<Executable> Executable::make(const Task& task, const std::string& file,
                                     const std::string& folder, const SubmissionOptions& options) {
-  if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
-  const std::string path = folder + "/judge";
-  Executable out(task, path);
   const auto source = platform::read_file(file);
+  return source ? make(task, file, *source, folder, options) : fail(source.error());
+}
+
+Result<Executable> Executable::make(const Task& task, const std::string& file,
+                                    const std::string& source, const std::string& folder,
+                                    const SubmissionOptions& options) {
+  if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   const auto given = platform::read_file(options.given);
-  out.is_untouched_ = source && given && is_untouched(*source, *given);
-  if (out.is_untouched_) return out;
+  if (given && is_untouched(source, *given)) return Executable(task, "");
+  const std::string path = folder + "/judge";
   const auto done =
       compile({.file = file,
                .name = task.file(),
                .function = std::string(task.function),
                .build = options.build.empty() ? platform::build_folder() : options.build,
-               .program = path});
+               .program = path},
+              source);
   if (!done) return fail(done.error());
-  return out;
+  return Executable(task, path);
 }
 
 CodeGrade Executable::grade() const {
   CodeGrade out;
-  if (is_untouched_) {
+  if (path_.empty()) {
     out.max_points = task_->points.size();
     out.lost.push_back({.rule = "It is as it was handed out",
                         .why = "The function has not been implemented yet.",
@@ -132,14 +137,11 @@ CodeGrade Executable::grade() const {
                           .why = std::move(verdict.why),
                           .run = std::move(verdict.run),
                           .presses = verdict.presses,
-                          .says = says});
+                          .says = says,
+                          .harm = std::move(verdict.harm)});
     }
   }
   return out;
-}
-
-Result<int> Executable::open(const std::string& run) const {
-  return platform::run_at_terminal({path_, "open", run});
 }
 
 Result<CodeGrade> grade_submission(const Task& task, const std::string& file,

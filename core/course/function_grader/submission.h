@@ -22,6 +22,7 @@ struct LostRule {
   std::size_t points = 1;
   std::string name = {};  // a Raft rule's name, as scenarios mark it
   std::string says = {};  // the sentence to display, if `rule` is only an identifier
+  std::string harm = {};  // as in Verdict
 
   const std::string& title() const { return says.empty() ? rule : says; }
 
@@ -52,17 +53,20 @@ class Executable {
   // Errors: no compiler, no build to link against, or the compiler's first error with the student's line.
   static Result<Executable> make(const Task& task, const std::string& file,
                                  const std::string& folder, const SubmissionOptions& options);
+  // The same for this text, whatever the file holds now.
+  static Result<Executable> make(const Task& task, const std::string& file,
+                                 const std::string& source, const std::string& folder,
+                                 const SubmissionOptions& options);
 
   CodeGrade grade() const;
-  // Opens the run in the console with the student's function in the cluster. Returns the exit status.
-  Result<int> open(const std::string& run) const;
+  // Empty for the unmodified starter code, which is not compiled.
+  const std::string& path() const { return path_; }
 
  private:
   Executable(const Task& task, std::string path) : task_(&task), path_(std::move(path)) {}
 
   const Task* task_;
   std::string path_;
-  bool is_untouched_ = false;
 };
 
 // Builds the checker in a temporary folder and grades the file with it.

@@ -16,9 +16,12 @@ constexpr std::string_view kLost = "lost ";
 
 std::string to_text(const Verdict& verdict) {
   if (verdict.is_won()) return std::string(kWon);
-  std::string why = verdict.why;
-  std::ranges::replace(why, '\n', ' ');
-  return text("{}{} {}\n{}", kLost, verdict.presses, why, verdict.run);
+  const auto one_line = [](std::string sentence) {
+    std::ranges::replace(sentence, '\n', ' ');
+    return sentence;
+  };
+  return text("{}{} {}\n{}\n{}", kLost, verdict.presses, one_line(verdict.why),
+              one_line(verdict.harm), verdict.run);
 }
 
 Result<Verdict> read_verdict(std::string_view output) {
@@ -30,7 +33,9 @@ Result<Verdict> read_verdict(std::string_view output) {
     const auto number = std::from_chars(output.data() + kLost.size(), last, out.presses);
     if (number.ec == std::errc() && number.ptr != last && *number.ptr == ' ') {
       out.why = std::string(number.ptr + 1, last);
-      out.run = std::string(output.substr(end + 1));
+      const std::string_view rest = output.substr(end + 1);
+      out.harm = rest.substr(0, rest.find('\n'));
+      out.run = rest.substr(std::min(out.harm.size() + 1, rest.size()));
       return out;
     }
   }

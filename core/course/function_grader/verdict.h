@@ -13,6 +13,7 @@ struct Verdict {
   std::string why = {};  // empty = the point is won
   std::string run = {};  // a saved run that ends with the step that shows it; empty = there is none
   std::size_t presses = 0;  // presses of Step needed to reach that step
+  std::string harm = {};  // what goes wrong in the run, if anything; `why` may be about a unit case
 
   bool is_won() const { return why.empty(); }
 

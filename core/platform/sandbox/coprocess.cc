@@ -85,9 +85,13 @@ bool poll_coprocess(std::array<pollfd, 3>& streams, std::string_view lines, bool
 
 }  // namespace
 
-Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const Limits& limits) {
-  auto filter = SyscallFilter::of(SyscallFilter::Policy::Threaded);
+Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const Limits& limits,
+                                   const SandboxPaths& paths) {
+  using Policy = SyscallFilter::Policy;
+  auto filter = SyscallFilter::of(paths.is_anywhere() ? Policy::Threaded : Policy::SingleThreaded);
   if (!filter) return fail(filter.error());
+  const auto rules = rules_or_none(paths);
+  if (!rules) return fail(rules.error());
   // Use descriptors from 3 on, so that none collides with a standard stream in the new process.
   Pipe input_pipe(O_CLOEXEC);
   Pipe output_pipe(O_CLOEXEC);
@@ -109,7 +113,7 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const L
     set_limit(RLIMIT_FSIZE, 0);
     // Virtual memory is not what is used: some runtimes reserve far more than they ever touch.
     set_limit(RLIMIT_DATA, limits.memory);
-    return filter->install();
+    return (!rules->is_open() || enter(rules->number())) && filter->install();
   });
   if (!process) return fail(process.error());
   Coprocess out(std::move(*process), limits);

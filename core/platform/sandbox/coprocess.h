@@ -33,8 +33,9 @@ class Coprocess {
     int status = 0;                       // if it has ended, the exit status or the signal
   };
 
-  // argv[0] is looked up in PATH.
-  static Result<Coprocess> start(const std::vector<std::string>& argv, const Limits& limits);
+  // argv[0] is looked up in PATH. If paths are given, the program can reach no other files and start no threads.
+  static Result<Coprocess> start(const std::vector<std::string>& argv, const Limits& limits,
+                                 const SandboxPaths& paths = {});
 
   // Sends `count` complete lines, and waits for one reply to each. requires: the program has not ended
   Answers ask(std::string_view lines, std::size_t count);

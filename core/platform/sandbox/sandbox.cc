@@ -176,16 +176,4 @@ Result<Ended> run_limited(const std::vector<std::string>& argv, const Limits& li
   return ended;
 }
 
-Result<int> run_at_terminal(const std::vector<std::string>& argv) {
-  auto filter = SyscallFilter::of(SyscallFilter::Policy::SingleThreaded);
-  if (!filter) return fail(filter.error());
-  auto process = Child::start(argv, [&] { return filter->install(); });
-  if (!process) return fail(process.error());
-  // Ctrl-C is meant for the child, which has the terminal.
-  const auto before = ::signal(SIGINT, SIG_IGN);
-  const int status = process->wait();
-  ::signal(SIGINT, before);
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
-}
-
 }  // namespace orrery::platform

@@ -44,7 +44,5 @@ Result<Ended> run_sandboxed(const std::vector<std::string>& argv, const Limits& 
 // the files in its own directory are made executable afterward.
 Result<Ended> run_limited(const std::vector<std::string>& argv, const Limits& limits,
                           const SandboxPaths& paths = {});
-// Runs the program attached to the terminal, under a read-only seccomp filter, and returns its exit status.
-Result<int> run_at_terminal(const std::vector<std::string>& argv);
 
 }  // namespace orrery::platform

@@ -62,7 +62,8 @@ void Child::end() {
   if (process_ >= 0) programs_end(std::exchange(process_, -1));
 }
 
-Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const Limits& limits) {
+Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const Limits& limits,
+                                   const SandboxPaths& /*paths*/) {
   auto process = Child::start(argv, {});
   if (!process) return fail(process.error());
   return Coprocess(std::move(*process), limits);

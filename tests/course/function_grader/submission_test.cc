@@ -250,26 +250,6 @@ INSTANTIATE_TEST_SUITE_P(
                     "crashed"}),
     [](const auto& one) { return std::string(one.param.name); });
 
-// With the student's function in the cluster; standard input has nothing to say.
-TEST(Submission, TheRunSavedForALostPointReplaysWithTheStudentsFunction) {
-  const Task& task = *find_task("vote");
-  const platform::TempDirectory scratch;
-  const auto program = Executable::make(
-      task, (lab_of(task) / "key" / "wrong" / "vote-length.cc").string(), scratch.folder(), {});
-  ASSERT_TRUE(program) << program.error().detail;
-  const CodeGrade grade = program->grade();
-  ASSERT_FALSE(grade.lost.empty());
-  const std::string run = scratch.folder() + "/vote-1.orrery";
-  ASSERT_TRUE(platform::write_file(run, grade.lost.front().run).has_value());
-
-  testing::internal::CaptureStdout();
-  const auto status = program->open(run);
-  const std::string output = testing::internal::GetCapturedStdout();
-
-  EXPECT_EQ(status.value_or(-1), 0);
-  EXPECT_NE(output.find("n1 becomes leader of term 4"), std::string::npos) << output;
-}
-
 TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothingForItsMatches) {
   const Task& task = *find_task("search");
 

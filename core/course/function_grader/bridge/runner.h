@@ -1,0 +1,27 @@
+// Compiles a student's function and runs its calls in a sandboxed process, so that a debugger can show a cluster with
+// that function and never executes the student's code itself. The process is the checker program (checker.h), under the
+// same restrictions as in grading.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "sim/config.h"
+
+namespace orrery::course::function_grader {
+
+// The file's name in `path` selects the exercise. `build` is as in SubmissionOptions.
+// Errors: as Executable::make; Unsupported, if this platform's linker cannot redirect calls.
+Result<sim::SharedFunction> build_function_in(const std::string& build, const std::string& path,
+                                              const std::string& source);
+// The same with this program's own build, for Capabilities.
+Result<sim::SharedFunction> build_function(const std::string& path, const std::string& source);
+// The same for a checker program that exists already, and must outlive the function.
+Result<sim::SharedFunction> function_of_checker(const std::string& checker, const std::string& path,
+                                                const std::string& source);
+
+// The checker's side: answers calls on standard input until it is closed, and returns the exit status.
+int serve_calls(std::string_view task);
+
+}  // namespace orrery::course::function_grader

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "cli/print.h"
 #include "course/file_session.h"
+#include "course/function_grader/bridge/runner.h"
 #include "platform/terminal.h"
 
 namespace orrery::cli {
@@ -26,8 +27,11 @@ bool approves_on_terminal(void* /*whose*/, const std::string& program) {
 }  // namespace
 
 course::Capabilities user_capabilities(bool trusts_files) {
-  return trusts_files ? course::Capabilities::all()
-                      : course::Capabilities::of_user({.approves = approves_on_terminal});
+  course::Capabilities out =
+      trusts_files ? course::Capabilities::all()
+                   : course::Capabilities::of_user({.approves = approves_on_terminal});
+  out.build_function = course::function_grader::build_function;
+  return out;
 }
 
 course::Capabilities input_capabilities(bool trusts_files) {

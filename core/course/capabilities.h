@@ -12,6 +12,9 @@
 #include <cstdint>
 #include <string>
 
+#include "base/result.h"
+#include "sim/config.h"
+
 namespace orrery::course {
 
 // Asks the user whether the program that a file names may be started.
@@ -38,6 +41,10 @@ struct Capabilities {
   // Whether `listen` may open a port for external clients.
   bool listens = false;
   ProgramPrompt prompt = {};
+  // Compiles the student's function that a saved run holds (function_grader/bridge/runner.h); null if there is no
+  // compiler. The function then needs the same approval as a program.
+  Result<sim::SharedFunction> (*build_function)(const std::string& path,
+                                                const std::string& source) = nullptr;
 
   // What the user's own commands may do.
   static Capabilities of_user(ProgramPrompt user_prompt = {}) {
@@ -58,7 +65,9 @@ struct Capabilities {
   // What a script gets that is opened by a command with these capabilities.
   Capabilities for_opened_file() const {
     if (programs == Programs::Any) return *this;
-    return {.programs = std::min(programs, Programs::Approved), .prompt = prompt};
+    return {.programs = std::min(programs, Programs::Approved),
+            .prompt = prompt,
+            .build_function = build_function};
   }
 };
 

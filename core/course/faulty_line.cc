@@ -2,15 +2,17 @@
 
 #include "base/text.h"
 #include "compat/bug_lookup.h"
-#include "script/console/debugger/source_file.h"
+#include "script/console/debugger/exercise_source.h"
 
 namespace orrery::course {
 
-Result<std::string> find_faulty_line(std::string_view name) {
+Result<std::string> find_faulty_line(const script::Interpreter& run, std::string_view name) {
   const auto bugs = server::find_bugs(name);
-  const auto place = bugs ? script::find_bug_line(bugs->front()->name) : script::find_place(name);
-  if (!place) return fail(place.error());
-  return text("{}:{}", script::short_file_name(place->file->path()), place->line);
+  const auto found =
+      bugs ? script::find_bug_line(bugs->front()->name) : script::find_shown_place(run, name);
+  if (!found) return fail(found.error());
+  const script::SourcePlace place = script::shown_place(run, found->file->path(), found->line);
+  return text("{}:{}", script::short_file_name(place.file->path()), place.line);
 }
 
 }  // namespace orrery::course

@@ -6,11 +6,12 @@
 #include <string_view>
 
 #include "base/result.h"
+#include "script/console/interpreter.h"
 
 namespace orrery::course {
 
-// Returns a place such as "restore_index.cc:39".
+// Returns a place in the code that the run shows, such as "restore_index.cc:39".
 // Errors: NotFound or InvalidArgument, if `name` is no bug, function or FILE:LINE.
-Result<std::string> find_faulty_line(std::string_view name);
+Result<std::string> find_faulty_line(const script::Interpreter& run, std::string_view name);
 
 }  // namespace orrery::course

@@ -24,6 +24,7 @@
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
+#include "sim/student_function.h"
 
 namespace orrery::course {
 
@@ -177,16 +178,43 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
 script::Outcome FileSession::execute(const script::Command& command, std::string line,
                                      script::RequirementCheck check) {
   const std::string program = interpreter_.world().config().program;
-  if (program.empty() || !is_command(command.body, {"rerun"}))
+  const bool has_function = interpreter_.world().config().function != nullptr;
+  if ((program.empty() && !has_function) || !is_command(command.body, {"rerun"}))
     return execute(command, std::move(line));
+  const Result<std::string> report =
+      has_function ? replay_edited_function().map(
+                         [](const script::FunctionReplay& one) { return one.report; })
+                   : replay_edited(check).map([&](const script::EditedReplay& one) {
+                       return script::report_of(one, program);
+                     });
   script::Outcome outcome;
-  if (const auto replay = replay_edited(check)) {
-    outcome.add(script::Piece::Kind::Output, script::report_of(*replay, program),
-                script::Piece::Wording::Free);
-  } else {
-    outcome.error = replay.error();
-  }
+  if (report) outcome.add(script::Piece::Kind::Output, *report, script::Piece::Wording::Free);
+  if (!report) outcome.error = report.error();
   return outcome;
+}
+
+Result<script::FunctionReplay> FileSession::replay_edited_function() {
+  const sim::SharedFunction old = interpreter_.world().config().function;
+  if (!capabilities_.reads_files) {
+    return fail(Errc::InvalidState,
+                "a script opened from a file is untrusted, so it may not compile your files. Type "
+                "`rerun` yourself, or use --trust");
+  }
+  const auto source = platform::read_file(old->path);
+  if (!source) return fail(source.error());
+  const auto edited = *source == old->source ? old : old->with_source(*old, *source);
+  if (!edited) return fail(edited.error());
+  remember_own_program(function_program(old->path, *source));
+  return script::replay_with(interpreter_, *edited);
+}
+
+// Null if the run has none, or if this caller cannot compile, which the replay then reports.
+Result<sim::SharedFunction> FileSession::function_of(const script::SavedRun& run) {
+  const auto saved = script::function_source_in(run);
+  if (!saved || capabilities_.build_function == nullptr) return sim::SharedFunction();
+  return program_gate_->admit(function_program(saved->path, saved->text)).and_then([&] {
+    return capabilities_.build_function(saved->path, saved->text);
+  });
 }
 
 Result<script::EditedReplay> FileSession::replay_edited(script::RequirementCheck check) {
@@ -390,12 +418,14 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
   }
   const auto run = script::read_run(file, *bytes);
   if (!run) return fail(run.error());
-  auto timeline = script::replay(file, *run, progress_callback_);
+  const auto function = function_of(*run);
+  if (!function) return fail(function.error());
+  auto timeline = script::replay(file, *run, progress_callback_, *function);
   if (!timeline) return fail(timeline.error());
   if (restores == Restores::Everything || !run->position) {
     return adopt_saved(file, *run, std::move(*timeline), interpreter_, outcome);
   }
-  auto branch = script::replay(file, script::record(*timeline), progress_callback_);
+  auto branch = script::replay(file, script::record(*timeline), progress_callback_, *function);
   if (!branch) return fail(branch.error());
   interpreter_.adopt(std::move(*branch));
   outcome.add(

@@ -17,6 +17,8 @@
 #include "course/student_variant.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/edited_replay.h"
+#include "script/console/runs/function_replay.h"
+#include "script/console/runs/saved_run.h"
 #include "script/console/syntax/script.h"
 
 namespace orrery::robustness {
@@ -44,6 +46,8 @@ class FileSession {
                           script::RequirementCheck check);
   // Builds the program if Orrery does that, and then replays the run against it.
   Result<script::EditedReplay> replay_edited(script::RequirementCheck check);
+  // Compiles the student's file as it is now, and replaces the run with its replay. requires: the run has a function
+  Result<script::FunctionReplay> replay_edited_function();
 
   // Saves the whole run, or its current branch as a script. `is_private` makes the file readable only by its owner,
   // which is always done if a data directory was opened.
@@ -85,6 +89,7 @@ class FileSession {
   template <class Writer>
   Result<void> write(const std::string& name, const script::TextPlace& from,
                      script::Outcome& outcome, Writer writer);
+  Result<sim::SharedFunction> function_of(const script::SavedRun& run);
   Result<void> save_branch(const std::string& file) const;
   // How much of a saved run is restored.
   enum class Restores : std::uint8_t { Everything, BranchOnly };

@@ -44,6 +44,14 @@ bool violates_always_since(script::Interpreter& run, std::size_t from) {
   return true;
 }
 
+void hide_solution(const std::string& lab_folder, script::Interpreter& run) {
+  const std::string folder = lab_folder + "hand-out/";
+  for (const std::string& name : platform::names_in(folder)) {
+    if (name.ends_with(".cc"))
+      run.show_starter_code(name, platform::read_file(folder + name).value_or(""));
+  }
+}
+
 }  // namespace
 
 std::string TaskCondition::goal_text() const {
@@ -64,6 +72,8 @@ Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::strin
   auto play = ScriptPlayer::open(*file, variation);
   if (!play) return fail(play.error());
   if (model != server::kServerModel) play->session().interpreter().use_model(model);
+  if (file->ends_with("/scenario.crank"))
+    hide_solution(platform::folder_of(*file), play->session().interpreter());
   auto parts = parts_of(play->script(), platform::folder_of(*file));
   if (!parts) return fail(parts.error());
   std::string title = read_page(platform::folder_of(*file), variation, *parts);

@@ -43,6 +43,10 @@ bool is_own_program(const std::string& program) {
   return known.find("\n" + own_programs_line(program)) != std::string::npos;
 }
 
+std::string function_program(const std::string& path, const std::string& source) {
+  return text("{}#{:016x}", path, digest_bytes(source));
+}
+
 void remember_own_program(const std::string& program) {
   const std::string file = own_programs_file();
   if (file.empty() || program.empty() || is_own_program(program)) return;

@@ -26,9 +26,10 @@ class ProgramGate {
   void begin_command(const Capabilities& capabilities, std::string program);
   void end_command();
 
- private:
+  // Fails unless the last command's capabilities allow the program, or the user does when asked.
   Result<void> admit(const std::string& program);
 
+ private:
   node_runner::NodeProcessPool pool_;
   Capabilities capabilities_;
   bool is_in_command_ = false;
@@ -41,5 +42,7 @@ class ProgramGate {
 // saved runs continue without a question. A failure only costs that question, so it is not reported.
 void remember_own_program(const std::string& program);
 bool is_own_program(const std::string& program);
+// The name under which a student's function is approved. It differs for every version of the file.
+std::string function_program(const std::string& path, const std::string& source);
 
 }  // namespace orrery::course

@@ -8,6 +8,7 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "explain/answer_chain.h"
+#include "explain/function_failure.h"
 #include "explain/narration/invariant_text.h"
 #include "explain/program_failure.h"
 #include "explain/why_job.h"
@@ -26,8 +27,10 @@ ViolationsSoFar violations_until(const sim::Timeline& timeline, std::size_t end,
   for (std::size_t step = 1; step <= end; ++step) walker.perform(timeline.action_before(step));
   ViolationsSoFar out{.first_of_each = walker.found()};
   for (const Violation& one : walker.latest()) out.at_the_end.push_back(one.invariant);
-  if (!timeline.config().program.empty() && end == branch_length(timeline)) {
-    const auto failure = program_failure_at_end(timeline);
+  const bool has_function = timeline.config().function != nullptr;
+  if ((has_function || !timeline.config().program.empty()) && end == branch_length(timeline)) {
+    const auto failure =
+        has_function ? function_failure_at_end(timeline) : program_failure_at_end(timeline);
     if (failure && !walker.has_violated(failure->what.invariant)) {
       out.at_the_end.push_back(failure->what.invariant);
       out.first_of_each.push_back(*failure);
@@ -78,6 +81,7 @@ WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation)
   if (runs_etcd && !violation.is_of_state) links = links_before(timeline, out);
   links.push_back(violation_link(timeline, violation));
   out.found = {.sentence = links.back().sentence, .links = std::move(links)};
+  if (timeline.config().function) return with_wrong_calls(timeline, violation, std::move(out));
   return runs_etcd ? out : with_handlers(timeline, violation, std::move(out));
 }
 

@@ -291,11 +291,12 @@ TEST(AnswerForm, AnAnswerOfAnotherKindIsMalformedAndAWrongOneIsNot) {
 }
 
 TEST(FaultyLine, ABugsNameLeadsToTheLineThatTestsIt) {
-  EXPECT_THAT(find_faulty_line("auth_ops_skip_ci_save").value_or(""),
+  const script::Interpreter run;
+  EXPECT_THAT(find_faulty_line(run, "auth_ops_skip_ci_save").value_or(""),
               testing::StartsWith("save_index.cc:"));
-  EXPECT_THAT(find_faulty_line("mvcc_restore_ignores_lone_tombstone").value_or(""),
+  EXPECT_THAT(find_faulty_line(run, "mvcc_restore_ignores_lone_tombstone").value_or(""),
               testing::StartsWith("restore_index.cc:"));
-  EXPECT_FALSE(find_faulty_line("no_such_thing"));
+  EXPECT_FALSE(find_faulty_line(run, "no_such_thing"));
 }
 
 class BuiltInLab : public testing::TestWithParam<Lab> {};

@@ -13,17 +13,23 @@
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
+#include "cli/trust.h"
 #include "course/failure_replay.h"
+#include "course/function_grader/bridge/runner.h"
 #include "course/function_grader/compiler.h"
+#include "course/function_grader/saved_failure.h"
 #include "course/function_grader/submission.h"
 #include "course/gradebook/reference_solution.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
 #include "platform/files.h"
+#include "platform/real_path.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
+#include "script/console/runs/run_file.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/command.h"
+#include "sim/student_function.h"
 
 namespace orrery::cli {
 
@@ -111,9 +117,9 @@ std::string harmless(std::string_view printed) {
   return out.empty() || out.ends_with('\n') ? out : out + "\n";
 }
 
-// Empty if there is no saved run of a Raft program.
+// Empty if there is no saved run that the window can open.
 std::string how_to_open(const LostRuns& runs, const LostRule& lost, std::size_t number) {
-  if (lost.run.empty() || lost.name.empty() || !runs.has_place()) return "";
+  if (lost.run.empty() || !runs.has_place()) return "";
   return "orrery-gui " + shell_word(runs.file(number));
 }
 
@@ -181,7 +187,8 @@ OrderedJson json_of_function(const GradeOptions& options, const course::Lab& lab
                     {"see", how_to_see(options, one, i + 1)},
                     {"steps", one.presses},
                     {"run", has_run ? runs.file(i + 1) : ""},
-                    {"says", one.title()}});
+                    {"says", one.title()},
+                    {"open", how_to_open(runs, one, i + 1)}});
   }
   return {{"lab", lab.name},        {"file", options.files.front()},
           {"points", grade.points}, {"of", grade.max_points},
@@ -201,6 +208,69 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
   if (!made) return made;
   const auto bytes = platform::read_file(module);
   return bytes ? platform::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
+}
+
+// The folder is resolved, but not the file, whose name selects the exercise.
+std::string full_path(const std::string& file) {
+  const std::string folder = platform::folder_of(file);
+  return platform::real_path(folder.empty() ? "." : folder) + "/" + file.substr(folder.size());
+}
+
+// The web app links the function into its own module, so its runs stay as the checker wrote them.
+void prepare_runs(const GradeOptions& options, const Task& task, const Executable& program,
+                  const std::string& source, CodeGrade& grade) {
+  if (grade.lost.empty() || program.path().empty() || !options.page.empty()) return;
+  const std::string path = full_path(options.files.front());
+  const auto function = course::function_grader::function_of_checker(program.path(), path, source);
+  if (!function) {
+    for (LostRule& lost : grade.lost) lost.run.clear();
+    return err(text("orrery: the failures cannot be replayed: {}\n", function.error().detail));
+  }
+  course::function_grader::add_function_to_runs(grade, task, *function);
+  // Grading the file approves it, so its failures open without a question.
+  course::remember_own_program(course::function_program(path, source));
+}
+
+// The run has the source that was graded. Naming a file on the command line approves it, and its saved failures.
+Result<sim::Timeline> failure_of_function(const GradeOptions& options, const std::string& file,
+                                          const std::string& source) {
+  const auto bytes = platform::read_file(file);
+  const auto run = bytes ? script::read_run(file, *bytes) : fail(bytes.error());
+  if (!run) return fail(run.error());
+  const auto graded = script::function_source_in(*run);
+  const auto function = course::function_grader::build_function_in(
+      options.build, full_path(options.files.front()), graded ? graded->text : source);
+  return function ? script::replay(file, *run, {}, *function) : fail(function.error());
+}
+
+// Opens the console at the first wrong call. A file that was edited after grading is replayed first.
+int see_function(const GradeOptions& options, const std::string& file, const std::string& source) {
+  auto run = failure_of_function(options, file, source);
+  if (!run) return stopped(run.error());
+  course::FileSession session;
+  session.grant(user_capabilities());
+  script::Interpreter& on = session.interpreter();
+  on.adopt(*std::move(run));
+  if (on.world().config().function->source != source) {
+    const auto replay = session.replay_edited_function();
+    if (!replay) return stopped(replay.error());
+    out(text("{} has changed since it was graded, so the run was replayed. {}\n",
+             options.files.front(), replay->report));
+  }
+  const std::vector<sim::WrongCall> wrong =
+      sim::wrong_calls(on.timeline(), on.timeline().branches().front().length());
+  if (!wrong.empty()) (void)on.go_to(wrong.front().step);
+  Repl conversation(session, terminal_style());
+  if (wrong.empty()) {
+    out(script::show_story(on.timeline(), course::function_grader::presses_of(on.timeline())));
+  } else if (!conversation.take("why violation") || !conversation.take("source")) {
+    return conversation.status();
+  }
+  return conversation.converse(
+      text("\nEvery member runs your function. The simulation is paused at step {}{}.\n`source` "
+           "shows a step's calls, "
+           "`rerun` replays the run with your edits, `help` lists the commands, `quit` exits.\n",
+           on.timeline().position(), wrong.empty() ? "" : ", the first wrong call"));
 }
 
 // -- a member
@@ -265,20 +335,22 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
   const std::string& file = options.files.front();
   const auto task = task_of(lab, file);
   if (!task) return stopped(task.error());
-  const platform::TempDirectory scratch;
-  const auto program = Executable::make(
-      **task, file, scratch.folder(),
-      {.build = options.build, .given = course::function_grader::given_file(lab.folder, **task)});
-  if (!program) return stopped(program.error());
+  const auto source = platform::read_file(file);
+  if (!source) return stopped(source.error());
   const LostRuns runs(options, lab, (*task)->name);
   if (options.see > 0) {
-    if (!platform::file_exists(runs.file(options.see))) return no_such_run(options, file);
-    const auto status = program->open(runs.file(options.see));
-    return status ? *status : stopped(status.error());
+    const std::string run = runs.file(options.see);
+    return platform::file_exists(run) ? see_function(options, run, *source)
+                                      : no_such_run(options, file);
   }
-  const CodeGrade grade = program->grade();
-  print_origin(course::origin_of_function(lab, (*task)->file(),
-                                          {file, platform::read_file(file).value_or("")}));
+  const platform::TempDirectory scratch;
+  const auto program = Executable::make(
+      **task, file, *source, scratch.folder(),
+      {.build = options.build, .given = course::function_grader::given_file(lab.folder, **task)});
+  if (!program) return stopped(program.error());
+  CodeGrade grade = program->grade();
+  prepare_runs(options, **task, *program, *source, grade);
+  print_origin(course::origin_of_function(lab, (*task)->file(), {file, *source}));
   if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
   const bool has_runs =
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });

@@ -238,10 +238,10 @@ class Lesson {
     if (before != checklist_ || course::is_command(command.body, {"task"})) print_checklist();
   }
 
-  void print_faulty_line() const {
+  void print_faulty_line() {
     const std::string& written = course_.parts()[course_.part()].faulty_line;
     if (written.empty()) return;
-    if (const auto line = course::find_faulty_line(written))
+    if (const auto line = course::find_faulty_line(course_.session().interpreter(), written))
       say({text("`source {}` shows the faulty line.", *line)});
   }
 

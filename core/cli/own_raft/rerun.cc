@@ -11,6 +11,19 @@
 
 namespace orrery::cli {
 
+namespace {
+
+int rerun_function(const RerunOptions& options, course::FileSession& session) {
+  const auto replay = session.replay_edited_function();
+  if (!replay) return stopped(replay.error());
+  out(replay->report);
+  const auto saved = options.save.empty() ? Result<void>() : session.save(options.save);
+  if (!saved) return stopped(saved.error());
+  return replay->has_wrong_call ? kDoesNotHold : kHolds;
+}
+
+}  // namespace
+
 int rerun(const RerunOptions& options) {
   course::FileSession session;
   session.grant(user_capabilities(options.trust));
@@ -18,6 +31,8 @@ int rerun(const RerunOptions& options) {
   const auto load = script::parse_command_text("rerun", line);
   if (!load) return stopped(load.error());
   if (const auto failed = session.execute(*load, line).error) return stopped(*failed);
+  if (session.interpreter().timeline().config().function != nullptr)
+    return rerun_function(options, session);
 
   if (external_node::is_go_raft(session.interpreter().timeline().config().program))
     err("Building your Raft and replaying the run...\n");

@@ -263,7 +263,8 @@ class Checker {
       }
       std::ranges::move(text_findings(part, commands_), std::back_inserter(findings_of_style()));
       if (part.faulty_line.empty()) continue;
-      if (const auto line = find_faulty_line(part.faulty_line); !line)
+      if (const auto line = find_faulty_line(course_.session().interpreter(), part.faulty_line);
+          !line)
         mistake(place_of(part), line.error().detail);
     }
   }

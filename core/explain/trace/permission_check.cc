@@ -10,6 +10,7 @@
 #include "explain/trace/decision.h"
 #include "explain/trace/request_text.h"
 #include "server/lanes/apply/apply_parts.h"
+#include "sim/student_function.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::trace {
@@ -295,6 +296,7 @@ Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member
                                         ? "no member is running, so none can check a permission"
                                         : text("n{} is not running", member));
   }
+  const sim::FunctionScope with_student_function(world);
   const auto check_at = [&](std::uint32_t no) {
     // As with a token that this member has just issued.
     const auth::AuthInfo auth_info{user,
@@ -321,6 +323,7 @@ Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member
 }
 
 PermissionCheck explain_permissions(const Decision& decision) {
+  const sim::FunctionScope with_student_function(decision.world);
   PermissionCheck out = check_on(decision.world, decision.member, decision.user);
   out.step = decision.step;
   out.accesses = accesses_of(decision);

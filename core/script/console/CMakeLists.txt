@@ -18,7 +18,7 @@ orrery_library(console
     show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc
     commands/source.cc debugger/counterexample_run.cc debugger/execution_counts.cc debugger/source_file.cc debugger/step_trace.cc
     commands/lasting_faults.cc bit_flip_targets.cc commands/request_tracing.cc show/show_trace.cc
-    debugger/program_assignments.cc debugger/program_links.cc
+    debugger/exercise_source.cc runs/function_replay.cc debugger/program_assignments.cc debugger/program_links.cc
     debugger/program_log.cc debugger/program_source.cc show/program_tracer.cc show/show_program.cc
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
     commands/why.cc commands/reconcile.cc

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "datadir/disk_archive.h"
+#include "script/console/debugger/exercise_source.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/member_references.h"
@@ -39,7 +40,9 @@ std::string output_of(const Outcome& outcome) {
 }
 
 Interpreter::Interpreter() = default;
-Interpreter::Interpreter(sim::Timeline timeline) : timeline_(std::move(timeline)) {}
+Interpreter::Interpreter(sim::Timeline timeline) : timeline_(std::move(timeline)) {
+  show_student_file();
+}
 Interpreter::Interpreter(const Interpreter& other) = default;
 Interpreter::Interpreter(Interpreter&& other) noexcept = default;
 Interpreter& Interpreter::operator=(const Interpreter& other) = default;
@@ -84,6 +87,7 @@ void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
   if (before_adopt_ != nullptr) before_adopt_(adopt_caller_, *this);
   timeline_ = std::move(timeline);
   ++timelines_;
+  show_student_file();
   end_live_line();
   conditions_.clear();
   last_request_ = {};
@@ -93,6 +97,20 @@ void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
   pins_.replace_all(std::move(setup.pins));
   monitor_ = InvariantMonitor(std::move(setup.invariants));
   on_cursor_moved();
+}
+
+void Interpreter::show_starter_code(std::string_view name, std::string_view text) {
+  exercise_file_ = SourceFile::of_exercise("hand-out/" + std::string(name), text, {});
+}
+
+// The starter code stays for all the clusters of its lab, but a student's file only for as long as it runs.
+void Interpreter::show_student_file() {
+  if (const sim::StudentFunction* function = timeline_.config().function.get()) {
+    exercise_file_ =
+        SourceFile::of_exercise(function->file, function->source, {site_of(*function)});
+  } else if (exercise_file_ != nullptr && !exercise_file_->sites().empty()) {
+    exercise_file_.reset();
+  }
 }
 
 // Only a line that became an action is marked, and that action has just been performed.

@@ -39,6 +39,8 @@
 
 namespace orrery::script {
 
+class SourceFile;  // debugger/source_file.h
+
 // What the user has set up on a run, apart from its steps.
 struct DebuggerSetup {
   std::vector<TimelineMark> marks;
@@ -116,6 +118,9 @@ class Interpreter {
   void enter_lab() { in_lab_ = true; }
   void leave_lab() { in_lab_ = false; }
   bool in_lab() const { return in_lab_; }
+  // The file that is shown in place of a solution, or null (debugger/exercise_source.h). Addresses are never compared.
+  const std::shared_ptr<const SourceFile>& exercise_file() const { return exercise_file_; }
+  void show_starter_code(std::string_view name, std::string_view text);
   // Makes `campaign` always act as with --alone. Labs teach the leader lease with it, and their records replay it.
   void campaign_alone() { campaigns_alone_ = true; }
   bool campaigns_alone() const { return campaigns_alone_ || in_lab_; }
@@ -242,6 +247,7 @@ class Interpreter {
   Result<void> carry_out_conditions(Result<void> before);
   Result<void> watch_invariants();
   void mark_line(sim::BranchId before);
+  void show_student_file();
   Result<void> start_from(const LoadMember& load, const disk::Disk& disk);
 
   // -- interpret_client.cc
@@ -263,6 +269,7 @@ class Interpreter {
   LastRequest last_request_;
   Conditions conditions_;
   bool in_lab_ = false;
+  std::shared_ptr<const SourceFile> exercise_file_;  // never compared
   bool campaigns_alone_ = false;
   Nanos idle_;                          // see idle()
   std::optional<std::size_t> idle_at_;  // the timeline position at which idle_ is valid

@@ -47,6 +47,7 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   config.bugs = std::move(binaries->bugs);
   config.omitted_rules = std::move(*omitted);
   config.program = cluster.program;
+  if (cluster.program.empty()) config.function = world().config().function;
   if (!binaries->notice.empty()) note(binaries->notice);
   note(text("{}, seed {}, version {}{}", count_text(cluster.members, "member"), cluster.seed,
             server::to_text(config.version), bugs_text(config.bugs)));

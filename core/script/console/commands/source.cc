@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/debugger/execution_counts.h"
+#include "script/console/debugger/exercise_source.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/line_trigger.h"
 #include "script/console/debugger/program_source.h"
@@ -65,10 +67,43 @@ std::string listing_of(const SourcePlace& place, const StepTrace& trace,
   return out;
 }
 
-Result<SourcePlace> place_of_work(const StepTrace& trace) {
+// The whole file, since it may have helpers, but without the task in its opening comment unless the place is there.
+std::string exercise_listing(const Interpreter& on, const SourcePlace& place,
+                             const StepTrace& trace) {
+  const SourceFile& file = *place.file;
+  const sim::StudentFunction* function = on.world().config().function.get();
+  std::string out = function != nullptr
+                        ? function->path + "\n"
+                        : file.path() + ", the starter code of this lab's exercise\n";
+  unsigned line = 1;
+  while (line <= file.line_count() && file.line(line).starts_with("//")) ++line;
+  for (line = place.line < line ? 1 : line; line <= file.line_count(); ++line) {
+    const std::string_view code = file.line(line);
+    out +=
+        text("{}{:>4}{}{}\n", line == place.line ? '>' : ' ', line, code.empty() ? "" : "  ", code);
+  }
+  if (function == nullptr) return out;
+  constexpr std::size_t kMaxCalls = 3;
+  std::vector<sim::FunctionCall> calls = trace.calls;
+  std::ranges::stable_partition(calls, &sim::FunctionCall::is_wrong);
+  for (std::size_t i = 0; i < std::min(calls.size(), kMaxCalls); ++i)
+    out += text("step {}: {}", on.timeline().position(), call_lines(*function, calls[i]));
+  if (calls.size() > kMaxCalls)
+    out += text("This step has {} more.\n", count_text(calls.size() - kMaxCalls, "call"));
+  if (calls.empty()) {
+    out += text(
+        "This step does not call it; `next-execution {0}` and `previous-execution {0}` go to one "
+        "that does.\n",
+        to_text(site_of(*function)));
+  }
+  return out;
+}
+
+Result<SourcePlace> place_of_work(const Interpreter& on, const StepTrace& trace) {
   const TracedLine* work = work_line(trace);
-  const SourceFile* file = work == nullptr ? nullptr : source_file(work->file);
-  if (file != nullptr) return SourcePlace{file, work->line};
+  const SourcePlace place =
+      work == nullptr ? SourcePlace() : shown_place(on, work->file, work->line);
+  if (place.file != nullptr) return place;
   return fail(Errc::InvalidState,
               "there is no source code to show for the current step; take a step, or name a "
               "function, as in `source maybe_commit`");
@@ -115,6 +150,13 @@ Result<Executions> executions_of(Interpreter& on, const Trigger& trigger) {
   return counts->of(trigger.site, trigger.member);
 }
 
+// Any line of a student's file stands for its function.
+Result<SourceSite> etcd_site_of(const sim::World& world, const std::string& place) {
+  const sim::StudentFunction* function = world.config().function.get();
+  if (function != nullptr && place.starts_with(function->file + ":")) return site_of(*function);
+  return find_site(place);
+}
+
 Result<SourceSite> program_site_of(const Arguments& arguments) {
   const ProgramPlace place = parse_program_line(arguments.text("FILE:LINE"));
   if (place.file.empty() || arguments.has("true") || arguments.has("false")) {
@@ -127,9 +169,13 @@ Result<SourceSite> program_site_of(const Arguments& arguments) {
 Result<void> list_source(Interpreter& on, const Arguments& arguments) {
   if (!on.world().config().program.empty()) return list_program_source(on, arguments);
   const StepTrace trace = as_shown(on, trace_last_step(on.timeline()));
-  const auto place =
-      arguments.has("PLACE") ? find_place(arguments.text("PLACE")) : place_of_work(trace);
+  const auto place = arguments.has("PLACE") ? find_shown_place(on, arguments.text("PLACE"))
+                                            : place_of_work(on, trace);
   if (!place) return fail(place.error());
+  if (place->file == on.exercise_file().get()) {
+    on.say_prose(Piece::Wording::Free, exercise_listing(on, *place, trace));
+    return {};
+  }
   const auto counts = count_executions(on);
   if (!counts) return fail(counts.error());
   std::string out;
@@ -274,8 +320,9 @@ constexpr std::array kSourceCommands{
 }  // namespace
 
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments) {
-  const auto site = world.config().program.empty() ? find_site(arguments.text("FILE:LINE"))
-                                                   : program_site_of(arguments);
+  const auto site = world.config().program.empty()
+                        ? etcd_site_of(world, arguments.text("FILE:LINE"))
+                        : program_site_of(arguments);
   if (!site) return fail(site.error());
   Trigger out{.kind = Trigger::Kind::Line, .site = *site};
   if (arguments.has("true") || arguments.has("false")) out.outcome = arguments.has("true");

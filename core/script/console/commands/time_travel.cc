@@ -122,7 +122,7 @@ constexpr std::array kTimeCommands{
                .act = branches},
     CommandRow{.name = "rerun",
                .help = "replays this branch's faults and schedule against your edited program, as "
-                       "a new branch",
+                       "a new branch, or against your edited C++ function, as a new run",
                .example = "rerun",
                .act = rerun},
 };

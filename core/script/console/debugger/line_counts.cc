@@ -22,12 +22,15 @@ Result<void> LineCounts::perform(sim::World& world, const sim::Action& action,
                                  std::size_t position) {
   std::vector<GuardRecord> conditions;
   std::vector<CallRecord> calls;
+  const sim::CallRecorder recorder(world);
   auto done = world.perform_guarded(action, Guards(&conditions, &calls), nullptr);
   const std::uint32_t member = acting_member(action);
   for (const GuardRecord& one : conditions) count(one.file, one.line, member, !one.held, position);
   for (const CallRecord& one : calls) {
     count(path_from_core(one.where.file_name()), one.where.line(), member, false, position);
   }
+  if (!recorder.calls_in(action, world).empty())
+    count(world.config().function->file, world.config().function->line, member, false, position);
   return done;
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 
+#include "base/json_string.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -209,6 +210,25 @@ SourceFile::SourceFile(std::string_view path, std::string_view text,
     : path_(path), lines_(lines_in(text)), header_comment_(header_comment) {
   find_functions();
   find_sites();
+}
+
+// The address is never compared.
+std::shared_ptr<const SourceFile> SourceFile::of_exercise(const std::string& path,
+                                                          std::string_view text,
+                                                          std::vector<SourceSite> sites) {
+  struct WithText {
+    std::string text = {};
+    SourceFile file;
+  };
+  const auto owner = std::make_shared<WithText>(WithText{.file = SourceFile(path, "", "")});
+  for (const char c : valid_utf8(text)) {
+    if (c == '\t') owner->text += "    ";
+    if (c == '\n' || (static_cast<unsigned char>(c) >= ' ' && c != '\x7f')) owner->text += c;
+  }
+  // The scanner relies on the project's formatting, and no line of such a file is traced.
+  owner->file.lines_ = lines_in(owner->text);
+  owner->file.sites_ = std::move(sites);
+  return {owner, &owner->file};
 }
 
 void SourceFile::find_functions() {

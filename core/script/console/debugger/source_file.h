@@ -5,6 +5,7 @@
 // inside a class.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -32,6 +33,10 @@ struct SourceCondition {
 class SourceFile {
  public:
   SourceFile(std::string_view path, std::string_view text, std::string_view header_comment);
+  // An exercise's file (exercise_source.h), which owns a printable copy of its text. The address is never compared.
+  static std::shared_ptr<const SourceFile> of_exercise(const std::string& path,
+                                                       std::string_view text,
+                                                       std::vector<SourceSite> sites);
 
   const std::string& path() const { return path_; }
   unsigned line_count() const { return static_cast<unsigned>(lines_.size()); }

@@ -50,7 +50,9 @@ StepTrace trace_step(const sim::World& before, const sim::Action& action) {
   if (sim::reads_large_store(before, action)) return out;
   sim::Explanation found;
   try {
+    const sim::CallRecorder recorder(before);
     found = before.explain(action);
+    out.calls = recorder.calls_in(action, before);
   } catch (const ContractViolation&) {
     return out;  // the timeline reports it when it performs the step itself
   }
@@ -66,6 +68,8 @@ StepTrace trace_step(const sim::World& before, const sim::Action& action) {
     out.lines.push_back({std::string(path_from_core(call.where.file_name())), call.where.line()});
   }
   add_conditions_until(found.guards.size());
+  if (!out.calls.empty())
+    out.lines.push_back({before.config().function->file, before.config().function->line});
   if (!found.calls.empty()) out.first_work = found.calls.front().guards_before;
   return out;
 }

@@ -10,6 +10,7 @@
 
 #include "script/console/debugger/breakpoints.h"
 #include "script/console/debugger/source_file.h"
+#include "sim/student_function.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {
@@ -25,6 +26,8 @@ struct StepTrace {
   std::vector<TracedLine> lines = {};
   // The lines before this index are the scheduler's checks that the step is possible.
   std::size_t first_work = 0;
+  // Of a student's function. If there are any, its definition is the last of the lines.
+  std::vector<sim::FunctionCall> calls = {};
 };
 
 // The member whose code an action runs, or 0.

@@ -131,8 +131,9 @@ Result<SavedRun> record_all(const sim::Timeline& timeline, RecordedSetup setup,
 }
 
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
-                             const ProgressCallback& progress_callback) {
-  const auto config = config_of(file, run);
+                             const ProgressCallback& progress_callback,
+                             const sim::SharedFunction& function) {
+  const auto config = config_of(file, run, function);
   if (!config) return fail(config.error());
   sim::Timeline timeline(*config);
   RunReplayer replayer{.file = file,

@@ -31,9 +31,11 @@ std::string run_as_script(const sim::Timeline& timeline,
 Result<SavedRun> record_all(const sim::Timeline& timeline, RecordedSetup setup,
                             const ProgressCallback& progress_callback = {});
 // Performs every branch, and leaves the cursor at the end of the one that was current when the run was saved.
+// `function` is what the caller has built from function_source_in(run).
 // Errors: the first line that cannot be performed or whose digest differs, with its location and (Expectation) both
 // digests; Budget, if the caller cancels.
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
-                             const ProgressCallback& progress_callback = {});
+                             const ProgressCallback& progress_callback = {},
+                             const sim::SharedFunction& function = {});
 
 }  // namespace orrery::script

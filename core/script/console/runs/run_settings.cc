@@ -11,6 +11,7 @@
 #include "compat/safety_rule_table.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/source_location.h"
+#include "sim/student_function.h"
 
 namespace orrery::script {
 
@@ -216,6 +217,7 @@ Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
   if (setting.name == "place") return take_place(config, setting.value);
   if (setting.name == "quirk") return take_bugs(config, setting.value);
   if (setting.name == "without") return take_omitted_rules(config, setting.value);
+  if (setting.name == "function" && config.function != nullptr) return {};
   if (setting.name == "token") {
     config.token = setting.value;
     return {};
@@ -284,6 +286,8 @@ std::vector<Setting> settings_of(const sim::WorldConfig& config) {
   }
   if (!config.token.empty()) out.push_back({"token", config.token});
   if (!config.program.empty()) out.push_back({"program", config.program});
+  if (const sim::StudentFunction* function = config.function.get())
+    out.push_back({"function", word_text(function->path) + " " + base64(function->source)});
   const std::int64_t batch = config.settings.compaction.batch;
   if (batch != server::Settings().compaction.batch) {
     out.push_back({"compaction-batch-limit", number_text(batch)});
@@ -302,8 +306,27 @@ std::vector<Setting> settings_of(const sim::WorldConfig& config) {
   return out;
 }
 
-Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run) {
+std::optional<FunctionSource> function_source_in(const SavedRun& run) {
+  const auto setting = std::ranges::find(run.configuration, "function", &Setting::name);
+  if (setting == run.configuration.end()) return std::nullopt;
+  const std::size_t blank = std::min(setting->value.rfind(' '), setting->value.size());
+  const auto path =
+      all_tokens({.file = "function", .number = 1, .text = setting->value.substr(0, blank)});
+  auto source = from_base64(trimmed(std::string_view(setting->value).substr(blank)));
+  if (!path || path->size() != 1 || !source) return std::nullopt;
+  return FunctionSource{path->front().text, *std::move(source)};
+}
+
+Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run,
+                                   const sim::SharedFunction& function) {
   sim::WorldConfig config = legacy_config();
+  config.function = function;
+  if (function == nullptr && function_source_in(run)) {
+    return fail_at({.file = std::string(file)},
+                   "the members of this run use a student's C++ function, which this command does "
+                   "not compile; open the run with `orrery console` or `orrery-gui`",
+                   Errc::Unsupported);
+  }
   Result<void> taken;
   for (const Setting& setting : run.configuration) {
     taken = setting.name == "world"

@@ -1,0 +1,94 @@
+#include "script/console/debugger/exercise_source.h"
+
+#include <algorithm>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::script {
+namespace {
+
+std::string_view after_last(std::string_view name, char separator) {
+  return name.substr(name.rfind(separator) + 1);
+}
+
+// The first line outside comments that has the function's name before a parenthesis; 0 if there is none.
+unsigned line_defining(const SourceFile& file, std::string_view function) {
+  const std::string heading = text("{}(", function);
+  for (unsigned number = 1; number <= file.line_count(); ++number) {
+    const std::string_view code = file.line(number).substr(0, file.line(number).find("//"));
+    if (code.find(heading) != std::string_view::npos) return number;
+  }
+  return 0;
+}
+
+// Two core files may have the exercise's name, but only one has its function.
+bool replaces(const SourceFile& exercise, const SourceFile& core) {
+  return after_last(exercise.path(), '/') == after_last(core.path(), '/') &&
+         std::ranges::any_of(core.functions(), [&](const SourceFunction& one) {
+           return line_defining(exercise, one.name) != 0;
+         });
+}
+
+unsigned matching_line(const SourceFile& exercise, const SourceFile& core, unsigned line) {
+  const SourceFunction* function = core.function_at(line);
+  if (function == nullptr) return 1;
+  const unsigned first = std::max(line_defining(exercise, function->name), 1U);
+  for (unsigned number = first; number <= exercise.line_count(); ++number) {
+    if (trimmed(exercise.line(number)) == trimmed(core.line(line))) return number;
+  }
+  return first;
+}
+
+Result<SourcePlace> line_in(const SourceFile& file, std::string_view number) {
+  const unsigned line = whole_number<unsigned>(number).value_or(0);
+  if (line >= 1 && line <= file.line_count()) return SourcePlace{&file, line};
+  return fail(Errc::NotFound, text("{} has no line {}; expected a number from 1 to {}", file.path(),
+                                   excerpt(number), file.line_count()));
+}
+
+}  // namespace
+
+SourceSite site_of(const sim::StudentFunction& function) {
+  return {.file = function.file, .first_line = function.line, .last_line = function.line};
+}
+
+SourcePlace shown_place(const Interpreter& run, std::string_view path, unsigned line) {
+  const SourceFile* exercise = run.exercise_file().get();
+  if (exercise != nullptr && path == exercise->path()) return {exercise, line};
+  const SourceFile* core = source_file(path);
+  if (exercise == nullptr || core == nullptr || !replaces(*exercise, *core)) return {core, line};
+  return {exercise, matching_line(*exercise, *core, std::clamp(line, 1U, core->line_count()))};
+}
+
+Result<SourcePlace> find_shown_place(const Interpreter& run, std::string_view name) {
+  const SourceFile* exercise = run.exercise_file().get();
+  if (exercise == nullptr) return find_place(name);
+  const std::string_view file = name.substr(0, name.find(':'));
+  if (file == exercise->path() || file == after_last(exercise->path(), '/'))
+    return line_in(*exercise, file == name ? "1" : name.substr(file.size() + 1));
+  const auto place = find_place(name);
+  if (place) return shown_place(run, place->file->path(), place->line);
+  const bool is_name = name.find('.') == std::string_view::npos;
+  const unsigned own = is_name ? line_defining(*exercise, name) : 0;
+  return own == 0 ? place : SourcePlace{exercise, own};
+}
+
+std::string call_lines(const sim::StudentFunction& function, const sim::FunctionCall& call) {
+  std::string out = sim::describe_call(function, call) + "\n";
+  const auto add = [&](std::string_view heading, const std::vector<sim::NamedValue>& values) {
+    for (const sim::NamedValue& one : values)
+      out += text("  {:<11}{} = {}\n", std::exchange(heading, {}), one.name, one.value);
+  };
+  add("arguments", call.arguments);
+  add("result", call.result);
+  add("expected", call.expected);
+  std::string_view heading = "printed";
+  for (const std::string_view line : lines_in(call.printed))
+    out += text("  {:<11}{}\n", std::exchange(heading, {}), line);
+  return out;
+}
+
+}  // namespace orrery::script

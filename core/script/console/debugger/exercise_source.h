@@ -1,0 +1,28 @@
+// Shows an exercise's file in place of the core file that has its solution: the student's own file in a run with their
+// function, and the starter code in its lab.
+//   note: as with a hidden rule, this prevents an accidental look. Orrery's source is in its installation.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "script/console/debugger/source_file.h"
+#include "sim/student_function.h"
+
+namespace orrery::script {
+
+class Interpreter;
+
+// The line that defines the function. Every call counts as an execution of it.
+SourceSite site_of(const sim::StudentFunction& function);
+
+// What to show for a line of a core file or of the student's. In the exercise's file, a replaced line stands for the
+// line with the same text, or else for its function. The place's file is null if there is no such file.
+SourcePlace shown_place(const Interpreter& run, std::string_view path, unsigned line);
+// As find_place(). The exercise's own file name refers to the lines that are shown.
+Result<SourcePlace> find_shown_place(const Interpreter& run, std::string_view name);
+
+// "n2 calls your on_vote_request, and the result is right.", followed by lines with its values.
+std::string call_lines(const sim::StudentFunction& function, const sim::FunctionCall& call);
+
+}  // namespace orrery::script

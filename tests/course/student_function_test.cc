@@ -1,0 +1,148 @@
+// Tests runs whose members call a student's C++ function in its sandbox, and what the console shows of it.
+#include "sim/student_function.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "course/file_session.h"
+#include "course/function_grader/bridge/runner.h"
+#include "course/lab_progress.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "script/console/syntax/parser.h"
+#include "source_dir.h"
+
+namespace orrery::course {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+// What the line prints, or its error.
+std::string typed_into(FileSession& session, const std::string& line) {
+  const script::Outcome outcome =
+      session.execute(script::parse_command_text("", line).value(), line, nullptr);
+  return outcome.error ? outcome.error->detail : script::output_of(outcome);
+}
+
+class StudentsSurvivors : public testing::Test {
+ protected:
+  StudentsSurvivors() { session_.grant(with_compiler(Capabilities::all())); }
+
+  static Capabilities with_compiler(Capabilities capabilities) {
+    capabilities.build_function = function_grader::build_function;
+    return capabilities;
+  }
+
+  std::string path(const std::string& name) const { return scratch_.folder() + "/" + name; }
+  std::string run(const std::string& line) { return typed_into(session_, line); }
+
+  std::string write_function(const std::string& body) const {
+    const std::string source =
+        "#include <cstdio>\n#include \"mvcc/key_index.h\"\nnamespace orrery::mvcc {\n"
+        "void KeyIndex::survivors(std::int64_t at, const Rules&, std::vector<Revision>& kept) "
+        "const {\n" +
+        body + "\n}\n}\n";
+    EXPECT_TRUE(platform::write_file(path("survivors.cc"), source));
+    return source;
+  }
+
+  // Leaves a cluster of one member with the key a, whose only revision is 2, and b.
+  void start_with(const std::string& body) {
+    sim::WorldConfig config;
+    config.function =
+        function_grader::build_function(path("survivors.cc"), write_function(body)).value();
+    session_.interpreter().adopt(sim::Timeline(config));
+    for (const char* line : {"cluster 1", "until leader != none", "put a 1", "put b 2"}) run(line);
+  }
+
+  platform::TempDirectory scratch_;
+  FileSession session_;
+};
+
+TEST_F(StudentsSurvivors, RunsInEveryReplayAndOnlyInItsOwnWorld) {
+  start_with("std::printf(\"mine at %ld\\n\", at);");
+  run("compact 3 --physical");
+  const Digest digest = session_.interpreter().world().digest();
+  const std::size_t end = session_.interpreter().timeline().position();
+  const auto wrong = sim::wrong_calls(session_.interpreter().timeline(), end);
+  ASSERT_EQ(wrong.size(), 1U);
+
+  run(text("jump {}", wrong.front().step));
+  const std::string source = run("source");
+  EXPECT_THAT(source, HasSubstr("std::printf"));
+  EXPECT_THAT(source, HasSubstr("kept is [], but should be [2]"));
+  EXPECT_THAT(source, HasSubstr("mine at 3"));
+  EXPECT_THAT(run("source KeyIndex::survivors"), Not(HasSubstr("collect(")));
+  EXPECT_THAT(run("why violation"), HasSubstr("n1 calls your KeyIndex::survivors"));
+  EXPECT_THAT(run("executions survivors.cc:5"), HasSubstr("ran once"));
+  run("jump 0");
+  run(text("jump {}", end));
+  EXPECT_EQ(session_.interpreter().world().digest(), digest);
+
+  FileSession other;
+  for (const char* line :
+       {"cluster 1", "until leader != none", "put a 1", "put b 2", "compact 3 --physical"})
+    typed_into(other, line);
+  EXPECT_EQ(typed_into(other, "get a"), "a\n1\n");
+  EXPECT_NE(other.interpreter().world().member_digest(1),
+            session_.interpreter().world().member_digest(1));
+
+  run("save " + path("run.orrery"));
+  write_function("not C++");
+  EXPECT_THAT(run("rerun"), HasSubstr("survivors.cc:5:"));
+  EXPECT_THAT(typed_into(other, "open " + path("run.orrery")), Not(testing::IsEmpty()));
+  EXPECT_EQ(other.interpreter().world().config().function, nullptr);
+  other.grant(with_compiler(Capabilities::of_user()));
+  EXPECT_THAT(typed_into(other, "open " + path("run.orrery")), HasSubstr("was not started"));
+  other.grant(with_compiler(Capabilities::all()));
+  typed_into(other, "open " + path("run.orrery"));
+  EXPECT_EQ(other.interpreter().world().digest(), digest) << "the run has the source that it ran";
+}
+
+TEST_F(StudentsSurvivors, ACallThatDoesNotReturnStopsItsMemberWithAMessage) {
+  start_with(
+      "if (at == 2) kept.push_back(*static_cast<Revision* volatile>(nullptr));\n"
+      "for (volatile bool forever = true; forever;) {}");
+
+  run("mark before");
+  run("compact 2 --physical");
+  EXPECT_THAT(run("why violation"), HasSubstr("which crashed (signal"));
+  run("jump before");
+  run("compact 3 --physical");
+  EXPECT_THAT(run("why violation"), HasSubstr("look for an endless loop"));
+}
+
+TEST_F(StudentsSurvivors, CanNeitherReadNorWriteTheUsersFiles) {
+  ASSERT_TRUE(platform::write_file(path("notes"), "mine"));
+  start_with(
+      text("std::printf(\"read %d, wrote %d\", std::fopen(\"{}\", \"r\") != nullptr, "
+           "std::fopen(\"{}\", \"w\") != nullptr);",
+           path("notes"), path("new")));
+
+  run("compact 3 --physical");
+  run("previous-execution survivors.cc:4");
+
+  EXPECT_THAT(run("source"), HasSubstr("read 0, wrote 0"));
+  EXPECT_FALSE(platform::file_exists(path("new")));
+}
+
+TEST(LabWithAnExercise, ShowsTheStarterCodeInPlaceOfTheSolution) {
+  const auto shown = [](const char* lab, const char* line) {
+    LabProgress progress = LabProgress::open(std::string(ORRERY_SOURCE_DIR "/labs/") + lab).value();
+    EXPECT_TRUE(progress.approach(0));
+    return typed_into(progress.session(), line);
+  };
+  for (const char* line : {"source catch_up.cc", "source watch/catch_up.cc:8"}) {
+    EXPECT_THAT(shown("09-watcher-groups", line), HasSubstr("This placeholder"));
+  }
+  EXPECT_THAT(shown("09-watcher-groups", "source handler/catch_up.cc"),
+              Not(HasSubstr("This placeholder")));
+  EXPECT_THAT(shown("03-voting", "source Log::is_up_to_date"), HasSubstr("// Your code."));
+  EXPECT_THAT(shown("17-lost-delete", "source add_row"),
+              Not(HasSubstr("index.restore_tombstone(row")));
+  EXPECT_THAT(shown("03-voting", "source add_row"), HasSubstr("index.restore_tombstone(row"));
+}
+
+}  // namespace
+}  // namespace orrery::course

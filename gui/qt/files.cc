@@ -12,11 +12,9 @@
 #include <QMenu>
 #include <QMimeData>
 #include <QPainter>
-#include <QTemporaryDir>
 
 #include "analysis/exporter/formats.h"
 #include "base/text.h"
-#include "course/failure_replay.h"
 #include "course/shared_page.h"
 #include "course/web_app_file.h"
 #include "gui/qt/controls/save_dialog.h"
@@ -201,9 +199,10 @@ bool MainWindow::open(const QStringList& paths) {
 }
 
 void MainWindow::report_findings() {
-  if (session_->findings().isEmpty()) return;
+  const bool has_function = session_->world().config().function != nullptr;
+  if (session_->findings().isEmpty() && !has_function) return;
   // A program's author wants to see the code that went wrong, unless they saved the run at another step.
-  if (!session_->world().config().program.empty()) {
+  if (has_function || !session_->world().config().program.empty()) {
     show_view(WindowView::Source);
     if (session_->timeline().at_tip()) session_->execute(q(session_->explainer().open_failure()));
     return;
@@ -400,34 +399,15 @@ void MainWindow::continue_story() {
   show_shell();
 }
 
-// Both functions agree up to that step, so the stage shows what the student's function did.
-void MainWindow::watch_function(const QString& run, const QString& why) {
-  const auto bytes = platform::read_file(run.toStdString());
-  if (!bytes) return notices_->complain(bytes.error());
-  const auto agreed = course::function_grader::agreed_part(run.toStdString(), *bytes);
-  if (!agreed) return notices_->complain(agreed.error());
-  const QTemporaryDir folder;
-  const QString file = folder.filePath(u"watched.orrery"_s);
+void MainWindow::watch_function(const QString& run) {
   const QString lab = q(session_->lab().source);
-  const auto written = platform::write_file(file.toStdString(), script::to_text(*agreed));
-  const auto opened = written ? session_->open(file) : fail(written.error());
-  if (!opened) return notices_->complain(opened.error());
-  show_view(WindowView::Overview);
-  const auto& lines = session_->branch().commands;
-  const auto begin =
-      std::ranges::find(lines, course::function_grader::kBegin, &sim::CommandMark::line);
-  if (begin != lines.end()) session_->scrub(begin->at);
-  watched_run_ = session_->runs();
-  notices_->show_notice(
-      {.topic = Notice::Topic::Watched,
-       .message = phrase("The replay stops where your function's result first differs from that of "
-                         "Orrery's own function. Press Step to see the correct behavior.") +
-                  u'\n' + why,
-       .act = phrase("Back to your points"),
-       .on_act = [this, lab] {
-         if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
-       }});
-  player_->play_until(session_->steps().marks().size());
+  if (!open(run)) return;
+  notices_->show_notice({.topic = Notice::Topic::Watched,
+                         .message = phrase("Every member runs your function."),
+                         .act = phrase("Back to your points"),
+                         .on_act = [this, lab] {
+                           if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
+                         }});
 }
 
 void MainWindow::take_way(StartPage::Way way) {

@@ -239,8 +239,8 @@ class MainWindow : public QMainWindow {
   // Opens the start page's run in the debugger.
   void continue_start_figure();
   void continue_story();
-  // Plays a run up to the first step at which the student's function is wrong.
-  void watch_function(const QString& run, const QString& why);
+  // Opens a saved failure of the current lab's exercise.
+  void watch_function(const QString& run);
   void fill_recent(QMenu* menu);
 
   Session* session_;
@@ -280,8 +280,7 @@ class MainWindow : public QMainWindow {
   QStringList recent_;
   QVariantMap played_;  // completed parts, by lab
   QString last_lab_;
-  std::size_t last_part_ = 0;      // where it was left
-  std::uint64_t watched_run_ = 0;  // the run that contains a student's function
+  std::size_t last_part_ = 0;  // where it was left
   bool remembers_ = false;
   bool asks_ = false;
   bool was_asking_ = false;  // a lab's question had the focus

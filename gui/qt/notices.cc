@@ -52,10 +52,11 @@ void MainWindow::follow_console() {
   rest();
   notices_->dismiss(Notice::Topic::Error);
   notices_->dismiss(Notice::Topic::Hint);
-  if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
+  const sim::WorldConfig& config = session_->world().config();
+  if (config.function == nullptr) notices_->dismiss(Notice::Topic::Watched);
   // In the shell, the console shows the error, but only one line of it. A compiler's has several.
-  const bool is_long =
-      session_->error_message().contains(u'\n') && !session_->world().config().program.empty();
+  const bool is_long = session_->error_message().contains(u'\n') &&
+                       (!config.program.empty() || config.function != nullptr);
   if (!session_->error_message().isEmpty() &&
       (is_long || !shows_shell() || shell().console()->isHidden())) {
     notices_->show_notice({.topic = Notice::Topic::Error, .message = session_->error_message()});

@@ -67,6 +67,7 @@ bool Controller::perform(const std::string& line) {
   serve_demand(*command, outcome);
   show(outcome);
   for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
+  if (is_new_run && course::is_command(command->body, {"rerun"})) show_edited_function();
   if (is_new_run) return !outcome.error.has_value();
   const bool is_refused = outcome.error && position() == before.position;
   moved(before, is_refused ? Route::Steps : route_of(*command, line));

@@ -344,6 +344,7 @@ class Controller : public scene::RunFacts {
   void enter_run();
   void begin(RunDocument next);
   static void keep_replaced(void* controller, const script::Interpreter& replaced);
+  void show_edited_function();
   bool separate_replaced(const script::Command& command);
   void keep_lab_work(const course::FileSession& run);
   void leave_behind();

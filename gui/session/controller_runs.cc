@@ -7,7 +7,9 @@
 #include "explain/narration/narration.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/session/controller.h"
+#include "gui/session/explainer.h"
 #include "script/language/text/scanner.h"
+#include "sim/student_function.h"
 
 namespace orrery::gui {
 
@@ -133,6 +135,13 @@ bool Controller::separate_replaced(const script::Command& command) {
     say(LineKind::Note, text("This is a new run. {} stays open beside it.", kept->origin.name));
   }
   return true;
+}
+
+// The replay of an edited function is a run of its own, whose cursor is already at its first wrong call.
+void Controller::show_edited_function() {
+  document().origin.name = world().config().function->file + ", replayed";
+  announce_runs();
+  if (explainer_->open_failure().empty()) explainer_->close();
 }
 
 void Controller::keep_lab_work(const course::FileSession& run) {

@@ -167,7 +167,7 @@ std::string Controller::headline_moment() const {
 
 scene::SourceLink Controller::headline_source() const {
   if (const explain::WhyLink* link = explainer_->headline_link()) {
-    scene::SourceLink own = scene::source_link(link->file, link->line);
+    scene::SourceLink own = scene::source_link(interpreter(), link->file, link->line);
     if (!own.text.empty()) return own;
   }
   return scene::source_link(interpreter(), headline_source_step());

@@ -101,14 +101,16 @@ void Explainer::stop_featuring() {
 // -- links
 
 std::string Explainer::open_failure(std::size_t step) {
-  if (host_.world().config().program.empty() || host_.is_busy()) return {};
+  const sim::WorldConfig& config = host_.world().config();
+  if ((config.program.empty() && config.function == nullptr) || host_.is_busy()) return {};
   auto question = step == 0 ? explain::ask_why(host_.timeline(), explain::ViolationTopic{})
                             : explain::ask_why(host_.timeline(), explain::StepTopic{step});
   if (!question || !holds_alternative<explain::ViolationTopic>(question->topic)) return {};
   is_open_ = true;
   ask(std::move(question));
   // The tests would start a program that the user has not approved, or one that was edited since the run.
-  for (std::uint32_t no = 1; job_ && no <= host_.world().member_count(); ++no) {
+  for (std::uint32_t no = 1; job_ && !config.program.empty() && no <= host_.world().member_count();
+       ++no) {
     if (!host_.interpreter().tracer().last_event(host_.world(), no).error.empty())
       model_.tests = scene::WhyModel::Tests::Canceled;
   }

@@ -320,7 +320,10 @@ void LabPlayer::check_task() {
   }
   now.conditions = course.checklist();
   const bool shows_line = now.state == TaskState::State::Done && !part.faulty_line.empty();
-  now.faulty_line = shows_line ? course::find_faulty_line(part.faulty_line).value_or("") : "";
+  now.faulty_line = shows_line ? course::find_faulty_line(lesson().course.session().interpreter(),
+                                                          part.faulty_line)
+                                     .value_or("")
+                               : "";
   const TaskState before = std::exchange(*lab().task, now);
   note_done();
   if (now.state == TaskState::State::Done && before.state != now.state) keep_record();

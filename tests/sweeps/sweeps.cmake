@@ -18,6 +18,7 @@ sweep(window "^Museum/LabPlaythrough\\." KEEP "/0$")
 
 # Every mistake in a student's code.
 sweep(function_grader "^Submission/BadOperation\\." KEEP "/WritesAFile$")
+sweep(window "^Planted/CppFailure\\." KEEP "/(survivors_tombstone|vote_equal_logs)$")
 sweep(raft_grader "^ProgramFuzzer\\." KEEP "FindsNothing")
 sweep(controller "^PlantedMistake\\.(.*Opens(At|Where)|Rerun)" KEEP "Figure8|RerunShowsProgress")
 

@@ -167,8 +167,7 @@ void CodeCard::add_reason(const QString& reason, const QString& run, const QStri
   if (!run.isEmpty()) {
     auto* watch =
         new Button(theme_, Button::Kind::Link, Icon::Play, phrase("Replay the failure"), this);
-    connect(watch, &QAbstractButton::clicked, this,
-            [this, run, reason] { Q_EMIT replay_requested(run, reason); });
+    connect(watch, &QAbstractButton::clicked, this, [this, run] { Q_EMIT replay_requested(run); });
     lost_->addWidget(watch, 0, Qt::AlignLeft);
     shown_.push_back(watch);
     watch_.push_back(watch);

@@ -37,8 +37,8 @@ class CodeCard : public BackgroundWidget {
   void set_program(const QString& program) { program_ = program; }
 
  Q_SIGNALS:
-  // The run that shows a lost point, and why it is lost.
-  void replay_requested(const QString& run, const QString& why);
+  // The run that shows a lost point.
+  void replay_requested(const QString& run);
 
  private:
   void check();

@@ -70,7 +70,7 @@ class ResultPage : public ScrollPage {
   void cluster_requested();
   void lab_requested(const QString& folder);
   // Asks to open a run that uses the student's function.
-  void run_requested(const QString& run, const QString& why);
+  void run_requested(const QString& run);
 
  private:
   void lay_out();

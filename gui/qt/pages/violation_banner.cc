@@ -78,8 +78,9 @@ void ViolationBanner::show_status(const CheckStatus& status) {
   promise_->setText(q(sentence.text));
   witness_->setText(q(sentence.why));
   to_moment_->setVisible(since_ != session_->position());
-  // Only `orrery fuzz` and the grader shrink the runs of an external program.
-  const bool has_program = !session_->world().config().program.empty();
+  // Only `orrery fuzz` and the grader shrink the runs of a student's code.
+  const sim::WorldConfig& config = session_->world().config();
+  const bool has_program = !config.program.empty() || config.function != nullptr;
   shorter_->setVisible(!has_program);
   save_->setVisible(!has_program);
   rerun_->setVisible(has_program);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/json_string.h"
+#include "course/function_grader/bridge/runner.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/hidden_rule.h"
@@ -46,7 +47,9 @@ course::Capabilities Session::capabilities() {
     // Escapes keep line breaks and control characters from disguising the command.
     return prompt && prompt(q(json_string(program)));
   };
-  return course::Capabilities::of_user({.approves = approves, .whose = this});
+  auto out = course::Capabilities::of_user({.approves = approves, .whose = this});
+  out.build_function = course::function_grader::build_function;
+  return out;
 }
 
 LeftLab Session::left_lab() const {

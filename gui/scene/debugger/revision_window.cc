@@ -15,6 +15,7 @@
 #include "proto/mvccpb.h"
 #include "server/member.h"
 #include "sim/invariants/acknowledged_writes.h"
+#include "sim/student_function.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {
@@ -378,6 +379,7 @@ RecordState RevisionWindow::state_of(const Blob& key, std::int64_t revision) con
   if (index == nullptr) return RecordState::Pending;
   // Before the index pass there is no keep set, but the index can tell what it will contain.
   std::vector<mvcc::Revision> kept;
+  const sim::FunctionScope with_student_function(scene_.now);
   index->survivors(job()->revision, memory_->store.rules(), kept);
   const bool is_kept = std::ranges::find(kept, revision, &mvcc::Revision::main) != kept.end();
   return is_kept ? RecordState::Kept : RecordState::Pending;

@@ -6,6 +6,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/watcher_list.h"
 #include "gui/scene/queries/entry_effects.h"
+#include "sim/student_function.h"
 
 namespace orrery::scene {
 namespace {
@@ -97,6 +98,7 @@ TreeLookup find_lookup(const Scene& scene, const SelectionLinks& links) {
     find_latest_write(scene, out);
   }
   if (out.source == TreeLookup::Source::None) return out;
+  const sim::FunctionScope with_student_function(scene.now);
   for (const RangeTree::Look& look : out.tree->looks_of_stab(out.key)) out.looks[look.order] = look;
   return out;
 }

@@ -99,6 +99,11 @@ std::shared_ptr<const std::vector<PlainLine>> lines_to_show(const CodeModel& mod
                                                             const Scene& scene,
                                                             std::size_t columns) {
   const script::SourceFile* file = model.shown.file;
+  // It has no switches to fold, and does not live as long as the memo.
+  if (model.shows_exercise()) {
+    return std::make_shared<const std::vector<PlainLine>>(
+        plain_code::wrapped(plain_code::as_written(file->lines()), columns));
+  }
   const bool is_as_written = scene.view.opened.contains(kAsWritten);
   const plain_code::FoldOptions options = fold_options(model, scene);
   std::tuple input(file, options.shown_line, columns, is_as_written, options.opened,
@@ -237,6 +242,9 @@ class CodePainter {
     const unsigned line = model_.shown.line;
     const script::SourceFunction* function = file_.function_at(line);
     const std::int64_t top = row_of(function == nullptr ? line : function->comment_line) - 1;
+    // An exercise's file is short, and its helpers are above the function.
+    if (model_.shows_exercise())
+      return std::min(top, std::ssize(rows_) - static_cast<std::int64_t>(visible));
     return std::max(top, row_of(line) - static_cast<std::int64_t>(visible * 2 / 3));
   }
 
@@ -314,7 +322,7 @@ class CodePainter {
     if (set != nullptr) {
       item.name += text("; breakpoint {}, a click removes it", set->number);
       item.command = text("delete {}", set->number);
-    } else if (script::find_site(place)) {
+    } else if (model_.shows_exercise() ? starts_site : script::find_site(place).has_value()) {
       item.name += "; a click sets a breakpoint";
       item.command = "break " + place;
     }
@@ -442,6 +450,26 @@ class CodePainter {
   std::vector<CodeRow> rows_;
 };
 
+void draw_heading_link(Canvas& canvas, Rect& line, const CodeModel& model, const Scene& scene) {
+  if (model.run.world().config().function != nullptr) {
+    canvas.link(line, "Replay with my edits",
+                {.name = "Compile your file as it is now, and replay this run with it",
+                 .command = "rerun"});
+  }
+  if (model.shown.file == nullptr || model.shows_exercise()) return;
+  const std::string label = scene.view.opened.contains(kAsWritten)
+                                ? text("Show as n{} runs it", folded_member(model))
+                                : "Show as written";
+  canvas.link(line, label, {.name = label, .view_action = text("toggle {}", kAsWritten)});
+}
+
+std::string origin_text(const CodeModel& model) {
+  if (model.shows_student_file()) return "your file";
+  if (model.shows_exercise()) return "the starter code of this lab's exercise";
+  const std::string counterpart = model.shown.file->counterpart(model.shown.line);
+  return counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
+}
+
 void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scene) {
   Rect line = canvas.line_at(canvas.px(4), canvas.px(kCodeHeading - 8));
   const double field = std::min(canvas.px(210), line.width() / 2);
@@ -451,17 +479,9 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
                 .placeholder = "Function, file or etcd issue"},
                {});
   line.set_width(std::max(0.0, line.width() - field - canvas.px(10)));
-  if (model.shown.file != nullptr) {
-    const std::string label = scene.view.opened.contains(kAsWritten)
-                                  ? text("Show as n{} runs it", folded_member(model))
-                                  : "Show as written";
-    canvas.link(line, label, {.name = label, .view_action = text("toggle {}", kAsWritten)});
-  }
+  draw_heading_link(canvas, line, model, scene);
   std::string text = model.lookup_error;
-  if (text.empty() && model.shown.file != nullptr) {
-    const std::string counterpart = model.shown.file->counterpart(model.shown.line);
-    text = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
-  }
+  if (text.empty() && model.shown.file != nullptr) text = origin_text(model);
   // Where the whole reference does not fit, the name of its first file is enough to search for.
   const bool is_whole =
       !text.starts_with("in etcd") ||
@@ -541,10 +561,11 @@ Picture draw_code(const CodeModel& model, const Scene& scene) {
   draw_code_heading(canvas, model, scene);
   const bool has_caption =
       model.faulty.place.file == model.shown.file && !model.faulty.caption.empty();
-  const bool has_strip =
-      !has_caption && model.trace.member != 0 && canvas.height() >= canvas.px(5 * kMemberStrip);
+  const bool has_strip = !has_caption && !model.shows_student_file() && model.trace.member != 0 &&
+                         canvas.height() >= canvas.px(5 * kMemberStrip);
   const double footer = canvas.px(code_footer_height(has_caption, has_strip));
-  const double top = canvas.px(kCodeHeading + 3);
+  double top = canvas.px(kCodeHeading + 3);
+  if (model.shows_student_file()) top = draw_function_call(canvas, model, scene, top);
   const Rect area(0, top, canvas.width(), std::max(0.0, canvas.height() - top - footer));
   if (model.shown.file == nullptr) {
     canvas.empty_state(area, "No code has run here.",

@@ -15,6 +15,7 @@
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
 #include "gui/scene/why/why_model.h"
+#include "script/console/debugger/exercise_source.h"
 #include "script/console/hidden_rule.h"
 
 namespace orrery::scene {
@@ -41,10 +42,11 @@ const script::TracedLine* stopped_line(const script::Interpreter& run,
 }
 
 // Compilers name different lines of a call that spans several, so the first one stands for it.
-script::SourcePlace place_of_line(std::string_view path, unsigned line) {
+script::SourcePlace place_of_line(const script::Interpreter& run, std::string_view path,
+                                  unsigned line) {
   const script::SourceFile* file = script::source_file(path);
   const script::SourceSite* site = file == nullptr ? nullptr : file->site_at(line);
-  return {file, site == nullptr ? line : site->first_line};
+  return script::shown_place(run, path, site == nullptr ? line : site->first_line);
 }
 
 bool runs_program(const script::Interpreter& run) {
@@ -68,11 +70,12 @@ std::string bug_caption(std::string_view name) {
 }
 
 // The values belong to one execution, so at any other step the mark says where that is.
-FaultyLineMark faulty_line_of(const explain::WhyAnswer& answer, std::size_t position) {
+FaultyLineMark faulty_line_of(const explain::WhyAnswer& answer, const script::Interpreter& run) {
+  const std::size_t position = run.timeline().position();
   const auto link =
       std::ranges::find(answer.links, explain::LinkRole::FaultyLine, &explain::WhyLink::role);
   if (link == answer.links.end()) return {};
-  return {.place = place_of_line(link->file, link->line),
+  return {.place = place_of_line(run, link->file, link->line),
           .label = answer.rule.empty() ? "the bug" : "the rule that is off",
           .values = link->step == position ? link->values : text("at step {}", link->step),
           .caption = answer.bug.empty() ? "" : bug_caption(answer.bug)};
@@ -84,9 +87,11 @@ SourceLink link_to(const script::SourcePlace& place) {
   return {place_text(place), function == nullptr ? "" : function->name};
 }
 
-SourceLink link_to_trace(const script::StepTrace& trace, const script::TracedLine* stopped) {
+SourceLink link_to_trace(const script::Interpreter& run, const script::StepTrace& trace,
+                         const script::TracedLine* stopped) {
   const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace);
-  SourceLink out = line == nullptr ? SourceLink() : link_to(place_of_line(line->file, line->line));
+  SourceLink out =
+      line == nullptr ? SourceLink() : link_to(place_of_line(run, line->file, line->line));
   if (out.text.empty()) return out;
   if (line->condition) out.tooltip += ": " + describe_guard(*line->condition);
   if (stopped == nullptr) return out;
@@ -119,12 +124,13 @@ class SourceWorkspace::State {
 
  private:
   void begin_run(const script::Interpreter& run);
+  void follow_exercise(const script::Interpreter& run);
   void follow_switches(const script::Interpreter& run);
   void show(const script::SourcePlace& place);
-  void look_up(std::string_view name);
-  void follow_link(const WhyModel* why);
+  void look_up(const script::Interpreter& run, std::string_view name);
+  void follow_link(const script::Interpreter& run, const WhyModel* why);
   void choose(SafetyRule rule);
-  void open_rule(std::string_view name);
+  void open_rule(const script::Interpreter& run, std::string_view name);
   const Result<script::CounterexampleRun>& counterexample(RuleState state);
   RuleModel rule_model(const script::Interpreter& run);
   std::string play(RuleState state, const script::Interpreter& run);
@@ -143,6 +149,9 @@ class SourceWorkspace::State {
   bool is_counting_ = false;
 
   script::SourcePlace shown_;
+  std::shared_ptr<const script::SourceFile>
+      exercise_;  // keeps alive the file that shown_ may be in
+  std::size_t call_ = 0;
   std::string lookup_error_;
   FaultyLineMark found_bug_;              // the last one that the user looked up
   std::optional<explain::WhyLink> link_;  // of Why?, once its line has been shown
@@ -163,7 +172,8 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
   const RunId run_id{run_number, run.timelines()};
   const Cursor now{run_id, timeline.branch(), position, run.breakpoint_set().stopped_by()};
   const std::optional<Cursor> was = std::exchange(cursor_, now);
-  if (was == now) return;
+  if (was == now && exercise_ == run.exercise_file()) return;
+  if (exercise_ != run.exercise_file()) follow_exercise(run);
   if (!was || std::get<0>(*was) != run_id) begin_run(run);
   if (runs_program(run)) return program_.follow(run);
   follow_switches(run);
@@ -174,10 +184,12 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
     trace_ =
         script::as_shown(run, script::trace_step(before_step_, timeline.action_before(position)));
   }
+  const auto wrong = std::ranges::find_if(trace_.calls, &sim::FunctionCall::is_wrong);
+  call_ = wrong == trace_.calls.end() ? 0 : static_cast<std::size_t>(wrong - trace_.calls.begin());
   const script::TracedLine* stopped = stopped_line(run, trace_);
   const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace_);
   // Without code of its own, a step leaves the reader where they were.
-  if (line != nullptr) show(place_of_line(line->file, line->line));
+  if (line != nullptr) show(place_of_line(run, line->file, line->line));
   const bool is_at_rule = stopped != nullptr && stopped->condition && stopped->condition->rule;
   if (is_at_rule && rule_model(run).loaded == nullptr) choose(*stopped->condition->rule);
   view_of("step-functions").row.reset();
@@ -190,6 +202,16 @@ void SourceWorkspace::State::begin_run(const script::Interpreter& run) {
   program_ = {};
   const SafetyRuleSet omitted = run.world().ever_omitted_rules();
   omitted_ = omitted.has(rule_) ? omitted : SafetyRuleSet();
+}
+
+// The file that is shown may now be a solution, or belong to a run that is closed.
+void SourceWorkspace::State::follow_exercise(const script::Interpreter& run) {
+  const bool is_core = shown_.file != nullptr && shown_.file != exercise_.get();
+  show(is_core ? script::shown_place(run, shown_.file->path(), shown_.line)
+               : script::SourcePlace());
+  if (const sim::StudentFunction* function = run.world().config().function.get())
+    show(script::shown_place(run, function->file, function->line));
+  exercise_ = run.exercise_file();
 }
 
 // Chooses the rule that was switched last, so that the panel does not go on describing another one.
@@ -217,24 +239,25 @@ void SourceWorkspace::State::show(const script::SourcePlace& place) {
   view_of("source").row.reset();
 }
 
-void SourceWorkspace::State::look_up(std::string_view name) {
+void SourceWorkspace::State::look_up(const script::Interpreter& run, std::string_view name) {
   lookup_error_.clear();
   if (name.empty()) return;
-  auto place = script::find_place(name);
+  auto place = script::find_shown_place(run, name);
   if (const auto bugs = server::find_bugs(name); bugs && !place) {
     place = script::find_bug_line(bugs->front()->name);
     if (place) found_bug_ = {*place, "the bug", {}, bug_caption(bugs->front()->name)};
+    if (place) place = script::shown_place(run, place->file->path(), place->line);
   }
   if (place) return show(*place);
   lookup_error_ = place.error().detail;
 }
 
 // A link names the line that matters, which is seldom the one where its step did most work.
-void SourceWorkspace::State::follow_link(const WhyModel* why) {
+void SourceWorkspace::State::follow_link(const script::Interpreter& run, const WhyModel* why) {
   const explain::WhyLink* link = why == nullptr ? nullptr : why->chosen_link();
   if (link == nullptr || link_ == *link) return;
   link_ = *link;
-  const script::SourcePlace place = place_of_line(link->file, link->line);
+  const script::SourcePlace place = place_of_line(run, link->file, link->line);
   if (place.file != nullptr) show(place);
 }
 
@@ -247,12 +270,12 @@ void SourceWorkspace::State::choose(SafetyRule rule) {
   view_of("counterexample").row.reset();
 }
 
-void SourceWorkspace::State::open_rule(std::string_view name) {
+void SourceWorkspace::State::open_rule(const script::Interpreter& run, std::string_view name) {
   const auto rule = server::parse_safety_rule(name);
   if (!rule) return;
   choose(*rule);
   const rule_catalog::RuleLocation line = rule_catalog::source_lines_of(*rule).front();
-  show(place_of_line(line.file, line.line));
+  show(place_of_line(run, line.file, line.line));
 }
 
 const Result<script::CounterexampleRun>& SourceWorkspace::State::counterexample(RuleState state) {
@@ -324,10 +347,11 @@ std::string SourceWorkspace::State::apply(std::string_view panel, std::string_vi
     if (is_on_course) return play_next_moment(run);
   }
   if (verb == "tick" || verb == "pause") playing_to_.reset();
+  if (verb == "call") call_ = leading_number<std::size_t>(word(1));
   if (verb == "member") member_ = leading_number<std::uint32_t>(word(1));
-  if (verb == "open" || verb == "lookup") look_up(word(1));
+  if (verb == "open" || verb == "lookup") look_up(run, word(1));
   if (verb == "rule") {
-    open_rule(word(1));
+    open_rule(run, word(1));
     view_of("safety-rules").row = whole_number<std::int64_t>(word(2));
   }
   apply_view_action(view_of(panel), action);
@@ -341,13 +365,12 @@ Picture SourceWorkspace::State::draw(std::string_view panel, const script::Inter
     return draw_notice(scene, "This panel shows a program of your own.",
                        "These members run etcd. The Inspector shows their fields and messages.");
   }
-  follow_link(scene.why);
+  follow_link(run, scene.why);
   scene.view = view_of(panel);
   if (panel == "safety-rules") return draw_rule_list(rule_model(run), scene);
   if (panel == "counterexample") return draw_counterexample(rule_model(run), scene);
-  CodeModel model{run, trace_, counts_, before_step_, shown_, lookup_error_};
-  if (scene.why != nullptr)
-    model.faulty = faulty_line_of(scene.why->answer, run.timeline().position());
+  CodeModel model{run, trace_, counts_, before_step_, shown_, lookup_error_, {}, call_};
+  if (scene.why != nullptr) model.faulty = faulty_line_of(scene.why->answer, run);
   if (model.faulty.place.file != shown_.file) model.faulty = found_bug_;
   if (panel == "step-functions") return draw_step_functions(model, scene);
   is_counting_ = !counts_.follow(run.timeline(), kStepsCountedAtOnce);
@@ -380,7 +403,7 @@ bool SourceWorkspace::is_counting() const {
 SourceLink source_link(const script::Interpreter& run) {
   if (runs_program(run)) return program_link(run);
   const script::StepTrace trace = script::as_shown(run, script::trace_last_step(run.timeline()));
-  return link_to_trace(trace, stopped_line(run, trace));
+  return link_to_trace(run, trace, stopped_line(run, trace));
 }
 
 SourceLink source_link(const script::Interpreter& run, std::size_t step) {
@@ -390,13 +413,14 @@ SourceLink source_link(const script::Interpreter& run, std::size_t step) {
   if (step == 0 || runs_program(run)) return {};
   const sim::World before = sim::Timeline(timeline).world_at(step - 1);
   return link_to_trace(
-      script::as_shown(run, script::trace_step(before, timeline.action_before(step))), nullptr);
+      run, script::as_shown(run, script::trace_step(before, timeline.action_before(step))),
+      nullptr);
 }
 
-SourceLink source_link(std::string_view path, unsigned line) {
+SourceLink source_link(const script::Interpreter& run, std::string_view path, unsigned line) {
   const bool is_of_program = !path.empty() && !path.starts_with("core/");
   if (is_of_program) return {text("{}:{}", path, line), ""};
-  return link_to(place_of_line(path, line));
+  return link_to(place_of_line(run, path, line));
 }
 
 }  // namespace orrery::scene

@@ -62,6 +62,6 @@ struct SourceLink {
 SourceLink source_link(const script::Interpreter& run);
 SourceLink source_link(const script::Interpreter& run, std::size_t step);
 // For a link of Why?, which names its own line. `path` is relative to core/.
-SourceLink source_link(std::string_view path, unsigned line);
+SourceLink source_link(const script::Interpreter& run, std::string_view path, unsigned line);
 
 }  // namespace orrery::scene

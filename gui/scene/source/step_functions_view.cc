@@ -3,8 +3,23 @@
 
 #include "base/text.h"
 #include "gui/scene/source/code_view.h"
+#include "script/console/debugger/exercise_source.h"
 
 namespace orrery::scene {
+namespace {
+
+std::vector<script::FunctionVisit> shown_functions(const CodeModel& model) {
+  std::vector<script::FunctionVisit> visits = script::functions_of(model.trace);
+  for (script::FunctionVisit& one : visits)
+    one.place = script::shown_place(model.run, one.place.file->path(), one.place.line);
+  if (!model.trace.calls.empty()) {
+    const sim::StudentFunction& function = *model.run.world().config().function;
+    visits.push_back({function.name, script::shown_place(model.run, function.file, function.line)});
+  }
+  return visits;
+}
+
+}  // namespace
 
 std::string place_text(const script::SourcePlace& place) {
   return text("{}:{}", script::short_file_name(place.file->path()), place.line);
@@ -12,7 +27,7 @@ std::string place_text(const script::SourcePlace& place) {
 
 Picture draw_step_functions(const CodeModel& model, const Scene& scene) {
   Canvas canvas(scene);
-  const std::vector<script::FunctionVisit> visits = script::functions_of(model.trace);
+  const std::vector<script::FunctionVisit> visits = shown_functions(model);
   const Rect area(0, canvas.px(5), canvas.width(), canvas.height() - canvas.px(8));
   if (visits.empty()) {
     canvas.empty_state(area, "No code has run here.", "Take a step to see its functions.");
@@ -21,7 +36,8 @@ Picture draw_step_functions(const CodeModel& model, const Scene& scene) {
   const script::SourceFunction* shown =
       model.shown.file == nullptr ? nullptr : model.shown.file->function_at(model.shown.line);
   const auto is_shown = [&](const script::FunctionVisit& one) {
-    return one.place.file->function_at(one.place.line) == shown;
+    return one.place.file == model.shown.file &&
+           one.place.file->function_at(one.place.line) == shown;
   };
   const double pitch = canvas.px(24);
   const auto visible = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));

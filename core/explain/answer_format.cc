@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/json_string.h"
+#include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "compat/bug_lookup.h"
 #include "explain/answer.h"
@@ -183,7 +184,7 @@ std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
   }
   if (script.empty()) return out;
   return out + "\nTo reproduce it, save this as `run.crank` and run `orrery play run.crank`:\n\n" +
-         fenced(script);
+         fenced(script_with_escapes(script));
 }
 
 }  // namespace orrery::explain

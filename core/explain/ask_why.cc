@@ -54,8 +54,8 @@ std::optional<FoundViolation> named(const ViolationsSoFar& all, std::string_view
 // The links that lead to the step at which it happened, without that step.
 std::vector<WhyLink> links_before(sim::Timeline timeline, const WhyQuestion& question) {
   std::vector<WhyLink> out;
-  if (question.topic.name == kPanicInvariant && timeline.jump(question.position)) {
-    const auto panic = question_about(timeline, {.kind = WhyTopic::Kind::Panic});
+  if (invariant_in(question.topic) == kPanicInvariant && timeline.jump(question.position)) {
+    const auto panic = question_about(timeline, PanicTopic{});
     if (panic) out = panic->found.links;
   }
   if (out.empty()) out = untested_answer(timeline, question).links;
@@ -67,15 +67,12 @@ WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation)
   const std::string& name = violation.what.invariant;
   const bool is_panic = name == kPanicInvariant;
   const std::string member = violation.what.sentence.substr(0, violation.what.sentence.find(':'));
-  WhyQuestion out{
-      .topic = {.kind = WhyTopic::Kind::Violation, .step = violation.step, .name = name},
-      .outcome = {.kind = WhyOutcome::Kind::Violation,
-                  .number = violation.is_of_state ? 1 : 0,
-                  .text = violation.what.sentence},
-      .text = violation_question(violation.what),
-      .about = is_panic ? text("the panic of {}", member)
-                        : text("the invariant {}", narration::invariant_text(name)),
-      .position = violation.step};
+  WhyQuestion out{.topic = ViolationTopic{name},
+                  .outcome = ViolationOutcome{violation.what.sentence, violation.is_of_state},
+                  .text = violation_question(violation.what),
+                  .about = is_panic ? text("the panic of {}", member)
+                                    : text("the invariant {}", narration::invariant_text(name)),
+                  .position = violation.step};
   std::vector<WhyLink> links;
   const bool runs_etcd = timeline.config().program.empty();
   if (runs_etcd && !violation.is_of_state) links = links_before(timeline, out);
@@ -112,19 +109,54 @@ bool has_every_step(const sim::Timeline& timeline) {
   return sim::Timeline(timeline).world_at(0).steps() == 0;
 }
 
+struct RunOpening {
+  WhyQuestion question;
+  std::optional<WhyAnswer> answer = {};  // if choosing the question took it
+};
+
+Result<RunOpening> opening_of(const sim::Timeline& timeline, const WhyOptions& options,
+                              const ProgressCallback& progress_callback) {
+  auto question = ask_why(timeline, ViolationTopic{});
+  if (!question) return fail(question.error());
+  RunOpening first{.question = *std::move(question)};
+  std::vector<Flaw> others = flaws_of(timeline);
+  if (others.size() < 2) return first;
+  const ViolationsSoFar all = violations_until(timeline, branch_length(timeline), true);
+  const auto is_of_other_flaw = [&](const FoundViolation& one) {
+    return std::ranges::count(others, one.what.invariant, &Flaw::invariant) > 0;
+  };
+  if (std::ranges::none_of(all.first_of_each | std::views::drop(1), is_of_other_flaw)) return first;
+  first.answer = answer_why(timeline, first.question, options, progress_callback);
+  const std::string& bug = first.answer->bug;
+  if (bug.empty()) return first;
+  std::erase_if(others, [&](Flaw flaw) { return flaw.name() == bug; });
+  for (const FoundViolation& one : all.first_of_each | std::views::drop(1) | std::views::reverse) {
+    if (!is_of_other_flaw(one)) continue;
+    RunOpening later{.question = question_of(timeline, one)};
+    later.answer = answer_why(timeline, later.question, options, progress_callback);
+    if (later.answer->bug.empty() || later.answer->bug == bug) continue;
+    later.answer->notes.push_back(
+        text("Another bug violates {} at step {}; `why {}` explains that.",
+             narration::invariant_text(invariant_in(first.question.topic)), first.question.position,
+             first.question.position));
+    return later;
+  }
+  return first;
+}
+
 }  // namespace
 
 Result<WhyQuestion> ask_why(const sim::Timeline& timeline, const WhyTopic& topic) {
-  using Kind = WhyTopic::Kind;
   if (!has_every_step(timeline)) return question_about(timeline, topic);
-  if (topic.kind == Kind::Violation) return ask_about_violation(timeline, topic.name);
-  if (topic.kind == Kind::Step) {
-    if (const auto found = violation_of_step(timeline, topic.step)) {
+  if (holds_alternative<ViolationTopic>(topic))
+    return ask_about_violation(timeline, invariant_in(topic));
+  if (const auto* step = get_if<StepTopic>(&topic)) {
+    if (const auto found = violation_of_step(timeline, step->step)) {
       return question_of(timeline, *found);
     }
   }
   auto question = question_about(timeline, topic);
-  if (topic.kind != Kind::Panic || !question) return question;
+  if (!holds_alternative<PanicTopic>(topic) || !question) return question;
   // Only the run's first panic violates the invariant.
   auto first = ask_about_violation(timeline, std::string(kPanicInvariant));
   const std::vector<WhyLink>& links = question->found.links;
@@ -136,25 +168,19 @@ WhyQuestion ask_about_known_violation(const sim::Timeline& timeline, std::size_t
   return question_of(timeline, {.step = step, .what = what});
 }
 
+Result<WhyQuestion> ask_about_run(const sim::Timeline& timeline, const WhyOptions& options,
+                                  const ProgressCallback& progress_callback) {
+  return opening_of(timeline, options, progress_callback).transform([](RunOpening opening) {
+    return std::move(opening.question);
+  });
+}
+
 Result<WhyAnswer> explain_run(const sim::Timeline& timeline, const WhyOptions& options,
                               const ProgressCallback& progress_callback) {
-  const auto question = ask_why(timeline, {.kind = WhyTopic::Kind::Violation});
-  if (!question) return fail(question.error());
-  WhyAnswer first = answer_why(timeline, *question, options, progress_callback);
-  std::vector<Flaw> others = flaws_of(timeline);
-  std::erase_if(others, [&](Flaw flaw) { return flaw.name() == first.bug; });
-  if (first.bug.empty() || others.empty()) return first;
-  const ViolationsSoFar all = violations_until(timeline, branch_length(timeline), true);
-  for (const FoundViolation& one : all.first_of_each | std::views::drop(1) | std::views::reverse) {
-    if (std::ranges::count(others, one.what.invariant, &Flaw::invariant) == 0) continue;
-    WhyAnswer later = answer_why(timeline, question_of(timeline, one), options, progress_callback);
-    if (later.bug.empty() || later.bug == first.bug) continue;
-    later.notes.push_back(text("Another bug violates {} at step {}; `why {}` explains that.",
-                               narration::invariant_text(question->topic.name), question->position,
-                               question->position));
-    return later;
-  }
-  return first;
+  auto opening = opening_of(timeline, options, progress_callback);
+  if (!opening) return fail(opening.error());
+  if (opening->answer) return *std::move(opening->answer);
+  return answer_why(timeline, std::move(opening->question), options, progress_callback);
 }
 
 }  // namespace orrery::explain

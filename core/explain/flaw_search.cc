@@ -155,8 +155,8 @@ std::optional<RunChange> find_helpful_fix(Trials& trials, const ReplaySource& so
   std::ranges::stable_sort(flaws, std::ranges::greater(),
                            [&](Flaw flaw) { return source.executions().at(flaw).front(); });
   // A release has many bugs, and fixing an unrelated one could prevent the outcome by shifting the timing.
-  std::ranges::stable_partition(flaws,
-                                [&](Flaw flaw) { return question.topic.name == flaw.invariant(); });
+  std::ranges::stable_partition(
+      flaws, [&](Flaw flaw) { return invariant_in(question.topic) == flaw.invariant(); });
   const auto fix_for = [&](const std::vector<Flaw>& some) {
     return RunChange{.fixed = some,
                      .fixed_from = executions_until(source, some, question.position).front()};

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/overloaded.h"
+#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -136,7 +137,9 @@ FaultWording fault_wording(const sim::Action& first, std::size_t count) {
                    return wording_by_name(text("the forced select case of n{}", a.member),
                                           text("a select case was forced on n{}", a.member));
                  },
-                 [&](const auto&) { return wording_by_name(text("`{}`", sim::to_text(first))); }},
+                 [&](const auto&) {
+                   return wording_by_name(text("`{}`", with_escapes(sim::to_text(first))));
+                 }},
       first);
 }
 
@@ -200,7 +203,7 @@ std::string short_line(std::string_view line) {
       continue;
     words.emplace_back(word.starts_with("--user=") ? word.substr(0, word.find(':')) : word);
   }
-  return narration::cut(joined(words, " "), kMaxLength);
+  return narration::cut(with_escapes(joined(words, " ")), kMaxLength);
 }
 
 bool is_injected_fault(const sim::Action& action) {

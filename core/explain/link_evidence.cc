@@ -18,21 +18,31 @@ bool link_says(const WhyLink& link, std::string_view words) {
   return link.sentence.find(words) != std::string::npos;
 }
 
+std::string key_asked_about(const WhyQuestion& question) {
+  if (const auto* key = get_if<KeyTopic>(&question.topic)) return key->key;
+  if (const auto* event = get_if<EventMissingOutcome>(&question.outcome)) return event->key;
+  const auto* previous = get_if<PreviousValueMissingOutcome>(&question.outcome);
+  return previous == nullptr ? "" : previous->key;
+}
+
 // A link shortens the topic's name, or calls it only "the watcher".
 void add_topic(const WhyQuestion& question, const WhyLink& link, const sim::World& world,
                Evidence& out) {
   const WhyTopic& topic = question.topic;
-  const std::string& key = topic.kind == WhyTopic::Kind::Key ? topic.name : question.outcome.key;
+  const std::string key = key_asked_about(question);
   if (!key.empty() && link_says(link, " " + narration::shown_key(key)))
     out.add({.kind = NamedItem::Kind::Key, .text = key});
-  const auto number = static_cast<std::uint64_t>(topic.number);
-  if (topic.kind == WhyTopic::Kind::Lease && link.panel == "leases" && number != 0)
-    out.add({.kind = NamedItem::Kind::Lease, .number = number});
-  const client::Client* client = sim::find_client(world, topic.client);
-  if (topic.kind != WhyTopic::Kind::Watch || client == nullptr || link.panel != "watchers") return;
-  const client::Watch* watch = client->watches().find(number);
+  const auto* lease = get_if<LeaseTopic>(&topic);
+  if (lease != nullptr && link.panel == "leases" && lease->id != LeaseId(0))
+    out.add(
+        {.kind = NamedItem::Kind::Lease, .number = static_cast<std::uint64_t>(lease->id.value())});
+  const WatchTopic* asked = watch_in(topic);
+  const client::Client* client =
+      asked == nullptr ? nullptr : sim::find_client(world, asked->client);
+  if (client == nullptr || link.panel != "watchers") return;
+  const client::Watch* watch = client->watches().find(asked->watch);
   if (watch == nullptr) return;
-  if (auto watcher = narration::watcher_item(world, topic.client, *watch))
+  if (auto watcher = narration::watcher_item(world, asked->client, *watch))
     out.add(*std::move(watcher));
 }
 

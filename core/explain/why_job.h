@@ -63,8 +63,12 @@ WhyAnswer answer_why(const sim::Timeline& timeline, WhyQuestion question,
                      const WhyOptions& options = {},
                      const ProgressCallback& progress_callback = {});
 
-// The answer that a bug's page or a shared run opens with. It is about the first violation, unless a later one comes
-// from another bug: an old release has many, and the first to show is often harmless. Errors: NotFound.
+// The question that a plain `why violation` means everywhere. It is about the first violation, unless a later one comes
+// from another bug: an old release has many, and the first to show is often harmless. Only then does choosing take
+// replays. Errors: NotFound.
+Result<WhyQuestion> ask_about_run(const sim::Timeline& timeline, const WhyOptions& options = {},
+                                  const ProgressCallback& progress_callback = {});
+// Its answer, which a bug's page or a shared run opens with.
 Result<WhyAnswer> explain_run(const sim::Timeline& timeline, const WhyOptions& options = {},
                               const ProgressCallback& progress_callback = {});
 

@@ -27,7 +27,7 @@ std::string source_line(const WhyLink& link) {
 }
 
 bool violates(const sim::Timeline& timeline, const std::string& invariant) {
-  return ask_why(timeline, {.kind = WhyTopic::Kind::Violation, .name = invariant}).has_value();
+  return ask_why(timeline, ViolationTopic{invariant}).has_value();
 }
 
 void expect_plain_words(const WhyAnswer& answer) {
@@ -44,7 +44,7 @@ class MuseumWhy : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(MuseumWhy, NamesTheFaultyLineAndEachNeededFault) {
   const ExplainedRun run = ExplainedRun::of_museum(GetParam());
-  const auto question = ask_why(run.timeline(), {.kind = WhyTopic::Kind::Violation});
+  const auto question = ask_why(run.timeline(), ViolationTopic{});
   if (!question) GTEST_SKIP() << "the script ends without a violation";
 
   const WhyAnswer answer = answer_why(run.timeline(), *question);
@@ -63,7 +63,8 @@ TEST_P(MuseumWhy, NamesTheFaultyLineAndEachNeededFault) {
     // A fault that the answer does not name must be one without which the run still goes wrong.
     const sim::Timeline other =
         with_branch(run.timeline(), what_if_without(run.timeline(), one.step()).value());
-    EXPECT_TRUE(violates(other, question->topic.name)) << one.name << " at step " << one.step();
+    EXPECT_TRUE(violates(other, invariant_in(question->topic)))
+        << one.name << " at step " << one.step();
   }
 }
 
@@ -111,7 +112,7 @@ TEST(AuthRevision, TheChainGoesPastTheFirstViolationToTheRestartAndTheClient) {
   const WhyAnswer answer = ExplainedRun::of_museum("A2-three-years").why("violation");
 
   SCOPED_TRACE(to_text(answer));
-  EXPECT_EQ(answer.question.topic.name, "CiCoupled");
+  EXPECT_EQ(invariant_in(answer.question.topic), "CiCoupled");
   EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).test,
               StartsWith("Without the crash of n3"));
   EXPECT_GT(links_of(answer, LinkRole::FaultyLine).at(0).step, answer.question.position);

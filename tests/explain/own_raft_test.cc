@@ -60,8 +60,7 @@ TEST(OwnRaft, TwoLeadersAreTracedToBothVotesAndTheCrashBetweenThem) {
 TEST(OwnRaft, WithoutTheProgramNothingIsMarkedAsTested) {
   const sim::Timeline run = two_leaders().interpreter.timeline();
 
-  const WhyAnswer answer =
-      answer_why(run, ask_why(run, {.kind = WhyTopic::Kind::Violation}).value());
+  const WhyAnswer answer = answer_why(run, ask_why(run, ViolationTopic{}).value());
 
   EXPECT_TRUE(std::ranges::none_of(answer.links, &WhyLink::is_tested));
   EXPECT_THAT(answer.notes, ElementsAre(HasSubstr("were not tested")));

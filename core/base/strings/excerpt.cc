@@ -6,6 +6,40 @@
 #include "base/utf8.h"
 
 namespace orrery {
+namespace {
+
+std::string escaped_lines(std::string_view lines, bool is_script) {
+  std::string out;
+  bool is_in_quotes = false;
+  char previous = ' ';
+  while (!lines.empty()) {
+    const std::string_view letter =
+        lines.substr(0, std::max<std::size_t>(first_rune(lines).length, 1));
+    lines.remove_prefix(letter.size());
+    const char first = letter.front();
+    if (first == '\n' || (first == '"' && previous != '\\'))
+      is_in_quotes = first == '"' && !is_in_quotes;
+    previous = previous == '\\' ? ' ' : first;
+    if (first == '\n' || first == '\t' || (first >= ' ' && first <= '~')) {
+      out += first;
+      continue;
+    }
+    const std::string escape = quoted(letter);
+    const bool needs_quotes = is_script && !is_in_quotes && escape[1] == '\\';
+    out += needs_quotes ? escape : escape.substr(1, escape.size() - 2);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string with_escapes(std::string_view lines) {
+  return escaped_lines(lines, false);
+}
+
+std::string script_with_escapes(std::string_view lines) {
+  return escaped_lines(lines, true);
+}
 
 std::string excerpt(std::string_view bytes) {
   std::size_t end = 0;

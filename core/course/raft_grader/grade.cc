@@ -39,7 +39,7 @@ void record_verdict(sim::Timeline& run, const CheckReference& check, const std::
 // The step at which the debugger opens the run, as a sentence with a space before it, or nothing.
 std::string first_mistake_text(const SafetyEvent& found, const sim::Timeline& run) {
   if (found.what == Failure::Malformed) return {};
-  const auto question = explain::ask_why(run, {.kind = explain::WhyTopic::Kind::Violation});
+  const auto question = explain::ask_why(run, explain::ViolationTopic{});
   const explain::WhyLink* link = question ? explain::first_mistake(question->found.links) : nullptr;
   if (link == nullptr || (found.what == Failure::Stopped && link->step == found.step)) return {};
   return text(" The first mistake is at step {}: {}", link->step, link->sentence);

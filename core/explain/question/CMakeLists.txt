@@ -3,4 +3,5 @@ orrery_library(question
     about_elections.cc about_entries.cc about_keys.cc about_leases.cc about_members.cc about_requests.cc
     about_storage.cc about_watches.cc campaigns.cc inquiry.cc outcomes.cc question.cc topic_text.cc world_facts.cc
     topic.cc write_origin.cc
+    askable_clients.cc askable_cluster.cc condition.cc cues.cc readings.cc
   USES base proto raft mvcc watch server client sim narration trace why)

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/overloaded.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/step_context.h"
 #include "explain/narration/why/why.h"
+#include "explain/question/condition.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/event_index.h"
@@ -17,22 +19,19 @@
 namespace orrery::explain {
 namespace {
 
-using Kind = WhyTopic::Kind;
-
 // The call that the step ended, or the watch that it ended or gave its latest event. A call that succeeded counts only
 // if a user made it.
 std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
   if (scene.client_was == nullptr || scene.client_is == nullptr) return std::nullopt;
   std::optional<WhyTopic> out;
-  const auto found = [&](Kind kind, std::uint64_t number) {
-    if (!out)
-      out = {.kind = kind, .client = scene.client, .number = static_cast<std::int64_t>(number)};
+  const auto found = [&](WhyTopic topic) {
+    if (!out) out = std::move(topic);
   };
   difference(scene.client_was->open_calls(), scene.client_is->open_calls(),
              [&](std::uint64_t number, const bool* /*was*/, const bool* is) {
                const client::Call* call = scene.client_is->calls().find(number);
                if (is == nullptr && call->answer && (call->program == 0 || call->answer->error))
-                 found(Kind::Request, number);
+                 found(RequestTopic{scene.client, number});
              });
   difference(scene.client_was->watches(), scene.client_is->watches(),
              [&](std::uint64_t number, const client::Watch* was, const client::Watch* is) {
@@ -41,11 +40,11 @@ std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
                    is->state == client::Watch::State::Canceled && was->state != is->state;
                const bool has_caught_up =
                    is->events > was->events && !first_missing_event(scene.after, *is);
-               if (has_ended || has_caught_up) found(Kind::Watch, number);
+               if (has_ended || has_caught_up) found(WatchTopic{scene.client, number});
              });
   for (const client::ExternalClientResponse& response : scene.after.external_responses()) {
     if (response.error && holds_alternative<rpc::Response>(response.what))
-      found(Kind::Request, response.ticket);
+      found(RequestTopic{scene.client, response.ticket});
   }
   return out;
 }
@@ -62,15 +61,13 @@ std::optional<WhyTopic> topic_ended_by(Inquiry& inquiry, std::size_t step) {
                              return memory->raft.term() >= scene.is->raft.term() &&
                                     memory->raft.leader() != NodeId(0);
                            })) {
-    return WhyTopic{.kind = Kind::Election,
-                    .number = static_cast<std::int64_t>(scene.is->raft.term().value())};
+    return ElectionTopic{.term = scene.is->raft.term()};
   }
   if (scene.is->lessor.leases().size() >= scene.was->lessor.leases().size()) return std::nullopt;
   const LeaseId lease = revoked_lease(origin_of_step(inquiry, step));
   const bool is_gone =
       lease != LeaseId(0) && sim::find_furthest(scene.after)->lessor.find(lease) == nullptr;
-  return is_gone ? std::optional(WhyTopic{.kind = Kind::Lease, .number = lease.value()})
-                 : std::nullopt;
+  return is_gone ? std::optional<WhyTopic>(LeaseTopic{lease}) : std::nullopt;
 }
 
 // Explains a step by the messages and lanes that led to it.
@@ -85,23 +82,35 @@ void conclude_step(Inquiry& inquiry, std::size_t step) {
 }
 
 Result<void> answer_topic(Inquiry& inquiry) {
-  switch (inquiry.topic().kind) {
-    case Kind::Step: conclude_step(inquiry, inquiry.position()); return {};
-    case Kind::Violation: return fail(Errc::InvalidArgument, "ask_why() asks about violations");
-    case Kind::Panic: return ask_about_panic(inquiry);
-    case Kind::Request: return ask_about_request(inquiry);
-    case Kind::Watch: return ask_about_watch(inquiry);
-    case Kind::Key: return ask_about_key(inquiry);
-    case Kind::Lease: return ask_about_lease(inquiry);
-    case Kind::Entry: return ask_about_entry(inquiry);
-    case Kind::Member: return ask_about_member(inquiry);
-    case Kind::Election: return ask_about_election(inquiry);
-    case Kind::Candidate: return ask_about_candidate(inquiry);
-    case Kind::Compaction: return ask_about_compaction(inquiry);
-    case Kind::Snapshot: return ask_about_snapshot(inquiry);
-    case Kind::FileSize: return ask_about_file_size(inquiry);
-  }
-  return {};
+  const WhyTopic topic = inquiry.topic();
+  const auto not_here = []() -> Result<void> {
+    return fail(Errc::InvalidArgument, "this question needs the run from its first step");
+  };
+  return visit(
+      Overloaded{
+          [&](const StepTopic&) -> Result<void> {
+            conclude_step(inquiry, inquiry.position());
+            return {};
+          },
+          [&](const ViolationTopic&) { return not_here(); },
+          [&](const ConditionTopic&) { return not_here(); },
+          [&](const PanicTopic& one) { return ask_about_panic(inquiry, one); },
+          [&](const RequestTopic& one) { return ask_about_request(inquiry, one); },
+          [&](const SlowRequestTopic& one) { return ask_about_slow_request(inquiry, one); },
+          [&](const WatchTopic& one) { return ask_about_watch(inquiry, one); },
+          [&](const MissedEventTopic& one) { return ask_about_missed_event(inquiry, one); },
+          [&](const PreviousValueTopic& one) { return ask_about_previous_value(inquiry, one); },
+          [&](const KeyTopic& one) { return ask_about_key(inquiry, one); },
+          [&](const LeaseTopic& one) { return ask_about_lease(inquiry, one); },
+          [&](const CompactionTopic& one) { return ask_about_compaction(inquiry, one); },
+          [&](const FileSizeTopic& one) { return ask_about_file_size(inquiry, one); },
+          [&](const EntryTopic& one) { return ask_about_entry(inquiry, one); },
+          [&](const SnapshotTopic& one) { return ask_about_snapshot(inquiry, one); },
+          [&](const MemberTopic& one) { return ask_about_member(inquiry, one); },
+          [&](const ElectionTopic& one) { return ask_about_election(inquiry, one); },
+          [&](const CandidateTopic& one) { return ask_about_candidate(inquiry, one); },
+          [&](const LeaderStayedTopic& one) { return ask_about_leader_stayed(inquiry, one); }},
+      topic);
 }
 
 Result<WhyQuestion> answered(Inquiry inquiry) {
@@ -109,7 +118,7 @@ Result<WhyQuestion> answered(Inquiry inquiry) {
   return inquiry.take_question();
 }
 
-Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const WhyTopic& topic) {
+Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const StepTopic& topic) {
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   if (topic.step > length) {
     return fail(
@@ -118,6 +127,8 @@ Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const Why
   }
   Inquiry inquiry(timeline, topic);
   inquiry.move_to(topic.step);
+  if (Inquiry lost = inquiry; topic.step != 0 && ask_about_lost_entry(lost, topic.step))
+    return lost.take_question();
   if (const auto ended = topic.step == 0 ? std::nullopt : topic_ended_by(inquiry, topic.step)) {
     Inquiry about_thing = inquiry;
     about_thing.topic() = *ended;
@@ -126,26 +137,35 @@ Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const Why
   return answered(std::move(inquiry));
 }
 
-// The client's watch behind a member's watcher, whose name is "s3/0".
-Result<WhyTopic> watch_behind(const sim::Timeline& timeline, const WhyTopic& watcher) {
-  const std::vector<std::string_view> parts = split_fields(watcher.name, "s/");
-  const server::VolatileState* memory = sim::find_running(timeline.world(), watcher.member);
+// The member that the topic names, if it is of a kind that can name one.
+std::optional<std::uint32_t> member_in(const WhyTopic& topic) {
+  return visit(
+      [](const auto& one) -> std::optional<std::uint32_t> {
+        if constexpr (requires { one.member; }) return one.member;
+        return std::nullopt;
+      },
+      topic);
+}
+
+}  // namespace
+
+Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t member,
+                                  std::string_view name) {
+  const std::vector<std::string_view> parts = split_fields(name, "s/");
+  const server::VolatileState* memory = sim::find_running(timeline.world(), member);
   const server::StreamLane* stream = memory == nullptr || parts.size() != 2
                                          ? nullptr
                                          : memory->streams.find(leading_number(parts[0]));
   const client::Client* owner =
       stream == nullptr ? nullptr : sim::find_client(timeline.world(), stream->client.no);
-  if (owner == nullptr) {
-    return fail(Errc::NotFound,
-                text("n{} has no watcher {}", watcher.member, excerpt(watcher.name)));
-  }
+  if (owner == nullptr)
+    return fail(Errc::NotFound, text("n{} has no watcher {}", member, excerpt(name)));
   const auto id = leading_number<std::int64_t>(parts[1]);
-  WhyTopic out{.kind = Kind::Watch, .client = stream->client.no};
+  WatchTopic out{.client = stream->client.no};
   for (const auto& [number, watch] : owner->watches()) {
-    if (watch.stream == stream->client_stream && watch.watch_id == id)
-      out.number = static_cast<std::int64_t>(number);
+    if (watch.stream == stream->client_stream && watch.watch_id == id) out.watch = number;
   }
-  if (out.number != 0) return out;
+  if (out.watch != 0) return out;
   trace::EventIndex index;
   index.follow(timeline, timeline.position());
   for (const trace::TracedRequest& one : index.requests().all()) {
@@ -154,36 +174,23 @@ Result<WhyTopic> watch_behind(const sim::Timeline& timeline, const WhyTopic& wat
       continue;
     const trace::Milestone* received =
         one.attempts.back().find(trace::TraceStage::Received, timeline.position());
-    if (received != nullptr && received->number == id) out.step = one.first_step;
+    if (received != nullptr && received->number == id) out.created = one.first_step;
   }
-  out.number = static_cast<std::int64_t>(stream->client_stream);
+  out.watch = stream->client_stream;
   return out;
 }
 
-// A front end may know a request or a watch only by the name that it shows.
-Result<WhyTopic> resolve_name(const sim::Timeline& timeline, const WhyTopic& topic) {
-  if (topic.member != 0 && topic.name.find('/') != std::string::npos)
-    return watch_behind(timeline, topic);
-  return parse_topic(timeline, (topic.name.empty() || trace::request_number(topic.name) != 0) &&
-                                       topic.kind == Kind::Request
-                                   ? "request " + topic.name
-                                   : "watch " + topic.name);
-}
-
-}  // namespace
-
 Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic& topic) {
-  if (topic.kind == Kind::Step) return question_about_step(timeline, topic);
-  if ((topic.kind == Kind::Request || topic.kind == Kind::Watch) && topic.client == 0) {
-    const auto named = resolve_name(timeline, topic);
-    if (!named) return fail(named.error());
-    return answered(Inquiry(timeline, *named));
-  }
+  if (const auto* step = get_if<StepTopic>(&topic)) return question_about_step(timeline, *step);
+  if (const auto* condition = get_if<ConditionTopic>(&topic))
+    return question_about_condition(timeline, *condition);
   const std::uint32_t members = timeline.world().member_count();
-  const bool needs_member = topic.kind == Kind::Member || topic.kind == Kind::Candidate;
-  if (topic.member > members || (needs_member && topic.member == 0)) {
+  const std::uint32_t member = member_in(topic).value_or(0);
+  const bool needs_member =
+      holds_alternative<MemberTopic>(topic) || holds_alternative<CandidateTopic>(topic);
+  if (member > members || (needs_member && member == 0)) {
     return fail(Errc::NotFound,
-                text("there is no member n{}: the members are n1 to n{}", topic.member, members));
+                text("there is no member n{}: the members are n1 to n{}", member, members));
   }
   return answered(Inquiry(timeline, topic));
 }

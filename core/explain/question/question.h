@@ -54,6 +54,8 @@ struct OutcomeCheck {
 Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view words);
 // Whether the words have the shape of a topic, even of one that the run lacks. "key a" has, and "key is gone" has not.
 bool is_topic(const sim::Timeline& timeline, std::string_view words);
+// The words that begin a topic: "key", "leader".
+std::vector<std::string> topic_nouns();
 // The inverse of parse_topic(). It calls a watch or a lease by its name if the world has one for it.
 std::string to_text(const WhyTopic& topic, const sim::World& world);
 // The client's watch behind a member's watcher, whose name is "s3/0". Errors: NotFound.

@@ -3,7 +3,9 @@
 //   in: readings.cc
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,7 +26,7 @@ struct Reading {
 
 struct Readings {
   enum class Fit : std::uint8_t {
-    Exact,    // the text is a form of `why`. There is one reading, and it has no text.
+    Exact,    // the text is a form of `why`. The first reading is it, and has no text.
     Words,    // the first reading is how the words were understood, and the others fit less well
     Nothing,  // no question fits, so the readings are the most notable ones, if the run has any
   };
@@ -36,9 +38,15 @@ struct Readings {
 
 inline constexpr std::size_t kMaxReadings = 4;
 
+// Whether the run has violated an invariant. Finding out can take a replay, so it is asked only when it matters.
+using ViolationCheck = std::function<bool()>;
+
 // Matches a question in plain words, or a pasted error, against what happened in the run. It never gives Exact.
 // Front ends call script::read_question(), which tries the forms of `why` first.
-Readings match_words(const sim::Timeline& timeline, std::string_view words);
+Readings match_words(const sim::Timeline& timeline, std::string_view words,
+                     const ViolationCheck& has_violation = {});
+// Whether people describe some question with this word, as with "gone" or "expired".
+bool is_question_word(std::string_view word);
 
 // The questions about the key, watch, member, entry, lease, request or step of a topic, the likeliest first. It is empty
 // if the run has no such thing. parse_topic() gives the topic of "r12", and topic_of_watcher() that of "s3/0".

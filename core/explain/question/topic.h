@@ -138,7 +138,7 @@ struct LeaderStayedTopic {
 
 // -- conditions
 
-class Condition;
+struct Condition;
 
 // Why an expression of the script language is false.
 struct ConditionTopic {

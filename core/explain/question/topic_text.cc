@@ -1,51 +1,84 @@
-// Parses and formats the argument of `why`. A topic is a noun, which may have an argument and a member, or a name
-// that needs no noun: r12, w1, L1, n2, 353. "not", "no" and "still" may come first, because the thing's state already
-// says whether the question is why or why not. Only "not n2" differs from "n2".
+// Parses and formats the forms of `why`. A form is a noun, which may have an argument and a member, or a name that
+// needs no noun: r12, w1, L1, n2, 353. Before it, "not", "no" or "still" says what the user expected.
 #include <algorithm>
 #include <array>
 #include <optional>
 #include <span>
 #include <vector>
 
+#include "base/overloaded.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "base/utf8.h"
+#include "explain/narration/evidence.h"
 #include "explain/question/question.h"
+#include "explain/question/readings.h"
 #include "explain/question/world_facts.h"
 #include "explain/trace/event_index.h"
 #include "explain/trace/request_text.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::explain {
 namespace {
 
-using TopicKind = WhyTopic::Kind;
 using Words = std::span<const std::string>;
+
+enum class Thing : std::uint8_t {
+  Request,
+  Slow,
+  Watch,
+  PreviousValue,
+  Key,
+  Lease,
+  Entry,
+  Member,
+  Leader,
+  Election,
+  Compaction,
+  Snapshot,
+  Size,
+  Panic,
+  Violation
+};
 
 struct Noun {
   std::string_view word;
-  TopicKind kind;
+  Thing thing;
   std::string_view usage;  // what may follow the noun
 };
 
-// The first noun of each kind is the one that to_text() writes.
 constexpr auto kNouns = std::to_array<Noun>({
-    {"request", TopicKind::Request, "[r12]"},
-    {"watch", TopicKind::Watch, "[NAME]"},
-    {"watcher", TopicKind::Watch, "[NAME]"},
-    {"event", TopicKind::Watch, "[NAME]"},
-    {"key", TopicKind::Key, "KEY [on MEMBER]"},
-    {"lease", TopicKind::Lease, "[L1 | ID]"},
-    {"entry", TopicKind::Entry, "[INDEX] [on MEMBER]"},
-    {"commit", TopicKind::Entry, "[INDEX] [on MEMBER]"},
-    {"member", TopicKind::Member, "MEMBER"},
-    {"election", TopicKind::Election, "[TERM]"},
-    {"leader", TopicKind::Election, "[TERM]"},
-    {"compaction", TopicKind::Compaction, "[MEMBER]"},
-    {"snapshot", TopicKind::Snapshot, "[MEMBER]"},
-    {"size", TopicKind::FileSize, "[MEMBER]"},
-    {"panic", TopicKind::Panic, "[MEMBER]"},
-    {"violation", TopicKind::Violation, "[INVARIANT]"},
+    {"request", Thing::Request, "[r12]"},
+    {"slow", Thing::Slow, "[r12]"},
+    {"watch", Thing::Watch, "[NAME]"},
+    {"watcher", Thing::Watch, "[NAME]"},
+    {"event", Thing::Watch, "[NAME] [for KEY]"},
+    {"prev-kv", Thing::PreviousValue, "[NAME] [for KEY]"},
+    {"key", Thing::Key, "KEY [on MEMBER]"},
+    {"lease", Thing::Lease, "[L1 | ID]"},
+    {"entry", Thing::Entry, "[INDEX] [on MEMBER]"},
+    {"commit", Thing::Entry, "[INDEX] [on MEMBER]"},
+    {"member", Thing::Member, "MEMBER"},
+    {"election", Thing::Election, "[TERM]"},
+    {"leader", Thing::Leader, "[TERM]"},
+    {"compaction", Thing::Compaction, "[MEMBER]"},
+    {"snapshot", Thing::Snapshot, "[MEMBER]"},
+    {"size", Thing::Size, "[MEMBER]"},
+    {"panic", Thing::Panic, "[MEMBER]"},
+    {"violation", Thing::Violation, "[INVARIANT]"},
 });
+
+// The parts of a form, before its names are looked up.
+struct TopicForm {
+  const Noun* noun = nullptr;  // not state: points into kNouns
+  Expected expected = Expected::Unsaid;
+  std::string name = {};
+  std::string key = {};
+  std::string member = {};  // "n2" or "leader"
+  std::string rest = {};    // all that follows the noun
+  bool is_malformed = false;
+};
 
 constexpr std::string_view kThings =
     "a step number, a request (r12), a watch (w1), a lease (L1), a member (n2, not n2), key KEY, "
@@ -56,8 +89,9 @@ const Noun* find_noun(std::string_view word) {
   return found == kNouns.end() ? nullptr : &*found;
 }
 
-bool is_negation(std::string_view word) {
-  return word == "not" || word == "no" || word == "still";
+Expected expectation_of(std::string_view word) {
+  if (word == "not" || word == "no") return Expected::Present;
+  return word == "still" ? Expected::Absent : Expected::Unsaid;
 }
 
 // The number after the letter in "n2", "r12" or "L1".
@@ -65,7 +99,23 @@ std::optional<std::uint32_t> numbered(std::string_view word, char letter) {
   return word.starts_with(letter) ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
 }
 
-// Reads one word, which may be in quotes, with \xNN for any byte. Errors: InvalidArgument.
+// Appends what the escape stands for, and returns its length. `escape` begins after the backslash.
+std::size_t append_escape(std::string& out, std::string_view escape) {
+  constexpr std::string_view kLetters = "ntr";
+  const char letter = escape.front();
+  const std::size_t digits = letter == 'u' ? 4 : 2;
+  const auto code = whole_number<std::uint16_t>(escape.substr(1, digits), 16);
+  if (code && escape.size() > digits && (letter == 'x' || letter == 'u')) {
+    if (letter == 'u') append_utf8(out, *code);
+    if (letter == 'x') out += static_cast<char>(*code);
+    return 1 + digits;
+  }
+  const std::size_t control = kLetters.find(letter);
+  out += control == std::string_view::npos ? letter : "\n\t\r"[control];
+  return 1;
+}
+
+// Reads one word, which may be in quotes, with the escapes that answers print. Errors: InvalidArgument.
 Result<std::string> take_word(std::string_view& rest) {
   const char quote = rest.front();
   if (quote != '"' && quote != '\'') {
@@ -80,10 +130,7 @@ Result<std::string> take_word(std::string_view& rest) {
       return out;
     }
     if (rest[i] == '\\' && quote == '"' && i + 1 < rest.size()) {
-      const auto byte =
-          rest[++i] == 'x' ? whole_number<std::uint8_t>(rest.substr(i + 1, 2), 16) : std::nullopt;
-      out += byte ? static_cast<char>(*byte) : rest[i];
-      if (byte) i += 2;
+      i += append_escape(out, rest.substr(i + 1));
     } else {
       out += rest[i];
     }
@@ -117,31 +164,26 @@ std::string as_word(std::string_view name) {
 // -- names
 
 // "c2:5" is the fifth call or watch of c2. Unlike r12, it can be written without replaying the run.
-std::optional<WhyTopic> of_client(TopicKind kind, std::string_view word) {
+std::optional<WatchTopic> of_client(std::string_view word) {
   const std::vector<std::string_view> parts = split_fields(word, ":");
   if (parts.size() < 2 || parts.size() > 3) return std::nullopt;
   const auto client = numbered(parts[0], 'c');
-  const auto number = whole_number<std::int64_t>(parts[1]);
+  const auto number = whole_number(parts[1]);
   const auto step =
       parts.size() == 3 ? whole_number<std::size_t>(parts[2]) : std::optional<std::size_t>(0);
   if (!client || !number || !step) return std::nullopt;
-  return WhyTopic{.kind = kind, .step = *step, .client = *client, .number = *number};
+  return WatchTopic{.client = *client, .watch = *number, .created = *step};
 }
 
 // The watch with this name or, for an empty one, the last that a user started.
-std::optional<WhyTopic> named_watch(const sim::Timeline& timeline, std::string name) {
+std::optional<WatchTopic> named_watch(const sim::Timeline& timeline, std::string name) {
   for (std::size_t step = timeline.position(); name.empty() && step > 0; --step) {
     const sim::Action action = timeline.action_before(step);
-    const auto* submit = get_if<sim::Submit>(&action);
-    const auto* begin = submit == nullptr ? nullptr : get_if<client::BeginWatch>(&submit->command);
-    if (begin != nullptr) name = begin->name;
+    if (const auto* begin = sim::submitted<client::BeginWatch>(action)) name = begin->name;
   }
   for (const auto& [no, client] : timeline.world().clients()) {
     for (const auto& [number, watch] : client->watches()) {
-      if (!name.empty() && watch.name == name) {
-        return WhyTopic{
-            .kind = TopicKind::Watch, .client = no, .number = static_cast<std::int64_t>(number)};
-      }
+      if (!name.empty() && watch.name == name) return WatchTopic{.client = no, .watch = number};
     }
   }
   return std::nullopt;
@@ -150,24 +192,20 @@ std::optional<WhyTopic> named_watch(const sim::Timeline& timeline, std::string n
 WhyTopic topic_of(const trace::TracedRequest& request) {
   const auto* revoke =
       trace::message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(request.request);
-  if (request.client == 0 && revoke != nullptr)
-    return {.kind = TopicKind::Lease, .number = revoke->id.value()};
-  return {.kind = request.is_watch ? TopicKind::Watch : TopicKind::Request,
-          .step = request.is_external && request.is_watch ? request.first_step : 0,
-          .client = request.client,
-          .number = static_cast<std::int64_t>(request.call)};
+  if (request.client == 0 && revoke != nullptr) return LeaseTopic{revoke->id};
+  if (!request.is_watch) return RequestTopic{request.client, request.call};
+  return WatchTopic{request.client, request.call, request.is_external ? request.first_step : 0};
+}
+
+FoundCall last_call_of_user(const sim::World& world) {
+  return last_call(
+      world, [](const client::Call& call) { return call.program == 0 && call.watches_on == 0; });
 }
 
 Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string& name) {
-  if (const auto direct = of_client(TopicKind::Request, name)) return *direct;
-  const FoundCall last = last_call(timeline.world(), [](const client::Call& call) {
-    return call.program == 0 && call.watches_on == 0;
-  });
-  if (name.empty() && last) {
-    return WhyTopic{.kind = TopicKind::Request,
-                    .client = last.client,
-                    .number = static_cast<std::int64_t>(last.number)};
-  }
+  if (const auto direct = of_client(name)) return RequestTopic{direct->client, direct->watch};
+  const FoundCall last = last_call_of_user(timeline.world());
+  if (name.empty() && last) return RequestTopic{last.client, last.number};
   trace::EventIndex index;
   index.follow(timeline, timeline.position());
   const std::vector<trace::TracedRequest>& all = index.requests().all();
@@ -184,7 +222,7 @@ Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string&
 
 Result<WhyTopic> parse_watch(const sim::Timeline& timeline, const std::string& name) {
   if (const auto named = named_watch(timeline, name)) return *named;
-  if (const auto direct = of_client(TopicKind::Watch, name)) return *direct;
+  if (const auto direct = of_client(name)) return *direct;
   if (numbered(name, 'r')) return parse_request(timeline, name);
   if (name.empty()) {
     return fail(Errc::NotFound,
@@ -209,46 +247,13 @@ Result<WhyTopic> parse_lease(const sim::World& world, const std::string& name) {
     id = LeaseId(static_cast<std::int64_t>(*bits));
   }
   if (!id) return fail(id.error());
-  return WhyTopic{.kind = TopicKind::Lease, .number = id->value()};
+  return LeaseTopic{*id};
 }
 
-// -- nouns
+// -- forms
 
-// Takes "on n2" from the end, or "n2" alone if the noun has no other argument.
-std::optional<std::uint32_t> take_member(Words& words, const Noun& noun) {
-  if (words.empty() || noun.usage.find("MEMBER") == std::string_view::npos) return std::nullopt;
-  const auto member = numbered(words.back(), 'n');
-  const bool has_on = words.size() >= 2 && words[words.size() - 2] == "on";
-  if (!member || (!has_on && noun.kind == TopicKind::Key)) return std::nullopt;
-  words = words.first(words.size() - (has_on ? 2 : 1));
-  return member;
-}
-
-Result<WhyTopic> parse_noun(const sim::Timeline& timeline, const Noun& noun, Words words) {
-  const std::string found = joined(std::vector<std::string>(words.begin(), words.end()), " ");
-  const auto malformed = [&] {
-    return fail(Errc::InvalidArgument,
-                text("expected `why {} {}`{}", noun.word, noun.usage,
-                     found.empty() ? "" : text(", found {} after {}", excerpt(found), noun.word)));
-  };
-  const auto member = take_member(words, noun);
-  if (member == 0U) return fail(Errc::NotFound, "there is no member n0: the first one is n1");
-  if (words.size() > 1) return malformed();
-  const std::string name = words.empty() ? "" : words.front();
-  if (noun.kind == TopicKind::Request) return parse_request(timeline, name);
-  if (noun.kind == TopicKind::Watch) return parse_watch(timeline, name);
-  if (noun.kind == TopicKind::Lease) return parse_lease(timeline.world(), name);
-  WhyTopic out{.kind = noun.kind, .member = member.value_or(0)};
-  if (noun.kind == TopicKind::Key || noun.kind == TopicKind::Violation) {
-    out.name = name;
-    if (noun.kind == TopicKind::Key && name.empty()) return malformed();
-  } else if (!words.empty()) {
-    out.number = whole_number<std::int64_t>(name).value_or(0);
-    if (out.number <= 0 || (noun.kind != TopicKind::Entry && noun.kind != TopicKind::Election))
-      return malformed();
-  }
-  if (noun.kind == TopicKind::Member && !member) return malformed();
-  return out;
+bool names_member(std::string_view word) {
+  return word == "leader" || numbered(word, 'n');
 }
 
 // The noun that a name implies, or null.
@@ -260,51 +265,282 @@ const Noun* noun_of_name(const sim::Timeline& timeline, const std::string& word)
   return numbered(word, 'L') || word.starts_with("L-") ? find_noun("lease") : nullptr;
 }
 
+// Takes "for KEY" or "on n2" from the end, or "n2" alone if the noun has no other argument.
+void take_ending(Words& words, TopicForm& form) {
+  const std::string_view usage = form.noun->usage;
+  const std::string_view marker =
+      words.size() >= 2 ? std::string_view(words[words.size() - 2]) : "";
+  if (marker == "for" && usage.ends_with("[for KEY]")) {
+    form.key = words.back();
+    words = words.first(words.size() - 2);
+  }
+  if (words.empty() || usage.find("MEMBER") == std::string_view::npos ||
+      !names_member(words.back()))
+    return;
+  if (marker != "on" && form.noun->thing == Thing::Key) return;
+  form.member = words.back();
+  words = words.first(words.size() - (marker == "on" ? 2 : 1));
+}
+
+// The form has no noun if the words do not begin like one.
+TopicForm form_of(const sim::Timeline& timeline, Words words) {
+  TopicForm out;
+  for (; !words.empty() && expectation_of(words.front()) != Expected::Unsaid;
+       words = words.subspan(1))
+    out.expected = expectation_of(words.front());
+  if (words.empty()) return out;
+  out.noun = find_noun(words.front());
+  if (out.noun != nullptr) {
+    words = words.subspan(1);
+  } else if (words.size() == 1) {
+    out.noun = noun_of_name(timeline, words.front());
+  }
+  if (out.noun == nullptr) return out;
+  const Thing thing = out.noun->thing;
+  if (thing == Thing::Slow && !words.empty() && words.front() == "request")
+    words = words.subspan(1);
+  out.rest = joined(std::vector<std::string>(words.begin(), words.end()), " ");
+  take_ending(words, out);
+  if (!words.empty()) out.name = words.front();
+  const bool takes_number =
+      thing == Thing::Entry || thing == Thing::Leader || thing == Thing::Election;
+  const bool has_bad_name = takes_number
+                                ? whole_number<std::int64_t>(out.name).value_or(0) <= 0
+                                : out.noun->usage.starts_with("[MEMBER") || thing == Thing::Member;
+  out.is_malformed = words.size() > 1 || (!words.empty() && has_bad_name) ||
+                     (thing == Thing::Key && out.name.empty()) ||
+                     (thing == Thing::Member && out.member.empty());
+  return out;
+}
+
+Result<std::uint32_t> member_of_form(const sim::World& world, const TopicForm& form) {
+  if (form.member.empty()) return 0U;
+  const std::uint32_t no =
+      form.member == "leader" ? sim::leader_number(world) : *numbered(form.member, 'n');
+  if (no != 0) return no;
+  return fail(Errc::NotFound, form.member == "leader"
+                                  ? "there is no leader now; `why no leader` says why"
+                                  : "there is no member n0: the first one is n1");
+}
+
+// A request's name may turn out to be that of a watch or of a lease's revocation.
+Result<WhyTopic> as_asked(WhyTopic topic, const TopicForm& form) {
+  const Thing thing = form.noun->thing;
+  auto* request = get_if<RequestTopic>(&topic);
+  const auto* watch = get_if<WatchTopic>(&topic);
+  if (thing == Thing::Slow && request != nullptr) return SlowRequestTopic{*request};
+  if (thing == Thing::PreviousValue && watch != nullptr)
+    return PreviousValueTopic{*watch, form.key};
+  if (watch != nullptr && (form.expected == Expected::Present || !form.key.empty()))
+    return MissedEventTopic{*watch, form.key};
+  if (request != nullptr) request->expected = form.expected;
+  auto* lease = get_if<LeaseTopic>(&topic);
+  if (lease != nullptr && thing == Thing::Lease) lease->expected = form.expected;
+  return topic;
+}
+
+// "no leader" expects a leader. "no election" and "still leader" expect the present one to go.
+WhyTopic leadership_topic(const TopicForm& form) {
+  const Term term(whole_number(form.name).value_or(0));
+  const Expected stays = form.noun->thing == Thing::Election ? Expected::Present : Expected::Absent;
+  if (term == Term(0) && form.expected == stays) return LeaderStayedTopic{};
+  return ElectionTopic{term, form.expected == Expected::Present ? form.expected : Expected::Unsaid};
+}
+
+Result<WhyTopic> topic_of_form(const sim::Timeline& timeline, const TopicForm& form) {
+  const auto member = member_of_form(timeline.world(), form);
+  if (!member) return fail(member.error());
+  const auto asked = [&](Result<WhyTopic> topic) {
+    return topic ? as_asked(*std::move(topic), form) : topic;
+  };
+  switch (form.noun->thing) {
+    case Thing::Request:
+    case Thing::Slow: return asked(parse_request(timeline, form.name));
+    case Thing::Watch:
+    case Thing::PreviousValue: return asked(parse_watch(timeline, form.name));
+    case Thing::Lease: return asked(parse_lease(timeline.world(), form.name));
+    case Thing::Key: return KeyTopic{form.name, *member, form.expected};
+    case Thing::Entry:
+      return EntryTopic{Index(whole_number(form.name).value_or(0)), *member, form.expected};
+    case Thing::Member: return MemberTopic{*member};
+    case Thing::Leader:
+    case Thing::Election: return leadership_topic(form);
+    case Thing::Compaction: return CompactionTopic{*member, form.expected};
+    case Thing::Snapshot: return SnapshotTopic{*member, form.expected};
+    case Thing::Size: return FileSizeTopic{*member};
+    case Thing::Panic: return PanicTopic{*member};
+    case Thing::Violation: break;
+  }
+  return ViolationTopic{form.name};
+}
+
+// Whether the word after the noun continues a sentence, as in "watch stopped", and is no name.
+bool continues_sentence(const sim::Timeline& timeline, const TopicForm& form) {
+  const auto is_letter = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '\'';
+  };
+  if (form.name.empty() || !std::ranges::all_of(form.name, is_letter)) return false;
+  const Thing thing = form.noun->thing;
+  if (thing == Thing::Watch || thing == Thing::PreviousValue)
+    return !named_watch(timeline, form.name);
+  if (thing == Thing::Lease && !is_question_word(form.name)) return !whole_number(form.name, 16);
+  if (thing == Thing::Violation) return false;
+  if (thing != Thing::Key) return true;
+  const Blob key(form.name);
+  return is_question_word(form.name) && !narration::is_stored_key(timeline.world(), form.name) &&
+         !last_call(timeline.world(),
+                    [&](const client::Call& call) { return writes_into(call.request, key, {}); });
+}
+
+// -- formatting
+
+std::string with_expectation(Expected expected, const std::string& form) {
+  if (expected == Expected::Unsaid) return form;
+  return (expected == Expected::Present ? "no " : "still ") + form;
+}
+
+std::string on_member(const std::string& form, std::uint32_t member) {
+  return member == 0 ? form : text("{} on n{}", form, member);
+}
+
+std::string request_argument(const RequestTopic& topic, const sim::World& world) {
+  const FoundCall last = last_call_of_user(world);
+  return last.client == topic.client && last.number == topic.call
+             ? ""
+             : text(" c{}:{}", topic.client, topic.call);
+}
+
+std::string watch_argument(const WatchTopic& topic, const sim::World& world) {
+  const client::Client* owner = sim::find_client(world, topic.client);
+  const client::Watch* watch =
+      owner == nullptr || topic.created != 0 ? nullptr : owner->watches().find(topic.watch);
+  // A name that was used twice means its first watch.
+  if (watch != nullptr && !watch->name.empty() && owner->find_watch(watch->name) == watch)
+    return as_word(watch->name);
+  return text("c{}:{}{}", topic.client, topic.watch,
+              topic.created == 0 ? "" : text(":{}", topic.created));
+}
+
+std::string event_form(std::string_view noun, const WatchTopic& watch, const std::string& key,
+                       const sim::World& world) {
+  return text("no {} {}{}", noun, watch_argument(watch, world),
+              key.empty() ? "" : " for " + as_word(key));
+}
+
+std::string lease_form(LeaseId id, const sim::World& world) {
+  const std::string name = trace::LeaseNames(world).name_of(id);
+  return numbered(name, 'L') ? name : text("lease {:x}", static_cast<std::uint64_t>(id.value()));
+}
+
+std::string watch_form(const WatchTopic& topic, const sim::World& world) {
+  const std::string name = watch_argument(topic, world);
+  return numbered(name, 'w') ? name : "watch " + name;
+}
+
+std::string with_number(std::string_view noun, std::uint64_t number) {
+  return number == 0 ? std::string(noun) : text("{} {}", noun, number);
+}
+
 }  // namespace
 
+std::vector<std::string> topic_nouns() {
+  std::vector<std::string> out;
+  out.reserve(kNouns.size());
+  for (const Noun& noun : kNouns) out.emplace_back(noun.word);
+  return out;
+}
+
 bool is_topic(const sim::Timeline& timeline, std::string_view words) {
-  const std::vector<std::string_view> all = split_fields(words);
-  if (all.empty() || is_negation(all.front()) || find_noun(all.front()) != nullptr) return true;
-  return all.size() == 1 &&
-         (whole_number(all.front()) || noun_of_name(timeline, std::string(all.front())) != nullptr);
+  const auto all = topic_words(words);
+  if (!all) {
+    const std::vector<std::string_view> fields = split_fields(words);
+    return fields.size() == 2 && fields.front() == "key";
+  }
+  if (all->empty() || (all->size() == 1 && whole_number(all->front()))) return true;
+  const TopicForm form = form_of(timeline, *all);
+  if (form.noun == nullptr) return false;
+  const bool is_quoted =
+      words.find(form.name + "\"") != std::string_view::npos || words.ends_with(form.name + "'");
+  if (form.is_malformed && form.rest.find(' ') != std::string::npos) return false;
+  return is_quoted || !continues_sentence(timeline, form);
 }
 
 Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view words) {
   const auto all = topic_words(words);
   if (!all) return fail(all.error());
-  if (all->empty()) return WhyTopic{.step = timeline.position()};
+  if (all->empty()) return StepTopic{timeline.position()};
   if (const auto step = all->size() == 1 ? whole_number<std::size_t>(all->front()) : std::nullopt)
-    return WhyTopic{.step = *step};
-  Words rest = *all;
-  while (!rest.empty() && is_negation(rest.front())) rest = rest.subspan(1);
-  const Noun* noun = rest.empty() ? nullptr : find_noun(rest.front());
-  if (noun != nullptr) return parse_noun(timeline, *noun, rest.subspan(1));
-  if (rest.size() == 1) noun = noun_of_name(timeline, rest.front());
-  if (noun == nullptr)
+    return StepTopic{*step};
+  const TopicForm form = form_of(timeline, *all);
+  if (form.noun == nullptr)
     return fail(Errc::InvalidArgument, text("expected {}, found {}", kThings, excerpt(words)));
-  auto out = parse_noun(timeline, *noun, rest);
-  if (out && out->kind == TopicKind::Member && all->front() == "not")
-    out->kind = TopicKind::Candidate;
+  if (form.is_malformed) {
+    return fail(
+        Errc::InvalidArgument,
+        text("expected `why {} {}`{}", form.noun->word, form.noun->usage,
+             form.rest.empty() ? ""
+                               : text(", found {} after {}", excerpt(form.rest), form.noun->word)));
+  }
+  auto out = topic_of_form(timeline, form);
+  const auto* member = out ? get_if<MemberTopic>(&*out) : nullptr;
+  if (member == nullptr || all->size() != 2 || form.expected == Expected::Unsaid) return out;
+  if (form.expected == Expected::Present) return CandidateTopic{member->member};
+  if (member->member == sim::leader_number(timeline.world()))
+    return LeaderStayedTopic{member->member};
   return out;
 }
 
-std::string to_text(const WhyTopic& topic) {
-  if (topic.kind == TopicKind::Step) return text("{}", topic.step);
-  if (topic.kind == TopicKind::Member) return text("n{}", topic.member);
-  if (topic.kind == TopicKind::Candidate) return text("not n{}", topic.member);
-  std::string out(std::ranges::find(kNouns, topic.kind, &Noun::kind)->word);
-  if (topic.kind == TopicKind::Request || topic.kind == TopicKind::Watch) {
-    const bool has_step = topic.kind == TopicKind::Watch && topic.step != 0;
-    return text("{} c{}:{}{}", out, topic.client, topic.number,
-                has_step ? text(":{}", topic.step) : "");
-  }
-  if (topic.kind == TopicKind::Lease)
-    return text("{} {:x}", out, static_cast<std::uint64_t>(topic.number));
-  if (topic.kind == TopicKind::Key || !topic.name.empty()) out += " " + as_word(topic.name);
-  const bool has_number = topic.kind == TopicKind::Entry || topic.kind == TopicKind::Election;
-  if (has_number && topic.number != 0) out += text(" {}", topic.number);
-  const bool has_member = topic.kind != TopicKind::Election && topic.kind != TopicKind::Violation;
-  return has_member && topic.member != 0 ? text("{} on n{}", out, topic.member) : out;
+std::string to_text(const WhyTopic& topic, const sim::World& world) {
+  return visit(
+      Overloaded{
+          [](const StepTopic& one) { return text("{}", one.step); },
+          [](const ViolationTopic& one) {
+            return one.invariant.empty() ? std::string("violation")
+                                         : "violation " + as_word(one.invariant);
+          },
+          [](const PanicTopic& one) { return on_member("panic", one.member); },
+          [&](const RequestTopic& one) {
+            return with_expectation(one.expected, "request" + request_argument(one, world));
+          },
+          [&](const SlowRequestTopic& one) {
+            return "slow request" + request_argument(one.request, world);
+          },
+          [&](const WatchTopic& one) { return watch_form(one, world); },
+          [&](const MissedEventTopic& one) {
+            return event_form("event", one.watch, one.key, world);
+          },
+          [&](const PreviousValueTopic& one) {
+            return event_form("prev-kv", one.watch, one.key, world);
+          },
+          [](const KeyTopic& one) {
+            return with_expectation(one.expected, on_member("key " + as_word(one.key), one.member));
+          },
+          [&](const LeaseTopic& one) {
+            return with_expectation(one.expected, lease_form(one.id, world));
+          },
+          [](const CompactionTopic& one) {
+            return with_expectation(one.expected, on_member("compaction", one.member));
+          },
+          [](const FileSizeTopic& one) { return on_member("size", one.member); },
+          [](const EntryTopic& one) {
+            return with_expectation(one.expected,
+                                    on_member(with_number("entry", one.index.value()), one.member));
+          },
+          [](const SnapshotTopic& one) {
+            return with_expectation(one.expected, on_member("snapshot", one.member));
+          },
+          [](const MemberTopic& one) { return text("n{}", one.member); },
+          [](const ElectionTopic& one) {
+            return with_expectation(
+                one.expected,
+                with_number(one.term == Term(0) ? "leader" : "election", one.term.value()));
+          },
+          [](const CandidateTopic& one) { return text("not n{}", one.member); },
+          [](const LeaderStayedTopic& one) {
+            return one.member == 0 ? std::string("no election") : text("still n{}", one.member);
+          },
+          [](const ConditionTopic& one) { return one.text; }},
+      topic);
 }
 
 }  // namespace orrery::explain

@@ -21,9 +21,9 @@ orrery_library(console
     debugger/exercise_source.cc runs/function_replay.cc debugger/program_assignments.cc debugger/program_links.cc
     debugger/program_log.cc debugger/program_source.cc show/program_tracer.cc show/show_program.cc
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
-    commands/why.cc commands/reconcile.cc
+    commands/why.cc commands/reconcile.cc debugger/condition_parts.cc debugger/question_reading.cc
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
-  USES base auth mvcc watch datadir external_node sim invariants narration trace why explain language etcdctl client rule_catalog plain_code)
+  USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain language etcdctl client rule_catalog plain_code)
 
 # The parser reads the command table, whose rows name functions of the interpreter, which calls the parser. So they
 # are one library.

@@ -60,7 +60,7 @@ class AskedRun : public trace::testing::TracedRun {
       EXPECT_FALSE(link.sentence.empty()) << chain_of(question);
       last = link.step;
     }
-    if (question.outcome.kind != WhyOutcome::Kind::None) {
+    if (!holds_alternative<NoOutcome>(question.outcome)) {
       const sim::World then = sim::Timeline(timeline()).world_at(question.position);
       EXPECT_EQ(check_outcome(question, then).kind, OutcomeCheck::Kind::Same)
           << words << ": " << question.text;

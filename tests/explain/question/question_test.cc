@@ -75,7 +75,7 @@ TEST(Question, AWatcherOnAPartitionedMemberIsStarvedAndNotJustSynced) {
   EXPECT_EQ(AskedRun(watch).check(question), "unknown")
       << "without the put, there is no event to miss";
   const auto selected =
-      question_about(run.timeline(), {.kind = WhyTopic::Kind::Watch, .member = 3, .name = "s1/0"});
+      question_about(run.timeline(), topic_of_watcher(run.timeline(), 3, "s1/0").value());
   EXPECT_EQ(selected.value().text, question.text);
 }
 
@@ -185,7 +185,8 @@ TEST(Question, AnEntryIsNotCommittedWithoutAQuorum) {
               HasSubstr("1 of 3 disks and needs a quorum of 2: n2 is down and n3 is paused"));
   EXPECT_EQ(AskedRun("put k v").check(question), "the entry is committed");
   run.play("thaw n3\nrun 100ms");
-  EXPECT_THAT(run.ask(text("entry {}", question.topic.number)).text, HasSubstr("committed?"));
+  EXPECT_THAT(run.ask(text("entry {}", get<EntryTopic>(question.topic).index.value())).text,
+              HasSubstr("committed?"));
   EXPECT_THAT(run.ask("n2").found.sentence, HasSubstr("n2 crashes"));
 }
 

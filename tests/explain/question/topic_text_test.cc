@@ -13,18 +13,30 @@ TEST(TopicText, EachFormIsParsedAndWrittenBackInAFormThatMeansTheSame) {
       {"n2", "n2"},
       {"member n2", "n2"},
       {"not n2", "not n2"},
-      {"no leader", "election"},
+      {"leader", "leader"},
+      {"no leader", "no leader"},
+      {"no election", "no election"},
+      {"still leader", "no election"},
+      {"still n1", "still n1"},
+      {"size on leader", "size on n1"},
+      {"no key k", "no key k"},
+      {"still L1", "still L1"},
+      {"slow r1", "slow request c1:1"},
+      {"not mine", "no event mine"},
+      {"no event for k", "no event mine for k"},
+      {"no prev-kv", "no prev-kv mine"},
+      {R"(key "\u202e\n")", R"(key "\xe2\x80\xae\x0a")"},
       {"election 2", "election 2"},
       {"key k on n2", "key k on n2"},
       {"key n2", "key n2"},
       {"key 'a b'", "key \"a b\""},
       {R"(key "\xff\"")", R"(key "\xff\x22")"},
-      {"no commit", "entry"},
+      {"no commit", "no entry"},
       {"entry 5 n3", "entry 5 on n3"},
       {"size n2", "size on n2"},
       {"lease ff", "lease ff"},
-      {"mine", "watch c1:1"},
-      {"no event", "watch c1:1"},
+      {"mine", "watch mine"},
+      {"no event", "no event mine"},
       {"violation StateEq", "violation StateEq"},
       {"r1", "request c1:1"},
       {"panic", "panic"}};
@@ -32,10 +44,12 @@ TEST(TopicText, EachFormIsParsedAndWrittenBackInAFormThatMeansTheSame) {
     EXPECT_TRUE(is_topic(run.timeline(), typed)) << typed;
     const auto topic = parse_topic(run.timeline(), typed);
     ASSERT_TRUE(topic) << typed << ": " << topic.error().detail;
-    EXPECT_EQ(to_text(*topic), written);
+    EXPECT_EQ(to_text(*topic, run.world()), written);
     EXPECT_EQ(parse_topic(run.timeline(), written).value(), *topic) << written;
   }
-  for (const char* action : {"n1 apply", "deliver n1->n2 append#3", "crash n2", "nonsense"})
+  for (const char* action :
+       {"n1 apply", "deliver n1->n2 append#3", "crash n2", "nonsense", "watch stopped",
+        "key disappeared", "leader changed", "no event was sent"})
     EXPECT_FALSE(is_topic(run.timeline(), action)) << action;
 }
 
@@ -81,9 +95,32 @@ TEST(TopicText, EveryTopicHasAnAnswerOrAnErrorAtAnyStepOfARunWithFaults) {
   const std::size_t stride = std::getenv("ORRERY_LONG") != nullptr ? 13 : 151;
   for (std::size_t position = 0; position <= length; position += stride) {
     run.play(text("jump {}", position));
-    for (const char* words :
-         {"", "request", "w1", "L1", "key k", "key k on n3", "entry", "entry 9 on n3", "n1", "n3",
-          "leader", "election 3", "not n2", "compaction", "snapshot", "size", "panic"}) {
+    for (const char* words : {"",
+                              "request",
+                              "w1",
+                              "L1",
+                              "key k",
+                              "key k on n3",
+                              "entry",
+                              "entry 9 on n3",
+                              "n1",
+                              "n3",
+                              "leader",
+                              "election 3",
+                              "not n2",
+                              "compaction",
+                              "snapshot",
+                              "size",
+                              "panic",
+                              "no event",
+                              "no event for k1",
+                              "no prev-kv",
+                              "slow",
+                              "no election",
+                              "no leader",
+                              "no key k",
+                              "still key k",
+                              "no L1"}) {
       SCOPED_TRACE(text("why {} at step {}", words, position));
       if (const auto question = run.try_ask(words)) run.checked(words, *question);
     }

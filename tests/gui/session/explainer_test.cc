@@ -245,7 +245,7 @@ TEST_F(WhyInTheWindow, ASelectedWatcherIsTheTopicAndItsSilenceLeadsToThePartitio
   on_.type("put /registry/nodes/node-1 v12 --endpoints=n2");
   click("events", "watch /registry/nodes/node-1");
   ask();
-  EXPECT_EQ(why().model().answer.question.topic.kind, explain::WhyTopic::Kind::Watch);
+  EXPECT_TRUE(holds_alternative<explain::WatchTopic>(why().model().answer.question.topic));
   EXPECT_THAT(shown("why"), ContainsRegex("Trigger[^\n]*partition[^\n]*Tested: without"));
 }
 
@@ -297,7 +297,7 @@ TEST_F(WhyInTheWindow, AStarvedWatcherIsCalledStarvedInEvents) {
 TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) {
   on_.type("cluster 5 --seed 1|until leader != none|settle|partition leader|continue within 10s");
   ask();
-  EXPECT_EQ(why().model().answer.question.topic.kind, explain::WhyTopic::Kind::Election);
+  EXPECT_TRUE(holds_alternative<explain::ElectionTopic>(why().model().answer.question.topic));
   EXPECT_THAT(shown("why"), ContainsRegex("^Why did n5 .*n4's election timeout[^\n]* first"));
 }
 

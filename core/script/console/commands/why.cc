@@ -1,9 +1,12 @@
 #include "script/console/commands/why.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
+#include "base/json_string.h"
 #include "base/strings/excerpt.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/answer_chain.h"
 #include "explain/narration/condition_text.h"
@@ -11,6 +14,7 @@
 #include "explain/narration/why/why.h"
 #include "script/console/client_submission.h"
 #include "script/console/debugger/program_links.h"
+#include "script/console/debugger/question_reading.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/run_file.h"
@@ -21,6 +25,11 @@ namespace orrery::script {
 namespace {
 
 enum class AnswerFormat : std::uint8_t { Text, Json, Report };
+
+// Users' keys, values and names reach an answer by many ways, and a control character would act on the terminal.
+void say_explanation(Interpreter& on, std::string_view lines) {
+  on.say_prose(Piece::Wording::Explanation, with_escapes(lines));
+}
 
 // A higher term overrides every other check on a message, since even a leader steps down for it.
 bool is_higher_term(const GuardRecord& guard) {
@@ -86,7 +95,7 @@ Result<explain::WhyAnswer> tested_answer(Interpreter& on, explain::WhyQuestion q
 
 // Of several violations it explains the one on which the debugger opens.
 Result<explain::WhyAnswer> answer_about(Interpreter& on, const explain::WhyTopic& topic) {
-  if (topic.kind != explain::WhyTopic::Kind::Violation || !topic.name.empty()) {
+  if (topic != explain::WhyTopic(explain::ViolationTopic{})) {
     auto question = explain::ask_why(on.timeline(), topic);
     return question ? tested_answer(on, *std::move(question)) : fail(question.error());
   }
@@ -97,31 +106,59 @@ Result<explain::WhyAnswer> answer_about(Interpreter& on, const explain::WhyTopic
   return answer;
 }
 
+// One question per line, with the command that asks it.
+std::string reading_lines(std::span<const explain::Reading> readings) {
+  std::string out;
+  for (const explain::Reading& one : readings) out += text("\n  {} {}", one.text, one.command);
+  return out;
+}
+
+// Adds the keys about the readings to an answer's object.
+std::string with_readings(std::string json, const explain::Readings& readings) {
+  std::vector<std::string> others;
+  for (std::size_t i = 1; i < readings.all.size(); ++i) {
+    others.push_back(text(R"({{"question":{},"command":{}}})", json_string(readings.all[i].text),
+                          json_string(readings.all[i].command)));
+  }
+  const bool is_of_words = readings.fit == explain::Readings::Fit::Words;
+  json.pop_back();
+  return text(R"({},"understood_as":{},"other_readings":[{}]}})", json,
+              json_string(is_of_words ? readings.all.front().command : ""), joined(others, ","));
+}
+
 Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& answer,
-                          AnswerFormat format) {
+                          AnswerFormat format, const explain::Readings& readings = {}) {
   if (!answer) return fail(answer.error());
   if (format == AnswerFormat::Json) {
-    on.print(explain::to_json(*answer));
+    on.print(with_readings(explain::to_json(*answer), readings));
   } else if (format == AnswerFormat::Report) {
     // A lab's script would name the rule that it hides.
     const std::string script =
         on.in_lab() ? "" : run_as_script(on.timeline(), on.progress_callback());
     on.say_prose(Piece::Wording::Free, explain::to_markdown(*answer, script));
   } else {
-    on.say_prose(Piece::Wording::Explanation, explain::to_text(*answer));
+    std::string out = explain::to_text(*answer);
+    if (readings.fit == explain::Readings::Fit::Words)
+      out = text("Understood as `{}`.\n{}", readings.all.front().command, out);
+    if (readings.all.size() > 1)
+      out += text("Other readings:{}\n", reading_lines(std::span(readings.all).subspan(1)));
+    say_explanation(on, out);
   }
   return {};
 }
 
 // Whether the step violates an invariant or gives a client an error, as opposed to ending something in the usual way.
 bool has_gone_wrong(const explain::WhyQuestion& question, const sim::World& after) {
-  using Kind = explain::WhyOutcome::Kind;
-  if (question.outcome.kind == Kind::Violation || question.outcome.kind == Kind::WatchEnded)
+  if (holds_alternative<explain::ViolationOutcome>(question.outcome) ||
+      holds_alternative<explain::WatchEndedOutcome>(question.outcome))
     return true;
-  const client::Client* caller = sim::find_client(after, question.topic.client);
-  if (question.topic.kind != explain::WhyTopic::Kind::Request || caller == nullptr) return false;
-  const client::Call* call =
-      caller->calls().find(static_cast<std::uint64_t>(question.topic.number));
+  // A step has an outcome of its own only if it lost a client's entry.
+  if (holds_alternative<explain::StepTopic>(question.topic))
+    return !holds_alternative<explain::NoOutcome>(question.outcome);
+  const explain::RequestTopic* request = explain::request_in(question.topic);
+  const client::Client* caller =
+      request == nullptr ? nullptr : sim::find_client(after, request->client);
+  const client::Call* call = caller == nullptr ? nullptr : caller->calls().find(request->call);
   return call != nullptr && call->answer && call->answer->error;
 }
 
@@ -132,7 +169,7 @@ Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
         Errc::InvalidArgument,
         text("expected a step number from 1 to {}, the last step of this timeline branch", length));
   }
-  auto question = explain::ask_why(on.timeline(), {.step = step});
+  auto question = explain::ask_why(on.timeline(), explain::StepTopic{step});
   if (!question) return fail(question.error());
   if (format != AnswerFormat::Text)
     return print_answer(on, tested_answer(on, *std::move(question)), format);
@@ -146,40 +183,58 @@ Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
   } else {
     what += step_lines(on.timeline(), step);
   }
-  on.say_prose(Piece::Wording::Explanation, explained(what, as_shown(on, before.explain(action))));
+  say_explanation(on, explained(what, as_shown(on, before.explain(action))));
   return {};
 }
 
-// Explains an action or a lane, given by name: what it would do, or what it is waiting for.
-Result<void> why_action(Interpreter& on, const std::string& query) {
+// What an action would do, or what a lane is waiting for. It is empty if the words name neither.
+std::string action_lines(Interpreter& on, const std::string& query) {
   const std::string line = action_text(query);
   for (const sim::BlockedAction& one : on.world().blocked()) {
-    if (one.subject != line && "run " + one.subject != line) continue;
-    on.say_prose(Piece::Wording::Explanation,
-                 text("{} is blocked:\n", one.subject) + guard_lines(one.reasons));
-    return {};
+    if (one.subject == line || "run " + one.subject == line)
+      return text("{} is blocked:\n", one.subject) + guard_lines(one.reasons);
   }
   auto action = parse_any_action(line, on.world());
   if (!action) action = parse_any_action("run " + line, on.world());
-  if (!action) {
-    return fail(Errc::InvalidArgument, text("expected a step number, a thing (w1, r12, key a, "
-                                            "violation), an action (deliver n1->n2 append#3) "
-                                            "or a member's goroutine (n1 apply), found {}",
-                                            excerpt(query)));
-  }
+  if (!action) return {};
   const sim::Explanation explanation = as_shown(on, on.world().explain(*action));
   const bool is_free = explanation.guards.empty() && explanation.outcome;
-  on.say_prose(Piece::Wording::Explanation,
-               explained(sim::to_text(*action), explanation) +
-                   (is_free ? "  this action has no preconditions\n" : ""));
-  return {};
+  return explained(sim::to_text(*action), explanation) +
+         (is_free ? "  this action has no preconditions\n" : "");
 }
 
-// A thing's name takes the rest of the line, including the flags.
-bool takes_flag(std::string& words, const Arguments& arguments, const std::string& flag) {
-  if (!words.ends_with(" " + flag)) return arguments.is_on(flag);
-  words.resize(words.size() - flag.size() - 1);
-  return true;
+Result<void> why_question(Interpreter& on, const std::string& words, AnswerFormat format) {
+  if (format == AnswerFormat::Text && !explain::is_topic(on.timeline(), words)) {
+    if (const std::string lines = action_lines(on, words); !lines.empty()) {
+      say_explanation(on, lines);
+      return {};
+    }
+  }
+  const auto readings = read_question(on, words);
+  if (!readings) return fail(readings.error());
+  if (readings->fit == explain::Readings::Fit::Nothing) {
+    return fail(Errc::NotFound, text("nothing in this run fits {}. It can answer:{}",
+                                     excerpt(words), with_escapes(reading_lines(readings->all))));
+  }
+  return print_answer(on, answer_about(on, readings->all.front().topic), format, *readings);
+}
+
+// A question takes the rest of the line, including the flags, and the comment after a step's number.
+Result<AnswerFormat> take_format(std::string& words, const Arguments& arguments) {
+  const std::size_t comment = words.find(" #");
+  if (comment != std::string::npos && words.find_first_not_of("0123456789") == words.find(' '))
+    words.resize(comment);
+  bool is_json = arguments.is_on("--json");
+  bool is_report = arguments.is_on("--report");
+  for (words = std::string(trimmed(words));
+       words.ends_with(" --json") || words.ends_with(" --report");) {
+    (words.ends_with("--json") ? is_json : is_report) = true;
+    words = std::string(trimmed(words.substr(0, words.rfind(' '))));
+  }
+  if (is_json && is_report)
+    return fail(Errc::InvalidArgument, "give either --json or --report, not both");
+  if (is_json) return AnswerFormat::Json;
+  return is_report ? AnswerFormat::Report : AnswerFormat::Text;
 }
 
 // A replay adds a flag to `lease grant`, and a remedy edits the first command. A saved run needs the line as the parser
@@ -240,27 +295,14 @@ explain::WhyOptions why_options(const Interpreter& run) {
 }
 
 Result<void> why_command(Interpreter& on, const Arguments& arguments) {
-  std::string words = arguments.text("ACTION");
-  const bool is_json = takes_flag(words, arguments, "--json");
-  const bool is_report = takes_flag(words, arguments, "--report");
-  if (is_json && is_report)
-    return fail(Errc::InvalidArgument, "give either --json or --report, not both");
-  AnswerFormat format = AnswerFormat::Text;
-  if (is_json) format = AnswerFormat::Json;
-  if (is_report) format = AnswerFormat::Report;
-  if (words.empty()) {
-    if (arguments.has("N") || on.timeline().position() > 0) {
-      return why_step(on, arguments.count("N", on.timeline().position()), format);
-    }
-    return fail(Errc::InvalidState,
-                "there is no step to explain, because the simulation has not taken one yet");
-  }
-  if (format == AnswerFormat::Text && !explain::is_topic(on.timeline(), words)) {
-    return why_action(on, words);
-  }
-  const auto topic = explain::parse_topic(on.timeline(), words);
-  if (!topic) return fail(topic.error());
-  return print_answer(on, answer_about(on, *topic), format);
+  std::string words = arguments.text("QUESTION");
+  const auto format = take_format(words, arguments);
+  if (!format) return fail(format.error());
+  if (const auto step = whole_number<std::size_t>(words)) return why_step(on, *step, *format);
+  if (!words.empty()) return why_question(on, words, *format);
+  if (on.timeline().position() > 0) return why_step(on, on.timeline().position(), *format);
+  return fail(Errc::InvalidState,
+              "there is no step to explain, because the simulation has not taken one yet");
 }
 
 Result<void> without_command(Interpreter& on, const Arguments& arguments) {

@@ -34,7 +34,8 @@ bool is_wrapper(const CommandRow& row) {
 bool has_own_syntax(const CommandRow& row) {
   if (row.is_call || is_wrapper(row)) return false;
   return std::ranges::any_of(split_fields(row.usage, " []()|."), [](std::string_view name) {
-    return is_expression(name) || name == "GROUPS" || name == "ACTION" || name == "TEXT";
+    return is_expression(name) || name == "GROUPS" || name == "ACTION" || name == "QUESTION" ||
+           name == "TEXT";
   });
 }
 

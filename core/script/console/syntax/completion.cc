@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
+#include "explain/question/question.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/matcher.h"
 #include "script/language/expression/expression_terms.h"
@@ -108,6 +110,21 @@ Completion finish(std::string_view line, std::size_t begin, Completions words, s
   return {.begin = begin, .words = std::move(words), .hint = std::move(hint)};
 }
 
+// The words of the forms of `why`. After "not", a condition may follow.
+Completion complete_question(std::string_view line, std::size_t offset,
+                             const CompletionNames& names) {
+  const std::vector<std::string_view> typed =
+      split_fields(line.substr(offset, word_begin(line, " \t") - offset));
+  const bool is_condition = !typed.empty() && typed.front() == "not";
+  Completions words = is_condition ? expression_completions(names) : names.members;
+  add(words, names.watches);
+  if (typed.empty()) add(words, {"no", "not", "still"});
+  if (typed.empty() || typed.back() == "no" || typed.back() == "not" || typed.back() == "still")
+    add(words, explain::topic_nouns());
+  return finish(line, word_begin(line, is_condition ? " \t.()[],@+<>=" : " \t"), std::move(words),
+                "a question in words, a step number, a thing or an action");
+}
+
 // requires: the command's name ends before `offset`
 Completion complete_arguments(std::string_view line, const CommandRow& row, std::size_t offset,
                               const CompletionNames& names) {
@@ -116,6 +133,7 @@ Completion complete_arguments(std::string_view line, const CommandRow& row, std:
   Scanner scanner(before, offset);
   Matcher matcher(scanner, row);
   if (line.substr(begin).starts_with('-')) return finish(line, begin, matcher.flag_names(), "");
+  if (row.name == "why") return complete_question(line, offset, names);
   // Only the set of expected words matters, not whether the line matches.
   (void)matcher.match();
   const Expected& expected = matcher.expected();

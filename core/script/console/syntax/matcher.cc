@@ -17,7 +17,7 @@ namespace orrery::script {
 namespace {
 
 bool is_text_kind(std::string_view name) {
-  return name == "TEXT" || name == "ACTION" || name == "TXN";
+  return name == "TEXT" || name == "ACTION" || name == "QUESTION" || name == "TXN";
 }
 
 std::string either(const std::vector<std::string>& parts) {

@@ -197,6 +197,7 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"ASSERTION", "a condition (put `eventually within 3s:` before it to wait up to 3s)",
      is_anything},
     {"ACTION", "an action, as the `enabled` command prints it", is_anything},
+    {"QUESTION", "a question in words, a step number, a thing or an action", is_anything},
     {"TEXT", "a text", is_anything},
 });
 

@@ -1,0 +1,360 @@
+// Lists the questions about the clients' requests and watches.
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <tuple>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/question/askable.h"
+#include "explain/question/world_facts.h"
+#include "explain/trace/event_index.h"
+#include "explain/trace/request_text.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+// etcd warns of a request that takes longer.
+constexpr Nanos kSlowRequest = millis(100);
+// Finding a stale read or a missing event takes a pass over all calls, so only the latest ones are examined.
+constexpr std::size_t kReadsExamined = 64;
+constexpr std::size_t kWatchesExamined = 12;
+
+// A call of a simulated or a real client.
+struct MadeCall {
+  RequestTopic topic;
+  const rpc::Request* request = nullptr;  // not state: points into a world or an index
+  const Error* error = nullptr;           // not state: the same
+  Cue result = Cue::Request;              // Request = nothing of note
+  Nanos began;
+  Nanos took;
+  std::uint32_t via = 0;
+  std::string program = {};  // the name of the program that made it
+};
+
+Cue result_of_error(const Error& error) {
+  return trace::leaves_outcome_open(error.code) ? Cue::TimedOut : Cue::Failed;
+}
+
+Cue result_of_call(const sim::World& world, const client::Call& call, bool examines_read) {
+  if (!call.answer) return Cue::Waiting;
+  if (call.answer->error) return result_of_error(*call.answer->error);
+  const auto* txn = get_if<rpc::TxnResponse>(&call.answer->response);
+  if (txn != nullptr && !txn->succeeded) return Cue::CompareFailed;
+  const auto* range = get_if<rpc::RangeResponse>(&call.answer->response);
+  if (range == nullptr) return Cue::Request;
+  if (examines_read && write_missed_by(world, call)) return Cue::Stale;
+  return range->count == 0 ? Cue::FoundNothing : Cue::Request;
+}
+
+std::string program_name(const client::Client& client, std::uint64_t number) {
+  const client::Program* program = client.programs().find(number);
+  return program == nullptr ? "" : program->name;
+}
+
+bool is_lock_program(std::string_view name) {
+  return name.starts_with("lock") || name.starts_with("elect");
+}
+
+void add_simulated_calls(std::vector<MadeCall>& out, const sim::World& world,
+                         const RequestTopic* only) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      if (only != nullptr && (only->client != no || only->call != number)) continue;
+      const bool examines_read = only != nullptr || number + kReadsExamined >= client->next_call();
+      out.push_back({.topic = {.client = no, .call = number},
+                     .request = &call.request,
+                     .error = call.answer && call.answer->error ? &*call.answer->error : nullptr,
+                     .result = result_of_call(world, call, examines_read),
+                     .began = call.invoked,
+                     .took = Nanos(call.returned.value_or(world.now()) - call.invoked),
+                     .via = call.via,
+                     .program = program_name(*client, call.program)});
+    }
+  }
+}
+
+MadeCall real_call(const trace::TracedRequest& one, const sim::Timeline& timeline) {
+  const bool has_ended = one.has_ended(timeline.position());
+  MadeCall out{.topic = {.client = one.client, .call = one.call},
+               .request = &one.request,
+               .error = has_ended && one.error ? &*one.error : nullptr,
+               .result = has_ended ? Cue::Request : Cue::Waiting,
+               .began = one.began,
+               .took = Nanos((has_ended ? one.ended : timeline.world().now()) - one.began),
+               .via = one.attempts.empty() ? 0 : one.attempts.back().member};
+  if (out.error != nullptr) out.result = result_of_error(*out.error);
+  if (one.outcome_at(timeline.position()) == trace::RequestOutcome::CompareFailed)
+    out.result = Cue::CompareFailed;
+  return out;
+}
+
+Askable real_watch_question(const trace::TracedRequest& one) {
+  return {.topic = WatchTopic{.client = one.client, .watch = one.call, .created = one.first_step},
+          .text = text("Why {} \"{}\" {}?", one.last_step != 0 ? "did" : "has", one.text,
+                       one.last_step != 0 ? "end" : "received nothing more"),
+          .notability = one.error ? Notability::Harmful : Notability::Possible,
+          .cues = {Cue::Watch, Cue::Missed, one.last_step != 0 ? Cue::Canceled : Cue::Silent},
+          .error = one.error ? one.error->detail : "",
+          .when = one.began};
+}
+
+std::vector<Cue> cues_of_request(const rpc::Request& request) {
+  if (holds_alternative<rpc::PutRequest>(request)) return {Cue::Request, Cue::Write};
+  if (holds_alternative<rpc::RangeRequest>(request)) return {Cue::Request, Cue::Read};
+  if (holds_alternative<rpc::DeleteRangeRequest>(request)) return {Cue::Request, Cue::Delete};
+  if (holds_alternative<rpc::TxnRequest>(request)) return {Cue::Request, Cue::Txn};
+  if (holds_alternative<rpc::AuthRequest>(request)) return {Cue::Request, Cue::Auth};
+  if (holds_alternative<rpc::ClusterRequest>(request)) return {Cue::Request, Cue::Membership};
+  return {Cue::Request};
+}
+
+std::optional<Cue> cue_of_error(Errc code) {
+  if (code == Errc::NoSpace) return Cue::Full;
+  if (code == Errc::Compacted) return Cue::Compacted;
+  if (code == Errc::NoLeader) return Cue::NoLeader;
+  if (code == Errc::InvalidAuthToken || (code >= Errc::UserEmpty && code <= Errc::PermissionDenied))
+    return Cue::Auth;
+  return std::nullopt;
+}
+
+// What the questions about a call have in common.
+Askable about_call(const MadeCall& call) {
+  Askable out{.topic = call.topic,
+              .text = {},
+              .cues = cues_of_request(*call.request),
+              .names = {text("c{}", call.topic.client), text("n{}", call.via), call.program},
+              .when = call.began};
+  for (const trace::KeyRange& range : trace::keys_in(*call.request))
+    out.names.emplace_back(range.key.view());
+  const bool has_own_words = out.cues.size() == 1 || out.cues.back() >= Cue::Auth;
+  if (has_own_words) out.subject = narration::describe_request(*call.request);
+  if (is_lock_program(call.program)) out.cues.push_back(Cue::Lock);
+  return out;
+}
+
+struct ResultWording {
+  Cue result;
+  std::string_view before;  // the request
+  std::string_view after;
+  Notability notability;
+};
+
+constexpr auto kResultWordings = std::to_array<ResultWording>({
+    {Cue::Request, "did", "get its answer", Notability::Ordinary},
+    {Cue::Failed, "did", "fail", Notability::Harmful},
+    {Cue::TimedOut, "did", "get no result", Notability::Harmful},
+    {Cue::Waiting, "is", "still waiting", Notability::Harmful},
+    {Cue::Stale, "did", "return a stale value", Notability::Harmful},
+    {Cue::CompareFailed, "did the compare of", "fail", Notability::Unusual},
+    {Cue::FoundNothing, "did", "find nothing", Notability::Possible},
+});
+
+Askable result_question(const MadeCall& call, const std::string& request) {
+  const ResultWording& wording =
+      *std::ranges::find(kResultWordings, call.result, &ResultWording::result);
+  const bool is_timeout = call.error != nullptr && call.error->code == Errc::Timeout;
+  Askable out = about_call(call);
+  out.text =
+      text("Why {} \"{}\" {}?", wording.before, request, is_timeout ? "time out" : wording.after);
+  out.notability = wording.notability;
+  if (call.result == Cue::Waiting && call.took < kSlowRequest)
+    out.notability = Notability::Possible;
+  out.cues.push_back(call.result);
+  if (call.error == nullptr) return out;
+  out.cues.push_back(Cue::Failed);
+  out.error = call.error->detail;
+  if (const auto cue = cue_of_error(call.error->code)) out.cues.push_back(*cue);
+  return out;
+}
+
+Askable slowness_question(const MadeCall& call, const std::string& request) {
+  Askable out = about_call(call);
+  out.topic = SlowRequestTopic{call.topic};
+  out.text = text("Why did \"{}\" take {}?", request, narration::time_text(call.took));
+  out.notability = call.took >= kSlowRequest ? Notability::Unwanted : Notability::Ordinary;
+  out.cues.push_back(Cue::Slow);
+  return out;
+}
+
+// A bit for each of the names that the call has.
+std::uint64_t names_of_call(const MadeCall& call, const Names& names) {
+  if (names.empty()) return 0;
+  std::uint64_t out = 0;
+  const std::vector<trace::KeyRange> keys = trace::keys_in(*call.request);
+  for (const std::string& name : names) {
+    const bool has_it = name == text("c{}", call.topic.client) || name == text("n{}", call.via) ||
+                        std::ranges::any_of(keys, [&](const trace::KeyRange& one) {
+                          return one.key.view() == name;
+                        });
+    out = out * 2 + (has_it ? 1 : 0);
+  }
+  return out;
+}
+
+// Of the calls that are alike, it keeps the last for the result, and the slowest for the time.
+void add_call_questions(Askables& out, const sim::World& world, const std::vector<MadeCall>& calls,
+                        const Names& names) {
+  using Likeness = std::tuple<std::string, Cue, int, bool, std::uint64_t>;
+  std::map<Likeness, std::pair<const MadeCall*, const MadeCall*>> alike;
+  for (const MadeCall& call : calls) {
+    const Likeness likeness{std::string(server::name_of(*call.request)), call.result,
+                            call.error == nullptr ? -1 : static_cast<int>(call.error->code),
+                            call.program.empty(), names_of_call(call, names)};
+    auto& [last, slowest] = alike.try_emplace(likeness, &call, &call).first->second;
+    if (call.began >= last->began) last = &call;
+    if (call.took >= slowest->took) slowest = &call;
+  }
+  const trace::LeaseNames leases(world);
+  for (const auto& [likeness, pair] : alike) {
+    const auto [last, slowest] = pair;
+    out.push_back(result_question(*last, trace::request_text(*last->request, leases, world)));
+    if (slowest->result != Cue::Waiting && slowest->result != Cue::TimedOut)
+      out.push_back(
+          slowness_question(*slowest, trace::request_text(*slowest->request, leases, world)));
+  }
+}
+
+// -- watches
+
+struct OpenedWatch {
+  WatchTopic topic;
+  const client::Watch* watch = nullptr;  // not state: points into a world
+  std::string program;
+};
+
+// The error with which a member ended the watch, as etcd's client words it.
+std::string cancel_error(const client::Watch& watch) {
+  if (watch.responses.empty()) return {};
+  const rpc::WatchResponse& last = watch.responses.back();
+  return last.compact_revision != 0 ? "mvcc: required revision has been compacted"
+                                    : last.cancel_reason;
+}
+
+// The last event of a key that had a value before, if the event lacks that value.
+const mvccpb::Event* event_without_previous(const client::Watch& watch) {
+  const mvccpb::Event* out = nullptr;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    for (const mvccpb::Event& event : response.events) {
+      const bool creates = event.type == mvccpb::EventType::Put && event.kv.version == 1;
+      if (!event.prev_kv && !creates) out = &event;
+    }
+  }
+  return out;
+}
+
+// A key that the user named, and that a client wrote.
+std::string written_key_among(const sim::World& world, const Names& names) {
+  for (const std::string& name : names) {
+    const Blob key(name);
+    if (last_call(world,
+                  [&](const client::Call& call) { return writes_into(call.request, key, {}); }))
+      return name;
+  }
+  return {};
+}
+
+void add_questions_of_watch(Askables& out, const sim::World& world, const OpenedWatch& one,
+                            const std::string& key) {
+  const client::Watch& watch = *one.watch;
+  const std::string name =
+      watch.name.empty() ? text("the watch of {}",
+                                one.program.empty() ? text("c{}", one.topic.client) : one.program)
+                         : watch.name;
+  const auto add = [&](WhyTopic topic, std::string question, Notability notability, Cue cue) {
+    out.push_back({.topic = std::move(topic),
+                   .text = std::move(question),
+                   .notability = notability,
+                   .cues = {Cue::Watch, cue},
+                   .names = {watch.name, one.program, key, std::string(watch.request.key.view()),
+                             text("c{}", one.topic.client), text("n{}", watch.via)},
+                   .when = Nanos(static_cast<std::int64_t>(one.topic.watch))});
+  };
+  const bool has_ended = watch.state == client::Watch::State::Canceled;
+  const std::string error = has_ended ? cancel_error(watch) : "";
+  const auto missing =
+      has_ended && error.empty() ? std::nullopt : first_missing_event(world, watch);
+  if (has_ended) {
+    add(one.topic, text("Why was {} canceled?", name),
+        error.empty() ? Notability::Ordinary : Notability::Harmful, Cue::Canceled);
+    out.back().error = error;
+    if (!error.empty()) out.back().cues.push_back(Cue::Missed);
+  } else if (missing) {
+    add(one.topic,
+        text("Why has {} not received the change of {}?", name,
+             narration::shown_key(missing->kv.key)),
+        Notability::Harmful, Cue::Silent);
+    if (key.empty() || key == missing->kv.key.view()) out.back().cues.push_back(Cue::Missed);
+    out.back().names.emplace_back(missing->kv.key.view());
+  } else {
+    add(one.topic,
+        text("Why has {} received {}?", name, watch.events == 0 ? "no event" : "nothing more"),
+        Notability::Possible, Cue::Silent);
+    if (is_lock_program(one.program))
+      out.back().cues.insert(out.back().cues.end(), {Cue::Lock, Cue::Waiting});
+  }
+  // The question above is already about the first event that is missing.
+  if (!missing || has_ended || !key.empty()) {
+    add(MissedEventTopic{one.topic, key},
+        text("Why did {} miss an event{}?", name,
+             key.empty() ? "" : " of " + narration::shown_key(key)),
+        has_ended && error.empty() ? Notability::Ordinary : Notability::Possible, Cue::Missed);
+  }
+  if (const mvccpb::Event* event = event_without_previous(watch)) {
+    add(PreviousValueTopic{one.topic, std::string(event->kv.key.view())},
+        text("Why did {} get no previous value of {}?", name, narration::shown_key(event->kv.key)),
+        watch.request.prev_kv ? Notability::Unwanted : Notability::Ordinary, Cue::NoPreviousValue);
+  }
+}
+
+}  // namespace
+
+void add_request_questions(Askables& out, const sim::Timeline& timeline, const Names& names,
+                           const RequestTopic* only) {
+  const sim::World& world = timeline.world();
+  std::vector<MadeCall> calls;
+  add_simulated_calls(calls, world, only);
+  trace::EventIndex index;
+  bool has_real_clients = false;
+  for (const auto& [no, client] : world.clients())
+    has_real_clients |= !client->external_clients().empty();
+  if (has_real_clients && (only == nullptr || calls.empty()))
+    index.follow(timeline, timeline.position());
+  for (const trace::TracedRequest& one : index.requests().all()) {
+    if (!one.is_external) continue;
+    if (one.is_watch && only == nullptr) out.push_back(real_watch_question(one));
+    if (!one.is_watch &&
+        (only == nullptr || (only->client == one.client && only->call == one.call)))
+      calls.push_back(real_call(one, timeline));
+  }
+  add_call_questions(out, world, calls, names);
+}
+
+void add_watch_questions(Askables& out, const sim::World& world, const Names& names,
+                         const WatchTopic* only) {
+  std::vector<OpenedWatch> all;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, watch] : client->watches()) {
+      if (only == nullptr || (only->client == no && only->watch == number))
+        all.push_back(
+            {{.client = no, .watch = number}, &watch, program_name(*client, watch.program)});
+    }
+  }
+  const std::string key = all.empty() ? "" : written_key_among(world, names);
+  std::size_t ended = 0;
+  for (std::size_t i = all.size(); i-- > 0;) {
+    const client::Watch& watch = *all[i].watch;
+    const bool is_named = std::ranges::count(names, watch.name) +
+                              std::ranges::count(names, watch.request.key.view()) >
+                          0;
+    const bool has_failed =
+        watch.state == client::Watch::State::Canceled && !cancel_error(watch).empty();
+    if (is_named || i + kWatchesExamined >= all.size() ||
+        (has_failed && ended++ < kWatchesExamined))
+      add_questions_of_watch(out, world, all[i], key);
+  }
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,88 @@
+#include "script/console/debugger/question_reading.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/debugger/condition_parts.h"
+#include "script/console/interpreter.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::script {
+namespace {
+
+// Removes the word from the front, in any case of letters.
+bool take_first_word(std::string_view& words, std::string_view word) {
+  const std::string_view first = words.substr(0, words.find_first_of(" \t"));
+  if (!std::ranges::equal(first, word, {}, lower_case)) return false;
+  words = trimmed(words.substr(first.size()));
+  return true;
+}
+
+// Whether text that does not parse was still meant as an expression. A pasted error may contain one of these signs, but
+// not among its first words.
+bool is_meant_as_condition(std::string_view words) {
+  constexpr std::size_t kFirstWords = 3;
+  const std::vector<std::string_view> all = split_fields(words);
+  for (std::size_t i = 0; i < std::min(all.size(), kFirstWords); ++i) {
+    const bool is_sign = all[i].find_first_not_of("<>=!") == std::string_view::npos;
+    if (is_sign || all[i].find("==") != std::string_view::npos) return true;
+  }
+  return false;
+}
+
+Result<explain::WhyTopic> condition_topic(const Interpreter& run, const Expression& expression,
+                                          bool is_denied) {
+  const WorldTerms terms = run.terms(expression);
+  const Result<bool> value = holds(expression, terms);
+  if (!value && value.error().code != Errc::InvalidState) return fail(value.error());
+  const bool is_true = value.value_or(false);
+  explain::Condition condition{.text = to_text(expression),
+                               .is_true = is_true,
+                               .is_as_expected = is_true == is_denied,
+                               .parts = deciding_parts(expression, terms, run.timeline()),
+                               .value_in = {}};
+  const auto reads = [&](std::string_view term) { return has_term(expression, term); };
+  if (!reads("violations") && !reads("steps") && !reads("var") && !reads("var_number")) {
+    condition.value_in = [expression](const sim::World& world) {
+      return holds(expression, WorldTerms(world));
+    };
+  }
+  std::string form = (is_denied ? "not " : "") + condition.text;
+  return explain::ConditionTopic{std::move(form),
+                                 std::make_shared<const explain::Condition>(std::move(condition))};
+}
+
+bool has_any_violation(const Interpreter& run) {
+  const Expression violated = parse_invariant("violations > 0").value();
+  return holds(violated, run.terms(violated)).value_or(false);
+}
+
+Result<explain::Readings> exact_reading(const Result<explain::WhyTopic>& topic,
+                                        const sim::World& world) {
+  if (!topic) return fail(topic.error());
+  return explain::Readings{explain::Readings::Fit::Exact,
+                           {{*topic, "", "why " + explain::to_text(*topic, world)}}};
+}
+
+}  // namespace
+
+Result<explain::Readings> read_question(const Interpreter& run, std::string_view typed) {
+  std::string_view words = trimmed(typed);
+  take_first_word(words, "why");
+  const sim::Timeline& timeline = run.timeline();
+  const std::string_view form =
+      words.starts_with("key ") ? words : words.substr(0, words.find_last_not_of('?') + 1);
+  if (explain::is_topic(timeline, form))
+    return exact_reading(explain::parse_topic(timeline, form), run.world());
+  std::string_view condition = form;
+  const bool is_denied = take_first_word(condition, "not");
+  const Result<Expression> expression = parse_invariant(condition);
+  if (expression) return exact_reading(condition_topic(run, *expression, is_denied), run.world());
+  if (is_denied && is_meant_as_condition(condition)) return fail(expression.error());
+  return explain::match_words(timeline, words, [&] { return has_any_violation(run); });
+}
+
+}  // namespace orrery::script

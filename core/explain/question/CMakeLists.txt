@@ -4,4 +4,5 @@ orrery_library(question
     about_storage.cc about_watches.cc campaigns.cc inquiry.cc outcomes.cc question.cc topic_text.cc world_facts.cc
     topic.cc write_origin.cc
     askable_clients.cc askable_cluster.cc condition.cc cues.cc readings.cc
+    about_delays.cc about_errors.cc about_events.cc leadership.cc
   USES base proto raft mvcc watch server client sim narration trace why)

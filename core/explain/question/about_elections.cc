@@ -1,12 +1,10 @@
-// Answers Why? about leadership: why the leader changed and this member won, why another did not, or why there is none.
+// Answers Why? about leadership: why the leader changed and this member won, why another did not, why there is none, or
+// why the leader stayed.
 #include <algorithm>
-#include <ranges>
 
-#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/list_format.h"
-#include "explain/question/campaigns.h"
+#include "explain/question/leadership.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/request_text.h"
@@ -15,39 +13,6 @@
 namespace orrery::explain {
 namespace {
 
-constexpr std::int64_t kTimeoutsSearched =
-    4;  // how far back from an election its rivals are looked for
-
-struct Leadership {
-  std::uint32_t member = 0;  // 0 = none
-  Term term;
-};
-
-// The leader of the highest term for which a running member knows one.
-Leadership known_leadership(const sim::World& world) {
-  Leadership out;
-  for (const server::VolatileState* memory : sim::all_running(world)) {
-    const std::uint32_t leader =
-        memory->raft.leader() == NodeId(0) ? 0 : world.number_of(memory->raft.leader());
-    if (leader != 0 && memory->raft.term() > out.term) out = {leader, memory->raft.term()};
-  }
-  return out;
-}
-
-Leadership last_leadership(Inquiry& inquiry, std::size_t position) {
-  for (std::size_t stride = 1;; stride *= 2) {
-    const Leadership found = known_leadership(inquiry.world_at(position));
-    if (found.member != 0 || position == 0) return found;
-    position -= std::min(position, stride);
-  }
-}
-
-std::size_t timeouts_before(Inquiry& inquiry, std::size_t position, std::int64_t tenths) {
-  const sim::World& world = inquiry.world_at(position);
-  const std::int64_t span = world.config().settings.raft.election_timeout().value() * tenths / 10;
-  return std::min(position, inquiry.position_at(world.now() - span));
-}
-
 // "n2's election timeout (1.3 s)"
 std::string timeout_name(std::uint32_t member, Nanos timeout) {
   return text("n{}'s election timeout{}", member,
@@ -55,190 +20,78 @@ std::string timeout_name(std::uint32_t member, Nanos timeout) {
 }
 
 void add_campaign(Inquiry& inquiry, const Candidacy& campaign) {
+  if (campaign.is_transfer) return inquiry.add_narrated(LinkRole::Spread, campaign.step);
   inquiry.add(LinkRole::Spread, campaign.step,
               timeout_name(campaign.member, campaign.timeout) + " fires, and it asks for votes.",
               {"cluster", campaign.member});
 }
 
-// Why the member stopped hearing the old leader, which it did at `lost`. The fault may have ended before that.
-std::string explain_lost_leader(Inquiry& inquiry, std::uint32_t old, std::uint32_t member,
-                                std::size_t lost) {
-  for (const std::int64_t tenths : {0, 5, 9, 15}) {
-    const std::size_t position = timeouts_before(inquiry, lost - 1, tenths);
-    const sim::World& world = inquiry.world_at(position);
-    if (std::max(old, member) > world.member_count()) break;
-    trace::Obstacle obstacle = trace::heartbeat_obstacle(world, old, member);
-    if (obstacle.blockers.empty() && world.member(old).up())
-      obstacle = trace::quorum_obstacle(world, old);
-    if (obstacle.blockers.empty()) continue;
-    inquiry.add_faults(obstacle.blockers, position);
-    if (old == member && !world.member(old).up())
-      return text("The leader n{} went down, and restarted as a follower.", old);
-    if (old == member) return text("The leader n{} lost its quorum: {}.", old, obstacle.text);
-    return text("n{} stopped hearing from the leader n{}: {}.", member, old, obstacle.text);
-  }
-  return text("No heartbeat of the leader n{} reached n{} within its election timeout.", old,
-              member);
+std::string time_between(Inquiry& inquiry, std::size_t from, std::size_t until) {
+  return narration::time_text(Nanos(inquiry.world_at(until).now() - inquiry.world_at(from).now()));
 }
 
-// The step since which the member has had no leader.
-std::size_t leaderless_since(Inquiry& inquiry, std::uint32_t member, std::size_t position) {
-  return inquiry.since_on(member, position, [](const server::VolatileState& memory) {
-    return memory.raft.leader() == NodeId(0);
-  });
-}
+// -- an election
 
-struct ElectionRecord {
-  Leadership winner;
-  Leadership previous;
-  std::size_t won = 0;   // the step
-  std::size_t lost = 0;  // the step since which the winner had no leader
-  std::vector<Candidacy> campaigns;
-
-  const Candidacy* last_campaign_of(std::uint32_t member) const {
-    const auto newest_first = campaigns | std::views::reverse;
-    const auto found = std::ranges::find(newest_first, member, &Candidacy::member);
-    return found == newest_first.end() ? nullptr : &*found;
+// Why nobody won for several election timeouts. Empty if no fault stood in the way.
+std::string explain_long_vacancy(Inquiry& inquiry, const ElectionRecord& election) {
+  for (const std::int64_t tenths : {5, 20, 35}) {
+    const std::size_t position = inquiry.timeouts_before(election.won, tenths);
+    const trace::Obstacle obstacle = obstacle_to_any_quorum(inquiry.world_at(position));
+    if (obstacle.empty()) continue;
+    if (inquiry.add_repair(obstacle.blockers, position, election.won) == 0) continue;
+    return text("No election could succeed while {}, and n{} won after that.",
+                inquiry.blame(obstacle.blockers, position), election.winner.member);
   }
-};
-
-// Its winner has another term if this one had no leader.
-ElectionRecord find_election(Inquiry& inquiry, Term term) {
-  const auto has_had_leader = [&](const sim::World& world) {
-    const auto has_entry = [&](const server::VolatileState* memory) {
-      return memory->raft.log().last_entry().term >= term;
-    };
-    return known_leadership(world).term >= term ||
-           std::ranges::any_of(sim::all_running(world), has_entry);
-  };
-  ElectionRecord out;
-  // The fact becomes true again at a restart, if every member that knew it was down.
-  for (std::size_t until = inquiry.position();;) {
-    out.won = inquiry.since(until, has_had_leader);
-    out.winner = known_leadership(inquiry.world_at(out.won));
-    if (out.winner.term == term) break;
-    until = trace::last_stop(inquiry.run(), out.won == 0 ? until : out.won);
-    if (until-- == 0) return out;
-  }
-  if (out.won == 0) return out;
-  out.previous = last_leadership(inquiry, out.won - 1);
-  out.lost = leaderless_since(inquiry, out.winner.member, out.won - 1);
-  const std::size_t from = std::max(timeouts_before(inquiry, out.won, kTimeoutsSearched * 10),
-                                    timeouts_before(inquiry, out.lost, 10));
-  out.campaigns = campaigns_between(inquiry, from, out.won, out.previous.term);
-  return out;
-}
-
-std::string explain_transfer(Inquiry& inquiry, const ElectionRecord& election,
-                             const Candidacy& campaign) {
-  const sim::World& world = inquiry.world_at(campaign.step);
-  const std::uint32_t old = election.previous.member;
-  inquiry.add_narrated(LinkRole::Spread, campaign.step);
-  std::string reason;
-  const FoundCall call = last_call(world, [](const client::Call& one) {
-    return !one.answer &&
-           trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(one.request);
-  });
-  if (call) {
-    reason = text(", as c{} had requested", call.client);
-    inquiry.add_narrated(LinkRole::Trigger,
-                         step_of_call(inquiry, call.client, call.number, campaign.step));
-  } else if (old != 0 && world.member(old).faults().stops_by) {
-    reason = ", because it was shutting down";
-    inquiry.add_narrated(
-        LinkRole::Trigger, inquiry.since(campaign.step, [&](const sim::World& then) {
-          return old <= then.member_count() && then.member(old).faults().stops_by.has_value();
-        }));
-  }
-  return text("n{} transferred its leadership to n{}{}.", old, campaign.member, reason);
-}
-
-// "n2's is 1.7 s and n3's 1.9 s": the timeouts of the voters that had not campaigned.
-std::string waiting_timeouts(const sim::World& world, const ElectionRecord& election) {
-  std::vector<std::string> out;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* memory = sim::find_running(world, no);
-    if (memory == nullptr || !memory->raft.state().is_promotable() ||
-        no == election.previous.member || election.last_campaign_of(no) != nullptr ||
-        election_timeout_of(world, no) == Nanos(0))
-      continue;
-    out.push_back(text("n{}'s ({})", no, narration::time_text(election_timeout_of(world, no))));
-  }
-  return out.empty() ? "" : ", before " + narration::format_list(out);
+  return {};
 }
 
 std::string explain_race(Inquiry& inquiry, const ElectionRecord& election,
                          const Candidacy& winning) {
-  std::string out;
-  const auto rival = std::ranges::find_if(election.campaigns, [&](const Candidacy& one) {
-    return one.member != winning.member && one.member != election.previous.member;
-  });
-  if (rival != election.campaigns.end()) {
-    add_campaign(inquiry, *rival);
-    out = text("{} fired {}, but {}. ", timeout_name(rival->member, rival->timeout),
-               rival->step < winning.step ? "first" : "too",
-               rival->step < winning.step || !rival->refusals.empty()
-                   ? explain_defeat(inquiry, *rival)
-                   : "later");
-  }
   add_campaign(inquiry, winning);
-  const bool is_next = rival != election.campaigns.end() && rival->step < winning.step;
-  return out + text("{} fired {}{}, and n{} won.", timeout_name(winning.member, winning.timeout),
-                    is_next ? "next" : "first",
-                    waiting_timeouts(inquiry.world_at(winning.step - 1), election), winning.member);
-}
-
-// "n1 becomes the leader of term 3, with the votes of n1 and n2."
-std::string victory_text(Inquiry& inquiry, const ElectionRecord& election) {
-  const sim::World& before = inquiry.world_at(election.won - 1);
-  const std::uint32_t no = election.winner.member;
-  const std::string fact =
-      text("n{} becomes the leader of term {}", no, election.winner.term.value());
-  const server::VolatileState* memory = sim::find_running(before, no);
-  if (memory == nullptr || memory->raft.votes() == nullptr ||
-      before.member(no).program() != nullptr)
-    return fact + ".";
-  std::vector<std::string> voters;
-  for (const auto& [id, is_granted] : *memory->raft.votes()) {
-    if (is_granted) voters.push_back(trace::member_name(before, id));
+  if (election.is_overdue) {
+    if (std::string vacancy = explain_long_vacancy(inquiry, election); !vacancy.empty())
+      return vacancy;
   }
-  const sim::Action action = inquiry.run().action_before(election.won);
-  const auto* last = get_if<sim::Deliver>(&action);
-  voters.push_back(text("n{}", last != nullptr ? last->message.from.no : no));
-  std::ranges::sort(voters);
-  return text("{}, with the {} of {}.", fact, plural(voters.size(), "vote"),
-              narration::format_list(voters));
+  const auto rival = std::ranges::find_if(election.campaigns, [&](const Candidacy& one) {
+    return one.member != winning.member && one.member != election.previous.member &&
+           one.step < winning.step;
+  });
+  const std::string won = text("{} fired, and n{} won the election.",
+                               timeout_name(winning.member, winning.timeout), winning.member);
+  if (rival == election.campaigns.end()) return won;
+  add_campaign(inquiry, *rival);
+  return text("n{} campaigned, but {}; then {}", rival->member, explain_defeat(inquiry, *rival),
+              won);
 }
 
 void conclude_election(Inquiry& inquiry, const ElectionRecord& election) {
   const std::uint32_t no = election.winner.member;
   const std::uint32_t old = election.previous.member;
   const std::string about = text("election of term {}", election.winner.term.value());
-  inquiry.ask(old == 0 || old == no ? text("Why did n{} become the leader of term {}?", no,
-                                           election.winner.term.value())
-                                    : text("Why did n{} replace n{} as the leader?", no, old),
+  inquiry.ask(text("Why did n{} become the leader of term {}?", no, election.winner.term.value()),
               about);
   if (election.won == 0) {
     return inquiry.conclude("It was elected before this run began.", LinkRole::Outcome, 0, "",
                             {"cluster", no});
   }
-  const Candidacy* winning = election.last_campaign_of(no);
-  std::string sentence;
-  if (winning != nullptr && winning->is_transfer) {
-    sentence = explain_transfer(inquiry, election, *winning);
-  } else {
-    sentence = old == 0 ? "The cluster started without a leader."
-                        : explain_lost_leader(inquiry, old, no,
-                                              election.lost == 0 ? election.won : election.lost);
-    if (winning != nullptr) sentence += " " + explain_race(inquiry, election, *winning);
-  }
+  LeaderLoss loss{"The cluster started without a leader."};
   if (old != 0) {
-    inquiry.expect({.kind = WhyOutcome::Kind::LeaderChanged,
-                    .number = static_cast<std::int64_t>(election.previous.term.value()),
-                    .member = old});
+    loss = explain_leader_loss(inquiry, election);
+    inquiry.expect(LeaderChangedOutcome{.previous = old, .term = election.previous.term});
+    if (old != no) inquiry.ask(text("Why did n{} replace n{} as the leader?", no, old), about);
   }
-  inquiry.conclude(sentence, LinkRole::Outcome, election.won, victory_text(inquiry, election),
-                   {"cluster", no});
+  std::string ending = victory_text(inquiry, election);
+  const Candidacy* winning = election.last_campaign_of(no);
+  if (loss.is_deposed) {
+    inquiry.ask(
+        text("Why did n{} stop being the leader of term {}?", old, election.previous.term.value()),
+        about);
+    ending = text("The cluster has no leader for {}. Then {}",
+                  time_between(inquiry, loss.stepped_down, election.won), ending);
+  } else if (winning != nullptr && !winning->is_transfer) {
+    loss.sentence += " " + explain_race(inquiry, election, *winning);
+  }
+  inquiry.conclude(loss.sentence, LinkRole::Outcome, election.won, ending, {"cluster", no});
 }
 
 // -- no leader
@@ -248,7 +101,7 @@ std::uint32_t next_to_campaign(const sim::World& world) {
   std::uint32_t out = 0;
   int soonest = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!trace::process_obstacle(world, no).empty() || !world.member(no).up()) continue;
+    if (!trace::process_obstacle(world, no).empty()) continue;
     const raft::State& state = world.member(no).running().raft.state();
     const int left = state.randomized_election_timeout - state.election_elapsed;
     if (!state.is_promotable() || state.is_leader() || (out != 0 && left >= soonest)) continue;
@@ -258,65 +111,63 @@ std::uint32_t next_to_campaign(const sim::World& world) {
   return out;
 }
 
-// Empty if some running member can reach a quorum.
-trace::Obstacle obstacle_to_any_quorum(const sim::World& world) {
-  trace::Obstacle out;
-  std::vector<std::string> stopped;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    trace::Obstacle own = trace::process_obstacle(world, no);
-    if (!own.empty()) {
-      stopped.push_back(own.text);
-    } else if (world.member(no).up()) {
-      own = trace::quorum_obstacle(world, no);
-      if (own.empty()) return {};
-    }
-    out.blockers.insert(out.blockers.end(), own.blockers.begin(), own.blockers.end());
-  }
-  const auto is_on_link = [](const trace::Blocker& one) { return one.to.no != 0; };
-  if (std::ranges::any_of(out.blockers, is_on_link))
-    stopped.emplace_back("links between the members are blocked");
-  out.text = stopped.empty() ? "too few of them respond" : narration::format_list(stopped);
-  return out;
-}
-
-std::string explain_pending_election(Inquiry& inquiry) {
+std::string explain_pending_election(Inquiry& inquiry, KnownLeader old) {
   const sim::World& world = inquiry.world();
+  const std::size_t now = inquiry.position();
   const std::uint32_t next = next_to_campaign(world);
   if (next == 0) return "No running member is a voter that may campaign.";
-  const auto [old, term] = last_leadership(inquiry, inquiry.position());
-  std::string out = old == 0 ? "The cluster started without a leader."
-                             : explain_lost_leader(inquiry, old, next, inquiry.position() + 1);
-  const std::vector<Candidacy> campaigns = campaigns_between(
-      inquiry, timeouts_before(inquiry, inquiry.position(), 20), inquiry.position(), term);
-  if (!campaigns.empty()) {
-    const Candidacy& last = campaigns.back();
-    add_campaign(inquiry, last);
-    return out + text(" {} has fired, but so far {}.", timeout_name(last.member, last.timeout),
-                      explain_defeat(inquiry, last));
+  const LeaderLoss loss = old.member == 0 ? LeaderLoss{"The cluster started without a leader."}
+                                          : explain_leader_loss(inquiry, old, next, 0, now);
+  if (loss.is_deposed) return loss.sentence;
+  const std::vector<Candidacy> campaigns =
+      campaigns_between(inquiry, inquiry.timeouts_before(now, 20), now, old.term);
+  if (campaigns.empty()) {
+    return text("{} An election begins when {} fires.", loss.sentence,
+                timeout_name(next, election_timeout_of(world, next)));
   }
-  return out + text(" No election timeout has fired yet; {} is next.",
-                    timeout_name(next, election_timeout_of(world, next)));
+  const Candidacy& last = campaigns.back();
+  add_campaign(inquiry, last);
+  return text("{} n{} has campaigned, but so far {}.", loss.sentence, last.member,
+              explain_defeat(inquiry, last));
+}
+
+bool only_delays(const trace::Blocker& blocker) {
+  return blocker.kind == trace::Blocker::Kind::SlowDisk ||
+         blocker.kind == trace::Blocker::Kind::DegradedLink;
+}
+
+std::string explain_missing_quorum(Inquiry& inquiry, const trace::Obstacle& obstacle) {
+  const sim::World& world = inquiry.world();
+  inquiry.add_faults(obstacle.blockers, inquiry.position());
+  const std::uint32_t member = furthest_member(world);
+  if (member == 0) return trace::with_obstacle("No member is running", obstacle).text;
+  const std::string fact =
+      text("A leader needs {}, but {}.", trace::quorum_text(world, member), obstacle.text);
+  if (std::ranges::none_of(obstacle.blockers, only_delays)) return fact;
+  return text("{} Votes and heartbeats must arrive within the election timeout of {}.", fact,
+              narration::time_text(world.settings_of(member).raft.election_timeout()));
 }
 
 void conclude_no_leader(Inquiry& inquiry) {
+  constexpr std::int64_t kTimeoutsToElect = 4;
   const sim::World& world = inquiry.world();
   inquiry.ask(sim::leader_number(world) == 0 ? "Why is there no leader?"
                                              : "Why is there no leader with a quorum?",
               "the leader");
+  const KnownLeader old = last_leadership(inquiry, inquiry.position());
   const trace::Obstacle obstacle = obstacle_to_any_quorum(world);
-  inquiry.add_faults(obstacle.blockers, inquiry.position());
-  const std::string sentence =
-      obstacle.empty()
-          ? explain_pending_election(inquiry)
-          : trace::with_obstacle("No member can reach a quorum of voters", obstacle).text;
-  // Without a fault that keeps every quorum apart, an election takes some time.
-  const Nanos grace(obstacle.empty() ? 0
-                                     : kTimeoutsSearched *
-                                           world.config().settings.raft.election_timeout().value());
-  if (last_leadership(inquiry, inquiry.position()).member != 0 || !obstacle.empty())
-    inquiry.expect({.kind = WhyOutcome::Kind::NoLeader}, grace);
-  inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(), "No leader has a quorum.",
-                   {"cluster"});
+  // A slow disk or link explains only an election that has already failed.
+  const bool is_recent =
+      steady_leader(inquiry.world_at(inquiry.timeouts_before(inquiry.position(), 20))) != 0;
+  const bool is_blocked =
+      !obstacle.empty() && !(is_recent && std::ranges::any_of(obstacle.blockers, only_delays));
+  const Nanos timeout = world.config().settings.raft.election_timeout();
+  if (old.member != 0 || is_blocked)
+    inquiry.expect(NoLeaderOutcome{},
+                   Nanos(obstacle.empty() ? 0 : kTimeoutsToElect * timeout.value()));
+  inquiry.conclude(is_blocked ? explain_missing_quorum(inquiry, obstacle)
+                              : explain_pending_election(inquiry, old),
+                   LinkRole::Outcome, inquiry.position(), "No leader has a quorum.", {"cluster"});
 }
 
 // -- not this member
@@ -329,34 +180,129 @@ std::string explain_abstention(Inquiry& inquiry, const ElectionRecord& election,
   const std::string when =
       text("when n{} was elected in term {}", election.winner.member, election.winner.term.value());
   if (no > world.member_count()) return text("n{} had not joined {}.", no, when);
-  if (const trace::Obstacle stopped = trace::process_obstacle(world, no);
-      !stopped.empty() || !world.member(no).up()) {
-    inquiry.add_faults(stopped.blockers, position);
-    return text("n{} was not running {}.", no, when);
-  }
+  if (const trace::Obstacle stopped = trace::process_obstacle(world, no); !stopped.empty())
+    return text("{} {}.", inquiry.blame(stopped.blockers, position), when);
   const raft::State& state = world.member(no).running().raft.state();
   if (!state.cluster.is_voter(state.id())) return text("n{} was not a voter {}.", no, when);
   if (winning == nullptr) return text("n{} did not campaign {}.", no, when);
-  if (winning->is_transfer) return explain_transfer(inquiry, election, *winning);
-  if (no == election.previous.member) {
-    return explain_lost_leader(inquiry, no, winning->member,
-                               election.lost == 0 ? election.won : election.lost);
-  }
+  if (winning->is_transfer && election.previous.member != 0)
+    return explain_leader_loss(inquiry, election).sentence;
   add_campaign(inquiry, *winning);
-  const Nanos waited(state.election_elapsed * world.settings_of(no).raft.tick.value());
   return text(
-      "{} had not fired{} when {} did. The timeouts are random, so that one member is usually "
-      "first.",
-      timeout_name(no, election_timeout_of(world, no)),
-      waited == Nanos(0) ? "" : text(", with {} gone,", narration::time_text(waited)),
-      timeout_name(winning->member, winning->timeout));
+      "{} fired while n{} was still waiting for its own. The timeouts are random, so that one "
+      "member is "
+      "usually first.",
+      timeout_name(winning->member, winning->timeout), no);
+}
+
+std::string explain_lost_election(Inquiry& inquiry, ElectionRecord& election, std::uint32_t no) {
+  if (no == election.previous.member) {
+    inquiry.expect(NotLeaderOutcome{no});
+    return text("{} n{} won the next election.", explain_leader_loss(inquiry, election).sentence,
+                election.winner.member);
+  }
+  const std::size_t recent =
+      std::max(election.won, inquiry.timeouts_before(inquiry.position(), 20));
+  for (Candidacy& later : campaigns_between(inquiry, recent, inquiry.position(), Term(0))) {
+    if (later.member == no) election.campaigns.push_back(std::move(later));
+  }
+  if (const Candidacy* campaign = election.last_campaign_of(no)) {
+    add_campaign(inquiry, *campaign);
+    return text("n{} campaigned, but {}.", no, explain_defeat(inquiry, *campaign));
+  }
+  return election.won == 0 ? "The election was before this run began."
+                           : explain_abstention(inquiry, election, no);
+}
+
+// -- the same leader
+
+std::size_t last_fault(Inquiry& inquiry) {
+  return trace::last_action(inquiry.run(), inquiry.position(), [](const sim::Action& action) {
+    return narration::is_act_of_people(action) && !holds_alternative<sim::Submit>(action) &&
+           !holds_alternative<sim::Wait>(action);
+  });
+}
+
+// A campaign against the leader, around the last fault or repair. Empty if there was none.
+std::string explain_failed_challenge(Inquiry& inquiry, const ElectionRecord& election) {
+  const sim::World& world = inquiry.world();
+  const std::size_t fault = std::max(last_fault(inquiry), election.won);
+  const std::int64_t timeout = world.config().settings.raft.election_timeout().value();
+  const std::vector<Candidacy> campaigns = campaigns_between(
+      inquiry, std::max(election.won, inquiry.timeouts_before(fault, 20)),
+      inquiry.position_at(inquiry.world_at(fault).now() + 3 * timeout), election.winner.term);
+  if (campaigns.empty()) return {};
+  const Candidacy& last = campaigns.back();
+  add_campaign(inquiry, last);
+  const std::string fact =
+      text("n{} campaigned, but {}.", last.member, explain_defeat(inquiry, last));
+  const raft::Raft& raft = inquiry.world_at(last.step).member(last.member).running().raft;
+  if (raft.role() != raft::RoleName::PreCandidate) return fact;
+  return fact +
+         " With pre-vote, a failed campaign does not raise the term, so it deposes no leader.";
+}
+
+// The faults of the leader that its followers do not notice.
+trace::Obstacle unnoticed_faults(const sim::World& world, std::uint32_t leader) {
+  trace::Obstacle out = trace::lane_obstacle(world, leader, {.kind = server::LaneKind::Apply});
+  if (out.empty()) out = trace::lane_obstacle(world, leader, {.kind = server::LaneKind::Commit});
+  for (const auto& [no, client] : world.clients()) {
+    if (out.empty())
+      out = trace::link_obstacle(world, server::client_address(no), server::member_address(leader));
+  }
+  for (std::uint32_t no = 1; out.empty() && no <= world.member_count(); ++no)
+    out = trace::peer_obstacle(world, leader, no);
+  return out;
+}
+
+std::string explain_stay(Inquiry& inquiry, std::uint32_t no, const ElectionRecord& election) {
+  const sim::World& world = inquiry.world();
+  if (const trace::Obstacle paused = trace::process_obstacle(world, no); !paused.empty()) {
+    inquiry.add_faults(paused.blockers, inquiry.position());
+    return text("n{} is paused, so it can neither check its quorum nor see a higher term.", no);
+  }
+  const FoundCall move = last_call(world, [](const client::Call& call) {
+    return trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(call.request) !=
+           nullptr;
+  });
+  if (const auto failed = follow_failure(inquiry, move);
+      failed && failed->request.first_step > election.won)
+    return explain_failure(inquiry, *failed);
+  const trace::Obstacle lonely = trace::quorum_obstacle(world, no);
+  if (!std::ranges::all_of(lonely.blockers, only_delays)) {
+    inquiry.add_faults(lonely.blockers, inquiry.position());
+    return text(
+        "{}, but n{} has not noticed yet. A leader steps down only when it sees a higher term, or "
+        "at its "
+        "quorum check, once per election timeout.",
+        lonely.text, no);
+  }
+  if (std::string challenge = explain_failed_challenge(inquiry, election); !challenge.empty())
+    return challenge;
+  const trace::Obstacle harmless = unnoticed_faults(world, no);
+  inquiry.add_faults(harmless.blockers, inquiry.position());
+  return text(
+      "Only missing heartbeats start an election, and a quorum ({}) has not missed n{}'s for an "
+      "election timeout{}.",
+      trace::quorum_text(world, no), no, harmless.empty() ? "" : ", although " + harmless.text);
 }
 
 }  // namespace
 
-Result<void> ask_about_election(Inquiry& inquiry) {
+std::string explain_leader_change(Inquiry& inquiry, std::size_t position) {
+  const KnownLeader last = last_leadership(inquiry, position);
+  if (last.member == 0) return {};
+  if (sim::leader_number(inquiry.world_at(position)) == 0) {
+    const std::uint32_t next = next_to_campaign(inquiry.world_at(position));
+    return next == 0 ? "" : explain_leader_loss(inquiry, last, next, 0, position).sentence;
+  }
+  const ElectionRecord election = find_election(inquiry, last.term);
+  return election.previous.member == 0 ? "" : explain_leader_loss(inquiry, election).sentence;
+}
+
+Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic) {
   const sim::World& world = inquiry.world();
-  Term term(static_cast<std::uint64_t>(inquiry.topic().number));
+  Term term = topic.term;
   if (term == Term(0)) {
     const std::uint32_t leader = sim::leader_number(world);
     const bool is_cut_off =
@@ -366,6 +312,8 @@ Result<void> ask_about_election(Inquiry& inquiry) {
       return {};
     }
     term = world.member(leader).running().raft.term();
+    if (topic.expected == Expected::Present)
+      inquiry.correct_user(text("n{} is the leader now.", leader));
   }
   const ElectionRecord election = find_election(inquiry, term);
   if (election.winner.term != term) {
@@ -377,36 +325,52 @@ Result<void> ask_about_election(Inquiry& inquiry) {
   return {};
 }
 
-Result<void> ask_about_candidate(Inquiry& inquiry) {
+Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic) {
   const sim::World& world = inquiry.world();
-  const std::uint32_t no = inquiry.topic().member;
+  const std::uint32_t no = topic.member;
   const std::uint32_t leader = sim::leader_number(world);
-  if (leader == no)
-    return fail(Errc::NotFound, text("n{} is the leader; `why leader` says why", no));
-  if (leader == 0) return ask_about_election(inquiry);
+  if (leader == no) inquiry.correct_user(text("n{} is the leader.", no));
+  if (leader == 0 || leader == no) return ask_about_election(inquiry, {});
   inquiry.ask(text("Why is n{} the leader, and not n{}?", leader, no), text("member n{}", no));
-  ElectionRecord election = find_election(inquiry, world.member(leader).running().raft.term());
-  const std::size_t recent =
-      std::max(election.won, timeouts_before(inquiry, inquiry.position(), 20));
-  for (Candidacy& later : campaigns_between(inquiry, recent, inquiry.position(), Term(0))) {
-    if (later.member == no) election.campaigns.push_back(std::move(later));
-  }
-  std::string sentence = "The election was before this run began.";
-  if (const Candidacy* campaign = election.last_campaign_of(no)) {
-    add_campaign(inquiry, *campaign);
-    sentence = text("{} fired, but {}.", timeout_name(no, campaign->timeout),
-                    explain_defeat(inquiry, *campaign));
-  } else if (election.won != 0) {
-    sentence = explain_abstention(inquiry, election, no);
-  }
-  if (no == election.previous.member)
-    inquiry.expect({.kind = WhyOutcome::Kind::NotLeader, .member = no});
-  if (election.won != 0) {
-    inquiry.add(LinkRole::Spread, election.won, victory_text(inquiry, election),
-                {"cluster", leader});
+  const raft::Raft& raft = world.member(leader).running().raft;
+  std::string sentence;
+  if (raft.cluster().is_learner(world.member(no).id())) {
+    add_member_addition(inquiry, no);
+    sentence = text(
+        "n{} is a learner, and a learner neither votes nor campaigns until `member promote`.", no);
+  } else {
+    ElectionRecord election = find_election(inquiry, raft.term());
+    sentence = explain_lost_election(inquiry, election, no);
+    if (election.won != 0)
+      inquiry.add(LinkRole::Spread, election.won, victory_text(inquiry, election),
+                  {"cluster", leader});
   }
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("n{} is still the leader.", leader), {"cluster", no});
+  return {};
+}
+
+Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& topic) {
+  const sim::World& world = inquiry.world();
+  const std::uint32_t no = topic.member != 0 ? topic.member : sim::leader_number(world);
+  const server::VolatileState* memory = sim::find_running(world, no);
+  if (memory == nullptr || !memory->raft.is_leader()) {
+    if (no != 0) inquiry.correct_user(text("n{} is not the leader.", no));
+    return ask_about_election(inquiry, {});
+  }
+  const ElectionRecord election = find_election(inquiry, memory->raft.term());
+  const bool was_replaced = topic.member == 0 || election.previous.member == no;
+  const std::size_t fault = last_fault(inquiry);
+  if (was_replaced && election.previous.member != 0 && fault != 0 && fault < election.won) {
+    inquiry.correct_user("There was an election.");
+    conclude_election(inquiry, election);
+    return {};
+  }
+  inquiry.ask(text("Why is n{} still the leader?", no), "the leader");
+  // No fault can be the cause of something that did not happen, so there is nothing to replay.
+  inquiry.conclude(explain_stay(inquiry, no, election), LinkRole::Outcome, inquiry.position(),
+                   text("n{} still leads term {}.", no, memory->raft.term().value()),
+                   {"cluster", no});
   return {};
 }
 

@@ -1,13 +1,16 @@
 // Answers Why? about a log entry: why it is committed, why not, why it was overwritten, or why a member lacks it.
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "base/text.h"
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/list_format.h"
 #include "explain/narration/why/why.h"
+#include "explain/question/leadership.h"
 #include "explain/question/topics.h"
-#include "explain/question/world_facts.h"
+#include "explain/question/write_origin.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -50,6 +53,72 @@ std::uint32_t committer_of(const sim::World& world, Index index) {
   return 0;
 }
 
+// An entry, and the step in which its leader appended it.
+struct EntryBirth {
+  std::size_t step = 0;      // 0 = before the run began
+  std::uint32_t leader = 0;  // 0 with the step
+  std::string what;          // `c1's "put a 1"`
+};
+
+// Adds the request and the append.
+EntryBirth add_birth(Inquiry& inquiry, const raftpb::Entry& entry, std::size_t until) {
+  const auto holder_in = [&](const sim::World& world) {
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      if (world.member(no).up() && log_of(world, no).has({entry.term, entry.index})) return no;
+    }
+    return 0U;
+  };
+  const std::size_t step =
+      inquiry.first_time(until, [&](const sim::World& world) { return holder_in(world) != 0; });
+  EntryBirth out{step, step == 0 ? 0 : holder_in(inquiry.world_at(step)),
+                 text("\"{}\"", narration::describe_entry(inquiry.world_at(until), entry))};
+  if (step == 0) return out;
+  const WriteOrigin origin = origin_of_entry(inquiry, step, entry);
+  add_request_link(inquiry, origin);
+  if (origin.client != 0) out.what = origin_text(inquiry, origin);
+  inquiry.add_narrated(LinkRole::Spread, step);
+  return out;
+}
+
+// The voters that have the entry on disk, in the leader's configuration.
+std::vector<std::string> disks_holding(const sim::World& world, const raft::Raft& leader,
+                                       raft::EntryId entry) {
+  std::vector<std::string> out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const NodeId id = world.member(no).id();
+    const raft::Progress* known = leader.progress()->find(id);
+    const bool has_it = world.member(no).up()
+                            ? narration::is_on_disk(world.member(no).running(), entry)
+                            : known != nullptr && known->match >= entry.index;
+    if (has_it && leader.cluster().is_voter(id)) out.push_back(text("n{}", no));
+  }
+  return out;
+}
+
+// The entries that the step replaced in a follower's log.
+std::optional<narration::EntrySpan> overwritten_in(const narration::StepScene& scene) {
+  const raftpb::Message* append = scene.arrived(raftpb::MessageType::App);
+  if (append == nullptr || !scene.before.config().program.empty()) return std::nullopt;
+  return narration::taken_from(scene, *append).thrown_away;
+}
+
+// What kept the leader from committing the entry. It began with the append or a little later.
+std::string explain_stranding(Inquiry& inquiry, const EntryBirth& birth, std::size_t until) {
+  for (const Nanos later : {Nanos(0), millis(2), millis(100), millis(1000)}) {
+    const Nanos time = inquiry.world_at(birth.step).now() + later.value();
+    const std::size_t position = std::clamp(inquiry.position_at(time), birth.step, until - 1);
+    const sim::World& world = inquiry.world_at(position);
+    trace::Obstacle obstacle = trace::process_obstacle(world, birth.leader);
+    if (obstacle.empty()) obstacle = trace::quorum_obstacle(world, birth.leader);
+    if (obstacle.empty())
+      obstacle = trace::lane_obstacle(world, birth.leader, {.kind = server::LaneKind::Raft});
+    if (obstacle.blockers.empty()) continue;
+    inquiry.add_repair(obstacle.blockers, position, until);
+    return inquiry.blame(obstacle.blockers, position);
+  }
+  return {};
+}
+
 class EntryInquiry {
  public:
   EntryInquiry(Inquiry& inquiry, Index index, std::uint32_t member)
@@ -59,7 +128,7 @@ class EntryInquiry {
         member_(member),
         name_(text("entry {}", index.value())) {}
 
-  void answer() {
+  void answer(Expected expected) {
     const raft::Log& log = log_of(world_, member_);
     const std::uint32_t committer = committer_of(world_, index_);
     if (log.last_index() < index_)
@@ -68,6 +137,7 @@ class EntryInquiry {
       const bool is_etcd = world_.member(member_).program() == nullptr;
       if (is_etcd && world_.member(member_).running().applied < index_)
         return answer_behind(text("Why has n{} not applied {}?", member_, name_));
+      if (expected == Expected::Present) inquiry_.correct_user("It is committed.");
       return answer_committed();
     }
     const Term other = committer == 0 ? Term(0) : log_of(world_, committer).term_or_zero(index_);
@@ -84,7 +154,7 @@ class EntryInquiry {
     const trace::Obstacle obstacle = trace::apply_obstacle(world_, member_, index_);
     inquiry_.add_faults(obstacle.blockers, inquiry_.position());
     if (!obstacle.blockers.empty() && committer_of(world_, index_) != 0)
-      inquiry_.expect({.kind = WhyOutcome::Kind::MemberBehind, .member = member_}, millis(300));
+      inquiry_.expect(MemberBehindOutcome{member_}, millis(300));
     const raft::Log& log = log_of(world_, member_);
     const std::string state =
         text("n{} has the log up to {}, committed up to {} and applied up to {}", member_,
@@ -97,15 +167,61 @@ class EntryInquiry {
 
   void answer_committed() {
     inquiry_.ask(text("Why is {} committed?", name_), name_);
-    const std::size_t step = inquiry_.since(inquiry_.position(), [&](const sim::World& world) {
-      return committer_of(world, index_) != 0;
-    });
+    const Term term = log_of(world_, member_).term_or_zero(index_);
+    const auto committer_in = [&](const sim::World& world) {
+      const std::uint32_t no = committer_of(world, index_);
+      const Term known = no == 0 ? Term(0) : log_of(world, no).term_or_zero(index_);
+      return known == term || known == Term(0) || term == Term(0) ? no : 0;
+    };
+    const std::size_t step = inquiry_.first_time(
+        inquiry_.position(), [&](const sim::World& world) { return committer_in(world) != 0; });
+    if (step == 0)
+      return inquiry_.conclude("It was committed before this run began.", LinkRole::Outcome, 0, "",
+                               view());
+    const sim::World& then = inquiry_.world_at(step);
+    const std::uint32_t no = committer_in(then);
+    const raft::Raft& raft = then.member(no).running().raft;
+    if (then.member(no).program() == nullptr && raft.is_leader() &&
+        raft.log().first_index() <= index_)
+      return inquiry_.conclude(explain_commit(no, step), LinkRole::Outcome, step, "",
+                               {"raft-logs", no});
     inquiry_.add_causes_of(step);
-    const narration::Answer answer = narration::why(inquiry_.run(), step);
-    inquiry_.conclude(step == 0 || answer.causes.empty()
-                          ? "It was committed before this run began."
-                          : answer.causes.back().text + " " + answer.text,
-                      LinkRole::Outcome, step, "", view());
+    inquiry_.conclude(narration::why(inquiry_, step).text, LinkRole::Outcome, step, "", view());
+  }
+
+  std::string explain_commit(std::uint32_t leader, std::size_t step) {
+    const sim::World& then = inquiry_.world_at(step);
+    const raft::Raft& raft = then.member(leader).running().raft;
+    const raftpb::Entry& entry = raft.log().at(index_);
+    const EntryBirth birth = add_birth(inquiry_, entry, step);
+    const raft::EntryId id{entry.term, index_};
+    const std::vector<std::string> disks = disks_holding(then, raft, id);
+    const std::size_t quorum = raft::majority_of(raft.cluster().voters.ids().size());
+    const std::string fact = text("Entry {} holds {}.", index_.value(), birth.what);
+    if (disks.size() < quorum) {
+      return text(
+          "{} The leader n{} committed it before a quorum ({}) had it on disk, so a crash could "
+          "still lose it.",
+          fact, leader, trace::quorum_text(then, leader));
+    }
+    inquiry_.add_narrated(LinkRole::Spread,
+                          inquiry_.since_after(birth.step, step, [&](const sim::World& world) {
+                            const auto is_durable = [&](const server::VolatileState* memory) {
+                              return narration::is_on_disk(*memory, id);
+                            };
+                            return std::cmp_greater_equal(
+                                std::ranges::count_if(sim::all_running(world), is_durable), quorum);
+                          }));
+    if (entry.term != raft.term() &&
+        raft.log().term_or_zero(raft.log().committed()) == raft.term()) {
+      return text(
+          "{} It is from term {}, so the leader n{} committed it with a later entry of its own "
+          "term {}.",
+          fact, entry.term.value(), leader, raft.term().value());
+    }
+    return text(
+        "{} The leader n{} committed it once a quorum ({}) had fsynced it; it was on {} then.",
+        fact, leader, trace::quorum_text(then, leader), narration::format_list(disks));
   }
 
   // Why the entry's leader, or its successor, has not committed it.
@@ -140,11 +256,7 @@ class EntryInquiry {
     const raft::EntryId entry{log.term_or_zero(index_), index_};
     const std::string description = narration::describe_entry(world_, log.at(index_));
     inquiry_.ask(text("Why is {} on n{} ({}) not committed?", name_, member_, description), name_);
-    const std::size_t appended = inquiry_.since_on(
-        member_, inquiry_.position(),
-        [&](const server::VolatileState& memory) { return memory.raft.log().has(entry); });
-    inquiry_.add_causes_of(appended);
-    inquiry_.add_narrated(LinkRole::Spread, appended);
+    add_birth(inquiry_, log.at(index_), inquiry_.position());
     trace::Obstacle obstacle = commit_obstacle(entry);
     if (committer != 0) {
       obstacle = trace::with_obstacle(
@@ -155,9 +267,8 @@ class EntryInquiry {
     }
     inquiry_.add_faults(obstacle.blockers, inquiry_.position());
     if (!obstacle.blockers.empty() || committer != 0) {
-      inquiry_.expect({.kind = WhyOutcome::Kind::EntryUncommitted,
-                       .number = count_committed(world_, index_, description),
-                       .text = description},
+      inquiry_.expect(EntryUncommittedOutcome{index_, description,
+                                              count_committed(world_, index_, description)},
                       millis(300));
     }
     inquiry_.conclude(obstacle.text, LinkRole::Outcome, inquiry_.position(),
@@ -174,20 +285,65 @@ class EntryInquiry {
 
 }  // namespace
 
-Result<void> ask_about_entry(Inquiry& inquiry) {
+std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index) {
+  const sim::Action action = inquiry.run().action_before(step);
+  const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
+  const auto lost = overwritten_in(scene);
+  if (!lost || index < lost->first || index > lost->last) return {};
+  const EntryBirth birth = add_birth(inquiry, scene.was->raft.log().at(index), step - 1);
+  const std::uint32_t successor = scene.message->from.no;
+  const Term term = scene.raft_message->term;
+  const std::size_t elected = inquiry.since(
+      step, [&](const sim::World& world) { return known_leadership(world).term >= term; });
+  if (elected > birth.step && known_leadership(inquiry.world_at(elected)).term == term) {
+    inquiry.add(LinkRole::Spread, elected,
+                text("n{} becomes the leader of term {}.", successor, term.value()),
+                {"raft-logs", successor});
+  }
+  const std::string rule = text(
+      "n{} became the leader of term {} without it, and a leader's log replaces its followers'.",
+      successor, term.value());
+  if (birth.step == 0) return rule;
+  const std::string cause = explain_stranding(inquiry, birth, step);
+  return text("n{} appended {} as entry {}{}. {}", birth.leader, birth.what, index.value(),
+              cause.empty() ? "" : ", but could not replicate it to a quorum, because " + cause,
+              rule);
+}
+
+bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step) {
+  const sim::Action action = inquiry.run().action_before(step);
+  const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
+  const auto lost = overwritten_in(scene);
+  if (!lost) return false;
+  const raft::Log& log = scene.was->raft.log();
+  Index index = lost->first;
+  while (index <= lost->last && !narration::is_client_request(log.at(index))) ++index;
+  if (index > lost->last) return false;
+  const std::string description = narration::describe_entry(scene.before, log.at(index));
+  inquiry.ask(text("Why was \"{}\" (entry {}, term {}) overwritten?", description, index.value(),
+                   log.at(index).term.value()),
+              text("entry {}", index.value()));
+  inquiry.expect(
+      EntryUncommittedOutcome{index, description, count_committed(scene.after, index, description)},
+      millis(300));
+  inquiry.conclude(explain_overwrite(inquiry, step, index), LinkRole::Outcome, step, "",
+                   {"raft-logs", scene.member});
+  return true;
+}
+
+Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic) {
   const sim::World& world = inquiry.world();
-  WhyTopic& topic = inquiry.topic();
-  if (topic.number == 0) topic.number = static_cast<std::int64_t>(entry_in_question(world).value());
-  const Index index(static_cast<std::uint64_t>(topic.number));
+  const Index index = topic.index != Index(0) ? topic.index : entry_in_question(world);
+  inquiry.topic() = EntryTopic{index, topic.member, topic.expected};
   const std::uint32_t holder = best_holder(world, index);
-  if (holder == 0 || topic.number <= 0) {
+  if (holder == 0 || index == Index(0)) {
     return fail(
         Errc::NotFound,
-        text("no running member has a log entry {}; `show log` prints the logs", topic.number));
+        text("no running member has a log entry {}; `show log` prints the logs", index.value()));
   }
   if (topic.member != 0 && !world.member(topic.member).up())
     return fail(member_to_ask(world, topic.member).error());
-  EntryInquiry(inquiry, index, topic.member != 0 ? topic.member : holder).answer();
+  EntryInquiry(inquiry, index, topic.member != 0 ? topic.member : holder).answer(topic.expected);
   return {};
 }
 

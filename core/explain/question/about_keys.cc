@@ -1,5 +1,6 @@
-// Answers Why? about a key: why it has its value, why it is gone, why it lost its lease, or why a member has an old
-// one.
+// Answers Why? about a key: why it has its value, why it is gone or still there, why it lost its lease, or why a member
+// has an old one.
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/topics.h"
@@ -17,26 +18,32 @@ bool has_key(const server::VolatileState& memory, const Blob& key) {
   return index != nullptr && index->is_alive();
 }
 
-// A write to the key that waits or has failed, if it is the latest one.
-std::optional<FollowedRequest> failed_write(Inquiry& inquiry, const Blob& key) {
-  const FoundCall write = last_call(inquiry.world(), [&](const client::Call& call) {
-    return writes_into(call.request, key, {});
-  });
-  if (!write || (write.call->answer && !write.call->answer->error)) return std::nullopt;
-  const WhyTopic call{.kind = WhyTopic::Kind::Request,
-                      .client = write.client,
-                      .number = static_cast<std::int64_t>(write.number)};
-  auto followed = follow_request(inquiry, call, inquiry.position());
-  if (followed && followed->trace.effect == trace::WriteEffect::Taken) return std::nullopt;
-  return followed;
-}
-
 std::string explain_value(Inquiry& inquiry, const mvccpb::KeyValue& kv) {
   const WriteOrigin origin = origin_of_revision(inquiry, kv.mod_revision);
   add_request_link(inquiry, origin);
   inquiry.add_narrated(LinkRole::Spread, origin.step);
-  return text("Its last change is {}, at revision {}.", origin_text(inquiry, origin),
-              kv.mod_revision);
+  const client::Call* call = find_call(inquiry.world(), origin.client, origin.call);
+  const bool has_timed_out = call != nullptr && call->answer && is_unanswered(*call);
+  return text(
+      "{} was last written by {}, at revision {}.{}", shown_key(kv.key),
+      origin_text(inquiry, origin), kv.mod_revision,
+      has_timed_out
+          ? " Its client got an error, but a write without a response can still be committed."
+          : "");
+}
+
+// The user expected the key to be gone.
+std::string explain_presence(Inquiry& inquiry, const mvccpb::KeyValue& kv) {
+  if (kv.lease != LeaseId(0)) return explain_lease(inquiry, kv.lease, kv.key);
+  const FoundCall near = last_call(inquiry.world(), [&](const client::Call& call) {
+    const auto* erase = get_if<rpc::DeleteRangeRequest>(&call.request);
+    return erase != nullptr && erase->range_end.empty() && erase->key != kv.key &&
+           kv.key.view().starts_with(erase->key.view());
+  });
+  if (!near)
+    return explain_value(inquiry, kv) + " It has no lease, so it stays until it is deleted.";
+  return text("{} names a single key. Without --prefix, it does not delete {}.",
+              add_call_link(inquiry, near, LinkRole::Setup), shown_key(kv.key));
 }
 
 // A compaction also removes the tombstone, and then only the history of the run shows when the key went.
@@ -49,24 +56,73 @@ WriteOrigin origin_of_absence(Inquiry& inquiry, std::uint32_t member, const Blob
     return request != nullptr && request->key == key && acknowledged_revision(call) != 0;
   });
   if (!put) return {};
-  const Nanos acknowledged = *put.call->returned;
-  return origin_of_step(inquiry, inquiry.since(inquiry.position(), [&](const sim::World& world) {
-    const server::VolatileState* then = sim::find_running(world, member);
-    return world.now() >= acknowledged && (then == nullptr || !has_key(*then, key));
-  }));
+  const auto is_on_none = [&](const sim::World& world) {
+    return std::ranges::none_of(sim::all_running(world), [&](const server::VolatileState* one) {
+      return one->store.current_revision() >= sim::find_furthest(world)->store.current_revision() &&
+             has_key(*one, key);
+    });
+  };
+  const WriteOrigin written = origin_of_revision(inquiry, acknowledged_revision(*put.call));
+  add_call_link(inquiry, put, LinkRole::Setup);
+  // A deletion leaves the index before its revision appears.
+  const std::int64_t revision = acknowledged_revision(*put.call);
+  const std::size_t deleted =
+      inquiry.since_after(written.step, inquiry.position(), [&](const sim::World& world) {
+        return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* one) {
+          return one->store.current_revision() >= revision && !has_key(*one, key);
+        });
+      });
+  WriteOrigin out = origin_of_step(inquiry, deleted);
+  if (out.request && writes_into(*out.request, key, {})) return out;
+  if (revoked_lease(out) != LeaseId(0)) return out;
+  return {.step = inquiry.since_after(written.step, inquiry.position(), is_on_none), .entry = {}};
+}
+
+// A lock or an election is a prefix, under which each contender has a key.
+std::string explain_lock(Inquiry& inquiry, const Blob& name) {
+  const server::VolatileState& memory = *sim::find_furthest(inquiry.world());
+  const client::LockHold* oldest = nullptr;
+  std::string holder;
+  for (const auto& [no, client] : inquiry.world().clients()) {
+    for (const auto& [number, program] : client->programs()) {
+      const auto* hold = get_if<client::LockHold>(&program.work);
+      if (hold == nullptr || hold->name != name || !has_key(memory, hold->key)) continue;
+      if (oldest != nullptr && oldest->revision < hold->revision) continue;
+      oldest = hold;
+      holder = text("c{}'s program {}", no, program.name);
+    }
+  }
+  if (oldest == nullptr) return {};
+  return text("The oldest key under {} holds it, and that is the key of {}. {}", shown_key(name),
+              holder, explain_lease(inquiry, oldest->lease));
+}
+
+std::string explain_never_written(const server::VolatileState& memory, const Blob& key) {
+  std::uint64_t longer = 0;
+  for (const auto& [name, index] : memory.store.index().keys()) {
+    if (index.is_alive() && name.view().starts_with(key.view())) ++longer;
+  }
+  const std::string fact = text("No write in this run has created {}.", shown_key(key));
+  if (longer == 0) return fact;
+  return text("{} It is the prefix of {}, which only a request with --prefix matches.", fact,
+              count_text(longer, "key"));
 }
 
 std::string explain_absence(Inquiry& inquiry, std::uint32_t member, const Blob& key) {
   const WriteOrigin origin = origin_of_absence(inquiry, member, key);
-  if (origin.step == 0) return text("No write in this run has created {}.", shown_key(key));
+  if (origin.step == 0) return explain_never_written(inquiry.world().member(member).running(), key);
   add_request_link(inquiry, origin);
   if (const LeaseId lease = revoked_lease(origin); lease != LeaseId(0)) {
-    return "The key was attached to a lease, and was deleted with it. " +
-           explain_lease(inquiry, lease);
+    if (std::string end = explain_lease(inquiry, lease, key); !end.empty()) return end;
   }
-  const bool is_injected = narration::is_act_of_people(inquiry.run().action_before(origin.step));
-  inquiry.add_narrated(is_injected ? LinkRole::Trigger : LinkRole::Spread, origin.step);
-  if (origin.request) return text("It was deleted by {}.", origin_text(inquiry, origin));
+  const sim::Action action = inquiry.run().action_before(origin.step);
+  inquiry.add_narrated(narration::is_act_of_people(action) ? LinkRole::Trigger : LinkRole::Spread,
+                       origin.step);
+  if (origin.request)
+    return text("{} was deleted by {}.", shown_key(key), origin_text(inquiry, origin));
+  const std::optional<sim::Recovery>& recovery = inquiry.world().recovery();
+  if (recovery && recovery->forced_member == 0)
+    return text("The cluster was restored from a snapshot that does not have {}.", shown_key(key));
   return text("Its put was acknowledged, but n{} has not had the key since step {}.", member,
               origin.step);
 }
@@ -95,39 +151,58 @@ std::string explain_detachment(Inquiry& inquiry, const Blob& key, std::int64_t r
       revision, shown_key(key), lease);
 }
 
-Result<void> ask_about_key(Inquiry& inquiry) {
-  const std::uint32_t named = inquiry.topic().member;
-  const auto member = member_to_ask(inquiry.world(), named);
+std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
+                        Expected expected) {
+  const server::VolatileState& memory = inquiry.world().member(member).running();
+  const server::VolatileState& furthest = *sim::find_furthest(inquiry.world());
+  if (furthest.applied > memory.applied &&
+      key_state_text(furthest, key) != key_state_text(memory, key)) {
+    const std::string lag = explain_lag(inquiry, member, inquiry.position());
+    return text("n{} is behind the cluster, where {}{}.", member, key_state_text(furthest, key),
+                lag.empty() ? "" : ": " + lag);
+  }
+  const FoundCall write = last_call(inquiry.world(), [&](const client::Call& call) {
+    return writes_into(call.request, key, {});
+  });
+  if (const auto failed = follow_failure(inquiry, write))
+    return text("\"{}\" has not taken effect. {}", failed->request.text,
+                explain_failure(inquiry, *failed, false));
+  const auto kv = key_on(memory, key, memory.store.current_revision());
+  if (!kv) return explain_absence(inquiry, member, key);
+  return expected == Expected::Absent ? explain_presence(inquiry, *kv)
+                                      : explain_value(inquiry, *kv);
+}
+
+Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic) {
+  const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
-  const Blob key(inquiry.topic().name);
+  const Blob key(topic.key);
+  const std::string name = shown_key(key);
   const server::VolatileState& memory = inquiry.world().member(*member).running();
   const auto kv = key_on(memory, key, memory.store.current_revision());
-  const std::string state = key_state_text(memory, key);
-  const std::string where = named == 0 ? "" : text(" on n{}", named);
-  std::string question =
-      kv ? text("Why is {} = {}{}?", shown_key(key), narration::shown(kv->value), where)
-         : text("Why is there no key {}{}?", shown_key(key), where);
-  std::string sentence;
-  const server::VolatileState& furthest = *sim::find_furthest(inquiry.world());
-  if (furthest.applied > memory.applied && key_state_text(furthest, key) != state) {
-    const std::string lag = explain_lag(inquiry, *member, inquiry.position());
-    sentence = text("n{} is behind the cluster, where {}{}.", *member,
-                    key_state_text(furthest, key), lag.empty() ? "" : ": " + lag);
-  } else if (const auto failed = failed_write(inquiry, key)) {
-    sentence = text("\"{}\" has not taken effect. {}", failed->request.text,
-                    explain_failure(inquiry, *failed));
-  } else if (kv) {
-    sentence = explain_detachment(inquiry, key, kv->mod_revision);
-    if (!sentence.empty()) question = text("Why does {} have no lease?", shown_key(key));
-    if (sentence.empty()) sentence = explain_value(inquiry, *kv);
-  } else {
-    sentence = explain_absence(inquiry, *member, key);
+  if (const std::string lock = kv ? "" : explain_lock(inquiry, key); !lock.empty()) {
+    inquiry.ask(text("Why is {} still held?", name), "key " + name);
+    inquiry.conclude(lock, LinkRole::Outcome, inquiry.position(), text("{} is still held.", name),
+                     {"leases", *member});
+    return {};
   }
-  inquiry.ask(question, "key " + shown_key(key));
-  inquiry.expect({.kind = WhyOutcome::Kind::KeyState,
-                  .text = state,
-                  .member = named,
-                  .key = inquiry.topic().name},
+  const std::string where = topic.member == 0 ? "" : text(" on n{}", topic.member);
+  std::string question = text("Why is there no key {}{}?", name, where);
+  std::string sentence;
+  if (kv) {
+    question = topic.expected == Expected::Absent
+                   ? text("Why does {} still exist{}?", name, where)
+                   : text("Why is {} = {}{}?", name, narration::shown(kv->value), where);
+    if (topic.member == 0) sentence = explain_detachment(inquiry, key, kv->mod_revision);
+    if (!sentence.empty() && topic.expected != Expected::Absent)
+      question = text("Why does {} have no lease?", name);
+  }
+  if (topic.expected == (kv ? Expected::Present : Expected::Absent))
+    inquiry.correct_user(text("{} {}.", name, kv ? "exists" : "does not exist"));
+  if (sentence.empty()) sentence = explain_key(inquiry, *member, key, topic.expected);
+  inquiry.ask(question, "key " + name);
+  const std::string state = key_state_text(memory, key);
+  inquiry.expect(KeyStateOutcome{.key = topic.key, .state = state, .member = topic.member},
                  millis(100));
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("On n{}, {}.", *member, state), {"revisions", *member});

@@ -57,20 +57,27 @@ class LeaseInquiry {
   // Whether it has outlived its TTL without a client's renewal. Set by explain().
   bool is_overdue() const { return is_overdue_; }
 
-  std::string explain() {
+  // With a key, the first sentence is about that: "k is attached to lease L1, which ...".
+  std::string explain(const Blob& key = {}) {
     if (!exists_ && end_.step == 0) return {};
     add_grant();
-    if (exists_) return explain_survival();
-    add_request_link(inquiry_, end_);
-    inquiry_.add_narrated(LinkRole::Spread, end_.step);
-    if (end_.is_internal) return explain_expiry();
-    if (end_.request)
-      return text("Lease {} was revoked by {}.", name_, origin_text(inquiry_, end_));
-    return text("Lease {} has been missing since step {}, which applied no revocation.", name_,
-                end_.step);
+    const std::string subject =
+        key.empty() ? "Lease " + name_
+                    : text("{} {} lease {}, which", narration::shown_key(key),
+                           exists_ ? "is attached to" : "was deleted with its", name_);
+    return subject + " " + (exists_ ? explain_survival() : explain_end());
   }
 
  private:
+  // This and the functions that it calls return the predicate of a sentence, which may be followed by a second one.
+  std::string explain_end() {
+    add_request_link(inquiry_, end_);
+    inquiry_.add_narrated(LinkRole::Spread, end_.step);
+    if (end_.is_internal) return explain_expiry();
+    if (end_.request) return text("was revoked by {}.", origin_text(inquiry_, end_));
+    return text("has been missing since step {}, which applied no revocation.", end_.step);
+  }
+
   // A position at which some member has the lease, or 0.
   std::size_t find_life() {
     if (const FoundCall grant = grant_of(inquiry_.world(), id_)) {
@@ -108,7 +115,7 @@ class LeaseInquiry {
     const auto* request =
         trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(grant.call->request);
     inquiry_.add(
-        LinkRole::Setup, step_of_call(inquiry_, grant.client, grant.number, inquiry_.position()),
+        LinkRole::Setup, inquiry_.step_of_call(grant.client, grant.number, inquiry_.position()),
         text("c{} asks for lease {}, with a TTL of {} s.", grant.client, name_, request->ttl),
         {"leases"});
   }
@@ -145,6 +152,8 @@ class LeaseInquiry {
 
   void add_start(const LeaseTimer& timer) {
     if (timer.start == LeaseTimer::Start::Grant) return;
+    if (timer.start == LeaseTimer::Start::Election && exists_)
+      explain_leader_change(inquiry_, timer.started);
     inquiry_.add(
         LinkRole::Spread, timer.started,
         timer.start == LeaseTimer::Start::Renewal
@@ -203,13 +212,14 @@ class LeaseInquiry {
                   timer.member);
     }
     if (!lost) return "No client sent a keep-alive in that time.";
-    const WhyTopic call{.kind = WhyTopic::Kind::Request,
-                        .client = lost.client,
-                        .number = static_cast<std::int64_t>(lost.number)};
-    const auto followed = follow_request(inquiry_, call, expired);
-    if (!followed) return {};
-    explain_failure(inquiry_, *followed);
-    return text("c{}'s keep-alive did not arrive. {}", lost.client, followed->trace.cause);
+    const auto followed = follow_request(inquiry_, RequestTopic{lost.client, lost.number}, expired);
+    if (!followed) return text("c{}'s keep-alive did not get through.", lost.client);
+    const trace::RequestTrace& trace = followed->trace;
+    const std::string failure = explain_failure(inquiry_, *followed, false);
+    if (trace.blockers.empty()) return text("c{}'s keep-alive failed: {}", lost.client, failure);
+    return text("c{}'s keep-alive did not get through, because {}.", lost.client,
+                trace::blockers_text(inquiry_.world_at(trace.blocked_at), trace.blockers,
+                                     trace::Tense::Past));
   }
 
   std::string explain_expiry() {
@@ -221,15 +231,15 @@ class LeaseInquiry {
     });
     const std::size_t expired = (proposed != 0 ? proposed : end_.step) - 1;
     const LeaseTimer timer = timer_at(expired);
-    if (timer.member == 0) return text("Lease {} expired under an earlier leader.", name_);
+    if (timer.member == 0) return "expired under an earlier leader.";
     const std::int64_t ttl = lease_on(inquiry_.world_at(expired), timer.member)->ttl;
     add_start(timer);
     inquiry_.add_rule(
         proposed,
         text("n{} finds that {} has expired, and proposes to revoke it.", timer.member, name_),
         {"leases", timer.member}, "expir");
-    return text("n{} saw no keep-alive for {} within its TTL of {} s. {}", timer.member, name_, ttl,
-                explain_missing_renewal(timer, expired));
+    return text("expired: the leader n{} saw no keep-alive within its TTL of {} s. {}",
+                timer.member, ttl, explain_missing_renewal(timer, expired));
   }
 
   std::string explain_without_timer() {
@@ -237,8 +247,7 @@ class LeaseInquiry {
     const trace::Obstacle obstacle = trace::leader_obstacle(inquiry_.world(), member);
     inquiry_.add_faults(obstacle.blockers, inquiry_.position());
     is_overdue_ = true;
-    return trace::with_obstacle("Only a leader expires leases, and none keeps this lease's time",
-                                obstacle)
+    return trace::with_obstacle("cannot expire, because only a leader counts down leases", obstacle)
         .text;
   }
 
@@ -255,10 +264,10 @@ class LeaseInquiry {
     const lease::Lease& lease = *lease_on(world, no);
     if (obstacle.empty() && lease.queued == lease.expiry)
       obstacle.text = text("n{} looks for expired leases only every 500 ms", no);
-    return trace::with_obstacle(text("Lease {} expired {} ago, but exists until its revocation is "
-                                     "committed and applied",
-                                     name_, time_text(Nanos(world.clock_of(no) - timer.expiry))),
-                                obstacle)
+    return trace::with_obstacle(
+               text("expired {} ago, but exists until its revocation is committed and applied",
+                    time_text(Nanos(world.clock_of(no) - timer.expiry))),
+               obstacle)
         .text;
   }
 
@@ -268,13 +277,20 @@ class LeaseInquiry {
     add_start(timer);
     const Nanos left(timer.expiry - inquiry_.world().clock_of(timer.member));
     if (left <= Nanos(0)) return explain_unrevoked(timer);
-    std::string out = text("Lease {} has {} left of its {} s", name_, time_text(left),
-                           lease_on(inquiry_.world(), timer.member)->ttl);
-    if (left < seconds(1)) out += ", which etcd rounds down to a TTL of 0";
+    const lease::Lease& lease = *lease_on(inquiry_.world(), timer.member);
+    std::string out = text("has {} left, with a TTL of {} s", time_text(left), lease.ttl);
+    if (left < seconds(1)) out += "; etcd rounds that down to 0";
     if (timer.start == LeaseTimer::Start::Grant) return out + ".";
-    if (timer.start == LeaseTimer::Start::Renewal)
-      return out + ". Its last keep-alive restarted the TTL.";
+    if (timer.start == LeaseTimer::Start::Renewal) {
+      const FoundCall renewal =
+          last_call(inquiry_.world(), [&](const client::Call& call) { return renews(call, id_); });
+      return text("{}. {} last keep-alive restarted the TTL.", out,
+                  renewal ? text("c{}'s", renewal.client) : "Its");
+    }
     is_overdue_ = true;
+    if (lease.remaining > 0)
+      return text("{}. The new leader n{} restarted it from its last checkpoint of {} s.", out,
+                  timer.member, lease.remaining);
     return text(
         "{}. The new leader n{} restarted the TTL, because it cannot know how much was left.", out,
         timer.member);
@@ -305,18 +321,18 @@ std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
       step, text("The lessor raises the TTL from {} s to its minimum of {} s.", asked, granted),
       {"leases", origin_of_step(inquiry, step).member}, "");
   return text(
-      "etcd raised the TTL from {} s to its minimum of {} s, which is 1.5 election timeouts, "
-      "rounded up. A shorter lease could expire during one election.",
+      "etcd raised the TTL from {} s to its minimum of {} s (1.5 election timeouts, rounded up), "
+      "so that no lease expires during one election.",
       asked, granted);
 }
 
-std::string explain_lease(Inquiry& inquiry, LeaseId id) {
-  return LeaseInquiry(inquiry, id).explain();
+std::string explain_lease(Inquiry& inquiry, LeaseId id, const Blob& key) {
+  return LeaseInquiry(inquiry, id).explain(key);
 }
 
-Result<void> ask_about_lease(Inquiry& inquiry) {
+Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
   if (const auto member = member_to_ask(inquiry.world(), 0); !member) return fail(member.error());
-  const LeaseId id(inquiry.topic().number);
+  const LeaseId id = topic.id;
   LeaseInquiry lease(inquiry, id);
   std::string sentence = lease.explain();
   if (sentence.empty()) {
@@ -325,23 +341,21 @@ Result<void> ask_about_lease(Inquiry& inquiry) {
         text("there is no lease {:x} up to this step; `lease list` prints the IDs", id.value()));
   }
   const std::string about = "lease " + lease.name();
-  WhyOutcome outcome{.kind = WhyOutcome::Kind::LeaseGone,
-                     .number = id.value(),
-                     .text = grant_of(inquiry.world(), id) ? lease.name() : ""};
+  const std::string name = grant_of(inquiry.world(), id) ? lease.name() : "";
+  if (topic.expected == (lease.exists() ? Expected::Present : Expected::Absent))
+    inquiry.correct_user(lease.exists() ? "The lease exists." : "The lease is gone.");
   if (!lease.exists()) {
     const bool has_expired = lease.end().is_internal;
     inquiry.ask(text("Why did {} {}?", about, has_expired ? "expire" : "end"), about);
-    inquiry.expect(outcome, has_expired ? Nanos(0) : millis(100));
+    inquiry.expect(LeaseGoneOutcome{id, name}, has_expired ? Nanos(0) : millis(100));
     inquiry.conclude(sentence, has_expired ? LinkRole::Harm : LinkRole::Outcome, lease.end().step,
-                     text("Lease {} is revoked, and its keys are deleted.", lease.name()),
-                     {"leases", lease.end().member});
+                     "", {"leases", lease.end().member});
     return {};
   }
   inquiry.ask(text("Why does {} still exist?", about), about);
   if (const std::string raised = explain_raised_ttl(inquiry, id); !raised.empty())
     sentence += " " + raised;
-  outcome.kind = WhyOutcome::Kind::LeaseAlive;
-  if (lease.is_overdue()) inquiry.expect(outcome, millis(600));
+  if (lease.is_overdue()) inquiry.expect(LeaseAliveOutcome{id, name}, millis(600));
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("Lease {} still exists.", lease.name()), {"leases"});
   return {};

@@ -1,5 +1,6 @@
 // Answers Why? about a member: why it is down, has panicked, is behind, or has its role.
 #include <algorithm>
+#include <array>
 
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -15,43 +16,66 @@ trace::Blocker blocker_on(trace::Blocker::Kind kind, std::uint32_t member) {
   return {.kind = kind, .at = server::member_address(member)};
 }
 
-// Adds the disk faults that were in force when the member stopped, or that damaged its data before.
-void add_disk_faults(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
-  const server::Member& member = inquiry.world_at(step).member(no);
-  if (member.faults().is_damaged || member.installs() > 0)
-    return inquiry.add_faults({blocker_on(trace::Blocker::Kind::LostDisk, no)}, step);
-  const bool is_failpoint = member.panic_text().starts_with("failpoint");
-  if (!member.faults().stopped_by_fault && !is_failpoint) return;
-  inquiry.add_narrated(LinkRole::Trigger,
-                       trace::last_action(inquiry.run(), step, [&](const sim::Action& action) {
-                         const auto* fault = get_if<sim::MemberFault>(&action);
-                         if (fault == nullptr || fault->member != no) return false;
-                         return is_failpoint ? holds_alternative<sim::SetFailpoint>(fault->what)
-                                             : holds_alternative<sim::FailDisk>(fault->what) ||
-                                                   holds_alternative<sim::LimitDisk>(fault->what);
-                       }));
+// The step since which the member is down. One that refuses to start never comes up, so that is the last attempt.
+std::size_t step_of_stop(Inquiry& inquiry, std::uint32_t no, std::size_t position) {
+  const std::size_t attempt =
+      trace::last_action(inquiry.run(), position, [&](const sim::Action& action) {
+        const auto* restart = get_if<sim::Restart>(&action);
+        const auto* join = get_if<sim::Join>(&action);
+        return (restart != nullptr && restart->member == no) ||
+               (join != nullptr && join->member == no);
+      });
+  return std::max(attempt, trace::step_behind(blocker_on(trace::Blocker::Kind::Down, no),
+                                              inquiry.run(), position));
 }
+
+struct OrderlyExit {
+  std::string_view ending;  // of the member's last words
+  std::string_view reason;
+};
+
+// etcd exits on purpose with these messages.
+constexpr auto kOrderlyExits = std::to_array<OrderlyExit>({
+    {"removed from the cluster",
+     "was removed from the cluster. Its ID stays removed, so it must be added again and start with "
+     "an empty data directory."},
+    {"already been bootstrapped",
+     "started with an empty data directory, but its peers know that it has run before. It has lost "
+     "its votes and "
+     "entries, so it must be removed and added again."},
+    {"member count is unequal",
+     "refused to join, because its list of members differs from the cluster's. A new member starts "
+     "right after its own `member add`."},
+    {disk::kNoSpace, "exited, because its disk is full and it could not write."},
+    {disk::kIoError, "exited, because a write to its disk failed."},
+});
 
 void conclude_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
   const std::string about = text("member n{}", no);
+  inquiry.ask(text("Why is n{} down?", no), about);
   if (step == 0) {
-    inquiry.ask(text("Why is n{} down?", no), about);
     return inquiry.conclude(text("n{} has not been started in this run.", no), LinkRole::Outcome,
                             inquiry.position(), text("n{} is down.", no), {"cluster", no});
   }
-  const bool has_panicked = inquiry.world_at(step).member(no).status() == server::Status::Panicked;
-  inquiry.ask(has_panicked ? text("Why did n{} panic?", no) : text("Why is n{} down?", no), about);
-  const narration::Answer answer = narration::why(inquiry.run(), step);
-  const std::string ending =
-      answer.causes.empty() ? text("n{} stops.", no) : answer.causes.back().text;
-  inquiry.add_causes_of(step);
-  if (has_panicked) {
-    add_disk_faults(inquiry, no, step);
-    inquiry.expect({.kind = WhyOutcome::Kind::MemberDown, .member = no});
+  const server::Member& member = inquiry.world_at(step).member(no);
+  if (member.status() != server::Status::Panicked) {
+    return inquiry.conclude(
+        text("n{} {}, and has not been restarted since.", no, explain_stop(inquiry, no, step)),
+        LinkRole::Outcome, step, "", {"cluster", no});
   }
-  inquiry.conclude(has_panicked ? answer.text : ending + " It has not been restarted since.",
-                   has_panicked ? LinkRole::Harm : LinkRole::Outcome, step, ending,
-                   {"cluster", no});
+  inquiry.add_origin_of_stop(no, step);
+  inquiry.expect(MemberDownOutcome{no});
+  const auto orderly = std::ranges::find_if(kOrderlyExits, [&](const OrderlyExit& one) {
+    return member.panic_text().ends_with(one.ending);
+  });
+  if (orderly != kOrderlyExits.end()) {
+    inquiry.ask(text("Why did n{} exit?", no), about);
+    return inquiry.conclude(text("n{} {}", no, orderly->reason), LinkRole::Harm, step, "",
+                            {"cluster", no});
+  }
+  inquiry.ask(text("Why did n{} panic?", no), about);
+  inquiry.add_causes_of(step);
+  inquiry.conclude(narration::why(inquiry, step).text, LinkRole::Harm, step, "", {"cluster", no});
 }
 
 void conclude_behind(Inquiry& inquiry, std::uint32_t no) {
@@ -61,7 +85,7 @@ void conclude_behind(Inquiry& inquiry, std::uint32_t no) {
                                  world.member(no).running().applied.value(), furthest_member(world),
                                  sim::find_furthest(world)->applied.value());
   const std::string lag = explain_lag(inquiry, no, inquiry.position());
-  inquiry.expect({.kind = WhyOutcome::Kind::MemberBehind, .member = no}, millis(300));
+  inquiry.expect(MemberBehindOutcome{no}, millis(300));
   inquiry.conclude(text("{}: {}.", state, lag), LinkRole::Outcome, inquiry.position(), state + ".",
                    {"raft-logs", no});
 }
@@ -86,18 +110,33 @@ std::string explain_lag(Inquiry& inquiry, std::uint32_t member, std::size_t posi
   const trace::Obstacle earlier =
       trace::apply_obstacle(inquiry.world_at(began), member, applied + 1);
   if (earlier.blockers.empty()) return obstacle.text;
-  inquiry.add_faults(earlier.blockers, began);
-  return text("it has not caught up since step {} ({})", began, earlier.text);
+  inquiry.add_repair(earlier.blockers, began, position);
+  return text("it fell behind while {}, and has not caught up",
+              inquiry.blame(earlier.blockers, began));
 }
 
-Result<void> ask_about_member(Inquiry& inquiry) {
+std::string explain_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
+  inquiry.add_faults({blocker_on(trace::Blocker::Kind::Down, no)}, step);
+  const server::Member& member = inquiry.world_at(step).member(no);
+  const sim::Action action = inquiry.run().action_before(step);
+  if (holds_alternative<sim::Crash>(action)) return "crashed";
+  if (holds_alternative<sim::Install>(action)) return "was stopped to replace its data";
+  if (trace::is_removed(member)) return "was removed from the cluster";
+  if (sim::is_wiped(member)) return "was killed and lost its data";
+  if (member.status() != server::Status::Panicked) return "was shut down";
+  return member.faults().stopped_by_fault ? "exited after a fault" : "panicked";
+}
+
+void add_member_addition(Inquiry& inquiry, std::uint32_t member) {
+  inquiry.add_faults({blocker_on(trace::Blocker::Kind::NotStarted, member)}, inquiry.position());
+}
+
+Result<void> ask_about_member(Inquiry& inquiry, const MemberTopic& topic) {
   const sim::World& world = inquiry.world();
-  const std::uint32_t no = inquiry.topic().member;
+  const std::uint32_t no = topic.member;
   const server::VolatileState* memory = sim::find_running(world, no);
   if (memory == nullptr) {
-    conclude_stop(inquiry, no,
-                  trace::step_behind(blocker_on(trace::Blocker::Kind::Down, no), inquiry.run(),
-                                     inquiry.position()));
+    conclude_stop(inquiry, no, step_of_stop(inquiry, no, inquiry.position()));
     return {};
   }
   const Index furthest = sim::find_furthest(world)->applied;
@@ -108,7 +147,8 @@ Result<void> ask_about_member(Inquiry& inquiry) {
   const trace::Obstacle obstacle = trace::leader_obstacle(world, no);
   const std::uint32_t leader = sim::leader_number(world);
   if (obstacle.blockers.empty() || leader == 0)
-    return leader == no || leader == 0 ? ask_about_election(inquiry) : ask_about_candidate(inquiry);
+    return leader == no || leader == 0 ? ask_about_election(inquiry, {})
+                                       : ask_about_candidate(inquiry, {no});
   inquiry.ask(text("Why can n{} not serve writes?", no), text("member n{}", no));
   inquiry.add_faults(obstacle.blockers, inquiry.position());
   inquiry.conclude(trace::with_obstacle("A write needs a leader with a quorum", obstacle).text,
@@ -117,21 +157,17 @@ Result<void> ask_about_member(Inquiry& inquiry) {
   return {};
 }
 
-Result<void> ask_about_panic(Inquiry& inquiry) {
-  WhyTopic& topic = inquiry.topic();
+Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic) {
   // A member that has panicked is down until a restart, so each restart is a place to look.
-  std::size_t position =
-      topic.step != 0 ? std::min(topic.step, inquiry.position()) : inquiry.position();
+  std::size_t position = inquiry.position();
   while (true) {
     const sim::World& world = inquiry.world_at(position);
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
       if (world.member(no).status() != server::Status::Panicked ||
           (topic.member != 0 && topic.member != no))
         continue;
-      topic.member = no;
-      conclude_stop(
-          inquiry, no,
-          trace::step_behind(blocker_on(trace::Blocker::Kind::Down, no), inquiry.run(), position));
+      inquiry.topic() = PanicTopic{no};
+      conclude_stop(inquiry, no, step_of_stop(inquiry, no, position));
       return {};
     }
     position = trace::last_action(inquiry.run(), position, [](const sim::Action& action) {

@@ -1,12 +1,12 @@
 // Answers Why? about a call: why it waits, why it failed, or why it returned what it did. The short answer about a
-// failure is the cause that `trace` prints.
+// wait begins with the cause that `trace` prints.
 #include <algorithm>
 
 #include "base/text.h"
+#include "explain/narration/compare_operand.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
-#include "explain/trace/decision.h"
 #include "explain/trace/obstacles.h"
 #include "explain/trace/request_log.h"
 #include "explain/trace/request_text.h"
@@ -19,16 +19,6 @@ namespace {
 using trace::RequestOutcome;
 using trace::TracedRequest;
 using trace::TraceStage;
-
-std::size_t first_step_of(Inquiry& inquiry, const WhyTopic& topic, std::size_t until) {
-  if (topic.kind == WhyTopic::Kind::Request)
-    return step_of_call(inquiry, topic.client, static_cast<std::uint64_t>(topic.number), until);
-  if (find_watch(inquiry.world_at(until), topic.client, topic.number) == nullptr)
-    return topic.step <= until ? topic.step : 0;
-  return inquiry.since(until, [&](const sim::World& world) {
-    return find_watch(world, topic.client, topic.number) != nullptr;
-  });
-}
 
 // Whether later steps can add nothing to the request's trace.
 bool is_settled(const TracedRequest& request, const sim::World& world, std::size_t step) {
@@ -43,12 +33,40 @@ bool is_settled(const TracedRequest& request, const sim::World& world, std::size
   });
 }
 
-// A message is lost in a fault that may have ended since, so this looks at each point that the request passed.
-void add_earlier_obstacle(Inquiry& inquiry, const TracedRequest& request, std::size_t until) {
+// `step` is the one in which the client's call or watch of this number began, or 0.
+std::optional<FollowedRequest> follow_from(Inquiry& inquiry, std::size_t step,
+                                           const RequestTopic& topic, bool is_watch,
+                                           std::size_t until) {
+  if (step == 0) return std::nullopt;
+  sim::World world = inquiry.world_at(step - 1);
+  trace::RequestLog log(world);
+  trace::RequestNumber no = 0;
+  for (;; ++step) {
+    const sim::World before = world;
+    sim::walk_on(inquiry.run(), step - 1, world);
+    log.observe(narration::StepScene(before, inquiry.run().action_before(step), world), step);
+    for (std::size_t i = 0; no == 0 && i < log.all().size(); ++i) {
+      const TracedRequest& one = log.all()[i];
+      if (one.client == topic.client && one.call == topic.call && one.is_watch == is_watch)
+        no = one.no;
+    }
+    if (no == 0) return std::nullopt;
+    if (step == until || is_settled(log.at(no), world, step)) break;
+  }
+  return FollowedRequest{log.at(no), trace::trace_request(log.at(no), inquiry.run(), step)};
+}
+
+// A message is lost in a fault that may have ended since, so this looks at the last point that the request passed.
+std::string explain_earlier_obstacle(Inquiry& inquiry, const TracedRequest& request,
+                                     std::size_t until) {
   const trace::RpcAttempt* attempt = request.attempt_at(until);
-  if (attempt == nullptr) return;
-  if (const trace::Milestone* crashed = attempt->find(TraceStage::Crashed, until))
-    return inquiry.add_narrated(LinkRole::Trigger, crashed->step);
+  if (attempt == nullptr) return {};
+  if (const trace::Milestone* crashed = attempt->find(TraceStage::Crashed, until)) {
+    inquiry.add_faults(
+        trace::process_obstacle(inquiry.world_at(crashed->step), crashed->member).blockers,
+        crashed->step);
+    return {};
+  }
   std::size_t last = attempt->step;
   for (const trace::Milestone& one : attempt->milestones) {
     const bool ends_it = one.stage == TraceStage::Refused || one.stage == TraceStage::Delivered;
@@ -59,9 +77,10 @@ void add_earlier_obstacle(Inquiry& inquiry, const TracedRequest& request, std::s
   const std::size_t then = std::clamp(inquiry.position_at(soon), last, std::max(last, until - 1));
   const trace::Obstacle obstacle =
       trace::waits_for(request, *attempt, inquiry.world_at(then), then);
-  if (obstacle.blockers.empty()) return;
-  inquiry.add_faults(obstacle.blockers, then);
+  if (obstacle.blockers.empty()) return {};
   inquiry.add(LinkRole::Spread, then, obstacle.text, {"request-trace", attempt->member});
+  inquiry.add_repair(obstacle.blockers, then, until);
+  return text("At that time, {}.", inquiry.blame(obstacle.blockers, then));
 }
 
 // The furthest point that a write reached.
@@ -88,30 +107,53 @@ LeaseId lease_named_by(const rpc::Request& request) {
   return out;
 }
 
-std::string explain_refusal(Inquiry& inquiry, const FollowedRequest& followed) {
-  const std::size_t step = followed.trace.deciding_step;
-  const auto decision = step == 0 ? std::nullopt : trace::decision_at(inquiry.run(), step);
-  if (!decision) return {};
-  const GuardRecord* guard = decision->failed_guard();
-  inquiry.add_rule(step, followed.trace.cause, {"request-trace", decision->member},
-                   guard == nullptr ? "" : guard->description);
-  const LeaseId lease = lease_named_by(followed.request.request);
-  if (followed.request.error->code == Errc::LeaseNotFound && lease != LeaseId(0))
-    return explain_lease(inquiry, lease);
-  inquiry.add_causes_of(step);
-  return {};
+std::string explain_no_response(Inquiry& inquiry, const FollowedRequest& followed,
+                                bool with_effect) {
+  const TracedRequest& request = followed.request;
+  const trace::RequestTrace& trace = followed.trace;
+  const bool has_ended = trace.outcome != RequestOutcome::Waiting;
+  const std::size_t until =
+      has_ended ? request.last_step : std::max(trace.blocked_at, request.first_step);
+  const trace::RpcAttempt* attempt = request.attempt_at(until);
+  if (attempt != nullptr && trace.effect == trace::WriteEffect::Never) {
+    const trace::Milestone* lost = attempt->find(TraceStage::Overwritten, until);
+    const std::string overwrite =
+        lost == nullptr ? ""
+                        : explain_overwrite(inquiry, lost->step,
+                                            Index(static_cast<std::uint64_t>(lost->number)));
+    if (!overwrite.empty()) {
+      inquiry.add_narrated(LinkRole::Spread, lost->step);
+      return overwrite;
+    }
+  }
+  inquiry.add_faults(trace.blockers, trace.blocked_at);
+  add_progress(inquiry, request, until);
+  std::string more =
+      trace.blockers.empty() ? explain_earlier_obstacle(inquiry, request, until) : "";
+  inquiry.add_rule(trace.deciding_step != 0 ? trace.deciding_step : trace.blocked_at, trace.cause,
+                   {"request-trace", attempt == nullptr ? 0 : attempt->member}, "");
+  if (with_effect && (more.empty() || trace.effect == trace::WriteEffect::Taken)) more = trace.note;
+  return more.empty() ? trace.cause : trace.cause + " " + more;
 }
 
 // -- successes
 
-// Adds the write that gave the key the state that the request saw.
-void add_last_write(Inquiry& inquiry, std::uint32_t member, const Blob& key, std::size_t step) {
-  const server::VolatileState* memory = sim::find_running(inquiry.world_at(step), member);
-  const mvcc::KeyIndex* index = memory == nullptr ? nullptr : memory->store.index().find_key(key);
-  if (index == nullptr) return;
-  const WriteOrigin origin = origin_of_revision(inquiry, index->modified().main);
-  add_request_link(inquiry, origin);
-  inquiry.add_narrated(LinkRole::Spread, origin.step);
+// The write that gave the first key of a false compare its state, as a sentence after a space.
+std::string explain_compared_keys(Inquiry& inquiry, const rpc::TxnRequest& txn,
+                                  const WriteOrigin& applied) {
+  const server::VolatileState* memory =
+      sim::find_running(inquiry.world_at(applied.step - 1), applied.member);
+  if (memory == nullptr) return {};
+  for (const rpc::Compare& compare : txn.compare) {
+    const mvcc::KeyIndex* index = memory->store.index().find_key(compare.key);
+    if (index == nullptr || narration::compares_hold(*memory, {compare})) continue;
+    const WriteOrigin origin = origin_of_revision(inquiry, index->modified().main);
+    add_request_link(inquiry, origin);
+    inquiry.add_narrated(LinkRole::Spread, origin.step);
+    return text(" {} was last changed by {}.", narration::shown_key(compare.key),
+                origin_text(inquiry, origin));
+  }
+  return {};
 }
 
 std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
@@ -123,8 +165,12 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
   inquiry.add_rule(served->step, followed.trace.cause, {"revisions", served->member}, "");
   const auto& range = get<rpc::RangeRequest>(request.request);
   if (!missed) {
-    if (range.revision <= 0) add_last_write(inquiry, served->member, range.key, served->step - 1);
-    return followed.trace.cause;
+    if (range.revision > 0 || !range.range_end.empty()) return followed.trace.cause;
+    // The user asks about the value, which the read only reported.
+    inquiry.move_to(served->step - 1);
+    const std::string sentence = explain_key(inquiry, served->member, range.key, Expected::Unsaid);
+    inquiry.move_to(request.last_step);
+    return sentence;
   }
   add_request_link(inquiry, origin_of_revision(inquiry, acknowledged_revision(*missed.call)));
   const std::string lag = explain_lag(inquiry, served->member, served->step - 1);
@@ -153,9 +199,12 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
       trace::message_in<rpc::StatusRequest, rpc::MaintenanceRequest>(request) != nullptr;
   if (is_about_size && member_to_ask(inquiry.world(), member))
     return explain_file_size(inquiry, member);
-  if (holds_alternative<rpc::DeleteRangeRequest>(request) && followed.trace.revision != 0) {
-    return followed.trace.cause +
-           " A deletion adds tombstones, and frees no space until a compaction.";
+  if (const auto* erase = get_if<rpc::DeleteRangeRequest>(&request)) {
+    if (followed.trace.revision != 0)
+      return followed.trace.cause +
+             " A deletion adds tombstones, and frees no space until a compaction.";
+    const bool is_single = erase->range_end.empty() && member_to_ask(inquiry.world(), member);
+    return is_single ? explain_key(inquiry, member, erase->key, Expected::Unsaid) : "";
   }
   if (!holds_alternative<rpc::CompactionRequest>(request)) return {};
   return followed.trace.cause +
@@ -164,12 +213,15 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
 
 void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   const TracedRequest& request = followed.request;
-  const client::Call* call = find_call(inquiry.world(), request.client, inquiry.topic().number);
+  const client::Call* call = find_call(inquiry.world(), request.client, request.call);
   const FoundCall missed = call == nullptr ? FoundCall() : write_missed_by(inquiry.world(), *call);
   const std::string about = "request " + request.text;
   inquiry.ask(text(R"(Why did "{}" answer "{}"?)", request.text, request.result), about);
   if (missed) inquiry.ask(text("Why did \"{}\" return a stale value?", request.text), about);
   const bool has_failed = request.outcome == RequestOutcome::CompareFailed;
+  const bool is_gone = call != nullptr && result_summary(*call) == "lease gone";
+  if (!missed && !has_failed && !is_gone && is_slow(request))
+    return conclude_delay(inquiry, request);
   std::string sentence;
   if (holds_alternative<rpc::RangeRequest>(request.request)) {
     sentence = explain_read(inquiry, followed, missed);
@@ -177,16 +229,16 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
     inquiry.ask(text("Why did the compare of \"{}\" fail?", request.text), about);
     const WriteOrigin applied = origin_of_step(inquiry, followed.trace.deciding_step);
     inquiry.add_rule(applied.step, followed.trace.cause, {"transaction", applied.member}, "");
-    for (const rpc::Compare& compare : get<rpc::TxnRequest>(request.request).compare)
-      add_last_write(inquiry, applied.member, compare.key, applied.step - 1);
+    sentence = followed.trace.cause +
+               explain_compared_keys(inquiry, get<rpc::TxnRequest>(request.request), applied);
   } else {
     sentence = explain_surprise(inquiry, followed, call);
     add_progress(inquiry, request, request.last_step);
   }
   if (call != nullptr && result_summary(*call) != "ok" && result_summary(*call) != "succeeded") {
-    inquiry.expect({.kind = missed ? WhyOutcome::Kind::StaleRead : WhyOutcome::Kind::CallResult,
-                    .text = result_summary(*call),
-                    .key = std::string(server::name_of(request.request))},
+    const std::string name(server::name_of(request.request));
+    inquiry.expect(missed ? WhyOutcome(StaleReadOutcome{name})
+                          : CallResultOutcome{name, result_summary(*call)},
                    seconds(1));
   }
   inquiry.conclude(sentence.empty() ? followed.trace.cause : sentence,
@@ -207,90 +259,98 @@ void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
   }
   inquiry.ask(question, "request " + request.text);
   const std::string sentence = explain_failure(inquiry, followed);
-  const client::Call* call = find_call(inquiry.world(), request.client, inquiry.topic().number);
+  const client::Call* call = find_call(inquiry.world(), request.client, request.call);
   // A request that has only just been sent waits for no reason that a replay could find.
   const bool is_new = is_waiting && followed.trace.blockers.empty() &&
                       inquiry.world().now() - request.began < millis(100).value();
   if (call != nullptr && !is_new) {
-    inquiry.expect(
-        {.kind = is_error ? WhyOutcome::Kind::CallResult : WhyOutcome::Kind::CallUnanswered,
-         .text = result_summary(*call),
-         .key = std::string(server::name_of(request.request))},
-        is_error ? seconds(1) : millis(100));
+    const std::string name(server::name_of(request.request));
+    if (is_error) inquiry.expect(CallResultOutcome{name, result_summary(*call)}, seconds(1));
+    if (!is_error) inquiry.expect(CallUnansweredOutcome{name}, millis(100));
   }
+  // The short answer may have had no room for the write's fate.
+  const std::string& note = followed.trace.note;
+  const std::string fate = is_error || note.empty() || sentence.ends_with(note) ? "" : " " + note;
   inquiry.conclude(sentence, is_waiting ? LinkRole::Outcome : LinkRole::Harm,
                    is_waiting ? inquiry.position() : request.last_step,
-                   is_waiting ? text("c{} has no response yet.", request.client)
-                              : text("c{}'s request fails: {}.", request.client, request.result),
+                   is_waiting
+                       ? text("c{} has no response yet.", request.client)
+                       : text("c{}'s request fails: {}.{}", request.client, request.result, fate),
                    {"request-trace"});
 }
 
-}  // namespace
-
-std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const WhyTopic& topic,
-                                              std::size_t until) {
-  std::size_t step = first_step_of(inquiry, topic, until);
-  if (step == 0) return std::nullopt;
-  sim::World world = inquiry.world_at(step - 1);
-  trace::RequestLog log(world);
-  trace::RequestNumber no = 0;
-  for (;; ++step) {
-    const sim::World before = world;
-    sim::walk_on(inquiry.run(), step - 1, world);
-    log.observe(narration::StepScene(before, inquiry.run().action_before(step), world), step);
-    for (std::size_t i = 0; no == 0 && i < log.all().size(); ++i) {
-      const TracedRequest& one = log.all()[i];
-      if (one.client == topic.client && one.call == static_cast<std::uint64_t>(topic.number) &&
-          one.is_watch == (topic.kind == WhyTopic::Kind::Watch))
-        no = one.no;
-    }
-    if (no == 0) return std::nullopt;
-    if (step == until || is_settled(log.at(no), world, step)) break;
-  }
-  return FollowedRequest{log.at(no), trace::trace_request(log.at(no), inquiry.run(), step)};
-}
-
-std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed) {
-  const TracedRequest& request = followed.request;
-  const trace::RequestTrace& trace = followed.trace;
-  const bool has_ended = trace.outcome != RequestOutcome::Waiting;
-  const std::size_t until =
-      has_ended ? request.last_step : std::max(trace.blocked_at, request.first_step);
+void add_sending(Inquiry& inquiry, const TracedRequest& request) {
   inquiry.add(LinkRole::Setup, request.first_step,
               text("c{} sends \"{}\".", request.client, request.text), {"request-trace"});
-  inquiry.add_faults(trace.blockers, trace.blocked_at);
-  std::string more = trace.note;
-  if (trace.outcome == RequestOutcome::Error && trace.blockers.empty()) {
-    if (const std::string origin = explain_refusal(inquiry, followed); !origin.empty())
-      more = origin;
-  } else {
-    add_progress(inquiry, request, until);
-    if (trace.blockers.empty()) add_earlier_obstacle(inquiry, request, until);
-    const trace::RpcAttempt* attempt = request.attempt_at(until);
-    inquiry.add_rule(trace.deciding_step != 0 ? trace.deciding_step : trace.blocked_at, trace.cause,
-                     {"request-trace", attempt == nullptr ? 0 : attempt->member}, "");
-  }
-  return more.empty() ? trace.cause : trace.cause + " " + more;
 }
 
-Result<void> ask_about_request(Inquiry& inquiry) {
-  const WhyTopic topic = inquiry.topic();
+Result<void> answer_request(Inquiry& inquiry, const RequestTopic& topic, bool asks_for_time) {
   const auto followed = follow_request(inquiry, topic, inquiry.position());
   if (!followed) {
     return fail(Errc::NotFound,
                 text("c{} has made no call {} up to this step; `events request` lists the requests",
-                     topic.client, topic.number));
+                     topic.client, topic.call));
   }
   const RequestOutcome outcome = followed->trace.outcome;
   if (outcome != RequestOutcome::Waiting) inquiry.move_to(followed->request.last_step);
-  if (outcome == RequestOutcome::Ok || outcome == RequestOutcome::CompareFailed) {
-    inquiry.add(LinkRole::Setup, followed->request.first_step,
-                text("c{} sends \"{}\".", topic.client, followed->request.text), {"request-trace"});
+  add_sending(inquiry, followed->request);
+  const bool has_succeeded =
+      outcome == RequestOutcome::Ok || outcome == RequestOutcome::CompareFailed;
+  if (asks_for_time && (has_succeeded || outcome == RequestOutcome::Error)) {
+    conclude_delay(inquiry, followed->request);
+  } else if (has_succeeded) {
+    if (outcome == RequestOutcome::Ok && topic.expected == Expected::Present)
+      inquiry.correct_user("The request succeeded.");
     conclude_success(inquiry, *followed);
   } else {
     conclude_failure(inquiry, *followed);
   }
   return {};
+}
+
+}  // namespace
+
+std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const RequestTopic& topic,
+                                              std::size_t until) {
+  return follow_from(inquiry, inquiry.step_of_call(topic.client, topic.call, until), topic, false,
+                     until);
+}
+
+std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const WatchTopic& topic,
+                                              std::size_t until) {
+  const auto exists = [&](const sim::World& world) {
+    return find_watch(world, topic.client, topic.watch) != nullptr;
+  };
+  std::size_t step = topic.created <= until ? topic.created : 0;
+  if (exists(inquiry.world_at(until))) step = inquiry.since(until, exists);
+  return follow_from(inquiry, step, {topic.client, topic.watch}, true, until);
+}
+
+std::optional<FollowedRequest> follow_failure(Inquiry& inquiry, const FoundCall& call) {
+  if (!call || (call.call->answer && !call.call->answer->error)) return std::nullopt;
+  auto out = follow_request(inquiry, RequestTopic{call.client, call.number}, inquiry.position());
+  if (out && out->trace.effect == trace::WriteEffect::Taken) return std::nullopt;
+  return out;
+}
+
+std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed, bool with_effect) {
+  add_sending(inquiry, followed.request);
+  const trace::RequestTrace& trace = followed.trace;
+  if (trace.outcome != RequestOutcome::Error || !trace.blockers.empty())
+    return explain_no_response(inquiry, followed, with_effect);
+  const std::string refusal = explain_refusal(inquiry, followed);
+  // A member can refuse what the others apply, and a put that overruns the quota is still applied.
+  return trace.effect == trace::WriteEffect::Taken && !trace.note.empty()
+             ? refusal + " " + trace.note
+             : refusal;
+}
+
+Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic) {
+  return answer_request(inquiry, topic, false);
+}
+
+Result<void> ask_about_slow_request(Inquiry& inquiry, const SlowRequestTopic& topic) {
+  return answer_request(inquiry, topic.request, true);
 }
 
 }  // namespace orrery::explain

@@ -3,8 +3,10 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
+#include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -54,47 +56,83 @@ std::uint64_t size_before_growth(Inquiry& inquiry, std::uint32_t member,
   return before < size && is_since ? before : 0;
 }
 
-// Old versions and tombstones.
-std::uint64_t history_records(const mvcc::Store& store) {
-  std::uint64_t out = 0;
-  for (const auto& [key, index] : store.index().keys())
-    out += index.revision_count() - (index.is_alive() ? 1 : 0);
+struct RecordCounts {
+  std::uint64_t live = 0;
+  std::uint64_t obsolete = 0;  // old versions and tombstones
+};
+
+RecordCounts count_records(const mvcc::Store& store) {
+  RecordCounts out;
+  for (const auto& [key, index] : store.index().keys()) {
+    const std::uint64_t live = index.is_alive() ? 1 : 0;
+    out.live += live;
+    out.obsolete += index.revision_count() - live;
+  }
   return out;
 }
 
-void add_last_deletion(Inquiry& inquiry) {
-  const FoundCall erased = last_call(inquiry.world(), [](const client::Call& call) {
-    return holds_alternative<rpc::DeleteRangeRequest>(call.request) &&
-           acknowledged_revision(call) != 0;
-  });
-  if (!erased) return;
-  const WriteOrigin origin = origin_of_revision(inquiry, acknowledged_revision(*erased.call));
-  add_request_link(inquiry, origin);
-  inquiry.add_rule(origin.step,
-                   "The deletion writes a tombstone for each key, and removes no record.",
-                   {"revisions", origin.member}, "");
+// Adds the last of the writes that made the records.
+void add_last_write(Inquiry& inquiry, std::size_t position) {
+  const sim::World& world = inquiry.world_at(position);
+  std::uint64_t count = 0;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls())
+      count += acknowledged_revision(call) != 0 ? 1U : 0U;
+  }
+  const FoundCall last =
+      last_call(world, [](const client::Call& call) { return acknowledged_revision(call) != 0; });
+  if (!last) return;
+  inquiry.add(LinkRole::Setup, inquiry.step_of_call(last.client, last.number, position),
+              text("c{} sends \"{}\"{}.", last.client,
+                   trace::request_text(last.call->request, trace::LeaseNames(world), world),
+                   count == 1 ? "" : text(", the last of {} writes", count)),
+              {"request-trace"});
+}
+
+// "keeps 2 h of history". Empty if auto-compaction is off.
+std::string retention_text(const server::CompactionSettings& settings) {
+  if (settings.every != Nanos(0))
+    return text("keeps {} of history", narration::time_text(settings.every));
+  if (settings.keep_revisions == 0) return {};
+  return text("runs every 5 minutes and keeps {}",
+              count_text(static_cast<std::uint64_t>(settings.keep_revisions), "revision"));
+}
+
+// "auto-compaction is off"
+std::string auto_compaction_text(const sim::World& world, std::uint32_t member) {
+  const std::uint32_t leader = sim::leader_number(world);
+  const std::string retention =
+      retention_text(world.settings_of(leader != 0 ? leader : member).compaction);
+  if (retention.empty()) return "auto-compaction is off";
+  return leader == 0 ? "auto-compaction needs a leader" : "auto-compaction " + retention;
 }
 
 std::string explain_no_compaction(Inquiry& inquiry, std::uint32_t member) {
   const FoundCall asked = last_call(inquiry.world(), [](const client::Call& call) {
     return holds_alternative<rpc::CompactionRequest>(call.request);
   });
-  if (asked) {
-    const WhyTopic call{.kind = WhyTopic::Kind::Request,
-                        .client = asked.client,
-                        .number = static_cast<std::int64_t>(asked.number)};
-    const auto followed = follow_request(inquiry, call, inquiry.position());
-    if (followed && followed->trace.outcome != trace::RequestOutcome::Ok) {
-      return text("\"{}\" has not taken effect. {}", followed->request.text,
-                  explain_failure(inquiry, *followed));
-    }
+  if (const auto failed = follow_failure(inquiry, asked))
+    return text("\"{}\" has not taken effect. {}", failed->request.text,
+                explain_failure(inquiry, *failed, false));
+  if (sim::find_furthest(inquiry.world())->store.compact_revision() > 0) {
     const std::string lag = explain_lag(inquiry, member, inquiry.position());
     return text("n{} has not applied the compaction{}.", member, lag.empty() ? "" : ": " + lag);
   }
-  const server::CompactionSettings& settings = inquiry.world().settings_of(member).compaction;
-  const bool is_off = settings.every == Nanos(0) && settings.keep_revisions == 0;
-  return text("No client has requested a compaction, and auto-compaction {}.",
-              is_off ? "is off" : "has not found history beyond its retention yet");
+  return text("No client has compacted the history, and {}.",
+              auto_compaction_text(inquiry.world(), member));
+}
+
+// A defragmentation is not replicated. Empty unless the last one went to another member.
+std::string explain_other_defrag(Inquiry& inquiry, std::uint32_t member) {
+  const FoundCall defrag = last_success(inquiry.world(), [](const rpc::Request& request) {
+    return trace::message_in<rpc::DefragmentRequest, rpc::MaintenanceRequest>(request) != nullptr;
+  });
+  if (!defrag) return {};
+  const client::Call& call = *defrag.call;
+  if (call.via == member || std::ranges::count(call.parts, member, &client::CallPart::via) > 0)
+    return {};
+  return text("{} went to n{}, and it acts only on its own endpoint.",
+              add_call_link(inquiry, defrag, LinkRole::Setup), call.via);
 }
 
 // -- snapshots
@@ -135,22 +173,24 @@ void conclude_sent_snapshot(Inquiry& inquiry, std::size_t arrival) {
   const sim::World& then = inquiry.world_at(dropped);
   trace::Obstacle obstacle;
   if (dropped != 0 && no <= then.member_count()) obstacle = trace::peer_obstacle(then, leader, no);
-  inquiry.add_faults(obstacle.blockers, dropped);
-  if (no > then.member_count()) obstacle.text = text("n{} had not joined yet", no);
-  const std::string fact =
-      text("n{} needed entry {}, which n{} had dropped from its log after a snapshot", no,
-           needed.value(), leader);
-  inquiry.expect({.kind = WhyOutcome::Kind::SnapshotSent,
-                  .number = snapshots_sent_to(inquiry.world_at(arrival), no) - 1,
-                  .member = no});
-  inquiry.conclude(obstacle.empty() ? fact + "."
-                                    : text("{}. It had fallen behind by step {}: {}.", fact,
-                                           dropped, obstacle.text),
-                   LinkRole::Outcome, arrival, text("n{} receives n{}'s snapshot.", no, leader),
-                   {"raft-logs", no});
+  std::string cause;
+  if (!obstacle.blockers.empty()) {
+    inquiry.add_repair(obstacle.blockers, dropped, arrival);
+    cause = text(" It had fallen behind while {}.", inquiry.blame(obstacle.blockers, dropped));
+  }
+  if (no > then.member_count()) cause = text(" n{} had not joined by then.", no);
+  inquiry.expect(SnapshotSentOutcome{no, snapshots_sent_to(inquiry.world_at(arrival), no) - 1});
+  inquiry.conclude(
+      text("n{} needed entry {}, which n{} had dropped from its log: it keeps only {} before its "
+           "snapshot.{}",
+           no, needed.value(), leader,
+           count_text(then.settings_of(leader).snapshots.catch_up_entries, "entry", "entries"),
+           cause),
+      LinkRole::Outcome, arrival, text("n{} receives n{}'s snapshot.", no, leader),
+      {"raft-logs", no});
 }
 
-void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no) {
+void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no, Expected expected) {
   const VolatileState& memory = memory_at(inquiry, no, inquiry.position());
   const std::uint64_t setting = inquiry.world().settings_of(no).snapshots.count;
   const std::string limit =
@@ -159,8 +199,11 @@ void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no) {
   const std::size_t saved = inquiry.since_on(
       no, inquiry.position(),
       [&](const VolatileState& then) { return then.snapshot_index == memory.snapshot_index; });
-  if (memory.snapshot_index == Index(0) || saved == 0) {
-    inquiry.ask(text("Why has n{} taken no snapshot?", no), about);
+  const bool is_own = saved != 0 && sim::find_running(inquiry.world_at(saved - 1), no) != nullptr;
+  if (memory.snapshot_index == Index(0) || !is_own) {
+    inquiry.ask(text("Why has n{} taken no {}snapshot?", no,
+                     memory.snapshot_index == Index(0) ? "" : "new "),
+                about);
     const std::string state = text(
         "n{} has applied {} since {}", no,
         count_text(memory.applied.value() - memory.snapshot_index.value(), "log record"),
@@ -168,58 +211,95 @@ void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no) {
     return inquiry.conclude(text("A member saves a snapshot after more than {}. {}.", limit, state),
                             LinkRole::Outcome, inquiry.position(), state + ".", {"storage", no});
   }
+  if (expected == Expected::Present) inquiry.correct_user(text("n{} has taken a snapshot.", no));
   inquiry.ask(text("Why did n{} take a snapshot at index {}?", no, memory.snapshot_index.value()),
               about);
   inquiry.conclude(
-      text("n{} had applied more than {} since its previous snapshot, or since it was created.", no,
-           limit),
+      text("n{} had applied more than {} since {}.", no, limit,
+           memory_at(inquiry, no, saved - 1).snapshot_index == Index(0) ? "it was created"
+                                                                        : "its previous snapshot"),
       LinkRole::Outcome, saved,
       text("n{} has a snapshot at index {}.", no, memory.snapshot_index.value()), {"storage", no});
 }
 
 }  // namespace
 
-std::string explain_file_size(Inquiry& inquiry, std::uint32_t member) {
-  const VolatileState& memory = memory_at(inquiry, member, inquiry.position());
+std::string explain_compaction(Inquiry& inquiry, std::uint32_t member, std::size_t position) {
+  const std::int64_t revision = memory_at(inquiry, member, position).store.compact_revision();
+  const WriteOrigin origin = origin_of_state(inquiry, position, [&](const VolatileState& memory) {
+    return memory.store.compact_revision() >= revision;
+  });
+  if (!origin.request)
+    return text("That compaction was in the data that n{} started from.", member);
+  add_request_link(inquiry, origin, LinkRole::Trigger);
+  const sim::World& then = inquiry.world_at(origin.step);
+  const std::uint32_t leader = sim::leader_number(then);
+  const std::string retention =
+      retention_text(then.settings_of(leader != 0 ? leader : member).compaction);
+  if (origin.client != 0 || retention.empty()) {
+    inquiry.add_narrated(LinkRole::Spread, origin.step);
+    return text("The compaction came from {}.", origin_text(inquiry, origin));
+  }
+  inquiry.add(LinkRole::Spread, origin.step,
+              text("n{} applies an automatic compaction at revision {}.", origin.member, revision),
+              {"revisions", origin.member});
+  return text("The compaction was automatic: it {} (--auto-compaction-retention).", retention);
+}
+
+std::string explain_file_contents(Inquiry& inquiry, std::uint32_t member, std::size_t position) {
+  const VolatileState& memory = memory_at(inquiry, member, position);
   const std::uint64_t size = memory.backend.size();
   const backend::FreeList& pages = memory.backend.free_list();
   const std::uint64_t free = (pages.free_count() + pages.pending_count()) * backend::kPageSize;
+  const RecordCounts records = count_records(memory.store);
+  const bool is_compacted = memory.store.compact_revision() > 0;
+  const bool has_history = records.obsolete > records.live / 4;
+  if (free * 2 >= size ? (is_compacted || !has_history)
+                       : (is_compacted && !has_history && free * 4 >= size)) {
+    return text(
+        "Of the file's {}, {} are free pages, which later writes reuse and only `defrag` gives "
+        "back.",
+        kib_text(size), kib_text(free));
+  }
+  add_last_write(inquiry, position);
+  if (!has_history)
+    return text("The file holds {}, which no compaction removes.",
+                count_text(records.live, "live key"));
+  return text(
+      "Puts and deletions only add records: n{} keeps {} (old versions and tombstones) until a "
+      "compaction, and {}.",
+      member, count_text(records.obsolete, "obsolete record"),
+      auto_compaction_text(inquiry.world_at(position), member));
+}
+
+std::string explain_file_size(Inquiry& inquiry, std::uint32_t member) {
   const CompactionSteps steps = last_compaction(inquiry, member);
-  std::vector<std::string> out;
-  if (const std::uint64_t before = size_before_growth(inquiry, member, steps)) {
-    const std::size_t grew =
-        inquiry.since_on(member, inquiry.position(),
-                         [&](const VolatileState& then) { return then.backend.size() > before; });
-    inquiry.add_rule(grew,
-                     "The commit writes each changed page to a new place, and the file grows.",
-                     {"pages", member}, "");
-    out.push_back(text(
-        "The file grew from {} to {} in the compaction: bbolt writes changed pages to new ones, "
-        "and frees the old ones only after the commit.",
-        kib_text(before), kib_text(size)));
-  }
-  if (const std::uint64_t history = history_records(memory.store); history > 0) {
-    add_last_deletion(inquiry);
-    out.push_back(
-        text("Puts and deletions only add records: n{} keeps {} (old versions and tombstones) "
-             "until a compaction.",
-             member, count_text(history, "obsolete record")));
-  }
   add_request_link(inquiry, origin_of_step(inquiry, steps.scheduled));
   if (steps.finished != 0) {
     inquiry.add_rule(steps.finished,
                      "The compaction has deleted the old records. Their pages stay in the file.",
                      {"pages", member}, "");
   }
-  out.push_back(
-      text("Of the file's {}, {} are free pages, which later writes reuse. Only `defrag` shrinks "
-           "the file.",
-           kib_text(size), kib_text(free)));
-  return joined(out, " ");
+  const std::string contents = explain_file_contents(inquiry, member, inquiry.position());
+  const std::uint64_t before = size_before_growth(inquiry, member, steps);
+  if (before == 0) {
+    const std::string defrag = explain_other_defrag(inquiry, member);
+    return defrag.empty() ? contents : contents + " " + defrag;
+  }
+  const std::size_t grew =
+      inquiry.since_on(member, inquiry.position(),
+                       [&](const VolatileState& then) { return then.backend.size() > before; });
+  inquiry.add_rule(grew, "The commit writes each changed page to a new place, and the file grows.",
+                   {"pages", member}, "");
+  return text(
+      "The file grew from {} to {} in the compaction: bbolt writes changed pages to new ones, "
+      "and frees the old ones only after the commit. {}",
+      kib_text(before), kib_text(memory_at(inquiry, member, inquiry.position()).backend.size()),
+      contents);
 }
 
-Result<void> ask_about_file_size(Inquiry& inquiry) {
-  const auto member = member_to_ask(inquiry.world(), inquiry.topic().member);
+Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic) {
+  const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
   const std::string size = kib_text(memory_at(inquiry, *member, inquiry.position()).backend.size());
   inquiry.ask(text("Why does n{}'s backend file take {}?", *member, size),
@@ -229,8 +309,8 @@ Result<void> ask_about_file_size(Inquiry& inquiry) {
   return {};
 }
 
-Result<void> ask_about_compaction(Inquiry& inquiry) {
-  const auto member = member_to_ask(inquiry.world(), inquiry.topic().member);
+Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic) {
+  const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
   const std::uint32_t no = *member;
   const VolatileState& memory = memory_at(inquiry, no, inquiry.position());
@@ -242,16 +322,13 @@ Result<void> ask_about_compaction(Inquiry& inquiry) {
     return {};
   }
   const std::string about = text("compaction at revision {}", revision);
-  const WriteOrigin origin = origin_of_step(inquiry, last_compaction(inquiry, no).scheduled);
-  add_request_link(inquiry, origin);
-  inquiry.add_narrated(LinkRole::Spread, origin.step);
+  const std::string origin = explain_compaction(inquiry, no, inquiry.position());
   if (!memory.compact.jobs.empty()) {
     inquiry.ask(text("Why has n{}'s {} not finished?", no, about), about);
     const trace::Obstacle obstacle =
         trace::lane_obstacle(inquiry.world(), no, {.kind = server::LaneKind::Compact});
     inquiry.add_faults(obstacle.blockers, inquiry.position());
-    if (!obstacle.blockers.empty())
-      inquiry.expect({.kind = WhyOutcome::Kind::CompactionPending, .member = no}, millis(300));
+    if (!obstacle.blockers.empty()) inquiry.expect(CompactionPendingOutcome{no}, millis(300));
     inquiry.conclude(
         trace::with_obstacle(text("n{} deletes the old records in batches, and some are left", no),
                              obstacle)
@@ -260,27 +337,24 @@ Result<void> ask_about_compaction(Inquiry& inquiry) {
         {"revisions", no});
     return {};
   }
-  inquiry.ask(text("Why did n{} compact at revision {}, and its file not shrink?", no, revision),
-              about);
-  std::string cause = text("n{} had this compaction on its disk when it started.", no);
-  if (origin.request) {
-    cause = origin.client == 0 ? "Auto-compaction proposed it."
-                               : text("c{} requested it.", origin.client);
-  }
-  inquiry.conclude(cause + " " + explain_file_size(inquiry, no), LinkRole::Outcome,
-                   inquiry.position(), text("n{} has no history before revision {}.", no, revision),
-                   {"revisions", no});
+  inquiry.ask(text("Why did n{} compact at revision {}?", no, revision), about);
+  if (topic.expected == Expected::Present) inquiry.correct_user(text("n{} has compacted.", no));
+  inquiry.conclude(
+      origin + " A compaction frees pages inside the file, and only `defrag` shrinks it.",
+      LinkRole::Outcome, inquiry.position(),
+      text("n{} has no history before revision {}.", no, revision), {"revisions", no});
   return {};
 }
 
-Result<void> ask_about_snapshot(Inquiry& inquiry) {
-  if (const std::size_t arrival = last_snapshot_arrival(inquiry, inquiry.topic().member)) {
+Result<void> ask_about_snapshot(Inquiry& inquiry, const SnapshotTopic& topic) {
+  if (const std::size_t arrival = last_snapshot_arrival(inquiry, topic.member)) {
+    if (topic.expected == Expected::Present) inquiry.correct_user("A snapshot was sent.");
     conclude_sent_snapshot(inquiry, arrival);
     return {};
   }
-  const auto member = member_to_ask(inquiry.world(), inquiry.topic().member);
+  const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
-  conclude_own_snapshot(inquiry, *member);
+  conclude_own_snapshot(inquiry, *member, topic.expected);
   return {};
 }
 

@@ -115,10 +115,10 @@ std::string explain_defeat(Inquiry& inquiry, const Candidacy& campaign) {
                      {"cluster", first.voter}, first.condition);
   }
   const trace::Obstacle unreachable = trace::quorum_obstacle(world, no);
-  if (!unreachable.empty() || clauses.empty()) {
-    inquiry.add_faults(unreachable.blockers, campaign.step);
-    clauses.emplace_back(unreachable.empty() ? "no quorum voted for it"
-                                             : "it could not reach a quorum");
+  if (!unreachable.blockers.empty()) {
+    clauses.push_back(inquiry.blame(unreachable.blockers, campaign.step));
+  } else if (clauses.empty()) {
+    clauses.emplace_back("no quorum voted for it");
   }
   return joined(clauses, ", and ");
 }

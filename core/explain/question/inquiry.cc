@@ -8,6 +8,8 @@
 #include "explain/narration/condition_text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/why/why.h"
+#include "explain/trace/request_text.h"
+#include "sim/branches.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -38,6 +40,18 @@ std::string label_of_command(const sim::Action& action) {
                           : narration::cut("watch " + narration::shown_key(watch->request.key));
 }
 
+// requires: the step is 0, or begins a simulated client's call
+void add_command(Inquiry& inquiry, std::size_t step) {
+  if (step == 0) return;
+  const sim::Action action = inquiry.run().action_before(step);
+  const sim::World& world = inquiry.world_at(step);
+  const rpc::Request& request = sim::submitted<client::BeginCall>(action)->request;
+  inquiry.add(LinkRole::Trigger, step,
+              text("c{} sends \"{}\".", get<sim::Submit>(action).client,
+                   trace::request_text(request, trace::LeaseNames(world), world)),
+              {"request-trace"});
+}
+
 // Drops the oldest links of the least telling roles.
 void shorten(std::vector<WhyLink>& links, std::size_t max_count) {
   for (const LinkRole role :
@@ -53,15 +67,8 @@ void shorten(std::vector<WhyLink>& links, std::size_t max_count) {
 }  // namespace
 
 Inquiry::Inquiry(const sim::Timeline& timeline, WhyTopic topic)
-    : run_(timeline), position_(timeline.position()) {
+    : RunPast(timeline), position_(timeline.position()) {
   question_.topic = std::move(topic);
-  worlds_.emplace(position_, timeline.world());
-}
-
-const sim::World& Inquiry::world_at(std::size_t position) {
-  const auto known = worlds_.find(position);
-  if (known != worlds_.end()) return known->second;
-  return worlds_.emplace(position, run_.world_at(position)).first->second;
 }
 
 std::size_t Inquiry::position_at(Nanos time) {
@@ -69,6 +76,12 @@ std::size_t Inquiry::position_at(Nanos time) {
   const std::size_t later =
       since(position_, [&](const sim::World& then) { return then.now() > time; });
   return later == 0 ? 0 : later - 1;
+}
+
+std::size_t Inquiry::timeouts_before(std::size_t position, std::int64_t tenths) {
+  const sim::World& then = world_at(position);
+  const std::int64_t span = then.config().settings.raft.election_timeout().value() * tenths / 10;
+  return std::min(position, position_at(then.now() - span));
 }
 
 void Inquiry::ask(std::string text, std::string about) {
@@ -87,7 +100,7 @@ void Inquiry::add(LinkRole role, std::size_t step, std::string sentence, LinkVie
 
 WhyLink Inquiry::narrated(LinkRole role, std::size_t step) {
   narration::Sentence sentence =
-      narration::narrate(world_at(step - 1), run_.action_before(step), world_at(step)).sentence;
+      narration::narrate(world_at(step - 1), run().action_before(step), world_at(step)).sentence;
   return {.role = role,
           .step = step,
           .sentence = std::move(sentence.text),
@@ -104,7 +117,7 @@ void Inquiry::add_rule(std::size_t step, std::string sentence, LinkView view,
   if (step == 0) return;
   add(LinkRole::Rule, step, std::move(sentence), view);
   if (condition.empty()) return;
-  const sim::Explanation explanation = world_at(step - 1).explain(run_.action_before(step));
+  const sim::Explanation explanation = world_at(step - 1).explain(run().action_before(step));
   for (const GuardRecord& guard : explanation.guards | std::views::reverse) {
     if (guard.description.find(condition) == std::string::npos) continue;
     links_.back().file = guard.file;
@@ -114,21 +127,90 @@ void Inquiry::add_rule(std::size_t step, std::string sentence, LinkView view,
   }
 }
 
+// One command can degrade many links, and they share a link of the answer.
+void Inquiry::add_degraded_links(const std::vector<trace::Blocker>& links, std::size_t position) {
+  const std::vector<std::size_t> steps = steps_behind(links, position);
+  if (steps.empty()) return;
+  std::size_t step = std::ranges::max(steps);
+  while (step < position && holds_alternative<sim::SetLink>(run().action_before(step + 1)) &&
+         !sim::begins_line(run(), step + 1))
+    ++step;
+  std::string sentence = trace::blockers_text(world_at(step), links, trace::Tense::Present) + ".";
+  sentence.front() = 'T';
+  add(LinkRole::Trigger, step, std::move(sentence), {"cluster"});
+}
+
 void Inquiry::add_faults(const std::vector<trace::Blocker>& blockers, std::size_t position) {
+  std::vector<trace::Blocker> degraded;
   for (const trace::Blocker& blocker : blockers) {
-    const std::size_t step = trace::step_behind(blocker, run_, position);
-    if (step == 0) continue;
-    const bool is_injected = narration::is_act_of_people(run_.action_before(step));
-    add_narrated(is_injected ? LinkRole::Trigger : LinkRole::Spread,
-                 trace::end_of_partition(run_, step, position));
+    if (blocker.kind == trace::Blocker::Kind::DegradedLink) {
+      degraded.push_back(blocker);
+      continue;
+    }
+    for (const std::size_t step : steps_behind({blocker}, position)) {
+      const sim::Action action = run().action_before(step);
+      if (sim::submitted<client::BeginCall>(action) != nullptr) {
+        add_command(*this, step);
+      } else {
+        add_narrated(narration::is_act_of_people(action) ? LinkRole::Trigger : LinkRole::Spread,
+                     step);
+      }
+      if (blocker.kind == trace::Blocker::Kind::Down) add_origin_of_stop(blocker.at.no, step);
+    }
   }
+  add_degraded_links(degraded, position);
+}
+
+std::string Inquiry::blame(const std::vector<trace::Blocker>& blockers, std::size_t position) {
+  add_faults(blockers, position);
+  return trace::blockers_text(world_at(position), blockers, trace::Tense::Past);
+}
+
+std::size_t Inquiry::add_repair(const std::vector<trace::Blocker>& blockers, std::size_t position,
+                                std::size_t until) {
+  std::size_t step = 0;
+  for (const trace::Blocker& blocker : blockers)
+    step = std::max(step, trace::step_ending(blocker, run(), position, until));
+  add_narrated(LinkRole::Spread, step);
+  return step;
+}
+
+void Inquiry::add_origin_of_stop(std::uint32_t no, std::size_t step) {
+  const server::Member& member = world_at(step).member(no);
+  if (trace::is_removed(member)) {
+    return add_command(*this, trace::last_action(run(), step, [&](const sim::Action& action) {
+      const auto* call = sim::submitted<client::BeginCall>(action);
+      const auto* remove =
+          call == nullptr
+              ? nullptr
+              : trace::message_in<rpc::MemberRemoveRequest, rpc::ClusterRequest>(call->request);
+      return remove != nullptr && remove->id == member.id();
+    }));
+  }
+  const bool has_panicked = member.status() == server::Status::Panicked;
+  if (has_panicked && (member.faults().is_damaged || member.installs() > 0))
+    return add_faults({{.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(no)}},
+                      step);
+  const bool is_shutdown = !narration::is_act_of_people(run().action_before(step)) &&
+                           !has_panicked &&
+                           world_at(step - 1).member(no).faults().stops_by.has_value();
+  const bool is_failpoint = member.panic_text().starts_with("failpoint");
+  if (!is_shutdown && !is_failpoint && !member.faults().stopped_by_fault) return;
+  add_narrated(LinkRole::Trigger, trace::last_action(run(), step, [&](const sim::Action& action) {
+                 const auto* fault = get_if<sim::MemberFault>(&action);
+                 if (fault == nullptr || fault->member != no) return false;
+                 if (is_shutdown) return holds_alternative<sim::StopProcess>(fault->what);
+                 if (is_failpoint) return holds_alternative<sim::SetFailpoint>(fault->what);
+                 return holds_alternative<sim::FailDisk>(fault->what) ||
+                        holds_alternative<sim::LimitDisk>(fault->what);
+               }));
 }
 
 void Inquiry::add_causes_of(std::size_t step) {
   if (step == 0) return;
-  for (narration::Cause& cause : narration::why(run_, step).causes) {
+  for (narration::Cause& cause : narration::why(*this, step).causes) {
     if (cause.position == step) continue;
-    links_.push_back({.role = role_of_action(run_.action_before(cause.position)),
+    links_.push_back({.role = role_of_action(run().action_before(cause.position)),
                       .step = cause.position,
                       .sentence = std::move(cause.text),
                       .about = std::move(cause.about)});
@@ -137,7 +219,11 @@ void Inquiry::add_causes_of(std::size_t step) {
 
 void Inquiry::conclude(std::string sentence, LinkRole role, std::size_t step, std::string ending,
                        LinkView view) {
-  question_.found.sentence = std::move(sentence);
+  // A clause about faults may begin with "the" or "messages".
+  if (sentence.starts_with("the ")) sentence.front() = 'T';
+  if (sentence.starts_with("messages ")) sentence.front() = 'M';
+  question_.found.sentence =
+      correction_.empty() ? std::move(sentence) : correction_ + " " + sentence;
   question_.position = step;
   last_link_ = ending.empty() && step != 0 ? narrated(role, step)
                                            : link_at(role, step, std::move(ending), view);
@@ -154,7 +240,7 @@ WhyQuestion Inquiry::take_question() {
     if (is_repeated && link.role == LinkRole::Rule) out.pop_back();
     if ((is_repeated && link.role != LinkRole::Rule) || is_last || link.step > last_link_.step)
       continue;
-    if (link.label.empty()) link.label = label_of_command(run_.action_before(link.step));
+    if (link.label.empty()) link.label = label_of_command(run().action_before(link.step));
     out.push_back(std::move(link));
   }
   if (!out.empty() && out.back().sentence == last_link_.sentence) out.pop_back();

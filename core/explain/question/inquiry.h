@@ -5,14 +5,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "explain/question/question.h"
-#include "explain/trace/backward_search.h"
-#include "explain/trace/blocker.h"
+#include "explain/trace/run_past.h"
 
 namespace orrery::explain {
 
@@ -22,34 +20,40 @@ struct LinkView {
   std::uint32_t member = 0;
 };
 
-class Inquiry {
+class Inquiry : public trace::RunPast {
  public:
   Inquiry(const sim::Timeline& timeline, WhyTopic topic);
 
   // -- the run
 
-  sim::Timeline& run() { return run_; }
   // The position as of which the question is asked. It starts at the cursor.
   std::size_t position() const { return position_; }
   void move_to(std::size_t position) { position_ = position; }
   const sim::World& world() { return world_at(position_); }
-  // The reference lasts as long as the inquiry.
-  const sim::World& world_at(std::size_t position);
-
-  template <class Predicate>
-  std::size_t since(std::size_t until, const Predicate& holds) {
-    return trace::first_step_since(*this, until, holds);
-  }
-  // The same for a fact about a member's memory, which is false while the member is down.
-  template <class Predicate>
-  std::size_t since_on(std::uint32_t member, std::size_t until, const Predicate& holds) {
-    return since(until, [&](const sim::World& world) {
-      return member <= world.member_count() && world.member(member).up() &&
-             holds(world.member(member).running());
-    });
-  }
   // The last position up to position() at which the simulated time is not yet past `time`.
   std::size_t position_at(Nanos time);
+  // The position that many tenths of an election timeout before this one.
+  std::size_t timeouts_before(std::size_t position, std::int64_t tenths);
+
+  // Like since(), for a fact that is false at `from` and monotonic only from there on.
+  template <class Predicate>
+  std::size_t since_after(std::size_t from, std::size_t until, const Predicate& holds) {
+    const std::uint64_t steps = world_at(from).steps();
+    return since(until,
+                 [&](const sim::World& then) { return then.steps() > steps && holds(then); });
+  }
+  // Like since(), for a fact about running members, which lapses while they are down.
+  template <class Predicate>
+  std::size_t first_time(std::size_t until, const Predicate& holds) {
+    constexpr int kMaxStops = 32;
+    std::size_t out = since(until, holds);
+    for (int i = 0; i < kMaxStops; ++i) {
+      until = trace::last_stop(run(), out != 0 ? std::min(out, until) : until);
+      if (until-- == 0) break;
+      if (holds(world_at(until))) out = since(until, holds);
+    }
+    return out;
+  }
 
   // -- the question
 
@@ -65,10 +69,19 @@ class Inquiry {
   void add_narrated(LinkRole role, std::size_t step);
   // Adds a link for the rule that decided. It cites the step's last condition whose words contain `condition`.
   void add_rule(std::size_t step, std::string sentence, LinkView view, std::string_view condition);
-  // Adds the steps behind blockers that are in force at `position`.
+  // Adds the faults and commands behind blockers that are in force at `position`.
   void add_faults(const std::vector<trace::Blocker>& blockers, std::size_t position);
+  // The same, and returns the blockers as a clause in the past tense.
+  std::string blame(const std::vector<trace::Blocker>& blockers, std::size_t position);
+  // Adds the last step up to `until` that ended one of those blockers, and returns it.
+  std::size_t add_repair(const std::vector<trace::Blocker>& blockers, std::size_t position,
+                         std::size_t until);
+  // Adds the command or fault that made the member stop in this step, unless that is the step itself.
+  void add_origin_of_stop(std::uint32_t member, std::size_t step);
   // Adds the steps that led to this one, by the messages and lanes between them.
   void add_causes_of(std::size_t step);
+  // Begins the short answer with this sentence, because the run has what the user missed in it.
+  void correct_user(std::string sentence) { correction_ = std::move(sentence); }
   // Sets the short answer and the last link, whose step becomes the question's position.
   void conclude(std::string sentence, LinkRole role, std::size_t step, std::string ending,
                 LinkView view);
@@ -78,11 +91,11 @@ class Inquiry {
 
  private:
   WhyLink narrated(LinkRole role, std::size_t step);
+  void add_degraded_links(const std::vector<trace::Blocker>& links, std::size_t position);
 
-  sim::Timeline run_;
   std::size_t position_;
-  std::map<std::size_t, sim::World> worlds_;
   WhyQuestion question_;
+  std::string correction_;
   std::vector<WhyLink> links_;
   WhyLink last_link_;
 };

@@ -130,12 +130,6 @@ struct LeaderChangedOutcome {
   friend bool operator==(const LeaderChangedOutcome&, const LeaderChangedOutcome&) = default;
 };
 
-struct LeaderStayedOutcome {
-  std::uint32_t leader = 0;
-  Term term;
-  friend bool operator==(const LeaderStayedOutcome&, const LeaderStayedOutcome&) = default;
-};
-
 struct NoLeaderOutcome {
   friend bool operator==(const NoLeaderOutcome&, const NoLeaderOutcome&) = default;
 };
@@ -150,8 +144,8 @@ using OutcomeKinds =
           CallResultOutcome, StaleReadOutcome, CallSlowOutcome, EventMissingOutcome,
           PreviousValueMissingOutcome, WatchEndedOutcome, KeyStateOutcome, LeaseGoneOutcome,
           LeaseAliveOutcome, CompactionPendingOutcome, EntryUncommittedOutcome, SnapshotSentOutcome,
-          MemberDownOutcome, MemberBehindOutcome, LeaderChangedOutcome, LeaderStayedOutcome,
-          NoLeaderOutcome, NotLeaderOutcome>;
+          MemberDownOutcome, MemberBehindOutcome, LeaderChangedOutcome, NoLeaderOutcome,
+          NotLeaderOutcome>;
 using WhyOutcome = Choice<OutcomeKinds, false>;
 
 }  // namespace orrery::explain

@@ -1,12 +1,11 @@
 // Looks for a question's outcome in a replayed world. Leaving out a fault shifts the timing of everything after it, so
 // an outcome names no step, revision or ID, and one that is about to happen counts as the same.
 #include <algorithm>
-#include <array>
 
+#include "base/overloaded.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "explain/question/question.h"
-#include "explain/question/world_facts.h"
+#include "explain/question/topics.h"
 #include "explain/trace/blocker.h"
 #include "explain/trace/lease_names.h"
 #include "explain/trace/request_text.h"
@@ -24,11 +23,16 @@ OutcomeCheck unknown(std::string clause) {
   return {OutcomeCheck::Kind::Unknown, std::move(clause)};
 }
 
-// -- calls. `key` is the kind of request.
+// -- calls
+
+std::string call_name(const client::Call& call) {
+  const bool is_get = holds_alternative<rpc::RangeRequest>(call.request);
+  return text("the {}", is_get ? "get" : server::name_of(call.request));
+}
 
 std::string call_clause(const client::Call& call) {
   const bool is_get = holds_alternative<rpc::RangeRequest>(call.request);
-  const std::string name = text("the {}", is_get ? "get" : server::name_of(call.request));
+  const std::string name = call_name(call);
   if (!call.answer) return name + " still waits";
   if (call.answer->error)
     return text("{} fails: {}", name, narration::describe_error(*call.answer->error));
@@ -43,30 +47,81 @@ std::string call_clause(const client::Call& call) {
   return name + " succeeds";
 }
 
-// CallResult: `text` is the result_summary().
-OutcomeCheck check_call(const WhyQuestion& question, const sim::World& world) {
-  const client::Call* call = find_call(world, question.topic.client, question.topic.number);
-  if (call == nullptr || server::name_of(call->request) != question.outcome.key)
-    return unknown("the request is not sent");
-  bool is_same = !call->answer;
-  if (question.outcome.kind == WhyOutcome::Kind::CallUnanswered) {
-    is_same = is_unanswered(*call);
-  } else if (question.outcome.kind == WhyOutcome::Kind::StaleRead) {
-    is_same = is_same || write_missed_by(world, *call);
-  } else {
-    is_same = is_same || result_summary(*call) == question.outcome.text;
-  }
-  return same_if(is_same, call_clause(*call), call_clause(*call));
+// The topic's call, if it is still a request of this kind.
+const client::Call* call_in(const sim::World& world, const WhyTopic& topic,
+                            std::string_view request) {
+  const RequestTopic* named = request_in(topic);
+  const client::Call* call =
+      named == nullptr ? nullptr : find_call(world, named->client, named->call);
+  return call != nullptr && server::name_of(call->request) == request ? call : nullptr;
+}
+
+// A call that still waits has not shown yet how it ends.
+template <class Predicate>
+OutcomeCheck check_call(const client::Call* call, const Predicate& is_same) {
+  if (call == nullptr) return unknown("the request is not sent");
+  return same_if(!call->answer || is_same(*call), call_clause(*call), call_clause(*call));
+}
+
+OutcomeCheck look_for(const CallUnansweredOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  return check_call(call_in(world, topic, outcome.request), is_unanswered);
+}
+
+OutcomeCheck look_for(const CallResultOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  return check_call(call_in(world, topic, outcome.request), [&](const client::Call& call) {
+    return result_summary(call) == outcome.summary;
+  });
+}
+
+OutcomeCheck look_for(const StaleReadOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  return check_call(call_in(world, topic, outcome.request), [&](const client::Call& call) {
+    return static_cast<bool>(write_missed_by(world, call));
+  });
+}
+
+OutcomeCheck look_for(const CallSlowOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  const client::Call* call = call_in(world, topic, outcome.request);
+  if (call == nullptr || !call->answer) return check_call(call, is_unanswered);
+  const Nanos took(*call->returned - call->invoked);
+  const std::string clause = text("{} takes {}", call_name(*call), narration::time_text(took));
+  return same_if(2 * took.value() > outcome.took.value(), clause,
+                 call->answer->error ? call_clause(*call) : clause);
 }
 
 // -- watches
 
-// The event has the `key` and the event_summary() `text`. The client had received `number` like it.
-OutcomeCheck check_event(const WhyQuestion& question, const sim::World& world) {
-  const client::Watch* watch = find_watch(world, question.topic.client, question.topic.number);
+const client::Watch* watch_of(const sim::World& world, const WhyTopic& topic) {
+  const WatchTopic* named = watch_in(topic);
+  return named == nullptr ? nullptr : find_watch(world, named->client, named->watch);
+}
+
+OutcomeCheck look_for(const PreviousValueMissingOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  const client::Watch* watch = watch_of(world, topic);
   if (watch == nullptr) return unknown("the watch is not created");
-  const WhyOutcome& outcome = question.outcome;
-  const bool has_it = count_received(*watch, Blob(outcome.key), outcome.text) > outcome.number;
+  const Blob key(outcome.key);
+  bool is_missing = first_missing_event(world, *watch, key).has_value();
+  if (!is_missing && count_received(*watch, key, outcome.summary) == 0)
+    return unknown("there is no such event");
+  for (const rpc::WatchResponse& response : watch->responses) {
+    is_missing =
+        is_missing || std::ranges::any_of(response.events, [&](const mvccpb::Event& event) {
+          return event.kv.key == key && event_summary(event) == outcome.summary && !event.prev_kv &&
+                 event.kv.create_revision != event.kv.mod_revision;
+        });
+  }
+  return same_if(is_missing, "the event has no previous value", "the event has its previous value");
+}
+
+OutcomeCheck look_for(const EventMissingOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  const client::Watch* watch = watch_of(world, topic);
+  if (watch == nullptr) return unknown("the watch is not created");
+  const bool has_it = count_received(*watch, Blob(outcome.key), outcome.summary) > outcome.received;
   const auto is_failed_write = [&](const client::Call& call) {
     return (!call.answer || call.answer->error) && writes_into(call.request, Blob(outcome.key), {});
   };
@@ -75,8 +130,9 @@ OutcomeCheck check_event(const WhyQuestion& question, const sim::World& world) {
   return same_if(!has_it, "the event does not arrive", "the event arrives");
 }
 
-OutcomeCheck check_watch_end(const WhyQuestion& question, const sim::World& world) {
-  const client::Watch* watch = find_watch(world, question.topic.client, question.topic.number);
+OutcomeCheck look_for(const WatchEndedOutcome& /*outcome*/, const WhyTopic& topic,
+                      const sim::World& world) {
+  const client::Watch* watch = watch_of(world, topic);
   if (watch == nullptr) return unknown("the watch is not created");
   // A watch that lacks events has not shown yet how it goes on.
   const bool has_ended = watch->state == client::Watch::State::Canceled;
@@ -97,75 +153,84 @@ bool is_about_to_expire(const sim::World& world, LeaseId id) {
          (lease->expiry && *lease->expiry <= world.clock_of(leader) + seconds(1).value());
 }
 
-// `text` is the key_state_text() on `member`, or on the furthest member if that is 0.
-OutcomeCheck check_key(const WhyQuestion& question, const sim::World& world) {
-  const WhyOutcome& outcome = question.outcome;
+OutcomeCheck look_for(const KeyStateOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
   const std::uint32_t member = outcome.member != 0 ? outcome.member : furthest_member(world);
   const server::VolatileState* memory = sim::find_running(world, member);
   if (memory == nullptr) return unknown("the member is down");
   const Blob key(outcome.key);
   const std::string state = key_state_text(*memory, key);
-  const bool is_about_to_go = outcome.text.ends_with(" is absent") &&
+  const bool is_about_to_go = outcome.state.ends_with(" is absent") &&
                               is_about_to_expire(world, memory->lessor.lease_of(key));
-  return same_if(state == outcome.text || is_about_to_go, outcome.text, state);
+  return same_if(state == outcome.state || is_about_to_go, outcome.state, state);
 }
 
-// `text` is the lease's name, such as "L1", and `number` its ID, for a lease without such a name.
-OutcomeCheck check_lease(const WhyQuestion& question, const sim::World& world) {
-  const WhyOutcome& outcome = question.outcome;
-  LeaseId id(outcome.number);
-  if (!outcome.text.empty() && !grant_of(world, id)) {
-    const auto named = trace::LeaseNames(world).id_of(outcome.text, world);
+// A replay may give the lease of this name another ID.
+OutcomeCheck check_lease(const sim::World& world, LeaseId id, const std::string& name,
+                         bool was_alive) {
+  if (!name.empty() && !grant_of(world, id)) {
+    const auto named = trace::LeaseNames(world).id_of(name, world);
     if (!named) return unknown("the lease is not granted");
     id = *named;
   }
   const server::VolatileState* memory = sim::find_furthest(world);
   if (memory == nullptr) return unknown("every member is down");
   const bool exists = memory->lessor.find(id) != nullptr;
-  if (outcome.kind == WhyOutcome::Kind::LeaseAlive)
-    return same_if(exists, "the lease still exists", "the lease has ended");
+  if (was_alive) return same_if(exists, "the lease still exists", "the lease has ended");
   return same_if(!exists || is_about_to_expire(world, id), "the lease ends", "the lease lives on");
+}
+
+OutcomeCheck look_for(const LeaseGoneOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  return check_lease(world, outcome.id, outcome.name, false);
+}
+
+OutcomeCheck look_for(const LeaseAliveOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  return check_lease(world, outcome.id, outcome.name, true);
 }
 
 // -- the log
 
-// `text` describes the entry, and `number` is the count_committed() of such entries.
-OutcomeCheck check_entry(const WhyQuestion& question, const sim::World& world) {
-  const Index index(static_cast<std::uint64_t>(question.topic.number));
-  return same_if(count_committed(world, index, question.outcome.text) <= question.outcome.number,
+OutcomeCheck look_for(const EntryUncommittedOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  return same_if(count_committed(world, outcome.index, outcome.description) <= outcome.committed,
                  "the entry is not committed", "the entry is committed");
 }
 
-// -- members. Each has the `member`.
+// -- members
 
-OutcomeCheck check_down(const WhyQuestion& question, const sim::World& world) {
-  const std::uint32_t no = question.outcome.member;
+OutcomeCheck look_for(const MemberDownOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  const std::uint32_t no = outcome.member;
   if (no > world.member_count()) return unknown(text("n{} does not join", no));
   return same_if(!world.member(no).up(), text("n{} is down", no), text("n{} keeps running", no));
 }
 
-OutcomeCheck check_behind(const WhyQuestion& question, const sim::World& world) {
-  const std::uint32_t no = question.outcome.member;
+OutcomeCheck look_for(const MemberBehindOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  const std::uint32_t no = outcome.member;
   const server::VolatileState* memory = sim::find_running(world, no);
   if (memory == nullptr) return unknown(text("n{} is down", no));
   return same_if(memory->applied < sim::find_furthest(world)->applied, text("n{} is behind", no),
                  text("n{} keeps up", no));
 }
 
-// `number` is the count of the snapshots that the member was sent before this one.
-OutcomeCheck check_snapshot(const WhyQuestion& question, const sim::World& world) {
-  const std::uint32_t no = question.outcome.member;
+OutcomeCheck look_for(const SnapshotSentOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  const std::uint32_t no = outcome.member;
   const server::VolatileState* memory = sim::find_running(world, no);
   const std::uint32_t leader = sim::leader_number(world);
   const bool needs_one =
       memory != nullptr && leader != 0 &&
       memory->raft.log().last_index() + 1 < world.member(leader).running().raft.log().first_index();
-  return same_if(needs_one || snapshots_sent_to(world, no) > question.outcome.number,
+  return same_if(needs_one || snapshots_sent_to(world, no) > outcome.earlier,
                  text("n{} needs a snapshot", no), text("n{} needs no snapshot", no));
 }
 
-OutcomeCheck check_compaction(const WhyQuestion& question, const sim::World& world) {
-  const server::VolatileState* memory = sim::find_running(world, question.outcome.member);
+OutcomeCheck look_for(const CompactionPendingOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  const server::VolatileState* memory = sim::find_running(world, outcome.member);
   if (memory == nullptr || memory->store.compact_revision() <= 0)
     return unknown("there is no compaction");
   return same_if(!memory->compact.jobs.empty(), "the compaction does not finish",
@@ -195,58 +260,44 @@ bool beats_too_rarely(const sim::World& world, std::uint32_t leader) {
   return world.member_count() > 1;
 }
 
-// `member` is the previous leader and `number` its term. Which member wins depends on the random timeouts.
-OutcomeCheck check_leader_change(const WhyQuestion& question, const sim::World& world) {
+// Which member wins depends on the random timeouts.
+OutcomeCheck look_for(const LeaderChangedOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
   const std::uint32_t leader = steady_leader(world);
   bool stays = false;
   if (leader != 0 && !is_handing_over(world, leader) && !beats_too_rarely(world, leader)) {
     const Term term = world.member(leader).running().raft.term();
-    const Term before(static_cast<std::uint64_t>(question.outcome.number));
-    stays = term < before || (term == before && leader == question.outcome.member);
+    stays = term < outcome.term || (term == outcome.term && leader == outcome.previous);
   }
   return same_if(!stays, "there is an election", text("n{} stays the leader", leader));
 }
 
-OutcomeCheck check_no_leader(const WhyQuestion& /*question*/, const sim::World& world) {
+OutcomeCheck look_for(const NoLeaderOutcome& /*outcome*/, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
   const std::uint32_t leader = steady_leader(world);
   return same_if(leader == 0, "there is no leader", text("n{} is the leader", leader));
 }
 
-OutcomeCheck check_not_leader(const WhyQuestion& question, const sim::World& world) {
-  const std::uint32_t no = question.outcome.member;
+OutcomeCheck look_for(const NotLeaderOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  const std::uint32_t no = outcome.member;
   return same_if(sim::leader_number(world) != no, text("n{} is not the leader", no),
                  text("n{} is the leader", no));
 }
 
-struct OutcomeRow {
-  WhyOutcome::Kind kind;
-  OutcomeCheck (*check)(const WhyQuestion&, const sim::World&);
-};
-
-constexpr auto kOutcomeRows = std::to_array<OutcomeRow>({
-    {WhyOutcome::Kind::CallUnanswered, check_call},
-    {WhyOutcome::Kind::CallResult, check_call},
-    {WhyOutcome::Kind::StaleRead, check_call},
-    {WhyOutcome::Kind::EventMissing, check_event},
-    {WhyOutcome::Kind::WatchEnded, check_watch_end},
-    {WhyOutcome::Kind::KeyState, check_key},
-    {WhyOutcome::Kind::LeaseGone, check_lease},
-    {WhyOutcome::Kind::LeaseAlive, check_lease},
-    {WhyOutcome::Kind::EntryUncommitted, check_entry},
-    {WhyOutcome::Kind::MemberDown, check_down},
-    {WhyOutcome::Kind::MemberBehind, check_behind},
-    {WhyOutcome::Kind::LeaderChanged, check_leader_change},
-    {WhyOutcome::Kind::NoLeader, check_no_leader},
-    {WhyOutcome::Kind::NotLeader, check_not_leader},
-    {WhyOutcome::Kind::SnapshotSent, check_snapshot},
-    {WhyOutcome::Kind::CompactionPending, check_compaction},
-});
+OutcomeCheck look_for(const ConditionFalseOutcome& /*outcome*/, const WhyTopic& topic,
+                      const sim::World& world) {
+  return check_condition(get<ConditionTopic>(topic), world);
+}
 
 }  // namespace
 
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world) {
-  const auto row = std::ranges::find(kOutcomeRows, question.outcome.kind, &OutcomeRow::kind);
-  return row == kOutcomeRows.end() ? OutcomeCheck() : row->check(question, world);
+  return visit(
+      Overloaded{[](const NoOutcome&) { return OutcomeCheck(); },
+                 [](const ViolationOutcome&) { return OutcomeCheck(); },
+                 [&](const auto& outcome) { return look_for(outcome, question.topic, world); }},
+      question.outcome);
 }
 
 }  // namespace orrery::explain

@@ -11,6 +11,7 @@
 
 #include "base/result.h"
 #include "explain/question/inquiry.h"
+#include "explain/question/world_facts.h"
 #include "explain/trace/request_trace.h"
 
 namespace orrery::explain {
@@ -26,10 +27,22 @@ std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const RequestTop
                                               std::size_t until);
 std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const WatchTopic& topic,
                                               std::size_t until);
-// Why the request failed or still waits.
-std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed);
+// Traces the call if it waits or has failed, unless it has taken effect all the same. `call` may be empty.
+std::optional<FollowedRequest> follow_failure(Inquiry& inquiry, const FoundCall& call);
+// Why the request failed or still waits, and with `with_effect`, whether it may still take effect.
+std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed,
+                            bool with_effect = true);
 Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic);
 Result<void> ask_about_slow_request(Inquiry& inquiry, const SlowRequestTopic& topic);
+
+// -- about_errors.cc
+
+// The check that refused the call or watch, and what produced its values. If none did, it is the trace's cause.
+std::string explain_refusal(Inquiry& inquiry, const FollowedRequest& followed);
+
+// -- about_delays.cc. Both require that the request has ended.
+bool is_slow(const trace::TracedRequest& request);
+void conclude_delay(Inquiry& inquiry, const trace::TracedRequest& request);
 
 // -- about_watches.cc
 Result<void> ask_about_watch(Inquiry& inquiry, const WatchTopic& topic);
@@ -40,33 +53,51 @@ Result<void> ask_about_previous_value(Inquiry& inquiry, const PreviousValueTopic
 
 // Says that the put of this revision detached the key from a lease. Empty if it did not.
 std::string explain_detachment(Inquiry& inquiry, const Blob& key, std::int64_t revision);
+// Why the key has its state on a running member.
+std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key, Expected expected);
 Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic);
 
 // -- about_leases.cc
 
 // Says that the lease got a longer TTL than its client asked for. Empty if it did not.
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id);
-// Why the lease has ended or still exists. Empty if it never existed.
-std::string explain_lease(Inquiry& inquiry, LeaseId id);
+// Why the lease has ended or still exists. With a key, it begins with that. Empty if it never existed.
+std::string explain_lease(Inquiry& inquiry, LeaseId id, const Blob& key = {});
 Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic);
 
 // -- about_entries.cc
+
+// Why a later leader's entries replaced the client's entry that the step removed from a log. Empty if it removed none.
+std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index);
+// Returns false, and changes nothing, unless the step overwrote a client's entry.
+bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step);
 Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic);
 
 // -- about_members.cc
 
 // Why a running member's store is behind at `position`, as a clause.
 std::string explain_lag(Inquiry& inquiry, std::uint32_t member, std::size_t position);
+// How the member went down in this step, as a predicate: "crashed".
+std::string explain_stop(Inquiry& inquiry, std::uint32_t member, std::size_t step);
+// Adds the `member add` of a member that is not an initial one.
+void add_member_addition(Inquiry& inquiry, std::uint32_t member);
 Result<void> ask_about_member(Inquiry& inquiry, const MemberTopic& topic);
 Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic);
 
 // -- about_elections.cc
+
+// What ended the last leadership that had ended by `position`. Empty if none had.
+std::string explain_leader_change(Inquiry& inquiry, std::size_t position);
 Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic);
 Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic);
 Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& topic);
 
 // -- about_storage.cc
 
+// Who made a running member's last compaction up to `position`. requires: there is one
+std::string explain_compaction(Inquiry& inquiry, std::uint32_t member, std::size_t position);
+// What takes most of a running member's backend file at `position`.
+std::string explain_file_contents(Inquiry& inquiry, std::uint32_t member, std::size_t position);
 // Why a running member's backend file has its size.
 std::string explain_file_size(Inquiry& inquiry, std::uint32_t member);
 Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic);

@@ -14,10 +14,6 @@
 namespace orrery::explain {
 namespace {
 
-bool range_covers(const Blob& key, const Blob& range_end, const Blob& candidate) {
-  return watch::Watcher{.key = key, .range_end = range_end}.covers(candidate.view());
-}
-
 bool watch_wants(const client::Watch& watch, const mvccpb::Event& event) {
   const bool is_put = event.type == mvccpb::EventType::Put;
   const auto filter = is_put ? rpc::WatchFilter::NoPut : rpc::WatchFilter::NoDelete;
@@ -25,11 +21,18 @@ bool watch_wants(const client::Watch& watch, const mvccpb::Event& event) {
          std::ranges::find(watch.request.filters, filter) == watch.request.filters.end();
 }
 
-// 0 while the member has not confirmed a watch that starts now.
-std::int64_t first_wanted_revision(const client::Watch& watch) {
-  if (watch.request.start_revision != 0) return watch.request.start_revision;
-  const auto& received = watch.responses.empty() ? watch.unread : watch.responses;
-  return received.empty() ? 0 : received.front().header.revision + 1;
+using EventIdentity = std::pair<std::int64_t, Digest>;
+
+EventIdentity identity_of(const mvccpb::Event& event) {
+  return {event.kv.mod_revision, event.kv.key.digest()};
+}
+
+std::set<EventIdentity> received_by(const client::Watch& watch) {
+  std::set<EventIdentity> out;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    for (const mvccpb::Event& event : response.events) out.insert(identity_of(event));
+  }
+  return out;
 }
 
 // A store may have compacted or lost a change, but the client that made it remembers.
@@ -143,9 +146,9 @@ std::int64_t count_committed(const sim::World& world, Index index, const std::st
   return out;
 }
 
-const client::Call* find_call(const sim::World& world, std::uint32_t client, std::int64_t number) {
+const client::Call* find_call(const sim::World& world, std::uint32_t client, std::uint64_t number) {
   const client::Client* owner = sim::find_client(world, client);
-  return owner == nullptr ? nullptr : owner->calls().find(static_cast<std::uint64_t>(number));
+  return owner == nullptr ? nullptr : owner->calls().find(number);
 }
 
 std::int64_t acknowledged_revision(const client::Call& call) {
@@ -159,6 +162,23 @@ std::int64_t acknowledged_revision(const client::Call& call) {
     return holds_alternative<rpc::PutResponse>(op.response);
   };
   return txn != nullptr && std::ranges::any_of(txn->responses, puts) ? txn->header.revision : 0;
+}
+
+bool has_changed_nothing(const client::Call& call) {
+  if (!call.answer || call.answer->error) return false;
+  const auto deletes_none = [](const auto& response) {
+    const auto* erased = get_if<rpc::DeleteRangeResponse>(&response);
+    return erased != nullptr && erased->deleted == 0;
+  };
+  const auto* txn = get_if<rpc::TxnResponse>(&call.answer->response);
+  if (txn == nullptr) return deletes_none(call.answer->response);
+  return std::ranges::all_of(txn->responses, [&](const rpc::ResponseOp& op) {
+    return holds_alternative<rpc::RangeResponse>(op.response) || deletes_none(op.response);
+  });
+}
+
+bool range_covers(const Blob& key, const Blob& range_end, const Blob& candidate) {
+  return watch::Watcher{.key = key, .range_end = range_end}.covers(candidate.view());
 }
 
 bool writes_into(const rpc::Request& request, const Blob& key, const Blob& range_end) {
@@ -225,28 +245,45 @@ std::string key_state_text(const server::VolatileState& memory, const Blob& key)
 }
 
 const client::Watch* find_watch(const sim::World& world, std::uint32_t client,
-                                std::int64_t number) {
+                                std::uint64_t number) {
   const client::Client* owner = sim::find_client(world, client);
-  return owner == nullptr ? nullptr : owner->watches().find(static_cast<std::uint64_t>(number));
+  return owner == nullptr ? nullptr : owner->watches().find(number);
+}
+
+std::int64_t first_wanted_revision(const client::Watch& watch) {
+  if (watch.request.start_revision != 0) return watch.request.start_revision;
+  const auto& received = watch.responses.empty() ? watch.unread : watch.responses;
+  return received.empty() || received.front().canceled ? 0 : received.front().header.revision + 1;
+}
+
+std::vector<mvccpb::Event> changes_not_received(const sim::World& world,
+                                                const client::Watch& watch) {
+  constexpr std::int64_t kRecent = 10'000;  // units: revisions
+  std::vector<mvccpb::Event> out;
+  if (const server::VolatileState* memory = sim::find_furthest(world)) {
+    const std::int64_t end = memory->store.current_revision() + 1;
+    if (auto stored =
+            memory->store.events_in(memory->backend, std::max<std::int64_t>(1, end - kRecent), end))
+      out = std::move(*stored);
+  }
+  add_acknowledged_events(out, world, 1);
+  const std::set<EventIdentity> received = received_by(watch);
+  std::erase_if(out, [&](const mvccpb::Event& one) { return received.contains(identity_of(one)); });
+  return out;
 }
 
 std::optional<mvccpb::Event> first_missing_event(const sim::World& world,
-                                                 const client::Watch& watch) {
-  std::set<std::pair<std::int64_t, Digest>> received;
-  const auto identity = [](const mvccpb::Event& event) {
-    return std::pair(event.kv.mod_revision, event.kv.key.digest());
-  };
+                                                 const client::Watch& watch, const Blob& key) {
+  const std::set<EventIdentity> received = received_by(watch);
   const bool was_reset = watch.resumed > 0 && world.has_damaged_data();
-  for (const rpc::WatchResponse& response : watch.responses) {
-    for (const mvccpb::Event& event : response.events) received.insert(identity(event));
-  }
   std::optional<mvccpb::Event> out;
   for (const mvccpb::Event& event : changes_for(world, watch)) {
+    if (!key.empty() && event.kv.key != key) continue;
     if (!watch_wants(watch, event) || (out && out->kv.mod_revision <= event.kv.mod_revision))
       continue;
     // A store that has started again uses its revisions a second time.
     const bool has_it =
-        received.contains(identity(event)) &&
+        received.contains(identity_of(event)) &&
         (!was_reset || count_received(watch, event.kv.key, event_summary(event)) > 0);
     if (!has_it) out = event;
   }

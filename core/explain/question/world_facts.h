@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/result.h"
 #include "sim/world.h"
@@ -46,9 +47,20 @@ FoundCall last_call(const sim::World& world, const Predicate& matches) {
   return out;
 }
 
-const client::Call* find_call(const sim::World& world, std::uint32_t client, std::int64_t number);
+// The last call that succeeded and whose request matches.
+template <class Predicate>
+FoundCall last_success(const sim::World& world, const Predicate& matches) {
+  return last_call(world, [&](const client::Call& call) {
+    return call.answer && !call.answer->error && matches(call.request);
+  });
+}
+
+const client::Call* find_call(const sim::World& world, std::uint32_t client, std::uint64_t number);
 // The revision of an acknowledged write, or 0 for any other call.
 std::int64_t acknowledged_revision(const client::Call& call);
+// Whether the call is a deletion that found no key, or a transaction that succeeded without a write.
+bool has_changed_nothing(const client::Call& call);
+bool range_covers(const Blob& key, const Blob& range_end, const Blob& candidate);
 // Whether the request writes a key of the range.
 bool writes_into(const rpc::Request& request, const Blob& key, const Blob& range_end);
 // Whether the call waits, timed out or lost its connection.
@@ -67,10 +79,16 @@ std::optional<mvccpb::KeyValue> key_on(const server::VolatileState& memory, cons
 // "k is absent", "k = v", "k = v with a lease"
 std::string key_state_text(const server::VolatileState& memory, const Blob& key);
 
-const client::Watch* find_watch(const sim::World& world, std::uint32_t client, std::int64_t number);
-// The oldest change that the watch should deliver and that its client has not read.
+const client::Watch* find_watch(const sim::World& world, std::uint32_t client,
+                                std::uint64_t number);
+// 0 while the member has not confirmed a watch that starts now.
+std::int64_t first_wanted_revision(const client::Watch& watch);
+// The oldest change that the watch should deliver and that its client has not read. An empty key means any.
 std::optional<mvccpb::Event> first_missing_event(const sim::World& world,
-                                                 const client::Watch& watch);
+                                                 const client::Watch& watch, const Blob& key = {});
+// The recent changes of any key that the client has not read from this watch, in no order.
+std::vector<mvccpb::Event> changes_not_received(const sim::World& world,
+                                                const client::Watch& watch);
 // The type and value of an event. With the key, it identifies the event across replays.
 std::string event_summary(const mvccpb::Event& event);
 std::int64_t count_received(const client::Watch& watch, const Blob& key,

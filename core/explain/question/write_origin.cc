@@ -1,10 +1,9 @@
 #include "explain/question/write_origin.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "explain/narration/sentence_conditions.h"
+#include "explain/trace/decision.h"
 #include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
 
@@ -23,74 +22,60 @@ const server::HandlerLane* handler_waiting_for(const sim::World& world, std::uin
 void find_sender(Inquiry& inquiry, WriteOrigin& origin, std::uint64_t request_id) {
   const sim::World& before = inquiry.world_at(origin.step - 1);
   FoundCall sender;
-  if (const server::HandlerLane* handler = handler_waiting_for(before, request_id)) {
+  const server::HandlerLane* handler = handler_waiting_for(before, request_id);
+  // A handler that proposes in this very step begins to wait only after it.
+  if (handler == nullptr) handler = handler_waiting_for(inquiry.world_at(origin.step), request_id);
+  if (handler != nullptr) {
     origin.is_internal = handler->is_own();
     if (handler->client.kind == server::Address::Kind::Client)
       sender = {.client = handler->client.no, .number = handler->call};
-  } else {
+    if (!origin.request) origin.request = handler->request;
+  } else if (origin.request) {
     sender = last_call(before,
                        [&](const client::Call& call) { return call.request == *origin.request; });
     origin.is_internal = !sender && revoked_lease(origin) != LeaseId(0);
   }
   origin.client = sender.client;
+  origin.call = sender.number;
   if (sender.client != 0)
-    origin.sent = step_of_call(inquiry, sender.client, sender.number, origin.step);
+    origin.sent = inquiry.step_of_call(sender.client, sender.number, origin.step);
 }
 
 }  // namespace
 
-std::size_t step_of_call(Inquiry& inquiry, std::uint32_t client, std::uint64_t call,
-                         std::size_t until) {
-  if (find_call(inquiry.world_at(until), client, static_cast<std::int64_t>(call)) != nullptr) {
-    return inquiry.since(until, [&](const sim::World& world) {
-      return find_call(world, client, static_cast<std::int64_t>(call)) != nullptr;
-    });
+WriteOrigin origin_of_entry(Inquiry& inquiry, std::size_t step, const raftpb::Entry& entry) {
+  WriteOrigin out{.step = step, .entry = entry.index};
+  if (entry.type == raftpb::EntryType::Normal) {
+    if (const auto logged = datadir::decode_payload(entry.data.view()))
+      out.request = logged->request;
   }
-  // The world forgets the calls of real clients.
-  return trace::last_action(inquiry.run(), until, [&](const sim::Action& action) {
-    const auto* sent = sim::external_client_submitted<client::ExternalClientRequest>(action);
-    return sent != nullptr && sent->ticket == call && get<sim::Submit>(action).client == client;
-  });
+  if (const std::uint64_t id = trace::request_id_of(entry); id != 0 && step != 0)
+    find_sender(inquiry, out, id);
+  return out;
 }
 
 WriteOrigin origin_of_step(Inquiry& inquiry, std::size_t step) {
-  WriteOrigin out{.step = step, .entry = {}};
-  if (step == 0) return out;
+  if (step == 0) return {};
   const sim::Action action = inquiry.run().action_before(step);
   const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
+  const bool applies = scene.runs_on(server::LaneKind::Apply) && !scene.was->apply.install;
+  const raftpb::Entry* entry = applies ? narration::current_entry(scene.was->apply) : nullptr;
+  WriteOrigin out = entry == nullptr ? WriteOrigin{.step = step, .entry = {}}
+                                     : origin_of_entry(inquiry, step, *entry);
   out.member = scene.member;
-  if (!scene.runs_on(server::LaneKind::Apply) || scene.was->apply.install) return out;
-  const raftpb::Entry* entry = narration::current_entry(scene.was->apply);
-  if (entry == nullptr) return out;
-  out.entry = entry->index;
-  if (const auto logged = datadir::decode_payload(entry->data.view())) {
-    out.request = logged->request;
-    find_sender(inquiry, out, logged->id);
-  }
   return out;
 }
 
 WriteOrigin origin_of_revision(Inquiry& inquiry, std::int64_t revision) {
-  const auto is_written = [&](const sim::World& world) {
-    return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
-      return memory->store.current_revision() >= revision;
-    });
-  };
   // A restart makes a revision appear a second time, so the search starts as early as it can.
   const FoundCall acknowledged = last_call(inquiry.world(), [&](const client::Call& call) {
     return acknowledged_revision(call) == revision;
   });
-  std::size_t until = inquiry.position();
-  if (acknowledged) until = inquiry.position_at(*acknowledged.call->returned);
-
-  WriteOrigin out = origin_of_step(inquiry, inquiry.since(until, is_written));
-  for (std::size_t from = out.step == 0 ? until : out.step; out.entry == Index(0);) {
-    from = trace::last_stop(inquiry.run(), from);
-    if (from == 0) break;
-    const std::size_t earlier = inquiry.since(--from, is_written);
-    if (earlier != 0) out = origin_of_step(inquiry, earlier);
-  }
-  return out;
+  const std::size_t until =
+      acknowledged ? inquiry.position_at(*acknowledged.call->returned) : inquiry.position();
+  return origin_of_state(inquiry, until, [&](const server::VolatileState& memory) {
+    return memory.store.current_revision() >= revision;
+  });
 }
 
 std::string origin_text(Inquiry& inquiry, const WriteOrigin& origin) {
@@ -101,13 +86,23 @@ std::string origin_text(Inquiry& inquiry, const WriteOrigin& origin) {
   return text("{} \"{}\"", origin.is_internal ? "the leader's own" : "the request", request);
 }
 
-void add_request_link(Inquiry& inquiry, const WriteOrigin& origin) {
+void add_request_link(Inquiry& inquiry, const WriteOrigin& origin, LinkRole role) {
   if (origin.sent == 0) return;
   const trace::LeaseNames names(inquiry.world());
-  inquiry.add(LinkRole::Setup, origin.sent,
+  inquiry.add(role, origin.sent,
               text("c{} sends \"{}\".", origin.client,
                    trace::request_text(*origin.request, names, inquiry.world())),
               {"request-trace"});
+}
+
+std::string add_call_link(Inquiry& inquiry, const FoundCall& call, LinkRole role) {
+  const WriteOrigin origin{
+      .entry = {},
+      .request = call.call->request,
+      .client = call.client,
+      .sent = inquiry.step_of_call(call.client, call.number, inquiry.position())};
+  add_request_link(inquiry, origin, role);
+  return origin_text(inquiry, origin);
 }
 
 LeaseId revoked_lease(const WriteOrigin& origin) {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/condition_text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/list_format.h"
 #include "explain/trace/backward_search.h"
 #include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
@@ -21,20 +21,12 @@ void add_blockers(Obstacle& to, const Obstacle& from) {
   to.blockers.insert(to.blockers.end(), from.blockers.begin(), from.blockers.end());
 }
 
-Obstacle member_obstacle(Blocker::Kind kind, std::uint32_t member, std::string clause,
-                         const server::LaneId& lane = {}) {
-  return {std::move(clause), {{.kind = kind, .at = member_address(member), .lane = lane}}};
+Obstacle fault_of(const sim::World& world, Blocker::Kind kind, std::uint32_t member,
+                  const server::LaneId& lane = {}) {
+  return obstacle_of(world, {{.kind = kind, .at = member_address(member), .lane = lane}});
 }
 
 // -- lanes
-
-// "n1's apply loop"
-std::string lane_name(const sim::World& world, std::uint32_t member, const server::LaneId& lane) {
-  if (lane.kind != LaneKind::Handler) return text("n{}'s {} loop", member, to_text(lane.kind));
-  const server::HandlerLane* handler = world.member(member).running().handlers.find(lane.no);
-  return text("n{}'s {} handler", member,
-              handler == nullptr ? "call" : server::name_of(handler->request));
-}
 
 // A lock records only the kind of its owner.
 server::LaneId lock_holder(const server::VolatileState& memory, LaneKind kind) {
@@ -52,19 +44,14 @@ Obstacle disk_obstacle(const sim::World& world, std::uint32_t no) {
   const server::VolatileState& memory = world.member(no).running();
   const bool is_syncing = memory.raft_lane.due > world.clock_of(no) || !memory.batch_tx.free();
   if (latency == Nanos(0) || (latency < world.settings_of(no).raft.tick && !is_syncing)) return {};
-  return member_obstacle(Blocker::Kind::SlowDisk, no,
-                         text("n{}'s fsyncs take {}", no, narration::time_text(latency)));
+  return fault_of(world, Blocker::Kind::SlowDisk, no);
 }
 
 Obstacle stopped_lane(const sim::World& world, std::uint32_t no, const server::LaneId& lane) {
   const sim::Subject subject{.kind = sim::Subject::Kind::Lane, .owner = no, .lane = lane};
-  if (world.held().contains(subject)) {
-    return member_obstacle(Blocker::Kind::HeldLane, no, lane_name(world, no, lane) + " is held",
-                           lane);
-  }
+  if (world.held().contains(subject)) return fault_of(world, Blocker::Kind::HeldLane, no, lane);
   if (!world.member(no).faults().sleeping.contains(lane)) return {};
-  return member_obstacle(Blocker::Kind::Failpoint, no,
-                         lane_name(world, no, lane) + " sleeps in a failpoint", lane);
+  return fault_of(world, Blocker::Kind::Failpoint, no, lane);
 }
 
 // The lane's own readiness check says which lock it waits for. `depth` ends a cycle of waits.
@@ -83,6 +70,9 @@ Obstacle lock_obstacle(const sim::World& world, std::uint32_t no, const server::
   const std::string lock = guard.description.substr(0, guard.description.rfind(" is free"));
   out.text = text("{} waits for {}, which {} holds{}", lane_name(world, no, lane), lock,
                   lane_name(world, no, holder), out.empty() ? "" : ", and " + out.text);
+  const server::HandlerLane* handler = world.member(no).running().handlers.find(holder.no);
+  if (holder.kind == LaneKind::Handler && handler != nullptr && handler->defrag)
+    out.blockers.push_back({.kind = Blocker::Kind::Defragmenting, .at = member_address(no)});
   return out;
 }
 
@@ -91,8 +81,9 @@ Obstacle lock_obstacle(const sim::World& world, std::uint32_t no, const server::
 Obstacle cut_obstacle(const sim::World& world, const server::Address& a, const server::Address& b) {
   if (!are_apart(world, a, b)) return {};
   const bool is_outward = world.network().is_cut(a, b);
-  return {text("the link between {} and {} is cut", to_text(a), to_text(b)),
-          {{.kind = Blocker::Kind::CutLink, .at = is_outward ? a : b, .to = is_outward ? b : a}}};
+  return obstacle_of(
+      world,
+      {{.kind = Blocker::Kind::CutLink, .at = is_outward ? a : b, .to = is_outward ? b : a}});
 }
 
 // A link that is only a little worse than usual keeps nothing waiting for long.
@@ -103,14 +94,9 @@ Obstacle degraded_obstacle(const sim::World& world, const server::Address& from,
   if (link == nullptr) return {};
   const sim::LinkQuality& quality = link->quality;
   const bool is_between_members = from.kind == to.kind;  // only Raft messages are lost
-  std::string how;
-  if (quality.latency >= world.config().settings.raft.tick)
-    how = "adds " + narration::time_text(quality.latency) + " of latency";
-  if (quality.loss >= kHeavyLoss && is_between_members)
-    how = text("loses {}% of the messages", quality.loss);
-  if (how.empty()) return {};
-  return {text("the link from {} to {} {}", to_text(from), to_text(to), how),
-          {{.kind = Blocker::Kind::DegradedLink, .at = from, .to = to}}};
+  const bool is_lossy = quality.loss >= kHeavyLoss && is_between_members;
+  if (!is_lossy && quality.latency < world.config().settings.raft.tick) return {};
+  return obstacle_of(world, {{.kind = Blocker::Kind::DegradedLink, .at = from, .to = to}});
 }
 
 std::uint32_t pace_of(const sim::World& world, std::uint32_t no) {
@@ -125,9 +111,7 @@ Obstacle clock_obstacle(const sim::World& world, std::uint32_t leader, std::uint
   const auto beat = static_cast<std::uint32_t>(leads->raft.state().config.heartbeat_ticks);
   const auto timeout = static_cast<std::uint32_t>(waits->raft.state().randomized_election_timeout);
   if (beat * pace_of(world, member) < timeout * pace_of(world, leader)) return {};
-  return member_obstacle(
-      Blocker::Kind::SlowClock, leader,
-      text("n{}'s clock runs at {}% of normal speed", leader, pace_of(world, leader)));
+  return fault_of(world, Blocker::Kind::SlowClock, leader);
 }
 
 // -- the action behind a blocker
@@ -155,9 +139,24 @@ bool holds_subject(const Blocker& blocker, const sim::Hold& hold) {
          channel.to == blocker.to;
 }
 
+bool requests(const sim::Action& action, const Blocker& blocker) {
+  const rpc::Request* request = nullptr;
+  if (const auto* call = sim::submitted<client::BeginCall>(action)) request = &call->request;
+  if (const auto* call = sim::external_client_submitted<client::ExternalClientRequest>(action))
+    request = &call->request;
+  if (request == nullptr) return false;
+  if (blocker.kind == Blocker::Kind::Defragmenting)
+    return message_in<rpc::DefragmentRequest, rpc::MaintenanceRequest>(*request) != nullptr;
+  const auto* add = message_in<rpc::MemberAddRequest, rpc::ClusterRequest>(*request);
+  return add != nullptr && !add->peer_urls.empty() &&
+         server::number_of_url(add->peer_urls.front()) == blocker.at.no;
+}
+
 bool causes(const sim::Action& action, const Blocker& blocker) {
   using Kind = Blocker::Kind;
   const std::uint32_t no = blocker.at.no;
+  if (blocker.kind == Kind::NotStarted || blocker.kind == Kind::Defragmenting)
+    return requests(action, blocker);
   if (const auto* fault = get_if<sim::MemberFault>(&action))
     return fault->member == no && sets_member_fault(blocker, fault->what);
   if (const auto* hold = get_if<sim::Hold>(&action)) return holds_subject(blocker, *hold);
@@ -174,7 +173,43 @@ bool causes(const sim::Action& action, const Blocker& blocker) {
          get<sim::Submit>(action).client == no;
 }
 
+bool repairs(const sim::Action& action, const Blocker& blocker) {
+  using Kind = Blocker::Kind;
+  const bool is_off = blocker.kind == Kind::Down || blocker.kind == Kind::NotStarted;
+  if (const auto* start = get_if<sim::Restart>(&action))
+    return is_off && start->member == blocker.at.no;
+  if (const auto* join = get_if<sim::Join>(&action)) return is_off && join->member == blocker.at.no;
+  if (const auto* heal = get_if<sim::HealLink>(&action))
+    return causes(sim::Cut{heal->from, heal->to}, blocker);
+  if (const auto* release = get_if<sim::ReleaseHold>(&action))
+    return causes(sim::Hold{release->what}, blocker);
+  const bool is_setting = blocker.kind == Kind::Paused || blocker.kind == Kind::SlowDisk ||
+                          blocker.kind == Kind::SlowClock || blocker.kind == Kind::DegradedLink;
+  return is_setting && causes(action, blocker);
+}
+
+Obstacle leaderless_obstacle(const sim::World& world, std::uint32_t member) {
+  Obstacle out = quorum_obstacle(world, member);
+  if (!out.empty()) {
+    out.text = text("n{} knows of no leader, and an election needs {}, but {}", member,
+                    quorum_text(world, member), out.text);
+    return out;
+  }
+  for (const NodeId id : world.member(member).running().raft.cluster().voters.ids()) {
+    if (id != world.member(member).id()) add_blockers(out, member_obstacle(world, member, id));
+  }
+  out.text = text("n{} knows of no leader", member);
+  if (!out.blockers.empty())
+    out.text += ", and " + blockers_text(world, out.blockers, Tense::Present);
+  return out;
+}
+
 }  // namespace
+
+Obstacle obstacle_of(const sim::World& world, std::vector<Blocker> blockers) {
+  std::string clause = blockers_text(world, blockers, Tense::Present);
+  return {std::move(clause), std::move(blockers)};
+}
 
 Obstacle with_obstacle(const std::string& fact, Obstacle obstacle) {
   obstacle.text = obstacle.empty() ? fact + "." : text("{}: {}.", fact, obstacle.text);
@@ -184,9 +219,9 @@ Obstacle with_obstacle(const std::string& fact, Obstacle obstacle) {
 Obstacle process_obstacle(const sim::World& world, std::uint32_t no) {
   if (no == 0 || no > world.member_count()) return {};
   const server::Member& member = world.member(no);
-  if (!member.up()) return member_obstacle(Blocker::Kind::Down, no, text("n{} is down", no));
+  if (!member.up()) return fault_of(world, Blocker::Kind::Down, no);
   if (!world.is_paused(member_address(no))) return {};
-  return member_obstacle(Blocker::Kind::Paused, no, text("n{} is paused", no));
+  return fault_of(world, Blocker::Kind::Paused, no);
 }
 
 Obstacle lane_obstacle(const sim::World& world, std::uint32_t no, const server::LaneId& lane) {
@@ -206,8 +241,7 @@ Obstacle link_obstacle(const sim::World& world, const server::Address& a,
     const sim::ChannelId& id = subject.channel;
     const bool is_between = (id.from == a && id.to == b) || (id.from == b && id.to == a);
     if (subject.kind != sim::Subject::Kind::Message || !is_between) continue;
-    return {text("messages from {} to {} are held", to_text(id.from), to_text(id.to)),
-            {{.kind = Blocker::Kind::HeldLink, .at = id.from, .to = id.to}}};
+    return obstacle_of(world, {{.kind = Blocker::Kind::HeldLink, .at = id.from, .to = id.to}});
   }
   const Obstacle outward = degraded_obstacle(world, a, b);
   return outward.empty() ? degraded_obstacle(world, b, a) : outward;
@@ -220,55 +254,30 @@ Obstacle peer_obstacle(const sim::World& world, std::uint32_t from, std::uint32_
   return out.empty() ? lane_obstacle(world, to, {.kind = LaneKind::Raft}) : out;
 }
 
+Obstacle member_obstacle(const sim::World& world, std::uint32_t from, NodeId to) {
+  if (const std::uint32_t no = world.number_of(to)) return peer_obstacle(world, from, no);
+  if (world.config().settings.members.others_outside) return {};
+  return fault_of(world, Blocker::Kind::NotStarted, narration::number_of(world, to));
+}
+
 Obstacle quorum_obstacle(const sim::World& world, std::uint32_t leader) {
   const auto voters = world.member(leader).running().raft.cluster().voters.ids();
-  Obstacle out;
-  std::vector<std::string> apart;
-  std::vector<std::string> clauses;
+  Obstacle all;
+  std::size_t heard = 0;
   for (const NodeId id : voters) {
-    const std::uint32_t no = world.number_of(id);
-    if (no == 0) {
-      if (!world.config().settings.members.others_outside)
-        clauses.push_back(member_name(world, id) + " has not started");
-      continue;
-    }
-    const Obstacle cut = cut_obstacle(world, member_address(leader), member_address(no));
-    if (world.member(no).up() && !cut.empty()) {
-      apart.push_back(text("n{}", no));
-      add_blockers(out, cut);
-    } else if (const Obstacle clause = peer_obstacle(world, leader, no); !clause.empty()) {
-      clauses.push_back(clause.text);
-      add_blockers(out, clause);
-    }
+    const Obstacle one = member_obstacle(world, leader, id);
+    add_blockers(all, one);
+    if (one.empty()) ++heard;
   }
-  if (voters.size() - apart.size() - clauses.size() >= raft::majority_of(voters.size())) return {};
-  std::ranges::sort(apart);
-  std::ranges::sort(clauses);
-  if (!apart.empty()) {
-    clauses.push_back(
-        text("the leader n{} cannot reach {}", leader, narration::format_list(apart)));
-  }
-  out.text = narration::format_list(clauses);
-  return out;
+  if (heard >= raft::majority_of(voters.size())) return {};
+  return obstacle_of(world, std::move(all.blockers));
 }
 
 Obstacle leader_obstacle(const sim::World& world, std::uint32_t member) {
   Obstacle out = process_obstacle(world, member);
   if (!out.empty() || sim::find_running(world, member) == nullptr) return out;
   const raft::Raft& raft = world.member(member).running().raft;
-  if (raft.leader() == NodeId(0)) {
-    std::vector<std::string> silent;
-    for (const NodeId id : raft.cluster().voters.ids()) {
-      const std::uint32_t no = world.number_of(id);
-      const Obstacle peer = no == 0 || no == member ? Obstacle() : peer_obstacle(world, member, no);
-      if (!peer.empty()) silent.push_back(text("n{}", no));
-      add_blockers(out, peer);
-    }
-    std::ranges::sort(silent);
-    out.text = text("n{} knows of no leader", member) +
-               (silent.empty() ? "" : " and cannot reach " + narration::format_list(silent));
-    return out;
-  }
+  if (raft.leader() == NodeId(0)) return leaderless_obstacle(world, member);
   const std::uint32_t leader = world.number_of(raft.leader());
   if (leader == 0) return {};
   out = peer_obstacle(world, member, leader);
@@ -294,6 +303,27 @@ Obstacle apply_obstacle(const sim::World& world, std::uint32_t member, Index tar
   return out.empty() ? stopped_lane(world, member, {.kind = LaneKind::Raft}) : out;
 }
 
+std::vector<Blocker> degraded_links(const sim::World& world, const server::Address& a,
+                                    const server::Address& b) {
+  std::vector<Blocker> out;
+  for (const auto& ends : {std::pair(a, b), std::pair(b, a)}) {
+    const sim::DegradedLink* link = world.network().degraded().find(ends);
+    if (link == nullptr) continue;
+    if (link->quality.latency != Nanos(0) || (link->quality.loss != 0 && a.kind == b.kind))
+      out.push_back({.kind = Blocker::Kind::DegradedLink, .at = ends.first, .to = ends.second});
+  }
+  return out;
+}
+
+std::string quorum_text(const sim::World& world, std::uint32_t member) {
+  const std::size_t voters = world.member(member).running().raft.cluster().voters.ids().size();
+  return text("{} of {}", raft::majority_of(voters), count_text(voters, "voter"));
+}
+
+bool is_removed(const server::Member& member) {
+  return !member.up() && member.panic_text().ends_with("removed from the cluster");
+}
+
 bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b) {
   return world.network().is_cut(a, b) || world.network().is_cut(b, a);
 }
@@ -310,6 +340,17 @@ std::size_t step_behind(const Blocker& blocker, sim::Timeline& timeline, std::si
     return no <= world.member_count() && !world.member(no).up() &&
            world.member(no).restarts() == restarts;
   });
+}
+
+std::size_t step_ending(const Blocker& blocker, const sim::Timeline& timeline, std::size_t position,
+                        std::size_t until) {
+  std::size_t step = position + 1;
+  while (step <= until && !repairs(timeline.action_before(step), blocker)) ++step;
+  if (step > until) return 0;
+  while (blocker.kind == Blocker::Kind::CutLink && step < until &&
+         holds_alternative<sim::HealLink>(timeline.action_before(step + 1)))
+    ++step;
+  return step;
 }
 
 }  // namespace orrery::trace

@@ -1,5 +1,6 @@
 // Blocker is a fault that is in force and keeps something waiting: a member that is down, a cut link, a held lane. It
 // is read from one world, and step_behind() follows it back to the action that caused it.
+//   in: blocker.cc, blocker_text.cc
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 
@@ -25,11 +26,13 @@ struct Blocker {
     HeldLink,
     DegradedLink,
     UnreadWatch,  // the client has stopped reading
+    NotStarted,  // it was added to the cluster. Its number is 0 if its URL is not a simulated member's
+    Defragmenting,
   };
   Kind kind = Kind::Down;
   server::Address at;        // the member or client; for a link, the sender
   server::Address to = {};   // for a link
-  server::LaneId lane = {};  // for HeldLane
+  server::LaneId lane = {};  // for HeldLane and Failpoint
 
   friend bool operator==(const Blocker&, const Blocker&) = default;
 };
@@ -41,6 +44,15 @@ struct Obstacle {
 
   bool empty() const { return text.empty(); }
 };
+
+enum class Tense : std::uint8_t { Present, Past };
+// One clause for blockers that are in force in this world: "n1 is paused and n2 and n3 are down".
+std::string blockers_text(const sim::World& world, const std::vector<Blocker>& blockers,
+                          Tense tense);
+// The blockers, with that clause in the present tense.
+Obstacle obstacle_of(const sim::World& world, std::vector<Blocker> blockers);
+// "n1's apply loop". requires: the member is running
+std::string lane_name(const sim::World& world, std::uint32_t member, const server::LaneId& lane);
 
 // Returns "FACT: OBSTACLE." or, without an obstacle, "FACT."
 Obstacle with_obstacle(const std::string& fact, Obstacle obstacle);
@@ -55,7 +67,9 @@ Obstacle lane_obstacle(const sim::World& world, std::uint32_t member, const serv
 Obstacle link_obstacle(const sim::World& world, const server::Address& a, const server::Address& b);
 // `from` gets no Raft replies from `to`.
 Obstacle peer_obstacle(const sim::World& world, std::uint32_t from, std::uint32_t to);
-// The leader does not hear enough voters. requires: it is running
+// The same for a member of the cluster that may never have started.
+Obstacle member_obstacle(const sim::World& world, std::uint32_t from, NodeId to);
+// The leader or candidate does not hear enough voters. requires: it is running
 Obstacle quorum_obstacle(const sim::World& world, std::uint32_t leader);
 // The member cannot reach a leader with a quorum.
 Obstacle leader_obstacle(const sim::World& world, std::uint32_t member);
@@ -64,11 +78,22 @@ Obstacle heartbeat_obstacle(const sim::World& world, std::uint32_t leader, std::
 // The member does not apply the log up to `target`.
 Obstacle apply_obstacle(const sim::World& world, std::uint32_t member, Index target);
 
+// The directions of the link that add any latency or lose any message, however little.
+std::vector<Blocker> degraded_links(const sim::World& world, const server::Address& a,
+                                    const server::Address& b);
+// "2 of 3 voters": a quorum, as the running member knows it.
+std::string quorum_text(const sim::World& world, std::uint32_t member);
+// Whether the member has exited because the cluster removed it.
+bool is_removed(const server::Member& member);
 // Whether either direction of the link is cut.
 bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b);
 
 // Returns the step that caused a blocker of the world at `position`, or 0 if it was there from the start. `timeline`
 // may gain checkpoints.
 std::size_t step_behind(const Blocker& blocker, sim::Timeline& timeline, std::size_t position);
+// Returns the first step after `position`, up to `until`, that repaired or changed the blocker, or 0. A partition ends
+// with the last link that is healed.
+std::size_t step_ending(const Blocker& blocker, const sim::Timeline& timeline, std::size_t position,
+                        std::size_t until);
 
 }  // namespace orrery::trace

@@ -5,6 +5,7 @@
 
 #include "datadir/entry_payload.h"
 #include "explain/narration/sentence_conditions.h"
+#include "explain/trace/run_past.h"
 #include "proto/codec.h"
 #include "server/membership.h"
 
@@ -70,6 +71,34 @@ void read_lane(Decision& out, const narration::StepScene& scene) {
   }
 }
 
+TokenLoss find_token_loss(sim::Timeline& timeline, const Decision& decision, Index issued) {
+  const std::uint32_t no = decision.member;
+  const auto has_token = [&](const server::VolatileState& memory) {
+    return memory.auth.tokens().rows().contains(decision.token);
+  };
+  const auto has_lost_it = of_member(no, [&](const server::VolatileState& memory) {
+    return std::max(memory.applied, memory.consistent_on_disk) >= issued && !has_token(memory);
+  });
+  for (std::size_t until = decision.step - 1;;) {
+    std::size_t step = first_step_since(timeline, until, has_lost_it);
+    if (step == 0) return {};
+    const sim::Action action = timeline.action_before(step);
+    const bool is_restart = holds_alternative<sim::Restart>(action);
+    if (is_restart) {
+      step = step_behind({.kind = Blocker::Kind::Down, .at = server::member_address(no)}, timeline,
+                         step - 1);
+    }
+    if (step != 0 && of_member(no, has_token)(timeline.world_at(step - 1))) {
+      if (is_restart) return {TokenLoss::Kind::Restarted, step};
+      const auto* run = get_if<sim::RunLane>(&action);
+      const bool is_timer = run != nullptr && run->lane.kind == server::LaneKind::Tokens;
+      return {is_timer ? TokenLoss::Kind::Expired : TokenLoss::Kind::Revoked, step};
+    }
+    if (!is_restart || step == 0) return {};
+    until = step - 1;
+  }
+}
+
 // Old releases let some auth errors out without their gRPC code.
 void restore_code(Error& error) {
   if (error.code != Errc::Unmapped || !error.detail.starts_with("auth: ")) return;
@@ -109,6 +138,9 @@ std::optional<Decision> decision_at(sim::Timeline& timeline, std::size_t step) {
   out.leases = LeaseNames(out.world);
   read_lane(out, scene);
   if (out.error) restore_code(*out.error);
+  const auto issued = auth::token_index(out.token);
+  if (issued && !out.run().auth.tokens().rows().contains(out.token))
+    out.token_loss = find_token_loss(timeline, out, Index(*issued));
   return out;
 }
 

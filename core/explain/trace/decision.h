@@ -15,6 +15,13 @@
 
 namespace orrery::trace {
 
+// How a member came to lack a simple auth token.
+struct TokenLoss {
+  enum class Kind : std::uint8_t { NeverKnown, Expired, Restarted, Revoked };
+  Kind kind = Kind::NeverKnown;
+  std::size_t step = 0;  // in which it dropped the token, or stopped
+};
+
 struct Decision {
   sim::World world;  // before the step
   std::size_t step = 0;
@@ -22,6 +29,7 @@ struct Decision {
   rpc::Request request;  // a read of no key, if the read lane failed a whole round
   auth::AuthInfo user;
   std::string token;
+  TokenLoss token_loss;  // set if it is a simple token that the member lacks
   std::optional<Error> error;
   std::vector<GuardRecord> guards;  // the conditions that the member's code checked
   LeaseNames leases;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "auth/jwt.h"
 #include "auth/tokens.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
@@ -125,9 +126,17 @@ std::string duplicate_key(const Decision& d) {
 }
 
 std::string invalid_sort(const Decision& d) {
-  const auto* get = get_if<rpc::RangeRequest>(&d.request);
-  if (get == nullptr)
-    return "A get in the transaction has a sort order above 2 or a sort target above 4.";
+  std::vector<rpc::RequestOp> all;
+  if (const auto* get = get_if<rpc::RangeRequest>(&d.request)) all.push_back({*get});
+  if (const auto* txn = get_if<rpc::TxnRequest>(&d.request)) add_operations(all, *txn, nullptr);
+  const auto is_invalid = [](const rpc::RequestOp& op) {
+    const auto* get = get_if<rpc::RangeRequest>(&op.request);
+    return get != nullptr && (static_cast<unsigned>(get->sort_order) > 2 ||
+                              static_cast<unsigned>(get->sort_target) > 4);
+  };
+  const auto found = std::ranges::find_if(all, is_invalid);
+  if (found == all.end()) return "A get asks for a sorting that etcd does not know.";
+  const auto* get = get_if<rpc::RangeRequest>(&found->request);
   return text(
       "The get has sort order {} and sort target {}, and etcd knows only 0 to 2 and 0 to 4.",
       static_cast<int>(get->sort_order), static_cast<int>(get->sort_target));
@@ -202,7 +211,7 @@ std::string lease_not_found(const Decision& d) {
   }
   if (ttl)
     return text("Lease {} no longer exists: its TTL was {} s, and it has ended.", name, *ttl);
-  return text("n{} has no lease {:x}: it has ended or was never granted.", d.member, id.value());
+  return text("n{} has no lease {}.", d.member, name);
 }
 
 std::string lease_exists(const Decision& d) {
@@ -249,20 +258,39 @@ std::string auth_failed(const Decision& d) {
                     shown(user));
 }
 
+std::string invalid_jwt(const Decision& d) {
+  const auto jwt = auth::parse_jwt(d.token);
+  if (!jwt) return "The auth token is not a JWT.";
+  const Nanos offset = d.world.member(d.member).faults().wall_offset;
+  const std::int64_t now =
+      (d.world.clock_of(d.member) + offset.value()).value() / seconds(1).value();
+  if (!jwt->claims.expires || *jwt->claims.expires > now)
+    return "The JWT was not issued by this cluster.";
+  const std::string clock = offset > Nanos(0) ? text(", by n{}'s clock, which is {} ahead",
+                                                     d.member, narration::time_text(offset))
+                                              : "";
+  return text("The JWT has outlived its TTL of {} s{}.", d.run().auth.rules().token_ttl, clock);
+}
+
 std::string invalid_token(const Decision& d) {
   const auth::AuthStore& auth = d.run().auth;
   if (auth.provider_is_off())
     return text("n{}'s token provider is off, so it accepts no token.", d.member);
-  if (auth.rules().jwt) {
-    return text("The JWT is malformed, or by n{}'s clock it is older than its TTL of {} s.",
-                d.member, auth.rules().token_ttl);
+  if (auth.rules().jwt) return invalid_jwt(d);
+  if (!auth::token_index(d.token))
+    return "The auth token is malformed: a simple token ends in a dot and a log index.";
+  switch (d.token_loss.kind) {
+    case TokenLoss::Kind::Expired:
+      return text("The auth token expired on n{} after {} s without use (--auth-token-ttl).",
+                  d.member, auth.rules().token_ttl);
+    case TokenLoss::Kind::Restarted:
+      return text("n{} has restarted since the login, and it keeps simple tokens only in memory.",
+                  d.member);
+    case TokenLoss::Kind::Revoked:
+      return text("n{} has revoked the auth token since the login.", d.member);
+    case TokenLoss::Kind::NeverKnown: break;
   }
-  const auto index = auth::token_index(d.token);
-  if (!index) return "The auth token is malformed: a simple token ends in a dot and a log index.";
-  return text(
-      "n{} no longer has the token issued at log index {}: a simple token ends after {} s without "
-      "use, at a restart, and when its user changes.",
-      d.member, *index, auth.rules().token_ttl);
+  return text("n{} has no record of the login that issued the auth token.", d.member);
 }
 
 std::string invalid_auth_change(const Decision& d) {

@@ -87,7 +87,9 @@ Obstacle describe_in_flight(const TracedRequest& request, const RpcAttempt& atte
                                                       world, client, member, request.call);
     obstacle.text = is_under_way ? "it is still in flight" : "it was lost on the way";
   }
-  return with_obstacle(text("The request has not reached n{}", attempt.member), obstacle);
+  return with_obstacle(
+      text("The {} has not reached n{}", request.is_watch ? "watch" : "request", attempt.member),
+      obstacle);
 }
 
 Obstacle describe_responded(const TracedRequest& request, const RpcAttempt& attempt,
@@ -156,8 +158,13 @@ Obstacle describe_replicating(const RpcAttempt& attempt, const sim::World& world
   if (obstacle.empty() && !raft.is_leader())
     obstacle.text = text("n{} is no longer the leader", leader);
   const std::size_t quorum = raft::majority_of(voters);
-  const std::string fact =
-      text("Entry {} is on {} of {} disks", appended.number, disks.size(), voters);
+  // Under a later leader, the logs may have another entry at this index.
+  const std::string entry =
+      sim::leader_number(world) == leader &&
+              attempt.find(TraceStage::Overwritten, position) == nullptr
+          ? text("Entry {}", appended.number)
+          : text("The entry that n{} appended at index {}", leader, appended.number);
+  const std::string fact = text("{} is on {} of {} disks", entry, disks.size(), voters);
   return with_obstacle(disks.size() < quorum ? text("{} and needs a quorum of {}", fact, quorum)
                                              : fact + ", but no leader has counted them",
                        obstacle);
@@ -205,8 +212,7 @@ Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
     if (obstacle.empty() && !guards.empty() && !guards.back().held) {
       return {text("n{}'s handler waits until {}.", no, guards.back().description)};
     }
-    return with_obstacle(text("n{}'s handler is in its phase {}", no, to_text(handler.phase)),
-                         obstacle);
+    return with_obstacle(text("n{} has not finished handling the request", no), obstacle);
   }
   return {text("n{} is handling the request.", no)};
 }

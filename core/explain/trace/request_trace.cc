@@ -280,7 +280,7 @@ class TraceBuilder {
       const sim::World then = run_.world_at(request_.last_step);
       Obstacle obstacle =
           sim::find_running(then, no) == nullptr ? Obstacle() : leader_obstacle(then, no);
-      obstacle.text = text("The watch requires a leader, and {}.",
+      obstacle.text = text("n{} canceled the watch, which requires a leader: {}.", no,
                            obstacle.empty() ? text("n{} had none", no) : obstacle.text);
       return blocked_fact(std::move(obstacle), request_.last_step);
     }

@@ -19,8 +19,8 @@ Obstacle describe_watcher_ahead(const sim::World& world, std::uint32_t member,
   const server::Member& process = world.member(member);
   Obstacle lost;
   if (process.faults().is_damaged || process.installs() > 0) {
-    lost = {text("n{}'s data was erased or replaced", member),
-            {{.kind = Blocker::Kind::LostDisk, .at = server::member_address(member)}}};
+    lost = obstacle_of(world,
+                       {{.kind = Blocker::Kind::LostDisk, .at = server::member_address(member)}});
   }
   return with_obstacle(
       text("The watcher waits for revision {}, but n{}'s store is only at revision {}, so writes "

@@ -2,6 +2,8 @@
 // entries.
 #include <algorithm>
 
+#include "base/text.h"
+#include "datadir/entry_payload.h"
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
@@ -74,6 +76,15 @@ bool committed_too_early(const StepScene& s, SentenceValues& v) {
   return raft.log().term_or_zero(raft.log().committed()) != raft.term() && committed(s, v);
 }
 
+// A single member of some releases counts an entry before its fsync (etcd #14370).
+bool committed_without_quorum(const StepScene& s, SentenceValues& v) {
+  if (!committed(s, v)) return false;
+  const raft::Raft& raft = s.is->raft;
+  const Index last = v.about().last_entry;
+  return disks_with(s.after, *s.is, {raft.log().at(last).term, last}) <
+         raft::majority_of(raft.cluster().voters.ids().size());
+}
+
 bool committed_own(const StepScene& s, SentenceValues& v) {
   if (!leader_commits(s)) return false;
   const Index last = s.is->raft.log().committed();
@@ -118,7 +129,24 @@ bool goes_back(const StepScene& s, SentenceValues& v) {
 // -- followers
 
 bool vanishes_somehow(const StepScene& s, SentenceValues& v) {
-  return names_span(gone_for_good(s), v);
+  const std::optional<EntrySpan> gone = gone_for_good(s);
+  if (!gone) return false;
+  // The logs may now hold other entries at these indexes, so the request and the term say which one is meant.
+  const raft::Log& log = s.was->raft.log();
+  const raftpb::Entry& first = log.at(gone->first);
+  std::size_t count = 0;
+  for (Index at = gone->first; at <= gone->last; ++at)
+    count += is_client_request(log.at(at)) ? 1U : 0U;
+  std::string what = describe_entry(s.before, first);
+  if (first.type == raftpb::EntryType::Normal) {
+    if (const auto logged = datadir::decode_payload(first.data.view()))
+      what = request_label(logged->request);
+  }
+  v.set("what", count == 1 ? text("\"{}\"", what) : text("{} requests", count));
+  const Term last = log.at(gone->last).term;
+  v.set("terms", first.term == last ? text("term {}", last.value())
+                                    : text("terms {}-{}", first.term.value(), last.value()));
+  return names_span(gone, v);
 }
 
 bool vanishes(const StepScene& s, SentenceValues& v) {
@@ -233,6 +261,11 @@ constexpr auto kLogOutcomeRows = std::to_array<SentenceTemplate>({
          "election and overwrite {it}.",
          "An entry of an earlier term commits only when a later entry of the current term commits.",
          "committed {last}"}),
+    otherwise({"committed", kMark, kLost, committed_without_quorum,
+               "Committed without a quorum: {e} {is} on {disks} of {voters} disks.",
+               "{n} counts a copy that is not on disk, so a crash can still lose {it}.",
+               "An entry is safe only once a quorum (a majority) has fsynced it.",
+               "committed {last}"}),
     otherwise({"committed", kMark, kSafe, committed,
                "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
                "A quorum has acknowledged {e}, so the leader advances its commitIndex. A future "
@@ -244,11 +277,11 @@ constexpr auto kLogOutcomeRows = std::to_array<SentenceTemplate>({
                "A new leader appends a no-op entry: committing it also commits the entries of "
                "earlier terms."}),
     {"vanishes", kMark, kLost, vanishes,
-     "Lost: the last copy of {e}. No client had received an OK.",
+     "Lost: {what} ({e}, {terms}). No client had received an OK.",
      "{n} had the last copy. A new leader was elected without {it}, and followers must match the "
      "leader's log.",
      "Raft guarantees only that committed entries survive.", "entry lost"},
-    otherwise({"vanishes-somehow", kMark, kLost, vanishes_somehow, "Lost: the last copy of {e}.",
+    otherwise({"vanishes-somehow", kMark, kLost, vanishes_somehow, "Lost: {what} ({e}, {terms}).",
                "{n} had the last copy. A new leader was elected without {it}, and followers must "
                "match the leader's log.",
                "", "entry lost"}),

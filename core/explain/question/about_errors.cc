@@ -1,0 +1,431 @@
+// Follows the values in the check that refused a request to the command, fault, timer or setting that produced them.
+// trace/error_causes.cc words the check itself.
+#include <algorithm>
+#include <array>
+
+#include "base/strings/plural.h"
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/list_format.h"
+#include "explain/question/topics.h"
+#include "explain/question/write_origin.h"
+#include "explain/trace/decision.h"
+#include "explain/trace/request_text.h"
+
+namespace orrery::explain {
+namespace {
+
+struct Refusal {
+  const trace::Decision& decision;      // not state
+  const trace::TracedRequest& request;  // not state
+  const std::string& cause;             // not state
+
+  // The short answer: the check, and then its origin if that is known.
+  std::string with(const std::string& origin) const {
+    return origin.empty() ? cause : cause + " " + origin;
+  }
+  std::size_t before() const { return decision.step - 1; }
+};
+
+template <class Message, class Group, class Predicate>
+FoundCall last_granted(const Refusal& refusal, const Predicate& matches) {
+  return last_success(refusal.decision.world, [&](const rpc::Request& request) {
+    const auto* message = trace::message_in<Message, Group>(request);
+    return message != nullptr && matches(*message);
+  });
+}
+
+// -- the store
+
+std::string origin_of_compacted(Inquiry& inquiry, const Refusal& refusal) {
+  if (refusal.decision.run().store.compact_revision() <= 0) return refusal.cause;
+  return refusal.with(explain_compaction(inquiry, refusal.decision.member, refusal.before()));
+}
+
+std::string origin_of_future_revision(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  if (sim::find_furthest(d.world)->store.current_revision() > d.run().store.current_revision()) {
+    const std::string lag = explain_lag(inquiry, d.member, refusal.before());
+    return refusal.with(
+        text("n{} was behind the cluster{}.", d.member, lag.empty() ? "" : ": " + lag));
+  }
+  if (!d.world.recovery() || d.world.recovery()->forced_member != 0) return refusal.cause;
+  inquiry.add_faults(
+      {{.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(d.member)}},
+      refusal.before());
+  return refusal.with(
+      "The cluster was restored from a snapshot, and counts on from the snapshot's revision.");
+}
+
+std::string origin_of_no_space(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  const std::vector<rpc::AlarmMember> alarms = d.run().alarms.list(rpc::AlarmType::NoSpace);
+  if (alarms.empty())
+    return refusal.with(explain_file_contents(inquiry, d.member, refusal.before()));
+  const std::uint32_t no = d.world.number_of(alarms.front().member_id);
+  const WriteOrigin raised =
+      origin_of_state(inquiry, refusal.before(), [](const server::VolatileState& memory) {
+        return memory.alarms.any(rpc::AlarmType::NoSpace);
+      });
+  const server::VolatileState* memory = sim::find_running(d.world, no);
+  if (memory == nullptr || !raised.request) return refusal.cause;
+  const std::int64_t quota = inquiry.world_at(raised.step).settings_of(no).store.quota_bytes;
+  inquiry.add(LinkRole::Spread, raised.step, text("n{}'s NOSPACE alarm is raised.", no),
+              {"pages", no});
+  const std::string fact = text(
+      "n{}'s backend reached its quota of {} bytes, and the NOSPACE alarm refuses puts until "
+      "`alarm disarm`.",
+      no, quota);
+  const std::int64_t allowed = d.world.settings_of(no).store.quota_bytes;
+  const server::VolatileState* then = sim::find_running(inquiry.world_at(raised.step), no);
+  const bool has_changed =
+      allowed != quota || (then != nullptr && memory->backend.size() < then->backend.size());
+  if (has_changed && (allowed < 0 || std::cmp_less(memory->backend.size(), allowed)))
+    return fact + " The file fits its quota now, but etcd never clears the alarm by itself.";
+  return fact + " " + explain_file_contents(inquiry, no, refusal.before());
+}
+
+std::string origin_of_corruption(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  std::vector<trace::Blocker> damaged;
+  for (std::uint32_t no = 1; no <= d.world.member_count(); ++no) {
+    if (d.world.member(no).faults().is_damaged)
+      damaged.push_back({.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(no)});
+  }
+  inquiry.add_faults(damaged, refusal.before());
+  inquiry.add_narrated(
+      LinkRole::Spread,
+      origin_of_state(inquiry, refusal.before(), [](const server::VolatileState& memory) {
+        return memory.alarms.any(rpc::AlarmType::Corrupt);
+      }).step);
+  return refusal.cause;
+}
+
+std::string origin_of_missing_lease(Inquiry& inquiry, const Refusal& refusal) {
+  const LeaseId id(refusal.decision.failed_fact("lease"));
+  const server::VolatileState* memory = sim::find_furthest(inquiry.world());
+  if (id == LeaseId(0) || memory == nullptr || memory->lessor.find(id) != nullptr)
+    return refusal.cause;
+  const std::string end = explain_lease(inquiry, id);
+  return end.empty() ? refusal.with("No request in this run was granted a lease with that ID.")
+                     : end;
+}
+
+// -- users and roles
+
+std::string origin_of_auth_revision(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  const WriteOrigin origin =
+      origin_of_state(inquiry, refusal.before(), [&](const server::VolatileState& memory) {
+        return memory.auth.revision() > d.user.revision;
+      });
+  if (!origin.request) return refusal.cause;
+  add_request_link(inquiry, origin, LinkRole::Trigger);
+  inquiry.add(LinkRole::Spread, origin.step,
+              text("n{} applies it, which raises the auth revision to {}.", origin.member,
+                   inquiry.world_at(origin.step).member(origin.member).running().auth.revision()),
+              {"auth", origin.member});
+  return text(
+      "{} raised the auth revision after {}. etcd refuses an older one, whichever user or role has "
+      "changed.",
+      origin_text(inquiry, origin),
+      d.run().auth.rules().jwt ? "the login, and a JWT keeps the one that it was issued with"
+                               : "the request was authenticated");
+}
+
+std::string origin_of_invalid_token(Inquiry& inquiry, const Refusal& refusal) {
+  using Kind = trace::TokenLoss::Kind;
+  const trace::Decision& d = refusal.decision;
+  const auto [kind, step] = d.token_loss;
+  if (kind == Kind::Revoked) {
+    const WriteOrigin origin = origin_of_step(inquiry, step);
+    add_request_link(inquiry, origin, LinkRole::Trigger);
+    if (origin.request) return refusal.with(text("{} did that.", origin_text(inquiry, origin)));
+  } else if (kind == Kind::Restarted) {
+    inquiry.add_faults(
+        {{.kind = trace::Blocker::Kind::Down, .at = server::member_address(d.member)}}, step);
+  } else if (kind == Kind::Expired) {
+    inquiry.add(LinkRole::Spread, step,
+                text("n{} drops the auth token, which has not been used for {} s.", d.member,
+                     d.run().auth.rules().token_ttl),
+                {"auth", d.member});
+  }
+  if (d.run().auth.rules().jwt && d.world.member(d.member).faults().wall_offset > Nanos(0)) {
+    inquiry.add_narrated(LinkRole::Trigger,
+                         trace::last_action(inquiry.run(), d.step, [&](const sim::Action& action) {
+                           const auto* fault = get_if<sim::MemberFault>(&action);
+                           return fault != nullptr && fault->member == d.member &&
+                                  holds_alternative<sim::SetWallClock>(fault->what);
+                         }));
+  }
+  return refusal.with(refusal.request.is_watch
+                          ? "A watch stream keeps the token that it was opened with, and every new "
+                            "watch on it needs that token."
+                          : "");
+}
+
+// The last command that took the access away, or nothing.
+FoundCall revocation_of(Inquiry& inquiry, const trace::Decision& d, const trace::Access& access) {
+  const FoundCall call = last_success(d.world, [](const rpc::Request& request) {
+    using rpc::AuthRequest;
+    return trace::message_in<rpc::AuthRoleRevokePermissionRequest, AuthRequest>(request) ||
+           trace::message_in<rpc::AuthUserRevokeRoleRequest, AuthRequest>(request) ||
+           trace::message_in<rpc::AuthRoleDeleteRequest, AuthRequest>(request);
+  });
+  if (!call) return {};
+  const auto is_allowed_at = [&](std::size_t position) {
+    const auto check =
+        trace::try_access(inquiry.world_at(position), 0, d.user.username, access.type, access.keys);
+    return check && !check->refusal;
+  };
+  const bool took_it =
+      is_allowed_at(inquiry.step_of_call(call.client, call.number, d.step)) &&
+      !is_allowed_at(std::min(d.step - 1, inquiry.position_at(*call.call->returned)));
+  return took_it ? call : FoundCall();
+}
+
+// "Role r permits only to read /a/* and to write the single key /b."
+std::string permitted_text(const trace::UserPermissions& user) {
+  constexpr std::size_t kMaxNamed = 4;
+  std::vector<std::string> all;
+  for (const trace::RoleGrants& role : user.roles) {
+    for (const rpc::Permission& one : role.permissions) {
+      const bool is_both = one.type == rpc::PermissionType::ReadWrite;
+      all.push_back(text("to {} {}{}",
+                         is_both ? "read and write" : trace::permission_text(one.type),
+                         one.range_end.empty() ? "the single key " : "",
+                         narration::describe_range(one.key, one.range_end)));
+    }
+  }
+  const std::string roles = plural(user.roles.size(), "Its role permits", "Its roles permit");
+  if (all.empty()) return roles + " nothing.";
+  if (all.size() <= kMaxNamed) return text("{} only {}.", roles, narration::format_list(all));
+  const std::size_t more = all.size() - kMaxNamed;
+  all.resize(kMaxNamed);
+  all.push_back(count_text(more, "other range"));
+  return text("{} only {}.", roles, narration::format_list(all));
+}
+
+std::string origin_of_denial(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::PermissionCheck check = trace::explain_permissions(refusal.decision);
+  const trace::Access* access = check.deciding();
+  if (access == nullptr || !access->refusal || !check.user.exists) return refusal.cause;
+  if (const FoundCall revoked = revocation_of(inquiry, refusal.decision, *access))
+    return refusal.with(
+        text("{} took that permission away.", add_call_link(inquiry, revoked, LinkRole::Trigger)));
+  // With a bug, the roles may well permit it.
+  if (check.user.roles.empty() || !refusal.decision.run().auth.cache().contains(check.user.user))
+    return refusal.cause;
+  using Grant = rpc::AuthRoleGrantPermissionRequest;
+  const FoundCall granted = last_granted<Grant, rpc::AuthRequest>(refusal, [&](const Grant& grant) {
+    return std::ranges::count(check.user.roles, grant.name, &trace::RoleGrants::role) > 0;
+  });
+  if (granted) add_call_link(inquiry, granted, LinkRole::Setup);
+  return refusal.with(permitted_text(check.user));
+}
+
+std::string origin_of_enabled_auth(Inquiry& inquiry, const Refusal& refusal) {
+  using Enable = rpc::AuthEnableRequest;
+  const FoundCall call =
+      last_granted<Enable, rpc::AuthRequest>(refusal, [](const Enable&) { return true; });
+  if (call && refusal.decision.user.username.empty())
+    add_call_link(inquiry, call, LinkRole::Trigger);
+  return refusal.cause;
+}
+
+std::string origin_of_failed_login(Inquiry& inquiry, const Refusal& refusal) {
+  const auto is_its = [&](const auto& message) { return message.name == refusal.request.user; };
+  const FoundCall call =
+      refusal.decision.run().auth.users().contains(refusal.request.user)
+          ? last_granted<rpc::AuthUserChangePasswordRequest, rpc::AuthRequest>(refusal, is_its)
+          : last_granted<rpc::AuthUserDeleteRequest, rpc::AuthRequest>(refusal, is_its);
+  return refusal.with(
+      call ? text("It comes after {}.", add_call_link(inquiry, call, LinkRole::Trigger)) : "");
+}
+
+// -- members
+
+// The member that the request names, or 0.
+std::uint32_t named_member(const trace::Decision& d) {
+  NodeId id;
+  const auto read = [&](const auto& message) {
+    if constexpr (requires { message.id; }) id = message.id;
+  };
+  if (const auto* request = get_if<rpc::ClusterRequest>(&d.request)) visit(read, *request);
+  if (const auto* move =
+          trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(d.request))
+    id = move->target_id;
+  return id == NodeId(0) ? 0 : narration::number_of(d.world, id);
+}
+
+std::vector<trace::Blocker> absent_voters(const sim::World& world, std::uint32_t member) {
+  std::vector<trace::Blocker> out;
+  const server::VolatileState* memory = sim::find_running(world, member);
+  if (memory == nullptr) return out;
+  for (const auto& [id, one] : memory->membership.members()) {
+    if (one.is_learner) continue;
+    for (const trace::Blocker& blocker : trace::member_obstacle(world, member, id).blockers) {
+      using Kind = trace::Blocker::Kind;
+      const Kind kind = blocker.kind;
+      if (kind == Kind::Down || kind == Kind::NotStarted || kind == Kind::Paused ||
+          kind == Kind::CutLink)
+        out.push_back(blocker);
+    }
+  }
+  return out;
+}
+
+std::string origin_of_unhealthy(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  for (std::int64_t ago = 0; ago <= 5; ++ago) {
+    const std::size_t position =
+        std::min(refusal.before(), inquiry.position_at(d.world.now() - seconds(ago).value()));
+    const std::vector<trace::Blocker> absent = absent_voters(inquiry.world_at(position), d.member);
+    if (absent.empty()) continue;
+    inquiry.add_repair(absent, position, refusal.before());
+    return refusal.with(
+        text("{}{}.", ago == 0 ? "" : "Within that time, ", inquiry.blame(absent, position)));
+  }
+  return refusal.with(
+      d.world.now() < seconds(5) ? "The cluster had been running for less than that." : "");
+}
+
+std::string origin_of_unstarted(Inquiry& inquiry, const Refusal& refusal) {
+  std::vector<trace::Blocker> absent =
+      absent_voters(refusal.decision.world, refusal.decision.member);
+  std::erase_if(absent, [](const trace::Blocker& one) {
+    return one.kind != trace::Blocker::Kind::NotStarted;
+  });
+  return refusal.with(absent.empty() ? "" : inquiry.blame(absent, refusal.before()) + ".");
+}
+
+// The learner of a promotion, or the target of a transfer.
+std::string origin_of_lagging_target(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  const std::uint32_t no = named_member(d);
+  if (no == 0) return refusal.cause;
+  const std::vector<trace::Blocker> blockers =
+      no <= d.world.member_count()
+          ? trace::peer_obstacle(d.world, d.member, no).blockers
+          : std::vector<trace::Blocker>{
+                {.kind = trace::Blocker::Kind::NotStarted, .at = server::member_address(no)}};
+  if (d.error->code == Errc::LeaderTransferTimeout) {
+    inquiry.add_faults(blockers, refusal.before());
+    return refusal.cause;
+  }
+  if (!blockers.empty()) return refusal.with(inquiry.blame(blockers, refusal.before()) + ".");
+  add_member_addition(inquiry, no);
+  return refusal.with(text("n{} was still catching up.", no));
+}
+
+std::string origin_of_learner(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  if (d.error->code == Errc::NotForLearner) {
+    add_member_addition(inquiry, d.member);
+  } else if (const std::uint32_t no = named_member(d)) {
+    add_member_addition(inquiry, no);
+  } else {
+    for (const auto& [id, member] : d.run().membership.members()) {
+      if (member.is_learner) add_member_addition(inquiry, narration::number_of(d.world, id));
+    }
+  }
+  return refusal.cause;
+}
+
+std::string origin_of_taken_url(Inquiry& inquiry, const Refusal& refusal) {
+  const auto* add =
+      trace::message_in<rpc::MemberAddRequest, rpc::ClusterRequest>(refusal.decision.request);
+  if (add == nullptr) return refusal.cause;
+  const FoundCall earlier = last_granted<rpc::MemberAddRequest, rpc::ClusterRequest>(
+      refusal, [&](const rpc::MemberAddRequest& one) { return one.peer_urls == add->peer_urls; });
+  if (earlier) add_call_link(inquiry, earlier, LinkRole::Trigger);
+  return refusal.with(
+      "A member keeps its URL until `member remove`, even while it is not running.");
+}
+
+std::string origin_of_removal(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  const FoundCall call = last_granted<rpc::MemberRemoveRequest, rpc::ClusterRequest>(
+      refusal, [&](const rpc::MemberRemoveRequest& one) {
+        return named_member(d) != 0 && narration::number_of(d.world, one.id) == named_member(d);
+      });
+  if (call) add_call_link(inquiry, call, LinkRole::Trigger);
+  return refusal.cause;
+}
+
+// -- Raft
+
+std::string origin_of_leader_change(Inquiry& inquiry, const Refusal& refusal) {
+  return refusal.with(explain_leader_change(inquiry, refusal.before()));
+}
+
+std::string origin_of_dropped_proposal(Inquiry& inquiry, const Refusal& refusal) {
+  if (refusal.decision.failed_guard("transferee") == nullptr)
+    return origin_of_leader_change(inquiry, refusal);
+  const FoundCall move = last_call(refusal.decision.world, [](const client::Call& call) {
+    return trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(call.request) !=
+           nullptr;
+  });
+  if (move) add_call_link(inquiry, move, LinkRole::Trigger);
+  return refusal.cause;
+}
+
+std::string origin_of_apply_gap(Inquiry& inquiry, const Refusal& refusal) {
+  const trace::Decision& d = refusal.decision;
+  const trace::Obstacle obstacle =
+      trace::lane_obstacle(d.world, d.member, {.kind = server::LaneKind::Apply});
+  return refusal.with(
+      obstacle.blockers.empty() ? "" : inquiry.blame(obstacle.blockers, refusal.before()) + ".");
+}
+
+struct ErrorOrigin {
+  Errc code;
+  std::string (*explain)(Inquiry&, const Refusal&);
+};
+
+// The other errors follow from the request alone.
+constexpr auto kErrorOrigins = std::to_array<ErrorOrigin>({
+    {Errc::Compacted, origin_of_compacted},
+    {Errc::FutureRev, origin_of_future_revision},
+    {Errc::NoSpace, origin_of_no_space},
+    {Errc::CorruptCluster, origin_of_corruption},
+    {Errc::LeaseNotFound, origin_of_missing_lease},
+    {Errc::AuthOldRevision, origin_of_auth_revision},
+    {Errc::InvalidAuthToken, origin_of_invalid_token},
+    {Errc::PermissionDenied, origin_of_denial},
+    {Errc::UserEmpty, origin_of_enabled_auth},
+    {Errc::AuthFailed, origin_of_failed_login},
+    {Errc::UnhealthyCluster, origin_of_unhealthy},
+    {Errc::NotEnoughStarted, origin_of_unstarted},
+    {Errc::LearnerNotReady, origin_of_lagging_target},
+    {Errc::LeaderTransferTimeout, origin_of_lagging_target},
+    {Errc::NotForLearner, origin_of_learner},
+    {Errc::TooManyLearners, origin_of_learner},
+    {Errc::BadLeaderTransferee, origin_of_learner},
+    {Errc::MemberExists, origin_of_taken_url},
+    {Errc::PeerUrlExists, origin_of_taken_url},
+    {Errc::MemberNotFound, origin_of_removal},
+    {Errc::LeaderChanged, origin_of_leader_change},
+    {Errc::ProposalDropped, origin_of_dropped_proposal},
+    {Errc::TooManyRequests, origin_of_apply_gap},
+});
+
+}  // namespace
+
+std::string explain_refusal(Inquiry& inquiry, const FollowedRequest& followed) {
+  const std::size_t step = followed.trace.deciding_step;
+  const trace::TracedRequest& request = followed.request;
+  auto decision = step == 0 ? std::nullopt : trace::decision_at(inquiry.run(), step);
+  if (!decision || !request.error) return followed.trace.cause;
+  // The error of a watch is known only from its response.
+  if (request.is_watch || !decision->error) decision->error = request.error;
+  const GuardRecord* guard = request.is_watch ? nullptr : decision->failed_guard();
+  inquiry.add_rule(step, followed.trace.cause,
+                   {request.is_watch ? "watchers" : "request-trace", decision->member},
+                   guard == nullptr ? "" : guard->description);
+  const auto row = std::ranges::find(kErrorOrigins, decision->error->code, &ErrorOrigin::code);
+  if (row == kErrorOrigins.end()) return followed.trace.cause;
+  return row->explain(inquiry, {*decision, request, followed.trace.cause});
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,275 @@
+// Answers Why? about the events of a watch: why one did not arrive, why one did, or why it lacks its previous value.
+#include <algorithm>
+#include <ranges>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/question/watch_inquiry.h"
+#include "explain/trace/lease_names.h"
+
+namespace orrery::explain {
+namespace {
+
+bool lacks_record(const server::VolatileState& memory, std::int64_t revision) {
+  const auto stored = memory.store.events_in(memory.backend, revision, revision + 1);
+  return memory.store.current_revision() >= revision && stored && stored->empty();
+}
+
+bool is_watched(const client::Watch& watch, const Blob& key) {
+  return range_covers(watch.request.key, watch.request.range_end, key);
+}
+
+// The key may be the one that the user meant, had the watch been a prefix.
+bool lacks_prefix(const client::Watch& watch, const Blob& key) {
+  return watch.request.range_end.empty() && key != watch.request.key &&
+         key.view().starts_with(watch.request.key.view());
+}
+
+}  // namespace
+
+// Nothing is in the way now. Either the member has lost the change, or the event is still on its way.
+std::string WatchInquiry::explain_unblocked(const mvccpb::Event& event,
+                                            const std::string& state_text) {
+  const watch::Watcher* one = watcher();
+  if (one == nullptr || one->place != watch::Place::Synced) return state_text;
+  const server::VolatileState& memory = inquiry_.world().member(watch_.via).running();
+  const std::int64_t revision = event.kv.mod_revision;
+  if (one->start_revision > revision) return state_text;
+  if (memory.store.current_revision() < revision) {
+    const std::string lag = explain_lag(inquiry_, watch_.via, inquiry_.position());
+    return text("n{} has yet to apply revision {}{}.", watch_.via, revision,
+                lag.empty() ? "" : ": " + lag);
+  }
+  if (lacks_record(memory, revision)) {
+    return text("n{}'s store has no record of revision {}, so its watcher had nothing to send.",
+                watch_.via, revision);
+  }
+  return text(
+      "n{} has revision {} and counts its watcher as synced, but the event has not reached c{}.",
+      watch_.via, revision, topic_.client);
+}
+
+// Whether the event can no longer arrive, because a later one has or because the member has lost it.
+bool WatchInquiry::is_passed_over(const mvccpb::Event& event) {
+  const mvccpb::Event* last = last_event();
+  const server::VolatileState* memory = sim::find_running(inquiry_.world(), watch_.via);
+  return watch_.state == client::Watch::State::Canceled ||
+         (last != nullptr && last->kv.mod_revision > event.kv.mod_revision) ||
+         (memory != nullptr && lacks_record(*memory, event.kv.mod_revision));
+}
+
+void WatchInquiry::answer_missing(const mvccpb::Event& event) {
+  inquiry_.ask(is_passed_over(event)
+                   ? text("Why did {} miss {}?", name_, change_text(event))
+                   : text("Why has {} not received {}?", name_, change_text(event)),
+               about_);
+  add_creation();
+  const auto ended = watch_.state == client::Watch::State::Canceled
+                         ? follow_request(inquiry_, topic_, inquiry_.position())
+                         : std::nullopt;
+  std::string sentence;
+  if (ended) {
+    add_request_link(inquiry_, origin_of_revision(inquiry_, event.kv.mod_revision));
+    sentence = explain_end(*ended);
+    inquiry_.add(LinkRole::Spread, ended->request.last_step,
+                 text("{} ends: {}.", name_, ended->request.result), view());
+  } else {
+    add_write(event);
+    const trace::Obstacle found = state();
+    inquiry_.add_faults(found.blockers, inquiry_.position());
+    sentence = found.blockers.empty() ? explain_unblocked(event, found.text) : found.text;
+  }
+  const std::string summary = event_summary(event);
+  inquiry_.expect(EventMissingOutcome{.key = std::string(event.kv.key.view()),
+                                      .summary = summary,
+                                      .received = count_received(watch_, event.kv.key, summary)},
+                  millis(300));
+  inquiry_.conclude(sentence, LinkRole::Harm, inquiry_.position(),
+                    text("{} has not received {}.", name_, change_text(event)), view());
+}
+
+bool WatchInquiry::answer_unwritten(const Blob& key) {
+  const FoundCall write = last_call(inquiry_.world(), [&](const client::Call& call) {
+    return key.empty() ? writes_into(call.request, watch_.request.key, watch_.request.range_end)
+                       : is_watched(watch_, key) && writes_into(call.request, key, {});
+  });
+  if (!write) return false;
+  const rpc::Request& request = write.call->request;
+  std::string sentence;
+  if (const auto failed = follow_failure(inquiry_, write)) {
+    sentence = "The write has not taken effect. " + explain_failure(inquiry_, *failed, false);
+    if (const auto* put = get_if<rpc::PutRequest>(&request)) {
+      mvccpb::Event event;
+      event.kv.value = put->value;
+      inquiry_.expect(
+          EventMissingOutcome{.key = std::string(put->key.view()),
+                              .summary = event_summary(event),
+                              .received = count_received(watch_, put->key, event_summary(event))},
+          millis(300));
+    }
+  } else if (has_changed_nothing(*write.call)) {
+    sentence = text("{} changed no key, so it made no revision and no event.",
+                    add_call_link(inquiry_, write, LinkRole::Setup));
+  } else {
+    return false;
+  }
+  inquiry_.ask(
+      text("Why has {} received no event for \"{}\"?", name_, narration::describe_request(request)),
+      about_);
+  add_creation();
+  inquiry_.conclude(sentence, LinkRole::Outcome, inquiry_.position(),
+                    text("{} has no event to deliver.", name_), view());
+  return true;
+}
+
+std::string WatchInquiry::explain_unwanted(const mvccpb::Event& event) {
+  const rpc::WatchCreateRequest& request = watch_.request;
+  if (!is_watched(watch_, event.kv.key)) {
+    return text("{} is outside the watched keys ({}).{}", narration::shown_key(event.kv.key),
+                narration::describe_range(request.key, request.range_end),
+                lacks_prefix(watch_, event.kv.key)
+                    ? " Without --prefix, a watch covers a single key."
+                    : "");
+  }
+  const std::int64_t start = first_wanted_revision(watch_);
+  if (event.kv.mod_revision >= start) {
+    return text("{} was created with a filter that drops {}.", name_,
+                event.type == mvccpb::EventType::Put ? "puts" : "deletions");
+  }
+  if (request.start_revision > 0) {
+    return text(
+        "That change made revision {}, and {} asked to start at revision {}. A watch gets nothing "
+        "older than its start.",
+        event.kv.mod_revision, name_, start);
+  }
+  return text(
+      "That change made revision {}, before n{} created the watch. Without --rev, a watch gets "
+      "only later changes.",
+      event.kv.mod_revision, watch_.via);
+}
+
+// The watch did what it was asked to, so this looks for the change that the user most likely had in mind.
+bool WatchInquiry::answer_unwanted(const Blob& key) {
+  const std::int64_t start = first_wanted_revision(watch_);
+  if (start <= 0) return false;
+  std::vector<mvccpb::Event> changes = changes_not_received(inquiry_.world(), watch_);
+  std::erase_if(changes,
+                [&](const mvccpb::Event& one) { return !key.empty() && one.kv.key != key; });
+  const auto likelihood = [&](const mvccpb::Event& one) {
+    const bool is_near = is_watched(watch_, one.kv.key) || lacks_prefix(watch_, one.kv.key);
+    return std::pair(is_near, one.kv.mod_revision);
+  };
+  const auto meant = std::ranges::max_element(changes, {}, likelihood);
+  if (meant == changes.end()) return false;
+  // A change of another key is worth naming only if nothing has arrived since.
+  const mvccpb::Event* last = last_event();
+  const std::int64_t seen = last == nullptr ? start - 1 : last->kv.mod_revision;
+  if (key.empty() && !likelihood(*meant).first && meant->kv.mod_revision <= seen) return false;
+  inquiry_.ask(text("Why did {} not receive {}?", name_, change_text(*meant)), about_);
+  add_creation();
+  add_write(*meant);
+  inquiry_.conclude(explain_unwanted(*meant), LinkRole::Outcome, inquiry_.position(),
+                    text("{} has not received {}.", name_, change_text(*meant)), view());
+  return true;
+}
+
+void WatchInquiry::answer_received(const mvccpb::Event& event) {
+  inquiry_.ask(text("Why did {} receive {}?", name_, change_text(event)), about_);
+  add_creation();
+  const WriteOrigin origin = add_write(event);
+  std::string sentence;
+  if (const LeaseId lease = revoked_lease(origin); lease != LeaseId(0))
+    sentence = explain_lease(inquiry_, lease, event.kv.key);
+  if (sentence.empty())
+    sentence =
+        text("Revision {} comes from {}.", event.kv.mod_revision, origin_text(inquiry_, origin));
+  inquiry_.conclude(sentence, LinkRole::Outcome, step_of_receipt(event),
+                    text("{} receives {}.", name_, change_text(event)), view());
+}
+
+void WatchInquiry::answer_missed(const Blob& key) {
+  const bool is_canceled = watch_.state == client::Watch::State::Canceled;
+  if (key.empty() || is_watched(watch_, key)) {
+    if (const auto missing = first_missing_event(inquiry_.world(), watch_, key))
+      return answer_missing(*missing);
+    if (is_canceled && first_wanted_revision(watch_) <= 0) return answer_canceled();
+  }
+  if (answer_unwritten(key) || answer_unwanted(key)) return;
+  if (is_canceled) return answer_canceled();
+  const mvccpb::Event* last = last_event(key);
+  if (last == nullptr && !key.empty()) {
+    inquiry_.ask(text("Why has {} received no event of {}?", name_, narration::shown_key(key)),
+                 about_);
+    add_creation();
+    return inquiry_.conclude(text("No member has a change of {}.", narration::shown_key(key)),
+                             LinkRole::Outcome, inquiry_.position(),
+                             text("{} has no event to deliver.", name_), view());
+  }
+  if (last == nullptr || !state().blockers.empty()) return answer_silent();
+  // The user may be waiting for the key to expire.
+  const server::VolatileState* memory = sim::find_furthest(inquiry_.world());
+  const LeaseId lease = memory == nullptr ? LeaseId() : memory->lessor.lease_of(last->kv.key);
+  if (lease == LeaseId(0)) {
+    inquiry_.correct_user(text("{} has missed no change.", name_));
+    return answer_received(*last);
+  }
+  inquiry_.ask(
+      text("Why has {} received no deletion of {}?", name_, narration::shown_key(last->kv.key)),
+      about_);
+  add_creation();
+  inquiry_.conclude(explain_lease(inquiry_, lease, last->kv.key), LinkRole::Outcome,
+                    inquiry_.position(), text("{} has no event to deliver.", name_), view());
+}
+
+std::string WatchInquiry::explain_no_previous_value(const mvccpb::Event& event,
+                                                    std::size_t received) {
+  if (!watch_.request.prev_kv)
+    return text("{} was created without --prev-kv, and etcd sends previous values only on request.",
+                name_);
+  const std::int64_t revision = event.kv.mod_revision;
+  if (event.type == mvccpb::EventType::Put && event.kv.create_revision == revision)
+    return text("That put created {}, so the key had no previous value.",
+                narration::shown_key(event.kv.key));
+  const client::Watch* then = find_watch(inquiry_.world_at(received), topic_.client, topic_.watch);
+  const std::uint32_t no = then == nullptr ? watch_.via : then->via;
+  const server::VolatileState* memory = sim::find_running(inquiry_.world_at(received), no);
+  const std::string rule =
+      text("n{} reads the previous value at revision {} when it sends the event", no, revision - 1);
+  if (memory == nullptr || memory->store.compact_revision() < revision)
+    return rule + ", and found none.";
+  inquiry_.expect(
+      PreviousValueMissingOutcome{std::string(event.kv.key.view()), event_summary(event)},
+      millis(300));
+  return text("{}, and it had compacted at revision {}. {}", rule, memory->store.compact_revision(),
+              explain_compaction(inquiry_, no, received));
+}
+
+void WatchInquiry::answer_previous_value(const Blob& key) {
+  const mvccpb::Event* event = last_event(key);
+  if (event == nullptr) return answer_missed(key);
+  // Of the events without one, the user hardly means the one that created its key.
+  const auto rank = [](const mvccpb::Event& one) {
+    return one.prev_kv ? 0 : 1 + static_cast<int>(one.kv.create_revision != one.kv.mod_revision);
+  };
+  for (const rpc::WatchResponse& response : watch_.responses) {
+    for (const mvccpb::Event& one : response.events) {
+      if ((key.empty() || one.kv.key == key) && rank(one) >= rank(*event)) event = &one;
+    }
+  }
+  if (event->prev_kv) {
+    inquiry_.correct_user(
+        text("The event has its previous value, {}.", narration::shown(event->prev_kv->value)));
+    return answer_received(*event);
+  }
+  inquiry_.ask(
+      text("Why did {} receive {} without its previous value?", name_, change_text(*event)),
+      about_);
+  add_creation();
+  add_request_link(inquiry_, origin_of_revision(inquiry_, event->kv.mod_revision));
+  const std::size_t step = step_of_receipt(*event);
+  inquiry_.conclude(explain_no_previous_value(*event, step), LinkRole::Outcome, step,
+                    text("{} receives {}, without a previous value.", name_, change_text(*event)),
+                    view());
+}
+
+}  // namespace orrery::explain

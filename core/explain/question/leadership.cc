@@ -1,0 +1,325 @@
+#include "explain/question/leadership.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "base/strings/plural.h"
+#include "base/text.h"
+#include "explain/narration/list_format.h"
+#include "explain/narration/step_context.h"
+#include "explain/question/topics.h"
+#include "explain/question/write_origin.h"
+#include "explain/trace/request_text.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+// The step in which the term got its leader, who is in `winner`.
+ElectionRecord find_victory(Inquiry& inquiry, Term term) {
+  const auto has_had_leader = [&](const sim::World& world) {
+    const auto has_entry = [&](const server::VolatileState* memory) {
+      return memory->raft.log().last_entry().term >= term;
+    };
+    return known_leadership(world).term >= term ||
+           std::ranges::any_of(sim::all_running(world), has_entry);
+  };
+  ElectionRecord out;
+  // The fact becomes true again at a restart, if every member that knew it was down.
+  for (std::size_t until = inquiry.position();;) {
+    out.won = inquiry.since(until, has_had_leader);
+    out.winner = known_leadership(inquiry.world_at(out.won));
+    if (out.winner.term == term) return out;
+    until = trace::last_stop(inquiry.run(), out.won == 0 ? until : out.won);
+    if (until-- == 0) return out;
+  }
+}
+
+// How a leader left its office.
+struct TermEnd {
+  enum class Kind : std::uint8_t { None, Stopped, NoQuorum, HigherTerm };
+  Kind kind = Kind::None;
+  std::size_t step = 0;
+  std::uint32_t sender = 0;  // of the message with the higher term
+  Term higher = {};
+};
+
+TermEnd find_term_end(Inquiry& inquiry, KnownLeader old, std::size_t until) {
+  const auto leads = trace::of_member(old.member, [&](const server::VolatileState& memory) {
+    return memory.raft.is_leader() && memory.raft.term() == old.term;
+  });
+  const std::size_t won = find_victory(inquiry, old.term).won;
+  if (won >= until || !leads(inquiry.world_at(won))) return {};
+  const std::size_t step =
+      inquiry.since_after(won, until, [&](const sim::World& world) { return !leads(world); });
+  if (step == 0) return {};
+  const sim::Action action = inquiry.run().action_before(step);
+  const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
+  if (!scene.after.member(old.member).up()) return {TermEnd::Kind::Stopped, step};
+  if (scene.runs_on(server::LaneKind::Node) && scene.is->raft.term() == old.term)
+    return {TermEnd::Kind::NoQuorum, step};
+  if (scene.raft_message == nullptr || scene.raft_message->term <= old.term) return {};
+  return {TermEnd::Kind::HigherTerm, step, scene.message->from.no, scene.raft_message->term};
+}
+
+struct PastBlockers {
+  std::vector<trace::Blocker> blockers = {};
+  std::size_t position = 0;
+};
+
+// A timeout fires some time after its cause, and the fault may have ended in between.
+template <class Finder>
+PastBlockers blockers_before(Inquiry& inquiry, std::size_t step, const Finder& find) {
+  for (const std::int64_t tenths : {0, 5, 9, 15}) {
+    const std::size_t position = inquiry.timeouts_before(step - 1, tenths);
+    std::vector<trace::Blocker> found = find(inquiry.world_at(position));
+    if (!found.empty()) return {std::move(found), position};
+  }
+  return {};
+}
+
+PastBlockers find_silence(Inquiry& inquiry, std::uint32_t leader, std::uint32_t member,
+                          std::size_t step) {
+  const auto exist = [&](const sim::World& world) {
+    return std::max(leader, member) <= world.member_count();
+  };
+  const PastBlockers out = blockers_before(inquiry, step, [&](const sim::World& world) {
+    return exist(world) ? trace::heartbeat_obstacle(world, leader, member).blockers
+                        : std::vector<trace::Blocker>();
+  });
+  const sim::World& world = inquiry.world_at(step - 1);
+  const sim::Clock* clock = world.clocks().find(member);
+  constexpr std::uint32_t kRacing = 5 * sim::kRightPace;
+  if (!out.blockers.empty() || clock == nullptr || clock->pace() < kRacing) return out;
+  return {{{.kind = trace::Blocker::Kind::SlowClock, .at = server::member_address(member)}},
+          step - 1};
+}
+
+bool is_of_kind(const PastBlockers& found, trace::Blocker::Kind kind) {
+  return !found.blockers.empty() && found.blockers.front().kind == kind;
+}
+
+std::string explain_silence(Inquiry& inquiry, std::uint32_t old, std::uint32_t member,
+                            const PastBlockers& found) {
+  const std::string cause = inquiry.blame(found.blockers, found.position);
+  if (is_of_kind(found, trace::Blocker::Kind::SlowDisk))
+    return text("The leader n{} sent no heartbeats while it waited for its disk: {}.", old, cause);
+  return text("n{} stopped hearing from the leader n{}, because {}.", member, old, cause);
+}
+
+std::string explain_deposal(Inquiry& inquiry, KnownLeader old, const TermEnd& end) {
+  const std::uint32_t no = end.sender;
+  const auto has_term = [&](const server::VolatileState& memory) {
+    return memory.raft.term() >= end.higher;
+  };
+  const std::size_t raised = inquiry.first_time(end.step, trace::of_member(no, has_term));
+  inquiry.add_rule(end.step,
+                   text("n{} sees term {} in a message from n{}, and steps down.", old.member,
+                        end.higher.value(), no),
+                   {"cluster", old.member}, "is higher than");
+  const std::string rule = "and any higher term deposes a leader.";
+  if (raised == 0) return text("n{} sent term {}, {}", no, end.higher.value(), rule);
+  const raft::Raft& raft = inquiry.world_at(raised).member(no).running().raft;
+  const bool campaigns = raft.role() == raft::RoleName::Candidate;
+  inquiry.add(
+      LinkRole::Spread, raised,
+      text("n{}{} rises to {}.", no,
+           campaigns ? " campaigns without a leader. Its term" : "'s term", end.higher.value()),
+      {"cluster", no});
+  const std::string setting = raft.state().config.pre_vote ? "" : " Pre-vote is off.";
+  // The last campaign may have come after the fault had ended.
+  const std::size_t left =
+      inquiry.first_time(raised, trace::of_member(no, [&](const server::VolatileState& memory) {
+                           return memory.raft.term() > old.term;
+                         }));
+  const PastBlockers found = find_silence(inquiry, old.member, no, left == 0 ? raised : left);
+  if (found.blockers.empty())
+    return text("n{} raised its term to {} in an election, {}{}", no, end.higher.value(), rule,
+                setting);
+  const std::string cause = inquiry.blame(found.blockers, found.position);
+  if (inquiry.add_repair(found.blockers, found.position, end.step) != 0 &&
+      is_of_kind(found, trace::Blocker::Kind::CutLink))
+    return text("n{} came back from a partition with a higher term, {}{}", no, rule, setting);
+  return text("n{} raised its term while {}, {}{}", no, cause, rule, setting);
+}
+
+std::string explain_step_down(Inquiry& inquiry, std::uint32_t old, std::size_t step) {
+  inquiry.add_rule(step, text("n{} has not heard from a quorum, and steps down.", old),
+                   {"cluster", old}, "since the last quorum check");
+  const PastBlockers found = blockers_before(inquiry, step, [&](const sim::World& world) {
+    return sim::find_running(world, old) == nullptr ? std::vector<trace::Blocker>()
+                                                    : trace::quorum_obstacle(world, old).blockers;
+  });
+  const std::string fact = text(
+      "The leader n{} stepped down, because it heard from no quorum for an election timeout", old);
+  if (found.blockers.empty()) return fact + ".";
+  return text("{}: {}.", fact, inquiry.blame(found.blockers, found.position));
+}
+
+std::string explain_transfer(Inquiry& inquiry, std::uint32_t old, const Candidacy& campaign) {
+  const sim::World& world = inquiry.world_at(campaign.step);
+  inquiry.add_narrated(LinkRole::Spread, campaign.step);
+  std::string reason;
+  const FoundCall call = last_call(world, [](const client::Call& one) {
+    return !one.answer &&
+           trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(one.request);
+  });
+  if (call) {
+    reason = text(", as c{} had requested", call.client);
+    add_call_link(inquiry, call, LinkRole::Trigger);
+  } else if (world.member(old).faults().stops_by) {
+    reason = ", because it was shutting down";
+    inquiry.add_narrated(
+        LinkRole::Trigger, inquiry.since(campaign.step, [&](const sim::World& then) {
+          return old <= then.member_count() && then.member(old).faults().stops_by.has_value();
+        }));
+  }
+  return text("n{} transferred its leadership to n{}{}.", old, campaign.member, reason);
+}
+
+// Nothing kept all of the heartbeats away, but a lossy link may have dropped enough of them.
+std::string explain_missed_heartbeats(Inquiry& inquiry, std::uint32_t old, std::uint32_t member,
+                                      std::size_t position) {
+  const std::string fact =
+      text("n{} had no heartbeat from the leader n{} for an election timeout", member, old);
+  std::vector<trace::Blocker> lossy = trace::degraded_links(
+      inquiry.world_at(position), server::member_address(old), server::member_address(member));
+  std::erase_if(lossy, [&](const trace::Blocker& one) { return one.at.no != old; });
+  return lossy.empty() ? fact + "." : text("{}, while {}.", fact, inquiry.blame(lossy, position));
+}
+
+}  // namespace
+
+KnownLeader known_leadership(const sim::World& world) {
+  KnownLeader out;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const std::uint32_t leader =
+        memory->raft.leader() == NodeId(0) ? 0 : world.number_of(memory->raft.leader());
+    if (leader != 0 && memory->raft.term() > out.term) out = {leader, memory->raft.term()};
+  }
+  return out;
+}
+
+KnownLeader last_leadership(Inquiry& inquiry, std::size_t position) {
+  // The strides may pass over a short leadership, but each leaves an entry of its term in a log.
+  Term newest;
+  KnownLeader out;
+  for (std::size_t stride = 1;; stride *= 2) {
+    const sim::World& world = inquiry.world_at(position);
+    for (const server::VolatileState* memory : sim::all_running(world))
+      newest = std::max(newest, memory->raft.log().last_entry().term);
+    out = known_leadership(world);
+    if (out.member != 0 || position == 0) break;
+    position -= std::min(position, stride);
+  }
+  if (newest <= std::max(out.term, Term(1))) return out;
+  const KnownLeader later = find_victory(inquiry, newest).winner;
+  return later.term == newest ? later : out;
+}
+
+const Candidacy* ElectionRecord::last_campaign_of(std::uint32_t member) const {
+  const auto newest_first = campaigns | std::views::reverse;
+  const auto found = std::ranges::find(newest_first, member, &Candidacy::member);
+  return found == newest_first.end() ? nullptr : &*found;
+}
+
+ElectionRecord find_election(Inquiry& inquiry, Term term) {
+  constexpr std::int64_t kTenthsSearched =
+      40;  // how far back from an election its rivals are looked for
+  ElectionRecord out = find_victory(inquiry, term);
+  if (out.won == 0 || out.winner.term != term) return out;
+  out.previous = last_leadership(inquiry, out.won - 1);
+  // A member has had no leader at other times too, such as before the first election.
+  const std::size_t led =
+      out.previous.member == 0 ? 0 : find_victory(inquiry, out.previous.term).won;
+  out.lost = inquiry.since_after(
+      led, out.won - 1,
+      trace::of_member(out.winner.member, [](const server::VolatileState& memory) {
+        return memory.raft.leader() == NodeId(0);
+      }));
+  const std::size_t recent = inquiry.timeouts_before(out.won, kTenthsSearched);
+  out.is_overdue = out.lost != 0 && out.lost < recent;
+  out.campaigns = campaigns_between(
+      inquiry, std::max(recent, inquiry.timeouts_before(out.lost, 10)), out.won, out.previous.term);
+  return out;
+}
+
+LeaderLoss explain_leader_loss(Inquiry& inquiry, KnownLeader old, std::uint32_t member,
+                               std::size_t lost, std::size_t until) {
+  using Kind = TermEnd::Kind;
+  const TermEnd end = find_term_end(inquiry, old, until);
+  const std::uint32_t no = old.member;
+  if (lost == 0) lost = until + 1;
+  if (end.kind == Kind::HigherTerm) {
+    const sim::World& before = inquiry.world_at(end.step - 1);
+    if (steady_leader(before) == no && trace::quorum_obstacle(before, no).empty())
+      return {explain_deposal(inquiry, old, end), end.step, true};
+    if (member == no) member = end.sender, lost = end.step;
+  }
+  if (end.kind == Kind::Stopped && (member == no || end.step <= lost)) {
+    const std::string stop = explain_stop(inquiry, no, end.step);
+    return {
+        text("The leader n{} {}{}.", no, stop, member == no ? ", and restarted as a follower" : ""),
+        end.step};
+  }
+  const PastBlockers silence =
+      member == no ? PastBlockers() : find_silence(inquiry, no, member, lost);
+  if (!silence.blockers.empty()) return {explain_silence(inquiry, no, member, silence), end.step};
+  if (end.kind == Kind::NoQuorum) return {explain_step_down(inquiry, no, end.step), end.step};
+  if (member == no)
+    return {text("n{} lost its leadership of term {}.", no, old.term.value()), end.step};
+  if (sim::find_running(inquiry.world_at(lost - 1), member) == nullptr)
+    return {text("n{} started without a leader, and did not hear from n{}.", member, no), end.step};
+  return {explain_missed_heartbeats(inquiry, no, member, lost - 1), end.step};
+}
+
+LeaderLoss explain_leader_loss(Inquiry& inquiry, const ElectionRecord& election) {
+  const Candidacy* winning = election.last_campaign_of(election.winner.member);
+  if (winning != nullptr && winning->is_transfer)
+    return {explain_transfer(inquiry, election.previous.member, *winning)};
+  return explain_leader_loss(inquiry, election.previous, election.winner.member, election.lost,
+                             election.won - 1);
+}
+
+trace::Obstacle obstacle_to_any_quorum(const sim::World& world) {
+  std::vector<trace::Blocker> all;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    if (trace::is_removed(member)) continue;
+    trace::Obstacle own = trace::process_obstacle(world, no);
+    if (own.empty() && member.running().raft.cluster().is_voter(member.id())) {
+      own = trace::quorum_obstacle(world, no);
+      if (own.empty()) return {};
+    }
+    // A cut link stands in the way of both of its ends, and is named once.
+    std::erase_if(own.blockers, [&](const trace::Blocker& one) {
+      return one.kind == trace::Blocker::Kind::CutLink &&
+             std::ranges::count(all, trace::Blocker{one.kind, one.to, one.at}) > 0;
+    });
+    all.insert(all.end(), own.blockers.begin(), own.blockers.end());
+  }
+  return trace::obstacle_of(world, std::move(all));
+}
+
+std::string victory_text(Inquiry& inquiry, const ElectionRecord& election) {
+  const sim::World& before = inquiry.world_at(election.won - 1);
+  const std::uint32_t no = election.winner.member;
+  const std::string fact =
+      text("n{} becomes the leader of term {}", no, election.winner.term.value());
+  const server::VolatileState* memory = sim::find_running(before, no);
+  if (memory == nullptr || memory->raft.votes() == nullptr ||
+      before.member(no).program() != nullptr)
+    return fact + ".";
+  std::vector<std::string> voters;
+  for (const auto& [id, is_granted] : *memory->raft.votes()) {
+    if (is_granted) voters.push_back(trace::member_name(before, id));
+  }
+  const sim::Action action = inquiry.run().action_before(election.won);
+  const auto* last = get_if<sim::Deliver>(&action);
+  voters.push_back(text("n{}", last != nullptr ? last->message.from.no : no));
+  std::ranges::sort(voters);
+  return text("{}, with the {} of {}.", fact, plural(voters.size(), "vote"),
+              narration::format_list(voters));
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,58 @@
+// WatchInquiry answers the questions about one watch of a simulated client.
+//   in: about_watches.cc (its state and its end), about_events.cc (its events)
+#pragma once
+
+#include <string>
+
+#include "explain/question/topics.h"
+#include "explain/question/write_origin.h"
+
+namespace orrery::explain {
+
+class WatchInquiry {
+ public:
+  WatchInquiry(Inquiry& inquiry, const WatchTopic& topic, const client::Watch& watch);
+
+  // The watch's state decides the question.
+  void answer();
+  // In both, an empty key means any.
+  void answer_missed(const Blob& key);
+  void answer_previous_value(const Blob& key);
+
+ private:
+  // "the deletion of k1", "the put of k1 = v"
+  static std::string change_text(const mvccpb::Event& event);
+  LinkView view() const { return {"watchers", watch_.via}; }
+  const watch::Watcher* watcher();
+  // The last event of the key that the client has read, or null.
+  const mvccpb::Event* last_event(const Blob& key = {}) const;
+  std::size_t step_of_receipt(const mvccpb::Event& event);
+  void add_creation();
+  WriteOrigin add_write(const mvccpb::Event& event);
+
+  // -- about_watches.cc
+  trace::Obstacle state();
+  std::string explain_end(const FollowedRequest& followed);
+  void add_reason_for_lag(const trace::TracedRequest& request);
+  void answer_canceled();
+  void answer_silent();
+
+  // -- about_events.cc
+  std::string explain_unblocked(const mvccpb::Event& event, const std::string& state_text);
+  bool is_passed_over(const mvccpb::Event& event);
+  void answer_missing(const mvccpb::Event& event);
+  void answer_received(const mvccpb::Event& event);
+  // These return false, and add nothing, if the run has no such change or write.
+  bool answer_unwritten(const Blob& key);
+  bool answer_unwanted(const Blob& key);
+  std::string explain_unwanted(const mvccpb::Event& event);
+  std::string explain_no_previous_value(const mvccpb::Event& event, std::size_t received);
+
+  Inquiry& inquiry_;  // not state
+  const WatchTopic topic_;
+  const client::Watch& watch_;  // not state
+  const std::string name_;
+  const std::string about_;
+};
+
+}  // namespace orrery::explain

@@ -259,6 +259,7 @@ std::string explain_stay(Inquiry& inquiry, std::uint32_t no, const ElectionRecor
   const sim::World& world = inquiry.world();
   if (const trace::Obstacle paused = trace::process_obstacle(world, no); !paused.empty()) {
     inquiry.add_faults(paused.blockers, inquiry.position());
+    inquiry.expect(LeaderStayedOutcome{no, election.winner.term});
     return text("n{} is paused, so it can neither check its quorum nor see a higher term.", no);
   }
   const FoundCall move = last_call(world, [](const client::Call& call) {
@@ -271,6 +272,7 @@ std::string explain_stay(Inquiry& inquiry, std::uint32_t no, const ElectionRecor
   const trace::Obstacle lonely = trace::quorum_obstacle(world, no);
   if (!std::ranges::all_of(lonely.blockers, only_delays)) {
     inquiry.add_faults(lonely.blockers, inquiry.position());
+    inquiry.expect(LeaderStayedOutcome{no, election.winner.term});
     return text(
         "{}, but n{} has not noticed yet. A leader steps down only when it sees a higher term, or "
         "at its "
@@ -367,7 +369,6 @@ Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& 
     return {};
   }
   inquiry.ask(text("Why is n{} still the leader?", no), "the leader");
-  // No fault can be the cause of something that did not happen, so there is nothing to replay.
   inquiry.conclude(explain_stay(inquiry, no, election), LinkRole::Outcome, inquiry.position(),
                    text("n{} still leads term {}.", no, memory->raft.term().value()),
                    {"cluster", no});

@@ -210,7 +210,8 @@ void WatchInquiry::answer_missed(const Blob& key) {
   const server::VolatileState* memory = sim::find_furthest(inquiry_.world());
   const LeaseId lease = memory == nullptr ? LeaseId() : memory->lessor.lease_of(last->kv.key);
   if (lease == LeaseId(0)) {
-    inquiry_.correct_user(text("{} has missed no change.", name_));
+    inquiry_.correct_user(text("{} has missed no change{}.", name_,
+                               key.empty() ? "" : " of " + narration::shown_key(key)));
     return answer_received(*last);
   }
   inquiry_.ask(
@@ -223,13 +224,16 @@ void WatchInquiry::answer_missed(const Blob& key) {
 
 std::string WatchInquiry::explain_no_previous_value(const mvccpb::Event& event,
                                                     std::size_t received) {
-  if (!watch_.request.prev_kv)
-    return text("{} was created without --prev-kv, and etcd sends previous values only on request.",
-                name_);
   const std::int64_t revision = event.kv.mod_revision;
   if (event.type == mvccpb::EventType::Put && event.kv.create_revision == revision)
     return text("That put created {}, so the key had no previous value.",
                 narration::shown_key(event.kv.key));
+  inquiry_.expect(
+      PreviousValueMissingOutcome{std::string(event.kv.key.view()), event_summary(event)},
+      millis(300));
+  if (!watch_.request.prev_kv)
+    return text("{} was created without --prev-kv, and etcd sends previous values only on request.",
+                name_);
   const client::Watch* then = find_watch(inquiry_.world_at(received), topic_.client, topic_.watch);
   const std::uint32_t no = then == nullptr ? watch_.via : then->via;
   const server::VolatileState* memory = sim::find_running(inquiry_.world_at(received), no);
@@ -237,9 +241,6 @@ std::string WatchInquiry::explain_no_previous_value(const mvccpb::Event& event,
       text("n{} reads the previous value at revision {} when it sends the event", no, revision - 1);
   if (memory == nullptr || memory->store.compact_revision() < revision)
     return rule + ", and found none.";
-  inquiry_.expect(
-      PreviousValueMissingOutcome{std::string(event.kv.key.view()), event_summary(event)},
-      millis(300));
   return text("{}, and it had compacted at revision {}. {}", rule, memory->store.compact_revision(),
               explain_compaction(inquiry_, no, received));
 }

@@ -130,6 +130,13 @@ struct LeaderChangedOutcome {
   friend bool operator==(const LeaderChangedOutcome&, const LeaderChangedOutcome&) = default;
 };
 
+// The member still leads this term, although it is paused or has no quorum.
+struct LeaderStayedOutcome {
+  std::uint32_t leader = 0;
+  Term term;
+  friend bool operator==(const LeaderStayedOutcome&, const LeaderStayedOutcome&) = default;
+};
+
 struct NoLeaderOutcome {
   friend bool operator==(const NoLeaderOutcome&, const NoLeaderOutcome&) = default;
 };
@@ -144,8 +151,8 @@ using OutcomeKinds =
           CallResultOutcome, StaleReadOutcome, CallSlowOutcome, EventMissingOutcome,
           PreviousValueMissingOutcome, WatchEndedOutcome, KeyStateOutcome, LeaseGoneOutcome,
           LeaseAliveOutcome, CompactionPendingOutcome, EntryUncommittedOutcome, SnapshotSentOutcome,
-          MemberDownOutcome, MemberBehindOutcome, LeaderChangedOutcome, NoLeaderOutcome,
-          NotLeaderOutcome>;
+          MemberDownOutcome, MemberBehindOutcome, LeaderChangedOutcome, LeaderStayedOutcome,
+          NoLeaderOutcome, NotLeaderOutcome>;
 using WhyOutcome = Choice<OutcomeKinds, false>;
 
 }  // namespace orrery::explain

@@ -272,6 +272,16 @@ OutcomeCheck look_for(const LeaderChangedOutcome& outcome, const WhyTopic& /*top
   return same_if(!stays, "there is an election", text("n{} stays the leader", leader));
 }
 
+OutcomeCheck look_for(const LeaderStayedOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  const std::uint32_t no = outcome.leader;
+  const server::VolatileState* memory = sim::find_running(world, no);
+  if (memory == nullptr || !memory->raft.is_leader() || memory->raft.term() != outcome.term)
+    return {OutcomeCheck::Kind::Different, text("n{} steps down", no)};
+  return same_if(!trace::leader_obstacle(world, no).empty(), text("n{} leads without a quorum", no),
+                 text("n{} keeps its quorum", no));
+}
+
 OutcomeCheck look_for(const NoLeaderOutcome& /*outcome*/, const WhyTopic& /*topic*/,
                       const sim::World& world) {
   const std::uint32_t leader = steady_leader(world);

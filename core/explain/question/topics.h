@@ -104,8 +104,8 @@ Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic);
 Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic);
 Result<void> ask_about_snapshot(Inquiry& inquiry, const SnapshotTopic& topic);
 
-// -- about_conditions.cc
-Result<void> ask_about_condition(Inquiry& inquiry, const ConditionTopic& topic);
+// -- condition.cc
+
 // The check of a ConditionFalseOutcome.
 OutcomeCheck check_condition(const ConditionTopic& topic, const sim::World& world);
 

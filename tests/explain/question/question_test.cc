@@ -31,8 +31,8 @@ TEST(Question, AWaitIsFollowedToTheLockHolderAndToWhatHoldsThat) {
   EXPECT_EQ(question.text, "Why is \"put k v\" still waiting?");
   EXPECT_THAT(
       question.found.sentence,
-      HasSubstr("n1's apply loop waits for the batch tx lock, which n1's commit loop holds, "
-                "and n1's commit loop is held"));
+      HasSubstr("n1's apply loop waits for the batch tx lock, which n1's backend commit holds, "
+                "and n1's backend commit is held"));
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: "));
   EXPECT_THAT(question.found.sentence, StartsWith(run.trace("put k").cause));
 }
@@ -67,7 +67,7 @@ TEST(Question, AWatcherOnAPartitionedMemberIsStarvedAndNotJustSynced) {
   AskedRun run(watch + "partition n3\nput k v --via n1\nrun 300ms");
   const WhyQuestion question = run.ask("w1");
   EXPECT_EQ(question.text, "Why has w1 not received the put of k = v?");
-  EXPECT_THAT(question.found.sentence, AllOf(HasSubstr("starved"), HasSubstr("is cut")));
+  EXPECT_THAT(question.found.sentence, AllOf(HasSubstr("starved"), HasSubstr("n3 is partitioned")));
   EXPECT_EQ(run.trace("watch").cause, question.found.sentence);
   EXPECT_EQ(question.found.links.front().label, "watch k");
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: n3 is partitioned"));
@@ -127,13 +127,13 @@ TEST(Question, APutWithoutALeaseDetachesItsKey) {
 
 TEST(Question, ALeaseWithATtlOfZeroStillExists) {
   AskedRun run("lease grant 2\nrun 1500ms\nlease timetolive L1");
-  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("rounds down to a TTL of 0"));
+  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("rounds that down to 0"));
   run.play("crash n2\ncrash n3\nrun 700ms");
   EXPECT_THAT(chain_of(run.ask("still L1")), HasSubstr("Trigger: n2 crashes"));
   run.play("run 5s");
   const WhyQuestion question = run.ask("L1");
   EXPECT_EQ(question.text, "Why does lease L1 still exist?");
-  EXPECT_THAT(question.found.sentence, HasSubstr("Only a leader expires leases"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("only a leader counts down leases"));
   EXPECT_EQ(AskedRun("lease grant 2\nrun 4s").check(question), "the lease has ended");
 }
 
@@ -148,14 +148,14 @@ TEST(Question, AKeyThatWentWithItsLeaseLeadsToWhatBlockedTheKeepAlive) {
   AskedRun run(setup + "cut c2<->n1\nrun 5s");
   const WhyQuestion lease = run.ask("L1");
   EXPECT_EQ(lease.text, "Why did lease L1 expire?");
-  EXPECT_THAT(lease.found.sentence, HasSubstr("the link between c2 and n1 is cut"));
+  EXPECT_THAT(lease.found.sentence, HasSubstr("the link between c2 and n1 was cut"));
   const WhyQuestion key = run.ask("key k");
   EXPECT_THAT(chain_of(key), HasSubstr("Trigger: "));
   const AskedRun healthy(setup + "run 5s");
   EXPECT_EQ(healthy.check(lease), "the lease lives on");
   EXPECT_EQ(healthy.check(key), "k = v with a lease");
   run.play("put k v --lease L1");
-  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("is cut"));
+  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("was cut"));
 }
 
 TEST(Question, ALeaseThatNobodyRenewsExpiresAlsoInAReplayThatIsALittleLater) {
@@ -187,7 +187,7 @@ TEST(Question, AnEntryIsNotCommittedWithoutAQuorum) {
   run.play("thaw n3\nrun 100ms");
   EXPECT_THAT(run.ask(text("entry {}", get<EntryTopic>(question.topic).index.value())).text,
               HasSubstr("committed?"));
-  EXPECT_THAT(run.ask("n2").found.sentence, HasSubstr("n2 crashes"));
+  EXPECT_THAT(run.ask("n2").found.sentence, HasSubstr("n2 crashed"));
 }
 
 TEST(Question, AnElectionNamesTheLostLeaderTheRivalAndTheTimeouts) {
@@ -196,11 +196,11 @@ TEST(Question, AnElectionNamesTheLostLeaderTheRivalAndTheTimeouts) {
   const WhyQuestion question = run.ask("leader");
   EXPECT_EQ(question.text, "Why did n2 replace n1 as the leader?");
   EXPECT_THAT(question.found.sentence,
-              AllOf(HasSubstr("n1 is down"), HasSubstr("n3's election timeout ("),
-                    HasSubstr("fired first, but n2 had"), HasSubstr("n2's election timeout (")));
+              AllOf(HasSubstr("n1 crashed"), HasSubstr("n3 campaigned, but n2 had"),
+                    HasSubstr("n2's election timeout (")));
   EXPECT_THAT(chain_of(question),
               AllOf(HasSubstr("Trigger: n1 crashes"), HasSubstr("the votes of n2 and n3")));
-  EXPECT_THAT(run.ask("not n3").found.sentence, HasSubstr("fired, but n2 had"));
+  EXPECT_THAT(run.ask("not n3").found.sentence, HasSubstr("n3 campaigned, but n2 had"));
   EXPECT_EQ(run.ask(text("{}", question.position)).text, question.text);
   EXPECT_EQ(AskedRun("run 4s").check(question), "n1 stays the leader");
   EXPECT_EQ(AskedRun("crash n1\nrun 900ms").check(question), "same") << "it is about to happen";
@@ -218,11 +218,11 @@ TEST(Question, ATransferAndAFirstElectionHaveTheirOwnReasons) {
 
 TEST(Question, NoLeaderIsToldFromAnElectionThatIsYetToCome) {
   AskedRun run("crash n1\nrun 300ms");
-  EXPECT_THAT(run.ask("no leader").found.sentence, HasSubstr("No election timeout has fired yet"));
+  EXPECT_THAT(run.ask("no leader").found.sentence, HasSubstr("An election begins when"));
   run.play("crash n2\nrun 5s");
   const WhyQuestion question = run.ask("leader");
   EXPECT_EQ(question.text, "Why is there no leader?");
-  EXPECT_THAT(question.found.sentence, HasSubstr("n1 is down and n2 is down"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("n1 and n2 are down"));
 }
 
 TEST(Question, APanicAfterAWipeNamesTheLostEntriesAndTheWipe) {
@@ -243,7 +243,7 @@ TEST(Question, TheFileKeepsItsSizeAfterDeletionsAndCanGrowInACompaction) {
   EXPECT_THAT(run.ask("compaction").found.sentence, HasSubstr("auto-compaction is off"));
   run.play("compact 43\nrun 500ms");
   EXPECT_THAT(run.ask("compaction").found.sentence,
-              AllOf(HasSubstr("c1 requested it"), HasSubstr("Only `defrag` shrinks"),
+              AllOf(HasSubstr("c1's \"compact 43\""), HasSubstr("only `defrag` shrinks"),
                     Not(HasSubstr("obsolete"))));
 
   AskedRun dense(

@@ -136,19 +136,18 @@ constexpr auto kErrorCases = std::to_array<ErrorCase>({
     {Errc::NoInflightDowngrade, "run 5s\ndowngrade cancel", "at version 3.5.0, and no downgrade",
      "3 --as v3.5"},
     {Errc::NoLeader, "watch a --require-leader --endpoints=n2\npartition n2\nrun 8s",
-     "n2 knows of no leader and cannot reach n1 and n3"},
+     "n2 knows of no leader, and an election needs 2 of 3 voters, but n2 is partitioned"},
     {Errc::LeaderChanged, "partition n1\nget a --endpoints=n2",
      "While n2 waited for its read index, n"},
     {Errc::Timeout, "hold n2 raft\nhold n3 raft\nput a v",
-     "is on 1 of 3 disks and needs a quorum of 2: n2's raft loop is held and n3's"},
+     "is on 1 of 3 disks and needs a quorum of 2: n2's Raft loop and n3's Raft loop are held"},
     {Errc::Timeout, "partition n3\nget a --endpoints=n3",
-     "n3 has no read index, which a quorum must confirm to the leader: n3 knows of no leader and "
-     "cannot reach n1 and n2"},
+     "n3 has no read index, which a quorum must confirm to the leader: n3 knows of no leader"},
     {Errc::Timeout, "hold n2 apply\nput a v\nget a --endpoints=n2", "n2's apply loop is held"},
     {Errc::TimeoutLeaderFail, "crash n1\nput a v --endpoints=n2\nrun 3s",
      "n2 forwarded the proposal to n1, but no log has it: n1 is down"},
     {Errc::TimeoutConnectionLost, "cut n2->n1\nput a v --endpoints=n2\nrun 3s",
-     "no log has it: the link between n2 and n1 is cut"},
+     "no log has it: the link from n2 to n1 is cut"},
     {Errc::Unavailable, "put a v --endpoints=n2 &\nuntil n1.last > n1.commit\ncrash n2\nrun 1s",
      "n2 stopped at step"},
     {Errc::Unmapped, "auth status", "n1 runs etcd 3.4", "3 --as v3.4"},
@@ -212,8 +211,7 @@ std::vector<ExternalCase> external_cases() {
        "the ID 7b already exists"},
       {Errc::PermissionNotGiven, rpc::AuthRequest(rpc::AuthRoleGrantPermissionRequest{"r", {}}),
        "The grant to role r carries no permission"},
-      {Errc::InvalidAuthToken, get, "n1 no longer has the token issued at log index 3",
-       "abcdefghijklmnop.3"},
+      {Errc::InvalidAuthToken, get, "n1 has no record of the login", "abcdefghijklmnop.3"},
   };
 }
 

@@ -54,7 +54,7 @@ TEST(RequestTrace, AWriteThatTimedOutMayTakeEffectUntilItIsAppliedOrOverwritten)
       "release\nsettle\nmove-leader n1\nsettle election\ncrash n2\ncrash n3\nput c 1 "
       "--endpoints=n1");
   EXPECT_THAT(run.trace("put c").cause,
-              HasSubstr("on 1 of 3 disks and needs a quorum of 2: n2 is down and n3 is down"));
+              HasSubstr("on 1 of 3 disks and needs a quorum of 2: n2 and n3 are down"));
   EXPECT_EQ(run.trace("put c").note, "It may still take effect.");
   run.play("restart n2\nrun 5s");
   EXPECT_EQ(run.trace("put c").effect, WriteEffect::Taken);

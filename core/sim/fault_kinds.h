@@ -81,7 +81,7 @@ struct WipeDisk {
 };
 
 // SIGSTOP or SIGCONT. The clock of a paused process keeps running, and messages to it wait in the socket buffers.
-//   differs: etcd closes a paused member's peer streams after five seconds of silence, which loses the messages in
+//   differs: etcd 3.4 closes a paused member's peer streams after five seconds of silence, which loses the messages in
 //            them. Orrery counts such a member as disconnected, but still delivers those messages.
 struct PauseProcess {
   bool paused = true;

@@ -61,7 +61,11 @@ Result<explain::WhyQuestion> Explainer::question_about_violation() const {
   if (harm_ && harm_->at.branch == host_.branch().name && harm_->length == host_.branch().length())
     return harm_->answer.question;
   const auto found = host_.session().interpreter().report(false).steps;
-  if (found.empty()) return explain::ask_why(host_.timeline(), explain::ViolationTopic{});
+  const auto is_other = [&](const script::Finding& one) {
+    return one.what.invariant != found[0].what.invariant;
+  };
+  if (found.empty() || std::ranges::any_of(found, is_other))
+    return explain::ask_about_run(host_.timeline(), options());
   return explain::ask_about_known_violation(host_.timeline(), found[0].position, found[0].what);
 }
 

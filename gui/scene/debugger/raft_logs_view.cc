@@ -577,7 +577,7 @@ class LogPainter {
     begin_entry(row.no, entry);
     draw_cell(at, look, highlight.touched);
     write_cell(at, entry, look);
-    auto [summary, is_new] = summaries_.try_emplace({index, look.term});
+    auto [summary, is_new] = summaries_.try_emplace(key_of(entry));
     if (is_new) summary->second = entry_summary(scene_.now, entry);
     std::string name = text("n{} index {}, term {}: {}", row.no, index, look.term, summary->second);
     if (!scene_.hides_commit)
@@ -802,7 +802,7 @@ class LogPainter {
   LogWindow window_;
   SelectionLinks links_;
   std::map<CellKey, std::string> contents_;  // empty unless the cells are wide
-  EntryTexts summaries_;
+  std::map<CellKey, std::string> summaries_;
   std::set<std::uint32_t> noted_;  // the members whose change has a line of its own
   std::vector<bool> related_;      // by column
   std::size_t first_row_ = 0;

@@ -41,7 +41,8 @@ class OwnToolchain : public testing::Test {
                                .name = "vote.cc",
                                .function = "vote",
                                .build = home_ + "/build",
-                               .program = add("scratch/judge")});
+                               .program = add("scratch/judge")},
+                              "int x;\n");
     return done ? Error{} : done.error();
   }
 

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
 #include "compat/bug_switches.h"
 #include "host/bug_catalog/story_files.h"
 #include "platform/files.h"

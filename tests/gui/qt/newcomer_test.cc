@@ -232,16 +232,15 @@ TEST_F(Newcomer, TheResultsPageOpensTheNextLab) {
   EXPECT_EQ(driver_.session().lab().number, 2);
 }
 
-TEST_F(Newcomer, ALostPointsReplayOpensInTheOverviewWithANoticeExplainingIt) {
+TEST_F(Newcomer, ALostPointsReplayOpensWithAWayBackToThePoints) {
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"lost.orrery"_s);
   type({"campaign n1", "mark begin", "settle"});
   ASSERT_TRUE(driver_.session().execute(u"save "_s + run));
-  Q_EMIT driver_.window().result().run_requested(run, u"Asked by n2, it said no."_s);
+  Q_EMIT driver_.window().result().run_requested(run);
   WindowDriver::settle();
-  EXPECT_EQ(driver_.window().view(), WindowView::Overview);
-  EXPECT_TRUE(notice().startsWith(u"The replay stops"_s)) << notice().toStdString();
-  EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
+  EXPECT_NE(driver_.window().view(), WindowView::Result);
+  EXPECT_EQ(notice(), u"Every member runs your function."_s);
 }
 
 TEST_F(Newcomer, AScriptWithoutNarrationPlaysWithoutOpeningTheLabPanel) {

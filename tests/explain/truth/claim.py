@@ -53,6 +53,12 @@ def seconds_in(text: str) -> float:
     return float(number) / {"us": 1e6, "ms": 1e3, "s": 1}[unit]
 
 
+def is_about(actual: float, text: str) -> bool:
+    """Times are cut, not rounded, to their last digit."""
+    slack = {"us": 1e-6, "ms": 0.001, "s": 0.1}[text.split()[1]]
+    return -2e-6 <= actual - seconds_in(text) <= slack + 2e-6
+
+
 @dataclass
 class Said:
     """One match of a claim's phrase, to be compared with the run at the position `at`."""
@@ -163,8 +169,10 @@ class Said:
 
     @property
     def call(self) -> Call:
-        """The request that a link says was sent, the last one up to this position."""
-        steps = [step for step, sentence in self.answer.links if sentence.startswith("c1 ")]
+        """The request that a link says was sent: the one in the question, or else the last one up to this position."""
+        links = [(step, sentence) for step, sentence in self.answer.links if sentence.startswith("c1 ")]
+        quoted = re.findall(r'"[^"]+"', self.answer.question)[:1]
+        steps = [step for step, sentence in links if quoted and quoted[0] in sentence] or [step for step, _ in links]
         sent = [one for one in self.run.calls if one.step in steps]
         if not sent:
             raise NoSubject

@@ -2,7 +2,7 @@
 
 import re
 
-from claim import Said, event, in_both_tenses, past, state
+from claim import NoSubject, Said, event, in_both_tenses, is_about, names_in, past, seconds_in, state
 from record import Call, Change, gist
 
 # -- requests
@@ -73,9 +73,20 @@ def has_taken_effect(s: Said, line: str) -> bool:
 
 def is_in_a_log(s: Said, call: Call) -> bool:
     """A put's value is unique. Any other entry counts only if it is newer than the call."""
+    if gist(call.line)[0] == "revoke":
+        raise NoSubject  # the log does not show the lease
     known = 0 if gist(call.line)[0] == "put" else max(one.last for one in s.run.members(call.step).values())
     entries = (entry for name in s.up for index, entry in s.log(name).items() if index > known)
     return any(gist(call.line)[: len(gist(one.text))] == gist(one.text) for one in entries)
+
+
+def has_lasted(s: Said, call: Call) -> bool:
+    return is_about(s.run.times[call.ended] - s.run.times[call.step], s["time"])
+
+
+def is_within_call(s: Said) -> bool:
+    end = s.call.ended if 0 < s.call.ended <= s.answer.cursor else s.answer.cursor
+    return seconds_in(s["time"]) <= s.run.times[end] - s.run.times[s.call.step] + 2e-6
 
 
 REQUESTS = [
@@ -131,6 +142,14 @@ REQUESTS = [
         "{n} served the serializable read from its own store at revision {i}",
         lambda s: s.call.via == s.n and s.at == served_store(s, s.call) and s.now().revision == s.i,
     ),
+    state('Why did "{q}" take {time}', lambda s: any(has_lasted(s, one) for one in s.calls(s["q"]))),
+    event("After {time}, c1 receives", lambda s: any(one.ended == s.at and has_lasted(s, one) for one in s.run.calls)),
+    state("(?:Its longest wait was|The request has waited) {time}", is_within_call),
+    state("for {n}(?: to receive it| to handle it| to apply|'s response)", lambda s: s.call.via == s.n),
+    state("The request succeeded", lambda s: s.call.ended and not s.call.error),
+    state("{n} (?:is handling|has not finished handling) the request", lambda s: s.call.via == s.n and waits(s, s.call)),
+    state("{n} responded", lambda s: s.call.via == s.n and not waits(s, s.call)),
+    state("The watch has not reached {n}", lambda s: s.run.watches[asked_watch(s)].via == s.n),
 ]
 
 # -- keys
@@ -148,6 +167,16 @@ def applies_change(s: Said) -> bool:
 def is_never_created(s: Said) -> bool:
     written = (revision for revision, step in s.run.revisions.items() if step <= s.at)
     return all(one.key != s["key"] for revision in written for one in s.run.changes(revision))
+
+
+def last_changes(s: Said) -> set[int]:
+    """The revision that last changed the key, as each member has it."""
+    changes = [one for one in s.run.revisions if s["key"] in {change.key for change in s.run.changes(one)}]
+    return {max((one for one in changes if one <= s.now(name).revision), default=0) for name in s.up}
+
+
+def is_attached(s: Said, revision: int) -> bool:
+    return any(s.lease in one.line for one in s.calls(f"put {s['key']} {s.run.value_at(s['key'], revision)}"))
 
 
 KEYS = [
@@ -175,6 +204,28 @@ KEYS = [
     ),
     state("{n} has yet to apply revision {i}", lambda s: s.now().revision < s.i),
     state("{n} has revision {i}", lambda s: s.now().revision >= s.i),
+    state(
+        '{key} was last (?:written|changed) by c1\'s "{q}"(?:, at revision {i})?',
+        lambda s: gist(s["q"])[1] == s["key"]
+        and any(made_revision(s, s["q"], revision) and revision == int(s["i"] or revision) for revision in last_changes(s)),
+    ),
+    state(
+        '{key} was deleted by c1\'s "{q}"',
+        lambda s: any(
+            s.run.changes(one) == [Change(s["key"], None)] and made_revision(s, s["q"], one) for one in last_changes(s)
+        ),
+    ),
+    state(
+        "{key} was deleted with its lease {lease}",
+        lambda s: any(Change(s["key"], None) in s.run.changes(one) and is_attached(s, one - 1) for one in last_changes(s)),
+    ),
+    state("{key} is attached to lease {lease}", lambda s: any(is_attached(s, s.now(one).revision) for one in s.up)),
+    state("No member has a change of {key}", is_never_created),
+    state("{key} does not exist", lambda s: any(s["key"] not in s.store(one).values for one in s.up)),
+    state(
+        "That change made revision {i}",
+        lambda s: any(f"revision {s.i}." in one for _, one in s.answer.links) and s.run.changes(s.i),
+    ),
 ]
 
 # -- watches
@@ -192,7 +243,7 @@ def has_received(s: Said, change: Change) -> bool:
 def has_all_events(s: Said) -> bool:
     """The watch has every change of its key that its member has applied since the watch was created there."""
     created = s.steps(rf"deliver c1->{s.watch.via} .*watch create", since=s.watch.step)
-    if not created:
+    if not created or f"watch {s['w']}: open" not in s.run.shown(s.at, "clients"):
         return True
     first = max(s.watch.start, s.run.members(created[-1])[s.watch.via].revision + 2)
     due = [one for one in range(first, s.now(s.watch.via).revision + 1) if s.watch.key in {c.key for c in s.run.changes(one)}]
@@ -232,6 +283,24 @@ WATCHES = [
         lambda s: s.run.watches[asked_watch(s)].via == (s.n or s.m) and " synced:" in s.run.shown(s.at, f"{s.n or s.m} watch"),
     ),
     state("the watch, which starts at revision {i}", lambda s: s.run.watches[asked_watch(s)].start in (0, s.i)),
+    state("{w} (?:not receive) {change}", lambda s: s.change.value is None or not has_received(s, s.change)),
+    state("{w} asked to start at revision {i}", lambda s: s.watch.start == s.i),
+    state("before {n} created the watch", lambda s: s.run.watches[asked_watch(s)].via == s.n),
+    state("{w} has missed no change", has_all_events),
+    state("No watched key has changed since the start of {w}", has_all_events),
+    state(
+        "Why has {w} received no event of {key}",
+        lambda s: all(one.key != s["key"] for revision in s.run.received(s.at, s["w"]) for one in s.run.changes(revision)),
+    ),
+    state(
+        "so {n} cancels it|{m} canceled the watch",
+        lambda s: s.run.watches[asked_watch(s)].via == (s.n or s.m) and not names_in(s.now(s.n or s.m).lead),
+    ),
+    state(
+        "The watcher waits for revision {i}, but {n}'s store is only at revision {j}",
+        lambda s: s.run.watches[asked_watch(s)].start == s.i > s.now().revision == s.j,
+    ),
+    past("still needed revision {i}, but {n} had compacted at revision {j}", lambda s: s.i < s.store().compacted == s.j),
 ]
 
 # -- leases
@@ -302,6 +371,19 @@ LEASES = [
         lambda s: [one.key for one in s.run.changes(s.i)] == [s["key"]]
         and any(s.lease in one.line for one in s.calls(f"put {s['key']} {s.run.value_at(s['key'], s.i - 1)}")),
     ),
+    state("{lease}(?:, which)? has {time} left, with a TTL of {i} s", has_time_left),
+    past(
+        "{lease}(?:, which)? expired: the leader {n} saw no keep-alive within its TTL of {i} s",
+        lambda s: s.now().role == "leader" and ttl_of(s, s.lease) == s.i and has_expired(s),
+    ),
+    state("{lease}(?:, which)? expired {time} ago", lambda s: holders(s) and has_expired(s)),
+    state("{lease}(?:, which)? cannot expire", holders),
+    past("{lease}, which was revoked by c1", lambda s: s.calls(f"lease revoke {s.lease}")),
+    state(
+        "c1's keep-alive (?:did not get through|failed)",
+        lambda s: any(one.error or waits(s, one) for one in renewals(s, asked_lease(s))),
+    ),
+    state("last keep-alive restarted the TTL", lambda s: renewals(s, asked_lease(s))),
 ]
 
 # -- storage
@@ -324,14 +406,9 @@ def has_free_pages(s: Said) -> bool:
 
 
 def obsolete_records(s: Said) -> int:
-    store = s.store()
-    kept = [(revision, one) for revision in range(2, store.revision + 1) for one in s.run.changes(revision)]
-    newest = {one.key: revision for revision, one in kept if revision <= store.compacted}
-    is_kept = [
-        revision > store.compacted or newest[one.key] == revision and (one.value or revision == store.compacted)
-        for revision, one in kept
-    ]
-    return sum(map(bool, is_kept)) - len(store.values)
+    """All revisions in the key index, except each existing key's last one."""
+    index = "".join(re.findall(r"^index .*$", s.run.shown(s.at, f"{s.n} bucket"), re.MULTILINE))
+    return len(re.findall(r"\d+(?:\.\d+)?", index)) - len(re.findall(r"\d\]\]", index))
 
 
 def snapshot_indexes(s: Said, name: str) -> list[int]:
@@ -374,6 +451,12 @@ STORAGE = [
     event("{n} receives {m}'s snapshot", lambda s: s.action.startswith(f"deliver {s.m}->{s.n} snapshot")),
     past("{n} needed entry {i}, which {m} had dropped", lambda s: s.now().last + 1 == s.i < min(s.log(s.m), default=0)),
     event("{n} drops entry {i} from its log", lambda s: s.i in s.run.log(s.at - 1, s.n) and s.i not in s.log()),
+    state("No client has compacted the history", lambda s: all(s.store(one).compacted <= 0 for one in s.up)),
+    state("auto-compaction is off", lambda s: "auto-compaction" not in s.run.script[0]),
+    state("The compaction has deleted the old records", lambda s: s.store(s.asked(r"\b(n\d)")).compacted > 0),
+    state("The file holds {i} keys?", lambda s: len(s.store(s.asked(r"\b(n\d)")).values) == s.i),
+    state("it keeps only {i} ", lambda s: f"--snapshot-catchup-entries {s.i}" in s.run.script[0]),
+    state("{n} has compacted", lambda s: s.store().compacted > 0),
 ]
 
 CLAIMS = REQUESTS + KEYS + WATCHES + LEASES + STORAGE

@@ -112,4 +112,6 @@ CLAIMS = [
     state(
         "{n} cannot commit anything|Why can {m} not serve writes", lambda s: s.run.faults[s.at] or len(s.up) < len(s.run.names)
     ),
+    state("Why is {n} down", lambda s: not s.now().is_up),
+    state("and has not been restarted since", has_stayed_down),
 ]

@@ -2,7 +2,7 @@
 
 import re
 
-from claim import Said, event, in_both_tenses, names_in, past, seconds_in, state
+from claim import Said, event, in_both_tenses, is_about, names_in, past, seconds_in, state
 from fault_claims import is_apart, is_stopped, reaches_quorum
 from record import gist
 
@@ -81,6 +81,25 @@ def candidate_of(s: Said) -> str:
     return names_in(s.action)[0] if re.search(r"\(Msg(Pre)?Vote ", s.action) else ""
 
 
+def steps_down(s: Said, name: str) -> bool:
+    return s.was(name).role == "leader" and s.now(name).role == "follower"
+
+
+def came_back_with_higher_term(s: Said) -> bool:
+    deposes = re.match(rf"deliver {s.n}->", s.action) and steps_down(s, s.actor)
+    return bool(deposes and s.steps(rf"mend (n\d->)?{s.n}"))
+
+
+def is_vacancy(s: Said) -> bool:
+    """From the last step down to this election."""
+    ends = [at for at in s.run.changed_at if at < s.at and any(steps_down(s.moved(at), one) for one in s.run.names)]
+    return is_about(s.run.times[s.at] - s.run.times[ends[-1]], s["time"])
+
+
+def has_stood(s: Said) -> bool:
+    return "candidate" in s.now().role
+
+
 ELECTIONS = [
     event("{n} becomes (?:the )?leader of term {t}", is_elected),
     past(
@@ -142,6 +161,42 @@ ELECTIONS = [
         "{n} fails to win a quorum in term {t}",
         lambda s: s.run.leaders.get(s.t, ("", 0))[0] != s.n and s.t in (s.was().term, s.now().term),
     ),
+    past("{n} (?:has )?campaigned", has_stood),
+    past("{n} (?:has )?campaigned, but[^;]* it could not reach a quorum", lambda s: has_stood(s) and not reaches_quorum(s, s.n)),
+    past(r"{m}'s election timeout \S+ \S+ fired while {n} was still waiting", had_not_campaigned),
+    state(r"An election begins when {n}'s", lambda s: s.now().is_up and s.now().role != "leader"),
+    past("Why did {n} stop being the leader of term {t}", lambda s: steps_down(s, s.n) and s.was().term == s.t),
+    past("{n} lost its leadership of term {t}", lambda s: s.was().role == "leader" != s.now().role and s.was().term == s.t),
+    past(
+        "The leader {n} stepped down, because it heard from no quorum",
+        lambda s: steps_down(s, s.n) and s.action.endswith("(tick)"),
+    ),
+    event("{n} has not heard from a quorum, and steps down", lambda s: steps_down(s, s.n) and s.action.endswith("(tick)")),
+    event(
+        "{n} sees term {t} in a message from {m}",
+        lambda s: re.match(rf"deliver {s.m}->{s.n} .* term {s.t}\b", s.action) and steps_down(s, s.n),
+    ),
+    event(
+        "{n}'s term rises to {t}|{m} campaigns without a leader",
+        lambda s: s.was(s.n or s.m).term < s.now(s.n or s.m).term == int(s["t"] or s.now(s.m).term),
+    ),
+    event("Its term rises to {t}", lambda s: s.was(s.actor).term < s.now(s.actor).term == s.t),
+    past("{n} raised its term(?: to {t})?", lambda s: s.was().term < s.now().term == int(s["t"] or s.now().term)),
+    past("{n} came back from a partition with a higher term", came_back_with_higher_term),
+    state("Pre-vote is off", lambda s: "v3.4" in s.run.script[0]),
+    state("With pre-vote", lambda s: "v3.4" not in s.run.script[0]),
+    event("The cluster has no leader for {time}", is_vacancy),
+    past("{m} had no heartbeat from the leader {n}", missed_heartbeats),
+    past("and restarted as a follower", lambda s: s.action == "restart " + names_in(s.match.string)[0]),
+    state("{n} still leads term {t}", lambda s: (s.now().role, s.now().term) == ("leader", s.t)),
+    state("Why is {n} still the leader", lambda s: s.now().role == "leader"),
+    state("{n} is (?:not|no longer) the leader", lambda s: s.now().role != "leader"),
+    state("has not missed {n}'s", lambda s: sum(s.now(one).lead == s.n for one in s.up) >= s.quorum),
+    state(
+        r"(?:needs|quorum \(){i} of {j}|needs (?:a quorum of )?{k} of {t}",
+        lambda s: (int(s["i"] or s["k"]), int(s["j"] or s["t"])) == (s.quorum, len(s.run.names)),
+    ),
+    state("the election timeout of {time}", lambda s: seconds_in(s["time"]) == s.run.election_timeout),
 ]
 
 # -- logs
@@ -290,6 +345,36 @@ LOGS = [
         and s.now().applied >= s.i,
     ),
     state("Entry {i} lost its place in the log: {n} has committed", lambda s: is_replaced(s, s.i)),
+    state(r'Entry {i} holds "?(?!c1)(?P<what>[^"]+?)"?\.$', lambda s: any(says_entry(s, one, s.i, s["what"]) for one in s.up)),
+    state('Entry {i} holds c1\'s "{q}"', lambda s: any(says_entry(s, one, s.i, s["q"]) for one in s.up)),
+    event(
+        "The leader {n} committed it|so the leader {m} committed it",
+        lambda s: s.now(s.n or s.m).role == "leader" and commits(s, s.n or s.m, range(asked_entry(s), asked_entry(s) + 1)),
+    ),
+    event("it was on {i} (?:disks? )?then", lambda s: s.i in disks_with(s.moved(s.answer.step), asked_entry(s))),
+    state("is from term {t}", lambda s: s.t in terms_ever_at(s, asked_entry(s))),
+    state(
+        "(?:{n} commits it only through an|{m} committed it with a later) entry of its own term {t}",
+        lambda s: s.now(s.n or s.m).term == s.t,
+    ),
+    state("The entry that {n} appended at index {k} is on {i} of {j} disks", lambda s: is_on_disks(s, s.k)),
+    past(
+        '{n} appended (?:c1\'s )?"{q}" as entry {i}',
+        lambda s: s.now().role == "leader" and s.now().last == s.i and says_entry(s, s.n, s.i, s["q"]),
+    ),
+    past(
+        r'"{q}" \(entry {i}, term {t}\)',
+        lambda s: any(
+            s.now(one).last >= s.i > s.now(one).commit and says_entry(s, one, s.i, s["q"]) and s.log(one)[s.i].term == s.t
+            for one in s.up
+        ),
+    ),
+    event(
+        "{n} truncates {e}",
+        lambda s: s.actor == s.n and all(s.log().get(one) != s.run.log(s.at - 1, s.n)[one] for one in s.entries),
+    ),
+    state("{n} must apply the log up to the read index {i}, and is at {j}", lambda s: s.now().applied == s.j < s.i),
+    past("{n} was behind", lambda s: any(s.now(one).applied > s.now().applied for one in s.up)),
 ]
 
 CLAIMS = ELECTIONS + LOGS

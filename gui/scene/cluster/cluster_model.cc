@@ -185,6 +185,8 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
     return out;
   }
   const raft::Raft& raft = member.running().raft;
+  // A promoted member acts as a learner until it has applied its promotion.
+  out.is_learner = out.is_learner || std::ranges::count(raft.cluster().learners, member.id()) > 0;
   out.role = shown_role(raft, out.is_learner);
   out.text = member.faults().paused ? "paused" : role_says(world, raft, out.role);
   out.term = raft.term().value();

@@ -68,7 +68,10 @@ bool is_durable(const disk::File& file, std::uint64_t offset, BytesView bytes) {
 
 bool name_is_durable(const disk::Disk& disk, const std::string& path) {
   const disk::Inode* cached = disk.names().cached().find(path);
-  const disk::Inode* durable = disk.names().durable().find(path);
+  // A crash can undo an unordered rename even if later changes are synced.
+  disk::DirectoryTree after_crash = disk.names();
+  after_crash.settle_unordered(true);
+  const disk::Inode* durable = after_crash.durable().find(path);
   return cached != nullptr && durable != nullptr && *cached == *durable;
 }
 

@@ -10,6 +10,7 @@
 #include "explain/narration/evidence.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/plain_names.h"
+#include "explain/trace/request_text.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -26,6 +27,7 @@ using client::Client;
 using client::Watch;
 
 constexpr std::size_t kLeastCalls = 3;  // of each client, before its earlier calls are folded
+constexpr std::size_t kMostListedResults = 3;  // keys or events in one cell
 
 // Maps each client and call to its linearization point, which is empty if there is none.
 using Moments = std::map<std::pair<std::uint32_t, std::uint64_t>, std::optional<Nanos>>;
@@ -49,31 +51,62 @@ Moments moments_of(const sim::World& world) {
   return out;
 }
 
+std::string short_bytes(const Blob& bytes) {
+  return bytes_text(single_line(std::string(bytes)), 24);
+}
+
+std::string pair_text(const mvccpb::KeyValue& pair) {
+  return text("{}={}", short_bytes(pair.key), short_bytes(pair.value));
+}
+
 std::string found_keys_text(const rpc::RangeResponse& found) {
-  constexpr std::size_t kMostListed = 3;
   if (found.count == 0) return "no key";
-  if (found.kvs.empty() || found.kvs.size() > kMostListed)
+  if (found.kvs.empty() || found.kvs.size() > kMostListedResults)
     return counted(static_cast<std::size_t>(found.count), "key");
   std::vector<std::string> pairs;
   pairs.reserve(found.kvs.size());
-  for (const mvccpb::KeyValue& one : found.kvs) {
-    pairs.push_back(text("{}={}", bytes_text(single_line(std::string(one.key)), 24),
-                         bytes_text(single_line(std::string(one.value)), 24)));
-  }
+  for (const mvccpb::KeyValue& one : found.kvs) pairs.push_back(pair_text(one));
   return joined(pairs, " ");
 }
 
-std::string answer_of(const Call& call) {
-  if (!call.answer) return "waits";
-  if (call.answer->error) return call.answer->error->detail;
+// What a successful call returned. Empty if its response has nothing to tell but a revision.
+std::string returned_text(const Call& call, const sim::World& world) {
   const rpc::Response& response = call.answer->response;
   if (const auto* found = get_if<rpc::RangeResponse>(&response))
     return text("{}, rev {}", found_keys_text(*found), found->header.revision);
-  if (holds_alternative<rpc::LeaseResponse>(response) ||
-      holds_alternative<rpc::TxnResponse>(response))
-    return narration::describe_write(call.request, response);
-  const rpc::ResponseHeader* header = rpc::header_of(response);
-  return header == nullptr ? "ok" : "ok, rev " + std::to_string(header->revision);
+  if (const auto* kv = get_if<rpc::HashKVResponse>(get_if<rpc::MaintenanceResponse>(&response)))
+    return text("hash {}", kv->hash);
+  const std::string result = trace::result_text(call.request, response, trace::LeaseNames(world));
+  return result == "OK" || result.starts_with("revision ") ? "" : result;
+}
+
+std::string answer_of(const Call& call, const sim::World& world) {
+  if (!call.answer) return "waits";
+  if (call.answer->error) return call.answer->error->detail;
+  if (std::string returned = returned_text(call, world); !returned.empty()) return returned;
+  const rpc::ResponseHeader* header = rpc::header_of(call.answer->response);
+  return header == nullptr || header->revision == 0 ? "ok" : text("ok, rev {}", header->revision);
+}
+
+// The next column names the member.
+std::string request_cell(std::string line, const Call& call, const sim::World& world) {
+  const std::string flag = text(" --endpoints=n{} ", call.via);
+  if (const std::size_t at = (line + " ").rfind(flag); at != std::string::npos)
+    line.erase(at, flag.size() - 1);
+  return narration::with_plain_names(std::move(line), world);
+}
+
+// ": k1=v, del k2", for a watch that has received only a few events.
+std::string few_events_text(const Watch& watch) {
+  if (watch.events > kMostListedResults) return {};
+  std::vector<std::string> events;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    for (const mvccpb::Event& one : response.events) {
+      events.push_back(one.type == mvccpb::EventType::Delete ? "del " + short_bytes(one.kv.key)
+                                                             : pair_text(one.kv));
+    }
+  }
+  return events.empty() ? "" : ": " + joined(events, ", ");
 }
 
 class ClientsPainter {
@@ -160,11 +193,11 @@ class ClientsPainter {
     const bool is_violation = moment != moments_.end() && !effect;
     const Color color = call_color(call, is_violation);
     const std::string request = bytes_text(single_line(call.line), 160);
-    const std::string result = narration::with_plain_names(answer_of(call), scene_.now) +
-                               (is_violation ? "; not linearizable" : "");
+    const std::string result =
+        answer_of(call, scene_.now) + (is_violation ? "; not linearizable" : "");
     const Client* before = sim::find_client(scene_.before, no);
     const Call* old = before == nullptr ? nullptr : before->calls().find(number);
-    list_.row({{request},
+    list_.row({{request_cell(request, call, scene_.now)},
                {text("n{}", call.via)},
                {result, color},
                bar(call.invoked, call.returned, effect, color)},
@@ -191,16 +224,18 @@ class ClientsPainter {
     }
     const std::string state(client::to_text(watch.state));
     Ref ref{.kind = Ref::Kind::Client, .number = no};
-    if (const auto watcher = narration::watcher_item(scene_.now, no, watch))
+    const auto watcher = narration::watcher_item(scene_.now, no, watch);
+    if (watcher)
       ref = {.kind = Ref::Kind::Watcher, .member = watcher->member, .text = watcher->text};
     list_.row({{"watch " + watch.name},
                {text("n{}", watch.via)},
-               {text("{}, {}", state, counted(watch.events, "event")),
+               {text("{}, {}{}", state, counted(watch.events, "event"), few_events_text(watch)),
                 is_open ? Color::Text : Color::Warn},
                {progress, Color::Muted}},
               {.name = text("c{} {} at n{}: {}, {} events{}", no, watch.name, watch.via, state,
                             watch.events, progress.empty() ? "" : ", " + progress),
-               .ref = std::move(ref)});
+               .ref = std::move(ref)},
+              std::ranges::count(scene_.evidence.items, watcher) > 0);
   }
 
   void draw_effect(Point at) { canvas_.picture().circle(at, canvas_.px(3), Color::Accent); }

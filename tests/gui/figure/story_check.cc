@@ -81,7 +81,7 @@ class StoryChecker {
     check_form();
     if (problems_.empty()) play();
     if (!problems_.empty()) return;
-    check_switch();
+    require(compares_with_fix_, "the left run lacks the bug, or the right run has it too");
     // Why? finds a faulty line only behind a violation.
     if (!entry.row->invariant.empty()) check_against_why();
   }
@@ -122,6 +122,7 @@ class StoryChecker {
   }
 
   void note_part(const std::string& label) {
+    compares_with_fix_ = compares_with_fix_ || (has_bug(0) && !has_bug(1));
     parts_.push_back({label, figure_.caption(), figure_.run().timeline().position()});
     require(figure_.caption().size() <= kLongestStoryCaption,
             text("the caption of {} has over {} characters", quoted(label), kLongestStoryCaption));
@@ -136,10 +137,9 @@ class StoryChecker {
     }
   }
 
-  void check_switch() {
-    const script::SourceLine has_bug{"story", 1, text("any m: \"{}\" in m.bugs", entry_.row->name)};
-    require(figure_.run(0).holds(has_bug).value_or(false), "the left run lacks the bug");
-    require(!figure_.run(1).holds(has_bug).value_or(true), "the right run has the bug");
+  bool has_bug(std::size_t side) const {
+    const std::string condition = text("any m: \"{}\" in m.bugs", entry_.row->name);
+    return figure_.run(side).holds({"story", 1, condition}).value_or(false);
   }
 
   void check_against_why() {
@@ -185,6 +185,7 @@ class StoryChecker {
   Figure figure_;
   const bug_catalog::CatalogEntry& entry_;
   std::vector<StoryPart> parts_;
+  bool compares_with_fix_ = false;  // at some step; an upgrade can leave the bug behind
   std::vector<std::string> problems_;
 };
 

@@ -75,7 +75,12 @@ std::string faults_clause(const std::vector<TestedTrigger>& triggers) {
 
 // "After n1 crashed, watch `late` never receives ...". The harm to a client says more than the invariant.
 std::string what_happened(const CauseFindings& findings, const sim::World& world) {
-  const bool is_seen = findings.harm && findings.harm->client != 0;
+  // An acknowledgment that a later crash makes wrong is no harm by itself.
+  const auto is_before = [&](const TestedTrigger& one) {
+    return one.what.step() <= findings.harm_step;
+  };
+  const bool is_seen = findings.harm && findings.harm->client != 0 &&
+                       std::ranges::all_of(findings.faults.triggers, is_before);
   std::string fact =
       is_seen
           ? findings.harm->here
@@ -111,7 +116,10 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
   const std::string& mechanism = is_refuted ? untested.links.back().sentence : untested.sentence;
   if (findings.faulty)
     return text("{} {}", first_sentence_of(mechanism), flaw_sentence(*findings.faulty));
-  if (holds_alternative<MemberDownOutcome>(untested.question.outcome) && !triggers.empty()) {
+  // The reason for a panic is about Raft or the store, and names no fault.
+  const bool has_reason = holds_alternative<MemberDownOutcome>(untested.question.outcome) &&
+                          !narration::panic_reason(untested.links.back().sentence).empty();
+  if (has_reason && !triggers.empty()) {
     return text("After {}, {} {}", faults_clause(triggers),
                 first_sentence_of(untested.links.back().sentence), first_sentence_of(mechanism));
   }

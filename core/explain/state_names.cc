@@ -28,8 +28,8 @@ constexpr auto kFieldNames = std::to_array<StateName>({
     {"consistent_term", "consistent term"},
     {"watches.watchers[*].min_revision", "next revision for the watcher"},
     {"watches.streams[*].next_id", "next watch ID"},
-    {"streams[*].stream.unsent", "next watch response"},
-    {"streams[*].stream.outbox[0]", "next watch response"},
+    {"streams[*].stream.unsent", "watch response to send"},
+    {"streams[*].stream.outbox[0]", "watch response to send"},
     {"lessor.leases[*].checkpoint", "next checkpoint of lease *"},
     {"lessor.leases[*].queued", "next expiry check of lease *"},
     {"lessor.leases[*]", "lease *"},
@@ -93,7 +93,8 @@ std::optional<std::string> field_name(std::string_view path) {
 // A struct's fields and raw bytes mean nothing without the code. A key's revisions, "{2, 7 deleted}", do.
 bool is_readable(std::string_view value) {
   const bool is_struct = value.size() > 1 && value[0] == '{' && value[1] > '9';
-  return !is_struct && !value.starts_with("0x") && value != "different" && value != "present";
+  return !is_struct && !value.starts_with("0x") && value != "different" && value != "present" &&
+         !value.starts_with("State");
 }
 
 bool is_nothing(std::string_view value) {

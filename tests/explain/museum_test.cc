@@ -36,8 +36,9 @@ void expect_plain_words(const WhyAnswer& answer) {
   std::string all = answer.question.text + answer.sentence + joined(answer.notes, " ");
   for (const WhyLink& link : answer.links) all += link.sentence + link.test;
   // IDs, field paths, Raft's term/index, and the scripts' names for lanes and channels.
-  EXPECT_THAT(all,
-              Not(ContainsRegex(R"([ =][0-9a-f]{15}|\]\.|entry [0-9]+/|the hold of|->n[0-9])")));
+  EXPECT_THAT(
+      all,
+      Not(ContainsRegex(R"([ =][0-9a-f]{15}|\]\.[a-z]{2}|entry [0-9]+/|the hold of|->n[0-9])")));
 }
 
 class MuseumWhy : public ::testing::TestWithParam<std::string> {};
@@ -98,6 +99,12 @@ TEST(LostDelete, AQuestionAboutTheWatchFindsTheSameLine) {
 
   EXPECT_THAT(answer.sentence, HasSubstr("n1 hit etcd bug #19179"));
   EXPECT_EQ(links_of(answer, LinkRole::FaultyLine).size(), 1U);
+}
+
+TEST(WriteTakenBack, TheShortAnswerDoesNotPutTheCrashBeforeTheAcknowledgment) {
+  const WhyAnswer answer = ExplainedRun::of_museum("B7-write-taken-back").why("violation");
+
+  EXPECT_THAT(answer.sentence, HasSubstr("After n1 crashed, n1 has entry 4 of term 3, but"));
 }
 
 TEST(ZombieMembers, ADeletionInTheBatchIsCalledADeletion) {

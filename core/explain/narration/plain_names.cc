@@ -112,6 +112,10 @@ std::string plain_violation(std::string sentence, const sim::World& world) {
   const std::string member = sentence.substr(0, colon);
   if (!whole_number(member.substr(1))) return sentence;
   std::string rest = sentence.substr(colon + 2);
+  // A member that was added but never started has only its ID.
+  if (const std::size_t id = rest.find_first_not_of(kHexDigits);
+      id >= kShortestId && id < rest.size())
+    rest.replace(0, id, "another member");
   if (rest.starts_with(member + " ") || rest.starts_with(member + ":")) return rest;
   if (rest.starts_with("its ")) return text("{}'s {}", member, rest.substr(4));
   return text("on {}, {}", member, rest);

@@ -169,8 +169,15 @@ class Said:
 
     @property
     def call(self) -> Call:
-        """The request that a link says was sent: the one in the question, or else the last one up to this position."""
-        links = [(step, sentence) for step, sentence in self.answer.links if sentence.startswith("c1 ")]
+        return self.sent("c1 ")
+
+    @property
+    def write(self) -> Call:
+        return self.sent('c1 (?!sends "get|sends n. a request: get)')
+
+    def sent(self, pattern: str) -> Call:
+        """The request that such a link says was sent: the one in the question, or else the last one up to this position."""
+        links = [(step, sentence) for step, sentence in self.answer.links if re.match(pattern, sentence)]
         quoted = re.findall(r'"[^"]+"', self.answer.question)[:1]
         steps = [step for step, sentence in links if quoted and quoted[0] in sentence] or [step for step, _ in links]
         sent = [one for one in self.run.calls if one.step in steps]

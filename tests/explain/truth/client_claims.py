@@ -43,7 +43,7 @@ def made_revision(s: Said, line: str, revision: int) -> bool:
 
 def has_result(s: Said, call: Call, result: str) -> bool:
     if not 0 < call.ended <= s.at or call.error:
-        return False
+        return has_failed(s, call, result)
     words = gist(call.line)
     if found := re.fullmatch(r"(\w) = (v\d+), revision (\d+)|there is no (\w)", result):
         asked = re.search(r"--rev=(\d+)", call.line)
@@ -56,7 +56,7 @@ def has_result(s: Said, call: Call, result: str) -> bool:
         return made_revision(s, call.line, int(found[1]))
     if found := re.fullmatch(r"lease (L\d)", result):
         return words[0] == "grant" and s.run.calls.index(call) + 1 == int(found[1][1:])
-    return True
+    return not re.search("required|not found|timed out|deadline|closing", result)
 
 
 def has_failed(s: Said, call: Call, reason: str) -> bool:
@@ -97,10 +97,10 @@ REQUESTS = [
     event("{n} forwards c1's request to the leader, {m}", lambda s: s.actor == s.n and s.now().lead == s.m != s.n),
     past(
         "{n} forwarded the proposal to {m}",
-        lambda s: s.call.via == s.n != s.m == s.now().lead and s.action.endswith("(propose)") and s.at > s.call.step,
+        lambda s: s.write.via == s.n != s.m == s.now().lead and s.action.endswith("(propose)") and s.at > s.write.step,
     ),
-    state("but no log has it", lambda s: not is_in_a_log(s, s.call)),
-    state("{n} has not proposed the request", lambda s: s.call.via == s.n and not is_in_a_log(s, s.call)),
+    state("but no log has it", lambda s: not is_in_a_log(s, s.write)),
+    state("{n} has not proposed the request", lambda s: s.write.via == s.n and not is_in_a_log(s, s.write)),
     state(
         "{n} has no read index|{m}'s handler is in its phase|{o} serves no client until",
         lambda s: s.call.via == (s.n or s.m or s["o"]) and waits(s, s.call),
@@ -127,9 +127,9 @@ REQUESTS = [
     state('Why did "{q}" time out', lambda s: any(re.search("timed out|deadline", one.error) for one in s.calls(s["q"]))),
     event("c1 loses its connection to {n}", lambda s: re.match(rf"deliver {s.n}->c1 .*connection reset", s.action)),
     state('"{q}" has not taken effect', lambda s: not has_taken_effect(s, s["q"])),
-    state("The write has not taken effect|It may still take effect", lambda s: not has_taken_effect(s, s.call.line)),
-    state("It can no longer take effect", lambda s: not has_taken_effect(s.moved(s.run.end), s.call.line)),
-    state("It has taken effect", lambda s: is_in_a_log(s, s.call) or has_taken_effect(s, s.call.line)),
+    state("The write has not taken effect|It may still take effect", lambda s: not has_taken_effect(s, s.write.line)),
+    state("It can no longer take effect", lambda s: not has_taken_effect(s.moved(s.run.end), s.write.line)),
+    state("It has taken effect", lambda s: is_in_a_log(s, s.write) or has_taken_effect(s, s.write.line)),
     past(
         "{n} applied entry {i}, which made revision {j}",
         lambda s: s.was().applied < s.now().applied == s.i and s.now().revision == s.j,
@@ -150,6 +150,18 @@ REQUESTS = [
     state("{n} (?:is handling|has not finished handling) the request", lambda s: s.call.via == s.n and waits(s, s.call)),
     state("{n} responded", lambda s: s.call.via == s.n and not waits(s, s.call)),
     state("The watch has not reached {n}", lambda s: s.run.watches[asked_watch(s)].via == s.n),
+    state(
+        "No fault held it up",
+        lambda s: not s.run.faults[s.call.step] or s.run.times[s.call.ended] - s.run.times[s.call.step] < 0.1,
+    ),
+    event("The request in the entry has been executed", lambda s: s.now(s.actor).applied > s.was(s.actor).applied),
+    event("c1 started this request itself", lambda s: s.action.startswith("c1 ")),
+    state("The get reads {key} as of revision {i}", lambda s: s.call.line.startswith(f"get {s['key']} --rev={s.i} ")),
+    state("reads {key} as of revision {i}, and it did not exist then", lambda s: s.run.value_at(s["key"], s.i) is None),
+    state(
+        "reads {key} as of revision {i}, and its last change by then was revision {j}",
+        lambda s: Change(s["key"], s.run.value_at(s["key"], s.i)) in s.run.changes(s.j),
+    ),
 ]
 
 # -- keys
@@ -270,8 +282,8 @@ WATCHES = [
     state("{w} has no event to deliver", has_all_events),
     state("{w} receives? {change}", lambda s: has_received(s, s.change)),
     state(
-        "{w} (?:has not received|not received|miss) {change}",
-        lambda s: s.change.key == s.watch.key and (s.change.value is None or not has_received(s, s.change)),
+        "{w} (?:not received?|has not received|miss) {change}",
+        lambda s: s.change.value is None or not has_received(s, s.change),
     ),
     state(
         "Why was {w} canceled|(?P<ended>w\\d+) ends",
@@ -283,7 +295,6 @@ WATCHES = [
         lambda s: s.run.watches[asked_watch(s)].via == (s.n or s.m) and " synced:" in s.run.shown(s.at, f"{s.n or s.m} watch"),
     ),
     state("the watch, which starts at revision {i}", lambda s: s.run.watches[asked_watch(s)].start in (0, s.i)),
-    state("{w} (?:not receive) {change}", lambda s: s.change.value is None or not has_received(s, s.change)),
     state("{w} asked to start at revision {i}", lambda s: s.watch.start == s.i),
     state("before {n} created the watch", lambda s: s.run.watches[asked_watch(s)].via == s.n),
     state("{w} has missed no change", has_all_events),
@@ -301,6 +312,10 @@ WATCHES = [
         lambda s: s.run.watches[asked_watch(s)].start == s.i > s.now().revision == s.j,
     ),
     past("still needed revision {i}, but {n} had compacted at revision {j}", lambda s: s.i < s.store().compacted == s.j),
+    state(
+        "{n} has stopped, so c1 must resume the watch",
+        lambda s: s.run.watches[asked_watch(s)].via == s.n and s.steps(f"crash {s.n}"),
+    ),
 ]
 
 # -- leases
@@ -454,7 +469,7 @@ STORAGE = [
     state("No client has compacted the history", lambda s: all(s.store(one).compacted <= 0 for one in s.up)),
     state("auto-compaction is off", lambda s: "auto-compaction" not in s.run.script[0]),
     state("The compaction has deleted the old records", lambda s: s.store(s.asked(r"\b(n\d)")).compacted > 0),
-    state("The file holds {i} keys?", lambda s: len(s.store(s.asked(r"\b(n\d)")).values) == s.i),
+    state("The file holds {i} live keys?", lambda s: len(s.store(s.asked(r"\b(n\d)")).values) == s.i),
     state("it keeps only {i} ", lambda s: f"--snapshot-catchup-entries {s.i}" in s.run.script[0]),
     state("{n} has compacted", lambda s: s.store().compacted > 0),
 ]

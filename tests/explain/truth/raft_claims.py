@@ -125,7 +125,7 @@ ELECTIONS = [
         lambda s: not any(s.now(one).role == "leader" and reaches_quorum(s, one) for one in s.up),
     ),
     state("The cluster started without a leader", lambda s: sum(step < s.answer.step for _, step in s.run.leaders.values()) == 0),
-    event(r"{n}'s election timeout(?: \({time}\))? fires", begins_campaign),
+    event(r"(?<!when ){n}'s election timeout(?: \({time}\))? fires", begins_campaign),
     past(r"{n}'s election timeout(?: \({time}\))? (?:has )?fired", begins_campaign),
     past(r"{n}'s election timeout(?: \({time}\))? fired first", has_fired_first),
     past(r"{n}'s (?:election timeout )?\({time}\)", is_timeout),
@@ -197,13 +197,23 @@ ELECTIONS = [
         lambda s: (int(s["i"] or s["k"]), int(s["j"] or s["t"])) == (s.quorum, len(s.run.names)),
     ),
     state("the election timeout of {time}", lambda s: seconds_in(s["time"]) == s.run.election_timeout),
+    state("raises its term, which is now {t}", lambda s: s.now(names_in(s.answer.question)[-1]).term == s.t),
+    past(
+        "(?:{ns}|it) had heard from the leader within",
+        lambda s: candidate_of(s) and all(names_in(s.was(one).lead) for one in s.ns or [s.actor]),
+    ),
+    event(
+        "{n} had not voted in term {t}",
+        lambda s: s.actor == s.n and (s.was().term < s.t or s.run.detail(s.at - 1, s.n, "vote") == "none"),
+    ),
+    event("{n}, the only voter, becomes", lambda s: s.run.names == [s.n]),
 ]
 
 # -- logs
 
 
-def disks_with(s: Said, index: int) -> set[int]:
-    """For each version of the entry, the number of members that have it on disk, in their log or in a snapshot."""
+def holders_of(s: Said, index: int) -> list[list[str]]:
+    """For each version of the entry, the members that have it on disk, in their log or in a snapshot."""
     logs = {name: s.log(name) for name in s.run.names}
     terms = {log[index].term for log in logs.values() if index in log}
 
@@ -212,7 +222,11 @@ def disks_with(s: Said, index: int) -> set[int]:
             return min(logs[name], default=s.now(name).last + 1) > index
         return logs[name][index].term == term and (not s.now(name).is_up or s.run.durable(s.at, name) >= index)
 
-    return {sum(has(name, term) for name in logs) for term in terms}
+    return [[name for name in logs if has(name, term)] for term in terms]
+
+
+def disks_with(s: Said, index: int) -> set[int]:
+    return {len(names) for names in holders_of(s, index)}
 
 
 def is_on_disks(s: Said, index: int) -> bool:
@@ -351,7 +365,7 @@ LOGS = [
         "The leader {n} committed it|so the leader {m} committed it",
         lambda s: s.now(s.n or s.m).role == "leader" and commits(s, s.n or s.m, range(asked_entry(s), asked_entry(s) + 1)),
     ),
-    event("it was on {i} (?:disks? )?then", lambda s: s.i in disks_with(s.moved(s.answer.step), asked_entry(s))),
+    event("it was on {ns} then", lambda s: s.at == s.answer.step and s.ns in holders_of(s, asked_entry(s))),
     state("is from term {t}", lambda s: s.t in terms_ever_at(s, asked_entry(s))),
     state(
         "(?:{n} commits it only through an|{m} committed it with a later) entry of its own term {t}",
@@ -375,6 +389,10 @@ LOGS = [
     ),
     state("{n} must apply the log up to the read index {i}, and is at {j}", lambda s: s.now().applied == s.j < s.i),
     past("{n} was behind", lambda s: any(s.now(one).applied > s.now().applied for one in s.up)),
+    state("^It is committed", lambda s: any(s.now(one).commit >= asked_entry(s) for one in s.up)),
+    state(r"`{n}\.commit > {i}` (?:is )?false", lambda s: s.now().commit <= s.i),
+    state(r"{n}\.commit is {i}", lambda s: s.now().commit == s.i),
+    event("The leader includes its commitIndex", lambda s: re.search(r"\(Msg(App|Heartbeat) ", s.action)),
 ]
 
 CLAIMS = ELECTIONS + LOGS

@@ -117,11 +117,13 @@ CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::Mess
   if (no == 0 && in_flight != nullptr) {
     return {sent, of_client_notification(position, in_flight->payload, message.to.no)};
   }
+  // Whatever made the new leader send entries just then is no cause of the loss.
+  if (Steps lost = of_lost_entries(position); !lost.empty()) return lost;
   Steps out{sent};
-  const bool is_down = no != 0 && memory(position - 1, no) == nullptr;
-  append(out, is_down ? past_.steps_behind(trace::process_obstacle(at(position - 1), no).blockers,
-                                           position - 1)
-                      : of_lost_entries(position));
+  if (no != 0 && memory(position - 1, no) == nullptr) {
+    const trace::Obstacle down = trace::process_obstacle(at(position - 1), no);
+    append(out, past_.steps_behind(down.blockers, position - 1));
+  }
   return out;
 }
 

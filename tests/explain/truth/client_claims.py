@@ -436,7 +436,14 @@ def has_never_shrunk(s: Said) -> bool:
     return sizes == sorted(sizes)
 
 
+def is_count_of_writes(s: Said) -> bool:
+    """A deletion of nothing may or may not count."""
+    done = [gist(one.line)[0] for one in s.run.calls if 0 < one.ended <= s.answer.step and not one.error]
+    return done.count("put") <= s.i <= done.count("put") + done.count("del")
+
+
 STORAGE = [
+    state("the last of {i} writes", is_count_of_writes),
     state("{n}'s (?:backend )?file takes? {i} KiB", lambda s: has_size(s, s.n, s.i)),
     state("Of the file's {i} KiB, {j} KiB are free", has_free_pages),
     state("Only `defrag` shrinks the file", has_never_shrunk),

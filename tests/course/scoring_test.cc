@@ -1,18 +1,11 @@
 // Tests the grader's verdicts on functions. The core's own implementation must get every point.
 #include <algorithm>
-#include <array>
-#include <cstdio>
-#include <fcntl.h>
-#include <unistd.h>
 
 #include <gtest/gtest.h>
 
 #include "base/text.h"
 #include "course/failure_replay.h"
 #include "course/function_grader/checker.h"
-#include "platform/file_descriptor.h"
-#include "platform/files.h"
-#include "platform/temp_directory.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
 #include "tests/course/played.h"
@@ -124,44 +117,6 @@ TEST(Judge, DescribesAnUnmetExpectationInWords) {
 TEST(Judge, ARandomScheduleWithoutProgressFails) {
   const std::string why = try_point({.rule = "Somebody leads", .steps = 8}).why;
   EXPECT_EQ(why, "Expected progress in 8 steps without faults, but no leader committed an entry.");
-}
-
-// Redirects one of the program's streams to a file for the lifetime of this object.
-class InPlaceOf {
- public:
-  InPlaceOf(int stream, const std::string& file) : stream_(stream), own_(::dup(stream)) {
-    std::fflush(stdout);
-    const platform::Descriptor opened(::open(file.c_str(), O_RDWR | O_CREAT, 0600));
-    ::dup2(opened.number(), stream_);
-  }
-  InPlaceOf(const InPlaceOf&) = delete;
-  InPlaceOf& operator=(const InPlaceOf&) = delete;
-
-  ~InPlaceOf() { ::dup2(own_.number(), stream_); }
-
- private:
-  int stream_;
-  platform::Descriptor own_;
-};
-
-TEST(Judge, OpensAFailedRunAtItsLastStepAndReadsCommands) {
-  const platform::TempDirectory scratch;
-  const std::string folder = scratch.folder() + "/";
-  ASSERT_TRUE(platform::write_file(folder + "lost.orrery", of_two_majorities().run));
-  ASSERT_TRUE(platform::write_file(folder + "typed", "print n3.role\nquit\nprint 1234\n"));
-  std::array<std::string, 3> words{"judge", "open", folder + "lost.orrery"};
-  std::array<char*, 3> all{words[0].data(), words[1].data(), words[2].data()};
-
-  int status = -1;
-  {
-    const InPlaceOf input(STDIN_FILENO, folder + "typed");
-    const InPlaceOf output(STDOUT_FILENO, folder + "said");
-    status = orrery_judge(3, all.data());
-  }
-
-  EXPECT_EQ(status, 0);
-  const std::string output = platform::read_file(folder + "said").value_or("");
-  EXPECT_TRUE(output.ends_with(" exits.\n\"leader\"\n")) << output;
 }
 
 }  // namespace

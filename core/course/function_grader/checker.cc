@@ -61,9 +61,15 @@ bool goes_on(void* player) {
   return static_cast<script::Interpreter*>(player)->timeline().position() < kMaxSteps;
 }
 
-// Plays a scenario that depends on the rule. The point is earned if nothing fails. After a failed case, the verdict has
-// the run even then, because it may have a wrong call that did no harm.
-Verdict play(const GradedPoint& point, bool has_failed_case) {
+// A wrong function can cause far more events after the setup than the scenario expects.
+sim::Timeline shown_part(const sim::Timeline& run, std::size_t step, std::size_t begin) {
+  sim::Timeline shown = shown_up_to(run, step, begin);
+  if (presses_of(shown) > kMaxPresses) shown = shown_up_to(run, step);
+  return shown;
+}
+
+// Plays a scenario that depends on the rule. The point is earned if nothing fails.
+Verdict play(const GradedPoint& point) {
   const auto script = script::read_script(kStory, point.story);
   check(script.has_value(), "a story can be read");
   script::Interpreter player;
@@ -88,16 +94,14 @@ Verdict play(const GradedPoint& point, bool has_failed_case) {
   while (trial.found() && begins.size() > 1 && begins.back() >= broken) begins.pop_back();
   const std::size_t begin = begins.back();
   if (trial.found() && (begin > 0 || point.story.size() > kHeavy)) {
-    return lost(broken_at(*trial.found(), broken, trial.world()), shown_up_to(run, broken, begin));
+    return lost(broken_at(*trial.found(), broken, trial.world()), shown_part(run, broken, begin));
   }
   if (trial.found()) return shortest(point, *recorder.finish());
   const std::optional<Seen> seen = point.look != nullptr ? point.look(run) : std::nullopt;
-  if (seen) return lost(seen->why, shown_up_to(run, seen->step, begin));
-  if (stopped_by.empty()) {
-    return has_failed_case ? lost("", shown_up_to(run, run.position())) : Verdict{};
-  }
+  if (seen) return lost(seen->why, shown_part(run, seen->step, begin));
+  if (stopped_by.empty()) return {};
   return lost(text("At step {}: {}", run.position(), stopped_by),
-              shown_up_to(run, run.position(), begin));
+              shown_part(run, run.position(), begin));
 }
 
 // Whether any entry has been committed since bootstrap.
@@ -136,7 +140,7 @@ Verdict try_all(const GradedPoint& point) {
   std::string failed_case = point.cases != nullptr ? point.cases() : "";
   if (point.cases != nullptr && failed_case.empty()) return {};
   Verdict played;
-  if (!point.story.empty()) played = play(point, !failed_case.empty());
+  if (!point.story.empty()) played = play(point);
   const bool has_seen_more = point.look != nullptr && !played.is_won();
   if (!failed_case.empty() && !has_seen_more) played.why = std::move(failed_case);
   if (!played.is_won()) return played;

@@ -23,8 +23,9 @@ struct Letters {
   char end = kOneKey;
 
   std::string key() const { return {begin}; }
-  std::string range_end() const {
-    return end == kOneKey ? std::string() : std::string(1, end == kNoEnd ? '\0' : end);
+  // `no_end` is what stands for kNoEnd: etcd's "\0", or a letter after the others.
+  std::string range_end(char no_end = '\0') const {
+    return end == kOneKey ? std::string() : std::string(1, end == kNoEnd ? no_end : end);
   }
 
   // Each letter has two bits: one for that key, and one for the keys between it and the next letter.
@@ -85,22 +86,36 @@ std::string misjudged_text(const std::vector<Letters>& granted, Letters wanted, 
               is_right ? "allowed" : "refused", is_right ? "refused" : "allowed");
 }
 
+auth::Permissions permissions_for(const std::vector<Letters>& granted, char no_end) {
+  auth::Permissions out;
+  for (const Letters one : granted) {
+    out.add({PermissionType::ReadWrite, Blob(one.key()), Blob(one.range_end(no_end))});
+  }
+  return out;
+}
+
+bool answers_with(bool right, const auth::Permissions& permissions, Letters wanted, char no_end) {
+  return permissions.allows(PermissionType::Read, wanted.key(), wanted.range_end(no_end)) ==
+             right &&
+         permissions.allows(PermissionType::Write, wanted.key(), wanted.range_end(no_end)) == right;
+}
+
 template <Coverage kCoverage>
 std::string first_misjudged() {
   const std::vector<Letters> requests = all_letters();
   for (const std::vector<Letters>& granted : all_grants()) {
-    auth::Permissions permissions;
+    const auth::Permissions permissions = permissions_for(granted, '\0');
     unsigned covered = 0;
-    for (const Letters one : granted) {
-      permissions.add({PermissionType::ReadWrite, Blob(one.key()), Blob(one.range_end())});
-      covered |= one.bits();
-    }
+    for (const Letters one : granted) covered |= one.bits();
     for (const Letters wanted : requests) {
       const unsigned missing = wanted.bits() & ~covered;
+      const bool right = missing == 0;
       if (coverage_of(granted, wanted, missing) != kCoverage) continue;
-      for (const PermissionType type : {PermissionType::Read, PermissionType::Write}) {
-        if (permissions.allows(type, wanted.key(), wanted.range_end()) == (missing == 0)) continue;
-        return misjudged_text(granted, wanted, missing == 0);
+      if (answers_with(right, permissions, wanted, '\0')) continue;
+      // A mistake that remains when every range has an end breaks another requirement.
+      if (kCoverage != Coverage::WithoutEnd ||
+          answers_with(right, permissions_for(granted, Letters::kNoEnd), wanted, Letters::kNoEnd)) {
+        return misjudged_text(granted, wanted, right);
       }
     }
   }

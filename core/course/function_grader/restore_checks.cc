@@ -99,9 +99,10 @@ std::string wrong_rebuild(KeyRecords records, IndexCheck wrong_in) {
   }
   const std::string expected = wrong_in(records, index);
   if (expected.empty()) return "";
-  return text("Of one key, the backend has {}. Expected {}. The rebuilt index is {}.",
-              narration::format_list(described), expected,
-              listed_in(index).empty() ? "empty" : to_text(index) + " (t marks a tombstone)");
+  const std::string rebuilt = listed_in(index).empty() ? "empty" : to_text(index);
+  return text("Of one key, the backend has {}. Expected {}. The rebuilt index is {}{}.",
+              narration::format_list(described), expected, rebuilt,
+              rebuilt.find("t]") == std::string::npos ? "" : " (t marks a tombstone)");
 }
 
 // Tries the shortest runs of records first.
@@ -152,8 +153,6 @@ restart n1
 until leader != none within 5s
 settle
 expect not n1.exists("k1") and not n1.exists("k2")
-put k1 b
-expect n1.version("k1") == 1
 )";
 
 // labs/museum/A1-lost-delete.crank
@@ -184,12 +183,14 @@ repeat 9 fire n1 compact
 crash n1
 mark begin
 restart n1
+release n1 compact
 until leader != none within 5s
 settle
+expect not n1.exists("k1")
 watch k1 --rev=7 --name late
 put k1 again
 run 200ms
-expect late.revisions == [7, 8] and n1.version("k1") == 1
+expect late.revisions == [7, 8] and n1.create_revision("k1") == 8
 )";
 
 }  // namespace

@@ -224,6 +224,11 @@ void Controller::play_to_harm() {
   while (lab_player_.continue_lab()) {
   }
   if (is_busy()) return;
+  // A story's run has no file, but it can be opened again, so it is no unsaved work.
+  if (!document().saved) {
+    runs_.forget_saved();
+    announce_runs();
+  }
   if (const auto harm = explainer_->find_harm()) {
     scrub(*harm);
     notify(Change::Cursor);

@@ -55,6 +55,7 @@ TEST_F(BugGalleryTest, ABugOpensOnItsStoryAndTheDebuggerIsOneClickAway) {
   EXPECT_EQ(driver_.session().position(), 0U) << "the story has its own runs";
   driver_.click(driver_.window().story().debugger());
   EXPECT_GT(driver_.session().position(), 0U);
+  EXPECT_FALSE(driver_.session().has_unsaved());
   EXPECT_TRUE(QTest::qWaitFor([&] {
     auto* banner = driver_.window().findChild<ViolationBanner*>();
     return banner != nullptr && banner->isVisible();

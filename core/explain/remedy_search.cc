@@ -183,11 +183,14 @@ void RemedySearch::take(RemedyResult result) {
     one.change.step = one.result.parted_at;
     return begin_trial(one.change);
   }
-  // If a lease outlasts the whole run and then ends, nothing renews it.
+  // If a long lease outlasts the run and then ends, nothing renews it, and a longer one would take many steps to say so.
+  constexpr std::int64_t kLongTtl = 30;
   const bool is_hopeless = one.change.row->bears_on == Symptom::LostLease &&
+                           one.change.value > kLongTtl &&
                            one.result.seen_at > source_->timing(source_->end()).time;
   if (is_helpful(one.result) || is_hopeless || one.values.empty()) return next_candidate();
-  one.change.value = one.values.front();
+  one.change = {one.change.row, one.values.front(), first_step_for(*one.change.row)};
+  one.restarts = 0;
   one.values.erase(one.values.begin());
   begin_trial(one.change);
 }

@@ -92,7 +92,14 @@ bool is_renewed_since(const sim::World& world, LeaseId id, Nanos time) {
 std::string deposed_clause(const sim::World& world, const Leadership& deposed) {
   if (sim::find_running(world, deposed.member) == nullptr)
     return text("n{} is down, so the cluster still needs another leader", deposed.member);
-  return text("n{} still stops being the leader", deposed.member);
+  return "the cluster still loses its leader";
+}
+
+// One fault can cause several elections. A remedy then keeps the leader from before all of them.
+bool keeps_first_leader(const ReplaySource& source, const RemedyGoal& goal,
+                        const RemedyChange& change, const Leadership& now) {
+  const Leadership& first = source.leadership_at(change.step - 1);
+  return first.member != 0 && first.since <= goal.deposed.since && now.is_same_as(first);
 }
 
 }  // namespace
@@ -142,10 +149,10 @@ std::optional<RemedyResult> RemedyTrial::follow_to_question() {
   const auto hits = [&](const Leadership& one) {
     return hits_on(source_->timeline(), faults[next_fault_], one.member);
   };
-  const bool has_parted = is_about_leader && step == goal_->anchor
-                              ? !here.is_same_as(recorded)
-                              : is_fault && hits(here) != hits(recorded);
-  if (!has_parted) return std::nullopt;
+  const bool has_other_leader = is_about_leader && step == goal_->anchor &&
+                                !here.is_same_as(recorded) &&
+                                !keeps_first_leader(*source_, *goal_, change_, here);
+  if (!has_other_leader && (!is_fault || hits(here) == hits(recorded))) return std::nullopt;
   RemedyResult out = result(
       RemedyVerdict::CannotTell,
       text("by step {} the leadership differs, so the replay is not in the same situation", step));
@@ -217,7 +224,8 @@ std::optional<RemedyResult> RemedyTrial::look_for_cancellation() {
 bool RemedyTrial::has_recurred() const {
   if (change_.row->bears_on == Symptom::LostLease)
     return is_lease_gone(replay_.world(), goal_->symptoms.lease);
-  return !leadership_in(replay_.world()).is_same_as(goal_->deposed);
+  const Leadership now = leadership_in(replay_.world());
+  return !now.is_same_as(goal_->deposed) && !keeps_first_leader(*source_, *goal_, change_, now);
 }
 
 std::optional<RemedyResult> RemedyTrial::look_for_recurrence() {
@@ -236,10 +244,11 @@ std::optional<RemedyResult> RemedyTrial::look_for_recurrence() {
                        is_renewed_since(world, goal_->symptoms.lease, question_time_);
   if (!is_safe && goes_on_for(reprieve_)) return std::nullopt;
   if (so_far_) return so_far_;
-  RemedyResult out = result(RemedyVerdict::Prevents,
-                            is_lease ? "the lease lives until its client renews it"
-                                     : text("n{} stays the leader, in term {}",
-                                            goal_->deposed.member, goal_->deposed.term.value()));
+  const Leadership kept = leadership_in(world);
+  RemedyResult out =
+      result(RemedyVerdict::Prevents,
+             is_lease ? "the lease lives until its client renews it"
+                      : text("n{} stays the leader, in term {}", kept.member, kept.term.value()));
   out.seen_at = question_time_;
   return out;
 }

@@ -115,8 +115,11 @@ void add_run_symptoms(Symptoms& out, const sim::World& world) {
 void add_cluster_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::World& world) {
   if (const auto* key = get_if<KeyStateOutcome>(&outcome))
     add_key_symptoms(out, world, Blob(key->key), {});
-  if (const auto* lease = get_if<LeaseGoneOutcome>(&outcome))
-    add_lease_symptom(out, world, lease->id);
+  // At that step, only the first member has revoked it.
+  if (const auto* lease = get_if<LeaseGoneOutcome>(&outcome)) {
+    out.add(Symptom::LostLease);
+    out.lease = lease->id;
+  }
   if (holds_alternative<SnapshotSentOutcome>(outcome)) out.add(Symptom::SnapshotSent);
   if (holds_alternative<LeaderChangedOutcome>(outcome) ||
       holds_alternative<NotLeaderOutcome>(outcome))

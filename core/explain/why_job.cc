@@ -180,8 +180,11 @@ void WhyJob::Work::enter(JobStage next) {
   }
   // The remedy for a faulty line is its fix, and a student's program has none of etcd's settings.
   if (stage == JobStage::Remedies && options.tries_remedies && !findings.faulty &&
-      !is_about_violation(answer.question) && timeline.config().program.empty())
-    remedies = std::make_unique<RemedySearch>(timeline, answer.question, suspects());
+      !is_about_violation(answer.question) && timeline.config().program.empty()) {
+    std::vector<std::size_t> steps = suspects();
+    for (const TestedTrigger& one : findings.faults.triggers) steps.push_back(one.what.step());
+    remedies = std::make_unique<RemedySearch>(timeline, answer.question, std::move(steps));
+  }
   if (stage != JobStage::Done) return;
   answer = tested_chain(timeline, std::move(answer), findings);
   answer.with_fix = std::move(with_fix);

@@ -154,9 +154,11 @@ constexpr auto kCurable = std::to_array<TroubleStage>({
     },
     [](StagedTrouble& run) {
       run.remedy = "election-timeout";
-      run.useless = {"pre-vote"};
       begin_without_pre_vote(run);
-      run.play(run.pick({"freeze {L}", "partition {L}", "hold {L} raft"}));
+      const std::string_view fault = run.pick({"freeze {L}", "partition {L}", "hold {L} raft"});
+      // A partitioned leader campaigns, and pre-vote does prevent the second election at its return.
+      if (!fault.starts_with("partition")) run.useless = {"pre-vote"};
+      run.play(fault);
       run.wait(2'500, 8'000);
       run.play("thaw {L}\nheal\nrelease");
       run.play("run 4s");
@@ -241,8 +243,7 @@ constexpr auto kIncurable = std::to_array<TroubleStage>({
     [](StagedTrouble& run) { stage_resumed_watch(run, 1); },
     [](StagedTrouble& run) { stage_old_revision(run, "1h", true, 500); },
     [](StagedTrouble& run) {
-      stage_second_watch(run, 60,
-                         "user passwd root --new-user-password secret --user root:secret\nsettle");
+      stage_second_watch(run, 60, "user passwd root secret --user root:secret\nrun 500ms");
     },
     [](StagedTrouble& run) {
       begin_without_pre_vote(run);

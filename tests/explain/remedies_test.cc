@@ -1,6 +1,6 @@
 // Tests "What would have prevented it", and the branches that its commands build.
 #include "base/text.h"
-#include "explain/remedy_table.h"
+#include "explain/remedy_search.h"
 #include "script/console/runs/run_file.h"
 #include "tests/explain/explained_run.h"
 
@@ -66,15 +66,31 @@ TEST(Remedies, ATimerThatOnlyOutlastsTheRunIsNoRemedy) {
   EXPECT_EQ(remedy_named(lease.why("L1"), "lease-ttl").verdict, Remedy::Verdict::Postpones);
 }
 
-// With pre-vote n1 still leads, so the crash of the member that succeeded it would hit a follower.
+// With a longer timeout n1 outlasts its pause, so the crash of its successor would hit a follower, and harm nobody.
 TEST(Remedies, AFaultMustHitAMemberOfTheSameRole) {
-  ExplainedRun run("partition n2\nput a 2\nrun 4s\nheal\nuntil n1.term > 2 within 1s",
-                   "--as v3.4.23");
-  run.run("crash n1\nrun 1ms");
+  ExplainedRun run("freeze n1\nrun 2500ms\nthaw n1\nrun 1s\nexpect leader != n1");
+  const std::size_t crash = run.step_of("crash leader");
+  run.run("run 4s");
+  const WhyQuestion question = run.question("leader");
+  std::vector<std::size_t> suspects;
+  for (const Intervention& one : interventions_of(run.timeline(), crash))
+    suspects.push_back(one.step());
 
-  const Remedy remedy = remedy_named(run.why("no leader"), "pre-vote");
+  RemedySearch search(run.timeline(), question, suspects);
+  while (!search.is_done()) search.advance(1'000);
 
-  EXPECT_FALSE(remedy.helps()) << remedy.instead;
+  ASSERT_EQ(search.remedies().size(), 1U);
+  EXPECT_EQ(search.remedies()[0].verdict, Remedy::Verdict::CannotTell);
+  EXPECT_THAT(search.remedies()[0].instead, HasSubstr("not in the same situation"));
+}
+
+TEST(Remedies, OneThatPreventsTheFirstOfSeveralElectionsPreventsTheLast) {
+  const ExplainedRun run(
+      "cluster 5 --seed 2 --pre-vote=false\nsettle election\npartition n2\nrun 8s\nheal\nrun 6s");
+  const WhyAnswer answer = run.why("leader");
+
+  EXPECT_GT(get<LeaderChangedOutcome>(answer.question.outcome).term, Term(2));
+  EXPECT_EQ(remedy_named(answer, "pre-vote").instead, "n1 stays the leader, in term 2.");
 }
 
 TEST(Remedies, RequiringALeaderTurnsASilentWatchIntoAnError) {

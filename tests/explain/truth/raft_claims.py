@@ -265,7 +265,8 @@ def sends_entries(s: Said) -> bool:
 
 def fsyncs_entries(s: Said) -> bool:
     before, after = (s.run.durable(at, s.n) for at in (s.at - 1, s.at))
-    return s.action == f"run {s.n} raft (wal-sync)" and after == s.entries[-1] and before < s.entries[0]
+    are_new = before < s.entries[0] or len(terms_ever_at(s, s.entries[0])) > 1
+    return s.action == f"run {s.n} raft (wal-sync)" and after == s.entries[-1] and are_new
 
 
 def appends(s: Said) -> bool:

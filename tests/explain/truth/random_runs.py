@@ -115,7 +115,7 @@ def questions(record: Record, position: int, chance: random.Random, has_expectat
     out += some("compaction {}", up) + some("snapshot {}", up) + some("size {}", up)
     out += some("{}", record.eventful_steps(position), 3)
     if has_expectations:
-        out += ["no election"] + some("slow r{}", requests) + some(f"no event {{}} {chance.choice(KEYS)}", watches)
+        out += ["no election"] + some("slow r{}", requests) + some(f"no event {{}} for {chance.choice(KEYS)}", watches)
         out += some("no key {}", KEYS) + some("not {}", [f"{one}.commit > {members[one].commit}" for one in up])
     chance.shuffle(out)
     return out

@@ -242,6 +242,23 @@ std::string explain_failed_challenge(Inquiry& inquiry, const ElectionRecord& ele
          " With pre-vote, a failed campaign does not raise the term, so it deposes no leader.";
 }
 
+// What takes the leader's quorum away. A slow disk or link only delays it.
+trace::Obstacle lost_quorum(const sim::World& world, std::uint32_t leader) {
+  const auto voters = world.member(leader).running().raft.cluster().voters.ids();
+  std::vector<trace::Blocker> blockers;
+  std::size_t heard = 0;
+  for (const NodeId id : voters) {
+    const trace::Obstacle one = trace::member_obstacle(world, leader, id);
+    if (std::ranges::all_of(one.blockers, only_delays)) {
+      ++heard;
+    } else {
+      blockers.insert(blockers.end(), one.blockers.begin(), one.blockers.end());
+    }
+  }
+  if (heard >= raft::majority_of(voters.size())) return {};
+  return trace::obstacle_of(world, std::move(blockers));
+}
+
 // The faults of the leader that its followers do not notice.
 trace::Obstacle unnoticed_faults(const sim::World& world, std::uint32_t leader) {
   trace::Obstacle out = trace::lane_obstacle(world, leader, {.kind = server::LaneKind::Apply});
@@ -269,8 +286,7 @@ std::string explain_stay(Inquiry& inquiry, std::uint32_t no, const ElectionRecor
   if (const auto failed = follow_failure(inquiry, move);
       failed && failed->request.first_step > election.won)
     return explain_failure(inquiry, *failed);
-  const trace::Obstacle lonely = trace::quorum_obstacle(world, no);
-  if (!std::ranges::all_of(lonely.blockers, only_delays)) {
+  if (const trace::Obstacle lonely = lost_quorum(world, no); !lonely.empty()) {
     inquiry.add_faults(lonely.blockers, inquiry.position());
     inquiry.expect(LeaderStayedOutcome{no, election.winner.term});
     return text(

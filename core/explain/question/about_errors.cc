@@ -184,25 +184,27 @@ FoundCall revocation_of(Inquiry& inquiry, const trace::Decision& d, const trace:
   return took_it ? call : FoundCall();
 }
 
-// "Role r permits only to read /a/* and to write the single key /b."
-std::string permitted_text(const trace::UserPermissions& user) {
+// "The user's roles grant only read on /a/* and write on the single key /b."
+std::string permitted_text(const trace::UserPermissions& user, const Blob& wanted) {
   constexpr std::size_t kMaxNamed = 4;
   std::vector<std::string> all;
   for (const trace::RoleGrants& role : user.roles) {
     for (const rpc::Permission& one : role.permissions) {
-      const bool is_both = one.type == rpc::PermissionType::ReadWrite;
-      all.push_back(text("to {} {}{}",
-                         is_both ? "read and write" : trace::permission_text(one.type),
+      const bool lacks_prefix =
+          one.range_end.empty() && wanted != one.key && wanted.view().starts_with(one.key.view());
+      all.push_back(text("{} on {}{}{}", trace::permission_text(one.type),
                          one.range_end.empty() ? "the single key " : "",
-                         narration::describe_range(one.key, one.range_end)));
+                         narration::describe_range(one.key, one.range_end),
+                         lacks_prefix ? " (without --prefix)" : ""));
     }
   }
-  const std::string roles = plural(user.roles.size(), "Its role permits", "Its roles permit");
+  const std::string roles =
+      plural(user.roles.size(), "The user's role grants", "The user's roles grant");
   if (all.empty()) return roles + " nothing.";
-  if (all.size() <= kMaxNamed) return text("{} only {}.", roles, narration::format_list(all));
-  const std::size_t more = all.size() - kMaxNamed;
-  all.resize(kMaxNamed);
-  all.push_back(count_text(more, "other range"));
+  if (const std::size_t count = all.size(); count > kMaxNamed) {
+    all.resize(kMaxNamed);
+    all.push_back(count_text(count - kMaxNamed, "other permission"));
+  }
   return text("{} only {}.", roles, narration::format_list(all));
 }
 
@@ -221,7 +223,7 @@ std::string origin_of_denial(Inquiry& inquiry, const Refusal& refusal) {
     return std::ranges::count(check.user.roles, grant.name, &trace::RoleGrants::role) > 0;
   });
   if (granted) add_call_link(inquiry, granted, LinkRole::Setup);
-  return refusal.with(permitted_text(check.user));
+  return refusal.with(permitted_text(check.user, access->keys.key));
 }
 
 std::string origin_of_enabled_auth(Inquiry& inquiry, const Refusal& refusal) {

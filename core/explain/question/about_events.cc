@@ -25,6 +25,21 @@ bool lacks_prefix(const client::Watch& watch, const Blob& key) {
          key.view().starts_with(watch.request.key.view());
 }
 
+// Why the user may not have expected this event, as a sentence after a space.
+std::string surprise_in(const sim::World& world, const client::Watch& watch,
+                        const mvccpb::Event& event) {
+  const std::int64_t revision = event.kv.mod_revision;
+  if (watch.request.start_revision == revision)
+    return " A watch includes the revision that it starts at.";
+  const server::VolatileState* memory = sim::find_furthest(world);
+  const bool is_put = event.type == mvccpb::EventType::Put;
+  if (memory == nullptr || !is_put || revision <= 2) return {};
+  const auto before = key_on(*memory, event.kv.key, revision - 1);
+  return before && before->value == event.kv.value
+             ? " Every put is an event, even if the value stays the same."
+             : "";
+}
+
 }  // namespace
 
 // Nothing is in the way now. Either the member has lost the change, or the event is still on its way.
@@ -180,9 +195,10 @@ void WatchInquiry::answer_received(const mvccpb::Event& event) {
   std::string sentence;
   if (const LeaseId lease = revoked_lease(origin); lease != LeaseId(0))
     sentence = explain_lease(inquiry_, lease, event.kv.key);
-  if (sentence.empty())
-    sentence =
-        text("Revision {} comes from {}.", event.kv.mod_revision, origin_text(inquiry_, origin));
+  if (sentence.empty()) {
+    sentence = text("Revision {} comes from {}.{}", event.kv.mod_revision,
+                    origin_text(inquiry_, origin), surprise_in(inquiry_.world(), watch_, event));
+  }
   inquiry_.conclude(sentence, LinkRole::Outcome, step_of_receipt(event),
                     text("{} receives {}.", name_, change_text(event)), view());
 }

@@ -185,14 +185,17 @@ class LeaseInquiry {
         if (!keeps_alive(program, id_) || !(program.paused || program.over)) continue;
         if (has_given_up(*client, number, position)) continue;
         const std::string& name = program.name;
-        inquiry_.add_narrated(
-            LinkRole::Trigger,
+        const std::size_t step =
             trace::last_action(inquiry_.run(), position, [&](const sim::Action& action) {
               const auto* pause = sim::submitted<client::PauseWatch>(action);
               const auto* cancel = sim::submitted<client::CancelWatch>(action);
               return (pause != nullptr && pause->name == name) ||
                      (cancel != nullptr && cancel->name == name);
-            }));
+            });
+        inquiry_.add(
+            LinkRole::Trigger, step,
+            text("c{}'s program {} is {}.", no, name, program.paused ? "paused" : "canceled"),
+            {"clients"});
         return text("c{}'s program {}, which renews it, {}.", no, name,
                     program.paused ? "was paused" : "had ended");
       }

@@ -78,6 +78,16 @@ void conclude_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
   inquiry.conclude(narration::why(inquiry, step).text, LinkRole::Harm, step, "", {"cluster", no});
 }
 
+// A sentence after a space, if the member's term keeps rising.
+std::string rising_term_text(const sim::World& world, std::uint32_t no) {
+  const raft::Raft& raft = world.member(no).running().raft;
+  if (raft.role() != raft::RoleName::Candidate || raft.state().config.pre_vote ||
+      world.member(no).program() != nullptr)
+    return {};
+  return text(" Pre-vote is off, so each of its campaigns raises its term, which is now {}.",
+              raft.term().value());
+}
+
 void conclude_behind(Inquiry& inquiry, std::uint32_t no) {
   const sim::World& world = inquiry.world();
   inquiry.ask(text("Why is n{} behind?", no), text("member n{}", no));
@@ -86,8 +96,9 @@ void conclude_behind(Inquiry& inquiry, std::uint32_t no) {
                                  sim::find_furthest(world)->applied.value());
   const std::string lag = explain_lag(inquiry, no, inquiry.position());
   inquiry.expect(MemberBehindOutcome{no}, millis(300));
-  inquiry.conclude(text("{}: {}.", state, lag), LinkRole::Outcome, inquiry.position(), state + ".",
-                   {"raft-logs", no});
+  inquiry.conclude(
+      text("{}{}.{}", state, lag.empty() ? "" : ": " + lag, rising_term_text(world, no)),
+      LinkRole::Outcome, inquiry.position(), state + ".", {"raft-logs", no});
 }
 
 }  // namespace
@@ -151,7 +162,8 @@ Result<void> ask_about_member(Inquiry& inquiry, const MemberTopic& topic) {
                                        : ask_about_candidate(inquiry, {no});
   inquiry.ask(text("Why can n{} not serve writes?", no), text("member n{}", no));
   inquiry.add_faults(obstacle.blockers, inquiry.position());
-  inquiry.conclude(trace::with_obstacle("A write needs a leader with a quorum", obstacle).text,
+  inquiry.conclude(trace::with_obstacle("A write needs a leader with a quorum", obstacle).text +
+                       rising_term_text(world, no),
                    LinkRole::Outcome, inquiry.position(), text("n{} cannot commit anything.", no),
                    {"cluster", no});
   return {};

@@ -1,7 +1,9 @@
 // Answers Why? about a call: why it waits, why it failed, or why it returned what it did. The short answer about a
 // wait begins with the cause that `trace` prints.
 #include <algorithm>
+#include <utility>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/compare_operand.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -156,6 +158,29 @@ std::string explain_compared_keys(Inquiry& inquiry, const rpc::TxnRequest& txn,
   return {};
 }
 
+// What a get of a range or of an old revision leaves out.
+std::string explain_selection(const rpc::RangeRequest& get, const server::VolatileState& memory) {
+  const std::int64_t revision = get.revision > 0 ? get.revision : memory.store.current_revision();
+  const std::string name = narration::shown_key(get.key);
+  if (get.range_end.empty()) {
+    const auto kv = key_on(memory, get.key, revision);
+    const std::string fact = kv ? text("its last change by then was revision {}", kv->mod_revision)
+                                : "it did not exist then";
+    return text("The get reads {} as of revision {}, and {}.", name, revision, fact);
+  }
+  std::uint64_t count = 0;
+  for (const auto& [key, index] : memory.store.index().keys())
+    count +=
+        range_covers(get.key, get.range_end, Blob(key.view())) && index.find(revision) ? 1U : 0U;
+  const std::string fact =
+      text("At revision {}, the range {} has {}", revision,
+           narration::describe_range(get.key, get.range_end), count_text(count, "key"));
+  if (get.limit > 0 && std::cmp_less(get.limit, count))
+    return text("{}, and --limit returns only {} of them.", fact, get.limit);
+  if (!key_on(memory, get.range_end, revision)) return fact + ".";
+  return text("{}. A range excludes its end, {}.", fact, narration::shown_key(get.range_end));
+}
+
 std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
                          const FoundCall& missed) {
   const TracedRequest& request = followed.request;
@@ -165,7 +190,9 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
   inquiry.add_rule(served->step, followed.trace.cause, {"revisions", served->member}, "");
   const auto& range = get<rpc::RangeRequest>(request.request);
   if (!missed) {
-    if (range.revision > 0 || !range.range_end.empty()) return followed.trace.cause;
+    if (range.revision > 0 || !range.range_end.empty())
+      return explain_selection(range,
+                               inquiry.world_at(served->step - 1).member(served->member).running());
     // The user asks about the value, which the read only reported.
     inquiry.move_to(served->step - 1);
     const std::string sentence = explain_key(inquiry, served->member, range.key, Expected::Unsaid);
@@ -173,6 +200,17 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
     return sentence;
   }
   add_request_link(inquiry, origin_of_revision(inquiry, acknowledged_revision(*missed.call)));
+  const std::optional<sim::Recovery>& recovery = inquiry.world().recovery();
+  if (recovery && recovery->time >= *missed.call->returned && !range.serializable) {
+    inquiry.add_narrated(LinkRole::Trigger,
+                         inquiry.since(served->step, [&](const sim::World& then) {
+                           return then.recovery() == recovery;
+                         }));
+    return recovery->forced_member == 0
+               ? "The cluster was restored from a snapshot that is older than the last write."
+               : text("The cluster was recreated from n{}, which did not have the last write.",
+                      recovery->forced_member);
+  }
   const std::string lag = explain_lag(inquiry, served->member, served->step - 1);
   return lag.empty() ? followed.trace.cause
                      : text("{} n{} was behind: {}.", followed.trace.cause, served->member, lag);

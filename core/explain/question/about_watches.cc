@@ -17,6 +17,16 @@ std::string name_in_sentence(const client::Watch& watch, std::uint32_t client) {
   return is_numbered ? watch.name : text("c{}'s watch \"{}\"", client, watch.name);
 }
 
+// A sentence after a space, if the watch also waits for a progress notification.
+std::string progress_text(const sim::World& world, const client::Watch& watch) {
+  const Nanos interval = world.settings_of(watch.via).watches.progress_interval;
+  if (!watch.request.progress_notify) return {};
+  return text(
+      " A progress notification comes only after {} without an event "
+      "(--watch-progress-notify-interval).",
+      interval == Nanos(0) ? "10 minutes" : narration::time_text(interval));
+}
+
 // The world keeps no history of a real client's watch, so only its trace can be told.
 Result<void> ask_about_external_watch(Inquiry& inquiry, const WatchTopic& topic) {
   const auto followed = follow_request(inquiry, topic, inquiry.position());
@@ -186,9 +196,11 @@ void WatchInquiry::answer_silent() {
       about_);
   add_creation();
   inquiry_.add_faults(found.blockers, inquiry_.position());
-  inquiry_.conclude(
-      is_idle ? text("No watched key has changed since the start of {}.", name_) : found.text,
-      LinkRole::Outcome, inquiry_.position(), text("{} has no event to deliver.", name_), view());
+  inquiry_.conclude(is_idle ? text("No watched key has changed since the start of {}.{}", name_,
+                                   progress_text(inquiry_.world(), watch_))
+                            : found.text,
+                    LinkRole::Outcome, inquiry_.position(),
+                    text("{} has no event to deliver.", name_), view());
 }
 
 void WatchInquiry::answer() {

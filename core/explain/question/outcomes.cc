@@ -75,11 +75,22 @@ OutcomeCheck look_for(const CallResultOutcome& outcome, const WhyTopic& topic,
   });
 }
 
-OutcomeCheck look_for(const StaleReadOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  return check_call(call_in(world, topic, outcome.request), [&](const client::Call& call) {
-    return static_cast<bool>(write_missed_by(world, call));
-  });
+// A healthy follower applies a write a moment after the leader does, so a read right after it is stale without any
+// fault. That must not clear a fault that keeps the member behind for good.
+OutcomeCheck check_stale_read(const StaleReadOutcome& outcome, const WhyQuestion& question,
+                              const sim::World& world) {
+  const client::Call* call = call_in(world, question.topic, outcome.request);
+  const FoundCall missed = call == nullptr ? FoundCall() : write_missed_by(world, *call);
+  if (!missed) return check_call(call, [](const client::Call&) { return false; });
+  const server::VolatileState* memory = sim::find_running(world, call->via);
+  const bool is_momentary =
+      memory != nullptr && call->invoked - *missed.call->returned < millis(5).value() &&
+      memory->store.current_revision() >= acknowledged_revision(*missed.call) &&
+      trace::apply_obstacle(world, call->via, Index(UINT64_MAX)).blockers.empty();
+  const bool blames_fault =
+      std::ranges::count(question.found.links, LinkRole::Trigger, &WhyLink::role) > 0;
+  return same_if(!is_momentary || !blames_fault, call_clause(*call),
+                 "the get misses the write only by a moment");
 }
 
 OutcomeCheck look_for(const CallSlowOutcome& outcome, const WhyTopic& topic,
@@ -278,8 +289,12 @@ OutcomeCheck look_for(const LeaderStayedOutcome& outcome, const WhyTopic& /*topi
   const server::VolatileState* memory = sim::find_running(world, no);
   if (memory == nullptr || !memory->raft.is_leader() || memory->raft.term() != outcome.term)
     return {OutcomeCheck::Kind::Different, text("n{} steps down", no)};
-  return same_if(!trace::leader_obstacle(world, no).empty(), text("n{} leads without a quorum", no),
-                 text("n{} keeps its quorum", no));
+  const auto only_delays = [](const trace::Blocker& one) {
+    return one.kind == trace::Blocker::Kind::SlowDisk ||
+           one.kind == trace::Blocker::Kind::DegradedLink;
+  };
+  return same_if(!std::ranges::all_of(trace::leader_obstacle(world, no).blockers, only_delays),
+                 text("n{} leads without a quorum", no), text("n{} keeps its quorum", no));
 }
 
 OutcomeCheck look_for(const NoLeaderOutcome& /*outcome*/, const WhyTopic& /*topic*/,
@@ -304,9 +319,11 @@ OutcomeCheck look_for(const ConditionFalseOutcome& /*outcome*/, const WhyTopic& 
 
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world) {
   return visit(
-      Overloaded{[](const NoOutcome&) { return OutcomeCheck(); },
-                 [](const ViolationOutcome&) { return OutcomeCheck(); },
-                 [&](const auto& outcome) { return look_for(outcome, question.topic, world); }},
+      Overloaded{
+          [](const NoOutcome&) { return OutcomeCheck(); },
+          [](const ViolationOutcome&) { return OutcomeCheck(); },
+          [&](const StaleReadOutcome& stale) { return check_stale_read(stale, question, world); },
+          [&](const auto& outcome) { return look_for(outcome, question.topic, world); }},
       question.outcome);
 }
 

@@ -21,6 +21,10 @@ bool watch_wants(const client::Watch& watch, const mvccpb::Event& event) {
          std::ranges::find(watch.request.filters, filter) == watch.request.filters.end();
 }
 
+bool has_lost_data(const sim::World& world) {
+  return world.has_damaged_data() || world.recovery().has_value();
+}
+
 using EventIdentity = std::pair<std::int64_t, Digest>;
 
 EventIdentity identity_of(const mvccpb::Event& event) {
@@ -64,7 +68,7 @@ std::vector<mvccpb::Event> changes_for(const sim::World& world, const client::Wa
   const std::int64_t newest = memory == nullptr ? 0 : memory->store.current_revision();
   // A store that is behind a resumed watch has started again, so all of its changes are new to the client.
   if (memory != nullptr && watch.resumed > 0 && watch.next_revision > newest + 1 &&
-      world.has_damaged_data()) {
+      has_lost_data(world)) {
     from = 1;
   } else {
     add_acknowledged_events(out, world, from);
@@ -275,7 +279,7 @@ std::vector<mvccpb::Event> changes_not_received(const sim::World& world,
 std::optional<mvccpb::Event> first_missing_event(const sim::World& world,
                                                  const client::Watch& watch, const Blob& key) {
   const std::set<EventIdentity> received = received_by(watch);
-  const bool was_reset = watch.resumed > 0 && world.has_damaged_data();
+  const bool was_reset = watch.resumed > 0 && has_lost_data(world);
   std::optional<mvccpb::Event> out;
   for (const mvccpb::Event& event : changes_for(world, watch)) {
     if (!key.empty() && event.kv.key != key) continue;

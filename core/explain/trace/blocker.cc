@@ -191,8 +191,11 @@ bool repairs(const sim::Action& action, const Blocker& blocker) {
 Obstacle leaderless_obstacle(const sim::World& world, std::uint32_t member) {
   Obstacle out = quorum_obstacle(world, member);
   if (!out.empty()) {
-    out.text = text("n{} knows of no leader, and an election needs {}, but {}", member,
-                    quorum_text(world, member), out.text);
+    const std::uint32_t leader = sim::leader_number(world);
+    const bool is_left_out = leader != 0 && quorum_obstacle(world, leader).empty();
+    out.text = is_left_out ? text("n{} knows of no leader, because {}", member, out.text)
+                           : text("n{} knows of no leader, and an election needs {}, but {}",
+                                  member, quorum_text(world, member), out.text);
     return out;
   }
   for (const NodeId id : world.member(member).running().raft.cluster().voters.ids()) {
@@ -281,7 +284,8 @@ Obstacle leader_obstacle(const sim::World& world, std::uint32_t member) {
   const std::uint32_t leader = world.number_of(raft.leader());
   if (leader == 0) return {};
   out = peer_obstacle(world, member, leader);
-  if (!out.empty() && leader != member)
+  const bool is_own = out.text.starts_with(text("n{} ", member));
+  if (!out.empty() && leader != member && !is_own)
     out.text = text("its leader is n{}, and {}", leader, out.text);
   const bool is_reached = out.empty() && sim::find_running(world, leader) != nullptr;
   return is_reached ? quorum_obstacle(world, leader) : out;

@@ -49,7 +49,9 @@ class BlockerWording {
           return {"@ was removed from the cluster", "@ were removed from the cluster", {name}};
         return state(name, "down");
       case Kind::NotStarted:
-        return {"@ was added but not started", "@ were added but not started", {name}};
+        return {text("@ was added and {} not started", verb("has", "had")),
+                text("@ were added and {} not started", verb("have", "had")),
+                {name}};
       case Kind::Paused: return state(name, "paused");
       case Kind::HeldLane: return state(lane_name(world_, no, blocker.lane), "held");
       case Kind::Failpoint:

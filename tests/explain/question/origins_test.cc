@@ -52,7 +52,7 @@ TEST(Origins, AVoterThatWasAddedButNotStartedTakesTheQuorum) {
   for (const char* words : {"request", "leader"}) {
     const WhyQuestion question = run.ask(words);
     EXPECT_THAT(question.found.sentence,
-                HasSubstr("2 of 2 voters, but n2 was added but not started"));
+                HasSubstr("2 of 2 voters, but n2 was added and has not started"));
     EXPECT_THAT(chain_of(question), HasSubstr("Trigger: c1 sends \"member add n2\""));
   }
 }
@@ -66,6 +66,10 @@ TEST(Origins, ALeaderThatStayedIsNotExplainedAsAnElection) {
   const WhyQuestion stale = AskedRun("partition n1\nrun 300ms").ask("still leader");
   EXPECT_THAT(stale.found.sentence, HasSubstr("n1 has not noticed yet"));
   EXPECT_EQ(AskedRun("partition n1\nrun 3s").check(stale), "n1 steps down");
+}
+
+TEST(Origins, TheLeaderIsNotSaidToHaveLost) {
+  EXPECT_THAT(sentence_of("", "not n1"), StartsWith("n1 is the leader."));
 }
 
 // -- the log
@@ -189,7 +193,7 @@ TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {
   EXPECT_THAT(after("user passwd root pw --user root:pw", "1"),
               HasSubstr("c1's \"user passwd root\" did that"));
 
-  AskedRun run(text("{}get a --user root:pw\nrun 1s", kRoot), "1");
+  AskedRun run(text("{}put a 1 --user root:pw\nrun 1s", kRoot), "1");
   const std::string token = run.world().member(1).running().auth.tokens().rows().begin()->first;
   run.play("crash n1\nrestart n1\nsettle election");
   rpc::RangeRequest get;
@@ -203,7 +207,7 @@ TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {
 TEST(Origins, ADenialSaysWhatTheRolesPermitOrWhoRevokedIt) {
   AskedRun run(text("{}put /config/a 1 --user alice:pw", trace::testing::kUsers));
   EXPECT_THAT(run.ask("request").found.sentence,
-              HasSubstr("permit only to read /config/* and to read and write /jobs/*"));
+              HasSubstr("grant only read on /config/* and readwrite on /jobs/*"));
   run.play("user revoke-role alice worker --user root:pw\nput /jobs/1 1 --user alice:pw");
   EXPECT_THAT(run.ask("request").found.sentence,
               HasSubstr("\"user revoke-role alice worker\" took that permission away"));
@@ -213,7 +217,7 @@ TEST(Origins, ARefusedMemberChangeNamesTheMemberThatIsMissing) {
   EXPECT_THAT(sentence_of(text("run 6s\ncrash n3\nrun 1s\n{}", kAddFourth), "request"),
               HasSubstr("n3 was down"));
   EXPECT_THAT(sentence_of(text("run 6s\n{} --learner\nmember promote n4", kAddFourth), "request"),
-              HasSubstr("n4 was added but not started"));
+              HasSubstr("n4 was added and had not started"));
 }
 
 // -- keys and members
@@ -227,6 +231,21 @@ TEST(Origins, AKeyIsExplainedAsTheUserExpectedIt) {
   EXPECT_THAT(run.ask("no key /a/2").found.sentence, StartsWith("/a/2 exists."));
   run.play("lock m --name a &\nrun 1s");
   EXPECT_THAT(run.ask("key m").found.sentence, HasSubstr("c1's program a"));
+}
+
+TEST(Origins, AReadThatIsStaleByAMomentDoesNotClearThePartition) {
+  const std::string rest = "put k 2 --via n1\nget k --consistency s --via n3\nrun 10ms";
+  const WhyQuestion question = AskedRun("put k 1\nsettle\npartition n3\n" + rest).ask("request");
+  EXPECT_EQ(AskedRun("put k 1\nsettle\n" + rest).check(question),
+            "the get misses the write only by a moment");
+}
+
+TEST(Origins, AGetOfARangeOrOfAnOldRevisionSaysWhatItLeavesOut) {
+  AskedRun run("put a 1\nput b 1\nput c 1\nget a c");
+  EXPECT_THAT(run.ask("request").found.sentence,
+              HasSubstr("has 2 keys. A range excludes its end, c."));
+  run.play("get c --rev 2");
+  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("did not exist then"));
 }
 
 TEST(Origins, AMemberThatRefusesToStartIsNotSaidToAwaitARestart) {

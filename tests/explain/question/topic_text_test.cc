@@ -70,7 +70,6 @@ TEST(TopicText, AnErrorSaysWhatWouldBeRight) {
       {"lease zz", "such as L1"},
       {"lease ff", "there is no lease ff"},
       {"not", "expected a step number, a request (r12)"},
-      {"not n1", "n1 is the leader"},
       {"panic", "no member has panicked"},
       {"99999999", "from 1 to"},
       {"request c7:1", "c7 has made no call 1"},

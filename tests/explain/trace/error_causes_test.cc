@@ -136,7 +136,7 @@ constexpr auto kErrorCases = std::to_array<ErrorCase>({
     {Errc::NoInflightDowngrade, "run 5s\ndowngrade cancel", "at version 3.5.0, and no downgrade",
      "3 --as v3.5"},
     {Errc::NoLeader, "watch a --require-leader --endpoints=n2\npartition n2\nrun 8s",
-     "n2 knows of no leader, and an election needs 2 of 3 voters, but n2 is partitioned"},
+     "n2 knows of no leader, because n2 is partitioned"},
     {Errc::LeaderChanged, "partition n1\nget a --endpoints=n2",
      "While n2 waited for its read index, n"},
     {Errc::Timeout, "hold n2 raft\nhold n3 raft\nput a v",

@@ -69,7 +69,11 @@ std::string origin_of_no_space(Inquiry& inquiry, const Refusal& refusal) {
       });
   const server::VolatileState* memory = sim::find_running(d.world, no);
   if (memory == nullptr || !raised.request) return refusal.cause;
-  const std::int64_t quota = inquiry.world_at(raised.step).settings_of(no).store.quota_bytes;
+  // A restart with a larger quota can come between the request for the alarm and its entry.
+  const std::size_t stop = trace::last_stop(inquiry.run(), raised.step);
+  std::int64_t quota = inquiry.world_at(raised.step).settings_of(no).store.quota_bytes;
+  if (stop != 0 && !raised.is_internal)
+    quota = inquiry.world_at(stop).settings_of(no).store.quota_bytes;
   inquiry.add(LinkRole::Spread, raised.step, text("n{}'s NOSPACE alarm is raised.", no),
               {"pages", no});
   const std::string fact = text(

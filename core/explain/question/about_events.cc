@@ -25,6 +25,19 @@ bool lacks_prefix(const client::Watch& watch, const Blob& key) {
          key.view().starts_with(watch.request.key.view());
 }
 
+std::string explain_reused_revision(Inquiry& inquiry, const client::Watch& watch,
+                                    std::int64_t revision) {
+  const std::optional<sim::Recovery>& recovery = inquiry.world().recovery();
+  inquiry.add_narrated(LinkRole::Trigger,
+                       inquiry.since(inquiry.position(), [&](const sim::World& then) {
+                         return then.recovery() == recovery;
+                       }));
+  return text(
+      "The cluster was rebuilt from older data, so this change made revision {} again. The watch "
+      "resumed on n{} at a later revision.",
+      revision, watch.via);
+}
+
 // Why the user may not have expected this event, as a sentence after a space.
 std::string surprise_in(const sim::World& world, const client::Watch& watch,
                         const mvccpb::Event& event) {
@@ -49,7 +62,9 @@ std::string WatchInquiry::explain_unblocked(const mvccpb::Event& event,
   if (one == nullptr || one->place != watch::Place::Synced) return state_text;
   const server::VolatileState& memory = inquiry_.world().member(watch_.via).running();
   const std::int64_t revision = event.kv.mod_revision;
-  if (one->start_revision > revision) return state_text;
+  if (one->start_revision > revision)
+    return inquiry_.world().recovery() ? explain_reused_revision(inquiry_, watch_, revision)
+                                       : state_text;
   if (memory.store.current_revision() < revision) {
     const std::string lag = explain_lag(inquiry_, watch_.via, inquiry_.position());
     return text("n{} has yet to apply revision {}{}.", watch_.via, revision,
@@ -182,8 +197,13 @@ bool WatchInquiry::answer_unwanted(const Blob& key) {
   if (key.empty() && !likelihood(*meant).first && meant->kv.mod_revision <= seen) return false;
   inquiry_.ask(text("Why did {} not receive {}?", name_, change_text(*meant)), about_);
   add_creation();
-  add_write(*meant);
-  inquiry_.conclude(explain_unwanted(*meant), LinkRole::Outcome, inquiry_.position(),
+  const WriteOrigin origin = add_write(*meant);
+  const bool is_reused = watch_.resumed > 0 && is_watched(watch_, meant->kv.key) &&
+                         meant->kv.mod_revision < start && watch_.request.start_revision == 0 &&
+                         inquiry_.world_at(origin.step).recovery();
+  inquiry_.conclude(is_reused ? explain_reused_revision(inquiry_, watch_, meant->kv.mod_revision)
+                              : explain_unwanted(*meant),
+                    LinkRole::Outcome, inquiry_.position(),
                     text("{} has not received {}.", name_, change_text(*meant)), view());
   return true;
 }
@@ -212,6 +232,8 @@ void WatchInquiry::answer_missed(const Blob& key) {
   }
   if (answer_unwritten(key) || answer_unwanted(key)) return;
   if (is_canceled) return answer_canceled();
+  // Until a member has created the watch, it is not known which changes it will get.
+  if (first_wanted_revision(watch_) <= 0) return answer_silent();
   const mvccpb::Event* last = last_event(key);
   if (last == nullptr && !key.empty()) {
     inquiry_.ask(text("Why has {} received no event of {}?", name_, narration::shown_key(key)),

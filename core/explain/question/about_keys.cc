@@ -89,12 +89,13 @@ std::string explain_lock(Inquiry& inquiry, const Blob& name) {
       if (hold == nullptr || hold->name != name || !has_key(memory, hold->key)) continue;
       if (oldest != nullptr && oldest->revision < hold->revision) continue;
       oldest = hold;
-      holder = text("c{}'s program {}", no, program.name);
+      holder =
+          text("c{}'s program {}{}", no, program.name, program.paused ? ", which is paused," : "");
     }
   }
   if (oldest == nullptr) return {};
-  return text("The oldest key under {} holds it, and that is the key of {}. {}", shown_key(name),
-              holder, explain_lease(inquiry, oldest->lease));
+  return text("{} has the oldest key under {}, and holds it until it unlocks or its lease ends. {}",
+              holder, shown_key(name), explain_lease(inquiry, oldest->lease));
 }
 
 std::string explain_never_written(const server::VolatileState& memory, const Blob& key) {

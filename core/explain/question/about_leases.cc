@@ -73,8 +73,8 @@ class LeaseInquiry {
   std::string explain_end() {
     add_request_link(inquiry_, end_);
     inquiry_.add_narrated(LinkRole::Spread, end_.step);
-    if (end_.is_internal) return explain_expiry();
-    if (end_.request) return text("was revoked by {}.", origin_text(inquiry_, end_));
+    if (end_.is_internal && revoked_lease(end_) == id_) return explain_expiry();
+    if (revoked_lease(end_) == id_) return text("was revoked by {}.", origin_text(inquiry_, end_));
     return text("has been missing since step {}, which applied no revocation.", end_.step);
   }
 
@@ -101,7 +101,7 @@ class LeaseInquiry {
       if (memory->lessor.find(id_) != nullptr)
         granted = std::max(memory->applied, memory->applying);
     }
-    return inquiry_.since(inquiry_.position(), [&](const sim::World& world) {
+    return inquiry_.first_time(inquiry_.position(), [&](const sim::World& world) {
       return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
         return std::max(memory->applied, memory->applying) > granted &&
                memory->lessor.find(id_) == nullptr;

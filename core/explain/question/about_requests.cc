@@ -249,6 +249,10 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
          " The members now delete the old records; that frees pages, but never shrinks a file.";
 }
 
+bool is_kept_behind(const sim::World& world, std::uint32_t member) {
+  return !trace::apply_obstacle(world, member, Index(UINT64_MAX)).blockers.empty();
+}
+
 void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   const TracedRequest& request = followed.request;
   const client::Call* call = find_call(inquiry.world(), request.client, request.call);
@@ -275,9 +279,10 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   }
   if (call != nullptr && result_summary(*call) != "ok" && result_summary(*call) != "succeeded") {
     const std::string name(server::name_of(request.request));
-    inquiry.expect(missed ? WhyOutcome(StaleReadOutcome{name})
-                          : CallResultOutcome{name, result_summary(*call)},
-                   seconds(1));
+    if (missed)
+      inquiry.expect(StaleReadOutcome{name},
+                     is_kept_behind(inquiry.world(), call->via) ? seconds(1) : Nanos(0));
+    if (!missed) inquiry.expect(CallResultOutcome{name, result_summary(*call)}, seconds(1));
   }
   inquiry.conclude(sentence.empty() ? followed.trace.cause : sentence,
                    missed ? LinkRole::Harm : LinkRole::Outcome, request.last_step,

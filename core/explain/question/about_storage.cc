@@ -262,6 +262,7 @@ std::string explain_file_contents(Inquiry& inquiry, std::uint32_t member, std::s
         kib_text(size), kib_text(free));
   }
   add_last_write(inquiry, position);
+  if (records.live == 0 && !has_history) return "The file holds no key, only etcd's own metadata.";
   if (!has_history)
     return text("The file holds {}, which no compaction removes.",
                 count_text(records.live, "live key"));

@@ -21,10 +21,13 @@ std::string name_in_sentence(const client::Watch& watch, std::uint32_t client) {
 std::string progress_text(const sim::World& world, const client::Watch& watch) {
   const Nanos interval = world.settings_of(watch.via).watches.progress_interval;
   if (!watch.request.progress_notify) return {};
+  if (interval == Nanos(0))
+    return " This run sends no periodic progress notifications (--watch-progress-notify-interval), "
+           "and etcd's default is one in 10 minutes.";
   return text(
       " A progress notification comes only after {} without an event "
       "(--watch-progress-notify-interval).",
-      interval == Nanos(0) ? "10 minutes" : narration::time_text(interval));
+      narration::time_text(interval));
 }
 
 // The world keeps no history of a real client's watch, so only its trace can be told.
@@ -128,7 +131,10 @@ trace::Obstacle WatchInquiry::state() {
   if (one == nullptr || one->place != watch::Place::Synced) {
     const auto followed = follow_request(inquiry_, topic_, inquiry_.position());
     if (!followed) return {text("{} began before this run.", name_)};
-    return {followed->trace.cause, followed->trace.blockers};
+    const bool is_stuck =
+        watch_.fixed_via && sim::find_running(inquiry_.world(), watch_.via) == nullptr;
+    return {followed->trace.cause + (is_stuck ? " The watch has no other endpoint." : ""),
+            followed->trace.blockers};
   }
   const sim::World& world = inquiry_.world();
   trace::Obstacle out =

@@ -52,6 +52,16 @@ void add_command(Inquiry& inquiry, std::size_t step) {
               {"request-trace"});
 }
 
+// Those of the blockers that are cuts in this world.
+std::string cuts_sentence(const sim::World& world, std::vector<trace::Blocker> blockers) {
+  std::erase_if(blockers, [&](const trace::Blocker& one) {
+    return one.kind != trace::Blocker::Kind::CutLink || !world.network().is_cut(one.at, one.to);
+  });
+  std::string out = trace::blockers_text(world, blockers, trace::Tense::Present) + ".";
+  if (out.starts_with("the ")) out.front() = 'T';
+  return out;
+}
+
 // Drops the oldest links of the least telling roles.
 void shorten(std::vector<WhyLink>& links, std::size_t max_count) {
   for (const LinkRole role :
@@ -155,6 +165,10 @@ void Inquiry::add_faults(const std::vector<trace::Blocker>& blockers, std::size_
         add_narrated(narration::is_act_of_people(action) ? LinkRole::Trigger : LinkRole::Spread,
                      step);
       }
+      // Only some sets of cuts are narrated as a partition, and the last cut alone may not be the one that matters.
+      if (blocker.kind == trace::Blocker::Kind::CutLink &&
+          links_.back().sentence.starts_with("The link"))
+        links_.back().sentence = cuts_sentence(world_at(step), blockers);
       if (blocker.kind == trace::Blocker::Kind::Down) add_origin_of_stop(blocker.at.no, step);
     }
   }

@@ -78,14 +78,28 @@ PastBlockers blockers_before(Inquiry& inquiry, std::size_t step, const Finder& f
   return {};
 }
 
+// A fault on the way back does not keep heartbeats from the member.
+std::vector<trace::Blocker> toward_member(const sim::World& world, std::uint32_t leader,
+                                          std::uint32_t member) {
+  using Kind = trace::Blocker::Kind;
+  std::vector<trace::Blocker> out = trace::heartbeat_obstacle(world, leader, member).blockers;
+  const server::Address from = server::member_address(leader);
+  const server::Address to = server::member_address(member);
+  if (out.empty() || out.front().to != from || world.network().is_cut(from, to)) return out;
+  const trace::Blocker down{.kind = Kind::DegradedLink, .at = from, .to = to};
+  const bool is_mutual = out.front().kind == Kind::DegradedLink &&
+                         std::ranges::count(trace::degraded_links(world, from, to), down) > 0;
+  if (is_mutual) return {down};
+  return trace::lane_obstacle(world, leader, {.kind = server::LaneKind::Raft}).blockers;
+}
+
 PastBlockers find_silence(Inquiry& inquiry, std::uint32_t leader, std::uint32_t member,
                           std::size_t step) {
   const auto exist = [&](const sim::World& world) {
     return std::max(leader, member) <= world.member_count();
   };
   const PastBlockers out = blockers_before(inquiry, step, [&](const sim::World& world) {
-    return exist(world) ? trace::heartbeat_obstacle(world, leader, member).blockers
-                        : std::vector<trace::Blocker>();
+    return exist(world) ? toward_member(world, leader, member) : std::vector<trace::Blocker>();
   });
   const sim::World& world = inquiry.world_at(step - 1);
   const sim::Clock* clock = world.clocks().find(member);

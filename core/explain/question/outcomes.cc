@@ -76,7 +76,7 @@ OutcomeCheck look_for(const CallResultOutcome& outcome, const WhyTopic& topic,
 }
 
 // A healthy follower applies a write a moment after the leader does, so a read right after it is stale without any
-// fault. That must not clear a fault that keeps the member behind for good.
+// fault. That must not clear a fault that keeps the member behind, and only then does the question give a grace.
 OutcomeCheck check_stale_read(const StaleReadOutcome& outcome, const WhyQuestion& question,
                               const sim::World& world) {
   const client::Call* call = call_in(world, question.topic, outcome.request);
@@ -87,9 +87,7 @@ OutcomeCheck check_stale_read(const StaleReadOutcome& outcome, const WhyQuestion
       memory != nullptr && call->invoked - *missed.call->returned < millis(5).value() &&
       memory->store.current_revision() >= acknowledged_revision(*missed.call) &&
       trace::apply_obstacle(world, call->via, Index(UINT64_MAX)).blockers.empty();
-  const bool blames_fault =
-      std::ranges::count(question.found.links, LinkRole::Trigger, &WhyLink::role) > 0;
-  return same_if(!is_momentary || !blames_fault, call_clause(*call),
+  return same_if(!is_momentary || question.grace == Nanos(0), call_clause(*call),
                  "the get misses the write only by a moment");
 }
 

@@ -67,7 +67,7 @@ std::vector<mvccpb::Event> changes_for(const sim::World& world, const client::Wa
   const server::VolatileState* memory = sim::find_furthest(world);
   const std::int64_t newest = memory == nullptr ? 0 : memory->store.current_revision();
   // A store that is behind a resumed watch has started again, so all of its changes are new to the client.
-  if (memory != nullptr && watch.resumed > 0 && watch.next_revision > newest + 1 &&
+  if (memory != nullptr && watch.resumed > 0 && std::max(watch.next_revision, from) > newest + 1 &&
       has_lost_data(world)) {
     from = 1;
   } else {

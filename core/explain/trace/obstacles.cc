@@ -6,6 +6,7 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/trace/decision.h"
+#include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::trace {
@@ -204,6 +205,12 @@ Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
       return with_obstacle(
           text("Only the leader can serve this request, and n{} has no response from one", no),
           leader_obstacle(world, no));
+    }
+    const auto* move = message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(handler.request);
+    if (move != nullptr && handler.phase == Phase::WaitLeader) {
+      return with_obstacle(text("n{} waits for {} to take over as the leader", no,
+                                member_name(world, move->target_id)),
+                           member_obstacle(world, no, move->target_id));
     }
     const server::LaneId lane{.kind = server::LaneKind::Handler, .no = number};
     const Obstacle obstacle = lane_obstacle(world, no, lane);

@@ -42,6 +42,8 @@ TEST(Origins, EachWayToLoseALeaderIsNamed) {
               HasSubstr("waited for its disk: n1's fsyncs took 3 s"));
   EXPECT_THAT(sentence_of("crash n2\ncrash n3\nrun 8s\nrestart n2\nrun 5s", "leader"),
               HasSubstr("heard from no quorum for an election timeout: n2 and n3 were down"));
+  EXPECT_THAT(sentence_of("cut n2->n1\ncut n3->n1\nrun 6s", "leader"),
+              StartsWith("The leader n1 stepped down"));
   const WhyQuestion removed = AskedRun("run 6s\nmember remove n1 --via n2\nrun 5s").ask("leader");
   EXPECT_THAT(removed.found.sentence, StartsWith("The leader n1 was removed from the cluster."));
   EXPECT_THAT(chain_of(removed), HasSubstr("Trigger: c1 sends \"member remove n1\""));
@@ -177,6 +179,13 @@ TEST(Origins, AFullBackendLeadsToItsContentsAndToTheAlarm) {
   EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("only `defrag`"));
   run.play("defrag\nput x 1");
   EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("never clears the alarm by itself"));
+}
+
+TEST(Origins, ALargerQuotaIsNotSaidToHaveBeenReached) {
+  EXPECT_THAT(sentence_of("put a 1\nsettle\ncrash n1\nrestart n1 --quota-backend-bytes "
+                          "9000000\nsettle election\nput a 1",
+                          "request", "1 --quota-backend-bytes 1000"),
+              AllOf(HasSubstr("its quota of 1000 bytes"), HasSubstr("fits its quota now")));
 }
 
 TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {

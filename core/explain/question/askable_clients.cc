@@ -292,8 +292,6 @@ void add_questions_of_watch(Askables& out, const sim::World& world, const Opened
     add(one.topic,
         text("Why has {} received {}?", name, watch.events == 0 ? "no event" : "nothing more"),
         Notability::Possible, Cue::Silent);
-    if (is_lock_program(one.program))
-      out.back().cues.insert(out.back().cues.end(), {Cue::Lock, Cue::Waiting});
   }
   // The question above is already about the first event that is missing.
   if (!missing || has_ended || !key.empty()) {
@@ -337,7 +335,10 @@ void add_watch_questions(Askables& out, const sim::World& world, const Names& na
   std::vector<OpenedWatch> all;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, watch] : client->watches()) {
-      if (only == nullptr || (only->client == no && only->watch == number))
+      // A lock's watch is a detail of the question about the lock.
+      const bool is_asked = only == nullptr ? !is_lock_program(program_name(*client, watch.program))
+                                            : only->client == no && only->watch == number;
+      if (is_asked)
         all.push_back(
             {{.client = no, .watch = number}, &watch, program_name(*client, watch.program)});
     }

@@ -100,6 +100,25 @@ void add_questions_of_key(Askables& out, const sim::World& world, const KeyTopic
        .when = use.when});
 }
 
+// A lock is a prefix, and the question about it as a key is why its holder still has it.
+void add_lock_questions(Askables& out, const sim::World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, program] : client->programs()) {
+      const auto* hold = get_if<client::LockHold>(&program.work);
+      if (hold == nullptr || program.over || hold->phase != client::LockHold::Phase::WatchOwner)
+        continue;
+      const std::string name(hold->name.view());
+      out.push_back(
+          {.topic = KeyTopic{name},
+           .text = text("Why is {} still held?", narration::shown_key(name)),
+           .notability = Notability::Unwanted,
+           .cues = {Cue::Lock, Cue::Waiting, Cue::Remains},
+           .names = {name, program.name, text("c{}", no)},
+           .subject = hold->kind == client::LockHold::Kind::Election ? "elect leader" : ""});
+    }
+  }
+}
+
 // -- leases
 
 struct LeaseUse {
@@ -218,6 +237,8 @@ void add_storage_questions(Askables& out, const sim::World& world, std::uint32_t
                  .text = text("Why does n{}'s database file have its size?", no),
                  .notability = is_full ? Notability::Unwanted : Notability::Possible,
                  .cues = {Cue::Size, is_full ? Cue::Full : Cue::Size}});
+  // Of the members' files, the largest is meant.
+  out.back().when = Nanos(static_cast<std::int64_t>(memory->backend.size()));
   const std::int64_t compacted = memory->store.compact_revision();
   out.push_back({.topic = CompactionTopic{no},
                  .text = compacted > 0 ? text("Why did n{} compact at revision {}?", no, compacted)
@@ -251,6 +272,7 @@ void add_key_questions(Askables& out, const sim::World& world, const Names& name
   }
   Askables all;
   for (const auto& [key, use] : uses) add_questions_of_key(all, world, {.key = key}, use);
+  add_lock_questions(all, world);
   add_unlike(out, std::move(all), names);
 }
 

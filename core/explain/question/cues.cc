@@ -99,7 +99,8 @@ constexpr auto kCueWords = std::to_array<CueWords>({
     {Cue::Compaction, "compact retention history", "", "auto automatic periodic revision old"},
     {Cue::Uncompacted, "", "!compact !work !run !happen !trigger !finish !effect", "stuck"},
     {Cue::Size, "database size space quota defrag storage file",
-     "big grow growth grew increase bloat usage fragmentation shrink !shrink !shrunk !reduce "
+     "nospace alarm !work big grow growth grew increase bloat usage fragmentation shrink !shrink "
+     "!shrunk !reduce "
      "!decrease !free !release !reclaim !smaller",
      "disk compact delete key mb gb memory same keep high differ"},
     {Cue::Violation, "violation violate invariant", "corrupt differ linearizable safety brain",

@@ -18,6 +18,7 @@ namespace orrery::explain {
 namespace {
 
 constexpr int kNameScore = 12;
+constexpr int kOwnNameScore = 3;  // "k" is the key itself, more than a request for it
 constexpr int kSubjectScore = 8;
 constexpr int kSymptomScore = 6;
 constexpr int kRelatedScore = 2;
@@ -164,13 +165,44 @@ Names names_in(std::string_view words) {
   return out;
 }
 
-int score_of_words(const Askable& question, const std::vector<TypedTerm>& typed,
-                   const Names& names) {
+struct WordScore {
+  int points = 0;
+  bool is_specific = false;  // the words fit more than the question's subject
+};
+
+// How many of the error's terms were typed. One word of a longer error is a coincidence, and counts as none.
+std::size_t terms_of_error(const std::vector<TypedTerm>& error,
+                           const std::vector<TypedTerm>& typed) {
+  const auto count =
+      static_cast<std::size_t>(std::ranges::count_if(error, [&](const TypedTerm& own) {
+        return std::ranges::any_of(typed, [&](const TypedTerm& one) {
+          return one.term == own.term && (one.is_denied || !own.is_denied || error.size() > 1);
+        });
+      }));
+  return count >= 2 || count == error.size() ? count : 0;
+}
+
+WordScore score_of_names(const Askable& question, const Names& names) {
+  const WhyTopic& topic = question.topic;
+  const bool is_of_thing = holds_alternative<KeyTopic>(topic) ||
+                           holds_alternative<MemberTopic>(topic) ||
+                           holds_alternative<LeaseTopic>(topic);
+  WordScore out;
+  for (const std::string& name : names) {
+    if (std::ranges::count(question.names, name) == 0) continue;
+    out.points += kNameScore + (is_of_thing && name == question.names.front() ? kOwnNameScore : 0);
+    out.is_specific = is_of_thing;
+  }
+  return out;
+}
+
+WordScore score_of_words(const Askable& question, const std::vector<TypedTerm>& typed,
+                         const Names& names) {
   static const TermSet kDistinct = terms_of_list(kDistinctSubjects);
   const CueTerms own{.subjects = terms_of_list(question.subject), .symptoms = {}, .related = {}};
   const std::vector<TypedTerm> error = typed_terms(question.error);
-  int out = 0;
-  std::size_t of_error = 0;
+  const std::size_t of_error = terms_of_error(error, typed);
+  WordScore out = score_of_names(question, names);
   bool has_subject = false;
   bool lacks_subject = false;
   for (const TypedTerm& one : typed) {
@@ -181,21 +213,20 @@ int score_of_words(const Askable& question, const std::vector<TypedTerm>& typed,
       best = std::max(best, score_of_term(terms, one));
       is_denial |= one.is_denied && terms.symptoms.contains("!" + one.term);
     }
+    out.is_specific |= best == kSymptomScore || is_denial;
     // A second word for the thing says little more, unless it is denied: "no leader is elected".
-    if (best == kSubjectScore)
-      best = (std::exchange(has_subject, true) ? kSubjectScore / 2 : best) +
-             (is_denial ? kSymptomScore : 0);
-    if (std::ranges::count(error, one.term, &TypedTerm::term) > 0) {
-      best = std::max(best, kSymptomScore);
-      ++of_error;
+    if (best == kSubjectScore) {
+      if (std::exchange(has_subject, true)) best /= 2;
+      if (is_denial) best += kSymptomScore;
     }
+    if (of_error > 0 && std::ranges::count(error, one.term, &TypedTerm::term) > 0)
+      best = std::max(best, kSymptomScore);
     lacks_subject |= best == 0 && !one.is_circumstance && kDistinct.contains(one.term);
-    out += one.is_circumstance ? best / 2 : best;
+    out.points += one.is_circumstance ? best / 2 : best;
   }
-  if (of_error >= 2 && 3 * of_error >= 2 * error.size()) out += kWholeErrorScore;
-  for (const std::string& name : names)
-    out += std::ranges::count(question.names, name) > 0 ? kNameScore : 0;
-  return out + (lacks_subject ? kOtherSubjectScore : 0);
+  if (of_error > 0 && 3 * of_error >= 2 * error.size()) out.points += kWholeErrorScore;
+  if (lacks_subject) out.points += kOtherSubjectScore;
+  return out;
 }
 
 // -- ranking
@@ -224,6 +255,7 @@ Reading reading_of(const Askable& question, const sim::World& world) {
 struct ScoredQuestion {
   const Askable* question = nullptr;  // not state: points into the caller's list
   int score = 0;
+  bool is_worth_offering = true;  // as another reading
 };
 
 // The same question about another member or call is no other reading.
@@ -235,8 +267,9 @@ std::vector<Reading> best_readings(std::vector<ScoredQuestion> scored, const sim
   std::vector<Reading> out;
   std::set<std::pair<std::size_t, std::vector<Cue>>> kinds;
   int best = 0;
-  for (const auto& [question, score] : scored) {
+  for (const auto& [question, score, is_worth_offering] : scored) {
     if (out.size() == kMaxReadings || 2 * score < best) break;
+    if (!out.empty() && !is_worth_offering) continue;
     if (!kinds.emplace(question->topic.index(), question->cues).second) continue;
     if (holds_alternative<ViolationTopic>(question->topic) && !(has_violation && has_violation()))
       continue;
@@ -291,8 +324,11 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
   std::vector<ScoredQuestion> notable;
   for (const Askable& one : all) {
     const int notability = static_cast<int>(one.notability);
-    const int score = score_of_words(one, typed, names);
-    if (score >= kLeastScore) fitting.push_back({&one, score + kNotabilityScore * notability});
+    const WordScore score = score_of_words(one, typed, names);
+    if (score.points >= kLeastScore) {
+      fitting.push_back({&one, score.points + kNotabilityScore * notability,
+                         score.is_specific || one.notability != Notability::Ordinary});
+    }
     // The offset keeps the lesser ones above half of the best score.
     if (one.notability >= Notability::Unusual || holds_alternative<ElectionTopic>(one.topic))
       notable.push_back({&one, notability + static_cast<int>(Notability::Harmful)});

@@ -69,6 +69,17 @@ TEST(Words, AKeyThatOutlivedItsLeaseIsFoundAmongOthers) {
   EXPECT_EQ(understood(run, "what about b"), "why key b");
 }
 
+TEST(Words, OneWordOfAnErrorDoesNotOutweighTheSubject) {
+  const ExplainedRun run("repeat 5 put k v%\ncompact 5\nwatch k --rev 2 &\nrun 1s");
+  EXPECT_THAT(understood(run, "automatic compaction does not work"), StartsWith("why compaction"));
+  EXPECT_EQ(understood(run, "revision has been compacted"), "why w1");
+}
+
+TEST(Words, AWaitingLockIsAboutItsHolder) {
+  const ExplainedRun run("lock m &\nrun 1s\nas c2: lock m &\nrun 1s");
+  EXPECT_EQ(understood(run, "the mutex is never acquired"), "why key m");
+}
+
 TEST(Words, WithoutAFitTheConsoleOffersTheNotableQuestions) {
   ExplainedRun run("crash n3\nput k v");
   EXPECT_EQ(understood(run, "is the sky blue"), "nothing");
@@ -113,7 +124,7 @@ TEST(WhyNot, NamesOnlyThePartsThatDecideAndTestsTheCause) {
   const std::string answer = run.run(R"(why not leader == n1 and all m: m.value("k") == "v")");
   EXPECT_THAT(answer, HasSubstr(R"(It is false: n3.value("k") is "".)"));
   EXPECT_THAT(answer, HasSubstr("Tested. Without the partition"));
-  EXPECT_THAT(answer, Not(HasSubstr("leader is n1")));
+  EXPECT_THAT(answer, Not(HasSubstr("false: leader")));
 }
 
 TEST(WhyNot, LeadsToTheMemberThatLagsOrIsDown) {

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "explain/why_job.h"
+#include "script/console/debugger/question_reading.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/script.h"
 #include "source_dir.h"
@@ -105,6 +106,18 @@ void BM_WhyBeforeRemedies(benchmark::State& state, const char* lines, const char
 BENCHMARK_CAPTURE(BM_WhyBeforeRemedies, deposed_leader, kDeposedLeader, "leader")
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(BM_WhyBeforeRemedies, lost_lease, kLostLease, "L1")
+    ->Unit(benchmark::kMillisecond);
+
+void BM_WhyInWords(benchmark::State& state, const char* lines, const char* words) {
+  script::Interpreter console;
+  play(console, lines);
+  for (auto _ : state) {
+    const Readings readings = script::read_question(console, words).value();
+    benchmark::DoNotOptimize(ask_why(console.timeline(), readings.all.at(0).topic));
+  }
+  state.counters["steps"] = static_cast<double>(console.timeline().position());
+}
+BENCHMARK_CAPTURE(BM_WhyInWords, deposed_leader, kDeposedLeader, "why did we lose the leader")
     ->Unit(benchmark::kMillisecond);
 
 void BM_WhyRemedies(benchmark::State& state, const char* lines, const char* words) {

@@ -31,7 +31,8 @@ struct MadeCall {
   Nanos began;
   Nanos took;
   std::uint32_t via = 0;
-  std::string program = {};  // the name of the program that made it
+  bool checks_health = false;  // `endpoint health` sends a get to each endpoint
+  std::string program = {};    // the name of the program that made it
 };
 
 Cue result_of_error(const Error& error) {
@@ -64,14 +65,16 @@ void add_simulated_calls(std::vector<MadeCall>& out, const sim::World& world,
     for (const auto& [number, call] : client->calls()) {
       if (only != nullptr && (only->client != no || only->call != number)) continue;
       const bool examines_read = only != nullptr || number + kReadsExamined >= client->next_call();
-      out.push_back({.topic = {.client = no, .call = number},
-                     .request = &call.request,
-                     .error = call.answer && call.answer->error ? &*call.answer->error : nullptr,
-                     .result = result_of_call(world, call, examines_read),
-                     .began = call.invoked,
-                     .took = Nanos(call.returned.value_or(world.now()) - call.invoked),
-                     .via = call.via,
-                     .program = program_name(*client, call.program)});
+      out.push_back(
+          {.topic = {.client = no, .call = number},
+           .request = &call.request,
+           .error = call.answer && call.answer->error ? &*call.answer->error : nullptr,
+           .result = result_of_call(world, call, examines_read),
+           .began = call.invoked,
+           .took = Nanos(call.returned.value_or(world.now()) - call.invoked),
+           .via = call.via,
+           .checks_health = call.each && holds_alternative<rpc::RangeRequest>(call.request),
+           .program = program_name(*client, call.program)});
     }
   }
 }
@@ -131,6 +134,7 @@ Askable about_call(const MadeCall& call) {
     out.names.emplace_back(range.key.view());
   const bool has_own_words = out.cues.size() == 1 || out.cues.back() >= Cue::Auth;
   if (has_own_words) out.subject = narration::describe_request(*call.request);
+  if (call.checks_health) out.subject = "endpoint health unhealthy";
   if (is_lock_program(call.program)) out.cues.push_back(Cue::Lock);
   return out;
 }

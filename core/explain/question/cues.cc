@@ -26,7 +26,7 @@ constexpr auto kCueWords = std::to_array<CueWords>({
      "context slow long unhealthy connection connect lose down quorum partition"},
     {Cue::Waiting, "",
      "stuck wait pending forever indefinitely unresponsive !respond !return !answer !complete "
-     "!finish !acquire",
+     "!finish !acquire !release",
      "slow long timeout unavailable down quorum partition"},
     {Cue::Slow, "",
      "slow slower slowness slowdown latency long longer took take delay performance spike sluggish "
@@ -90,8 +90,9 @@ constexpr auto kCueWords = std::to_array<CueWords>({
     {Cue::Panicked, "panic", "", "error loop corrupt"},
     {Cue::Behind, "", "behind lag differ !catch !sync !apply !replicate !update",
      "slow stale sync index revision apply data catch stuck"},
-    {Cue::CutOff, "", "partition unreachable unhealthy unavailable !reach !connect !add !serve",
-     "network health stuck"},
+    {Cue::CutOff, "",
+     "term partition unreachable unhealthy unavailable !reach !connect !add !serve",
+     "network health stuck elect increase keep"},
     {Cue::Entry, "entry commit proposal log index", "", "raft replicate apply append"},
     {Cue::Uncommitted, "", "uncommitted pending stuck !commit", "quorum lose fail"},
     {Cue::Snapshot, "snapshot snap", "",

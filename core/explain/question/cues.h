@@ -74,6 +74,6 @@ std::span<const CueWords> cue_table();
 
 // Words for things that are never mistaken for each other. A question about one is not about a thing that lacks it.
 inline constexpr std::string_view kDistinctSubjects =
-    "watch event lease leader elect compact snapshot database defrag lock auth txn";
+    "watch event lease leader elect term compact snapshot database defrag lock auth txn";
 
 }  // namespace orrery::explain

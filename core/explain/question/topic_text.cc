@@ -189,6 +189,19 @@ std::optional<WatchTopic> named_watch(const sim::Timeline& timeline, std::string
   return std::nullopt;
 }
 
+// The latest watch of the program with this name, such as an informer, or of any program if the name is empty.
+std::optional<WatchTopic> watch_of_program(const sim::World& world, const std::string& name) {
+  std::optional<WatchTopic> out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, watch] : client->watches()) {
+      const client::Program* program = client->programs().find(watch.program);
+      if (program != nullptr && (name.empty() || program->name == name))
+        out = WatchTopic{.client = no, .watch = number};
+    }
+  }
+  return out;
+}
+
 WhyTopic topic_of(const trace::TracedRequest& request) {
   const auto* revoke =
       trace::message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(request.request);
@@ -222,6 +235,7 @@ Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string&
 
 Result<WhyTopic> parse_watch(const sim::Timeline& timeline, const std::string& name) {
   if (const auto named = named_watch(timeline, name)) return *named;
+  if (const auto own = watch_of_program(timeline.world(), name)) return *own;
   if (const auto direct = of_client(name)) return *direct;
   if (numbered(name, 'r')) return parse_request(timeline, name);
   if (name.empty()) {
@@ -382,7 +396,7 @@ bool continues_sentence(const sim::Timeline& timeline, const TopicForm& form) {
   if (form.name.empty() || !std::ranges::all_of(form.name, is_letter)) return false;
   const Thing thing = form.noun->thing;
   if (thing == Thing::Watch || thing == Thing::PreviousValue)
-    return !named_watch(timeline, form.name);
+    return !named_watch(timeline, form.name) && !watch_of_program(timeline.world(), form.name);
   if (thing == Thing::Lease && !is_question_word(form.name)) return !whole_number(form.name, 16);
   if (thing == Thing::Violation) return false;
   if (thing != Thing::Key) return true;

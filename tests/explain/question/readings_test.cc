@@ -80,6 +80,18 @@ TEST(Words, AWaitingLockIsAboutItsHolder) {
   EXPECT_EQ(understood(run, "the mutex is never acquired"), "why key m");
 }
 
+TEST(Words, FindAHealthCheckAndTheTermOfAPartitionedMember) {
+  const ExplainedRun run(
+      "partition n2\nput k v --via n1\ncut c1->n2\nendpoint health --cluster &\nrun 8s");
+  EXPECT_EQ(understood(run, "one endpoint is reported unhealthy"), "why slow request");
+  EXPECT_EQ(understood(run, "the term of n2 keeps increasing"), "why n2");
+}
+
+TEST(Words, NoEventMayBeAboutAProgramsWatch) {
+  const ExplainedRun run("elect --listen e &\nrun 1s");
+  EXPECT_THAT(understood(run, "no event"), StartsWith("why no event c"));
+}
+
 TEST(Words, WithoutAFitTheConsoleOffersTheNotableQuestions) {
   ExplainedRun run("crash n3\nput k v");
   EXPECT_EQ(understood(run, "is the sky blue"), "nothing");

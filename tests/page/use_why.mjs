@@ -67,7 +67,7 @@ async function askAboutAWatcher() {
 }
 
 async function askInWords() {
-  for (const line of ['jump calm', 'partition n1', 'run 6s', 'heal', 'run 3s']) await page.type(line);
+  for (const line of ['cluster 3 --as v3.4.23', 'until leader == n3 within 5s', 'put a 1', 'partition n1', 'run 6s', 'heal', 'run 3s']) await page.type(line);
   await askWhy();
   await page.ask('document.querySelector("#panel-why .view-field").focus()');
   await page.driver.insert('why did we lose the leader');

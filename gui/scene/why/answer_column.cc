@@ -20,6 +20,16 @@ std::string tested_text(std::string test) {
   return "Tested: " + test;
 }
 
+// A period inside a quoted command ends no sentence.
+std::string first_sentence_of(const std::string& words) {
+  bool is_quoted = false;
+  for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+    if (words[i] == '`' || words[i] == '"') is_quoted = !is_quoted;
+    if (!is_quoted && words[i] == '.' && words[i + 1] == ' ') return words.substr(0, i + 1);
+  }
+  return words;
+}
+
 std::string remedy_text(const explain::Remedy& remedy) {
   std::string out = remedy.instead;
   for (const std::string& more : {remedy.limit, remedy.price}) {
@@ -188,7 +198,11 @@ LinkDetail AnswerColumn::detail_of(const explain::WhyLink& link, bool is_chosen)
 
 void AnswerColumn::write_link(const explain::WhyLink& link, bool is_chosen) {
   const LinkDetail detail = detail_of(link, is_chosen);
-  if (detail == LinkDetail::RunIn) return write_run_in(role_label(link.role), link.sentence);
+  if (detail == LinkDetail::RunIn) {
+    const bool is_brief = detail_ == LinkDetail::Outline;
+    return write_run_in(role_label(link.role),
+                        is_brief ? first_sentence_of(link.sentence) : link.sentence);
+  }
   const double right = write_at_right("step " + with_commas(link.step), Color::Muted, Face::Dense);
   write_role(role_label(link.role), right, link.is_tested() && detail != LinkDetail::All);
   write(px(kWhyIndent), link.sentence, Color::Text, Face::Label);

@@ -223,7 +223,9 @@ TEST_F(WhyInTheWindow, TheHeadlinesButtonIgnoresTheSelection) {
 
 TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
   on_.explore();
-  for (const char* line : {"partition n1", "run 6s", "heal", "run 3s"}) on_.type(line);
+  for (const char* line : {"cluster 3 --as v3.4.23", "until leader == n3 within 5s", "put a 1",
+                           "partition n1", "run 6s", "heal", "run 3s"})
+    on_.type(line);
   why().apply("why words leader");
   finish();
   EXPECT_THAT(shown("why"), HasSubstr("Setting: Pre-vote is off"));
@@ -298,7 +300,7 @@ TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) 
   on_.type("cluster 5 --seed 1|until leader != none|settle|partition leader|continue within 10s");
   ask();
   EXPECT_TRUE(holds_alternative<explain::ElectionTopic>(why().model().answer.question.topic));
-  EXPECT_THAT(shown("why"), ContainsRegex("^Why did n5 .*n4's election timeout[^\n]* first"));
+  EXPECT_THAT(shown("why"), ContainsRegex("^Why did n5 .*n4 campaigned[^\n]*then n5's election timeout"));
 }
 
 TEST_F(WhyInTheWindow, ScrollingNeverLeavesThePanelBlankAndNothingLeavesThePanel) {

@@ -307,7 +307,7 @@ TEST(Interpreter, TheWhyCommandPrintsTheDecidingConditionWithItsValuesAndSourceL
   const std::string blocked = console.run("why n1 compact");
   EXPECT_NE(blocked.find("n1 compact is blocked"), std::string::npos);
   EXPECT_NE(blocked.find("no: a compaction is scheduled"), std::string::npos);
-  EXPECT_NE(console.error("why whatever").find("expected a step number"), std::string::npos);
+  EXPECT_NE(console.error("why whatever").find("nothing in this run fits"), std::string::npos);
 }
 
 TEST(Interpreter, TheFireCommandAdvancesTimeUntilTheNamedTimerExpires) {

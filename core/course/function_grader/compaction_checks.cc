@@ -66,8 +66,9 @@ std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<Row
 }
 
 std::string value_between() {
-  return first_with(Flaw::Missing, three_generations(),
-                    {{3, {{2, 0}}}, {9, {{8, 0}}}, {15, {{14, 0}}}, {16, {{16, 0}}}});
+  return first_with(
+      Flaw::Missing, three_generations(),
+      {{3, {{2, 0}}}, {9, {{8, 0}}}, {15, {{14, 0}}}, {16, {{16, 0}}}, {17, {{16, 0}}}});
 }
 
 std::string older_values() {

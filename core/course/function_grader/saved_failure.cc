@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "analysis/fuzz/scenario_generator.h"
 #include "course/failure_replay.h"
 #include "course/file_session.h"
 #include "explain/program_failure.h"
@@ -54,6 +55,53 @@ sim::Timeline played_story(std::string_view story, const sim::SharedFunction& fu
   return player.timeline();
 }
 
+// Until its first wrong call, the student's function takes the same steps as Orrery's. The run then goes on for a moment,
+// so that the views can show the effect.
+std::optional<sim::Timeline> up_to_wrong_call(const sim::Timeline& correct,
+                                              const sim::SharedFunction& function) {
+  constexpr std::size_t kStepsAfterCall = 30;
+  sim::WorldConfig config = correct.config();
+  config.function = function;
+  sim::Timeline out(config);
+  const Sequence<sim::CommandMark>& lines = correct.branches().front().commands;
+  auto line = lines.begin();
+  bool is_wrong = false;
+  while (!is_wrong) {
+    if (out.position() == correct.position()) return std::nullopt;
+    for (; line != lines.end() && line->at <= out.position(); ++line) out.begin_command(line->line);
+    const sim::Action action = correct.action_before(out.position() + 1);
+    const sim::CallRecorder recorder(out.world());
+    if (!out.perform(action)) return std::nullopt;
+    is_wrong =
+        std::ranges::any_of(recorder.calls_in(action, out.world()), &sim::FunctionCall::is_wrong);
+  }
+  out.begin_command("step");
+  for (std::size_t i = 0; i < kStepsAfterCall; ++i) {
+    const auto next = out.world().next();
+    if (!next || !out.perform(*next)) break;
+  }
+  return out;
+}
+
+// The checker's random schedules look for a violated invariant. These need only a wrong call.
+std::optional<sim::Timeline> random_run_with_wrong_call(const RandomClusters& clusters,
+                                                        const sim::SharedFunction& function) {
+  fuzz::FuzzOptions options;
+  options.release = clusters.release;
+  options.members = clusters.members;
+  options.only = fuzz::parse_features(clusters.features).value();
+  constexpr std::uint64_t kSteps = 150'000;
+  fuzz::ScenarioPlayer player;
+  for (std::uint64_t attempt = 0; player.work() < kSteps; ++attempt) {
+    fuzz::ScenarioGenerator generator(options, 1, attempt, player);
+    (void)generator.generate();
+    const fuzz::FuzzFind scenario{
+        .scenario = generator.scenario(), .invariants = {}, .violation = {}};
+    if (auto run = up_to_wrong_call(fuzz::timeline_of(scenario), function)) return run;
+  }
+  return std::nullopt;
+}
+
 class FailureWriter {
  public:
   explicit FailureWriter(const sim::SharedFunction& function) : function_(function) {}
@@ -73,7 +121,11 @@ class FailureWriter {
   void try_story(LostRule& lost, std::string_view story) {
     // A call that does not return takes a second, and would do so in every scenario.
     if (story.empty() || has_met_trouble_) return;
-    sim::Timeline run = played_story(story, function_);
+    offer(lost, played_story(story, function_));
+  }
+
+  // Makes it the point's run if it has a wrong call.
+  void offer(LostRule& lost, sim::Timeline run) {
     const std::vector<sim::WrongCall> wrong = sim::wrong_calls(run, run.position());
     if (wrong.empty()) return;
     has_found_wrong_call_ = true;
@@ -102,6 +154,9 @@ void add_function_to_runs(CodeGrade& grade, const Task& task, const sim::SharedF
     if (grade.lost.empty() || writer.has_found_wrong_call()) return;
     writer.try_story(grade.lost.front(), point.story);
   }
+  if (writer.has_found_wrong_call()) return;
+  if (const auto run = random_run_with_wrong_call(task.points.back().clusters, function))
+    writer.offer(grade.lost.front(), *run);
 }
 
 }  // namespace orrery::course::function_grader

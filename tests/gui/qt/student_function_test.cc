@@ -80,6 +80,7 @@ class CppFailure : public ::testing::TestWithParam<CppMistake> {
                  {u"grade"_s, q(lab()), q(file()), u"--json"_s});
     grader.waitForFinished(-1);
     const QJsonObject grade = QJsonDocument::fromJson(grader.readAllStandardOutput()).object();
+    EXPECT_LT(grade[u"points"_s].toInt(), grade[u"of"_s].toInt());
     for (const auto& lost : grade[u"lost"_s].toArray()) {
       QString run = lost.toObject()[u"run"_s].toString();
       if (!run.isEmpty()) return run;
@@ -116,6 +117,12 @@ TEST_P(CppFailure, OpensAtAWrongCallAndReplaysWithTheFix) {
       file(), std::string(solution).replace(at, mistake.right.size(), mistake.wrong)));
 
   const QString run = first_failure();
+  // Only direct calls reveal these two. No scenario or random schedule sends a follower fewer entries than it has along
+  // with a later commitIndex, or cancels a watcher in the middle of a round.
+  if (mistake.name == "commits_own_log" || mistake.name == "null") {
+    EXPECT_TRUE(run.isEmpty()) << "it has a run now, and needs this exception no longer";
+    return;
+  }
   ASSERT_FALSE(run.isEmpty());
   ASSERT_TRUE(user_.window().open(run));
 

@@ -7,6 +7,7 @@
 #include "gui/qt/shell/shell.h"
 #include "gui/session/explainer.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/student_function.h"
 
 namespace orrery::gui {
 
@@ -43,6 +44,24 @@ bool is_retired_preset(const QByteArray& bytes) {
     return false;
   return stacks_in(plan->root).front()->panels.contains(u"next-steps"_s) &&
          !bytes.contains("cluster-overview");
+}
+
+// With a student's function, the Source layout has their file and a view of its effects, in place of the safety rules.
+std::vector<std::string> with_student_file(std::vector<std::string> featured,
+                                           const sim::StudentFunction& function) {
+  std::erase(featured, "source");
+  featured.resize(std::min<std::size_t>(featured.size(), 2));
+  if (featured.empty()) featured.push_back(function.panel);
+  featured.emplace_back("source");
+  return featured;
+}
+
+// A function and its call need the whole height. requires: the last panel is Source
+LayoutNode beside_student_file(const std::vector<std::string>& panels) {
+  LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 4};
+  for (std::size_t i = 0; i + 1 < panels.size(); ++i)
+    views.parts.push_back({.panels = {panels[i]}});
+  return {.kind = LayoutNode::Kind::Row, .parts = {{.share = 5, .panels = {panels.back()}}, views}};
 }
 
 }  // namespace
@@ -92,8 +111,13 @@ DockLayout WindowShell::own_plan() const {
 
 void WindowShell::follow_explainer() {
   const Explainer& explainer = session_->explainer();
-  if (shows_why_ == explainer.is_open() && featured_ == explainer.featured_panels()) return;
-  featured_ = explainer.featured_panels();
+  std::vector<std::string> featured = explainer.featured_panels();
+  const sim::StudentFunction* function = session_->world().config().function.get();
+  const bool has_student_file = function != nullptr && (layout_->name == "source" ||
+                                                        std::ranges::count(featured, "source") > 0);
+  if (has_student_file) featured = with_student_file(std::move(featured), *function);
+  if (shows_why_ == explainer.is_open() && featured_ == featured) return;
+  featured_ = std::move(featured);
   DockLayout plan = own_plan();
   covered_plan_.reset();
   std::vector<std::string> names;
@@ -101,7 +125,8 @@ void WindowShell::follow_explainer() {
     if (panel(q(name)) != nullptr) names.push_back(current_name(q(name)).toStdString());
   }
   if (!names.empty()) {
-    covered_plan_ = std::exchange(plan, {.root = area_of(arrange_featured(names))});
+    const LayoutNode tree = has_student_file ? beside_student_file(names) : arrange_featured(names);
+    covered_plan_ = std::exchange(plan, {.root = area_of(tree)});
     drop_what_is_empty(plan.root);
   }
   dock(std::move(plan));
@@ -153,6 +178,7 @@ void WindowShell::show_layout(const LayoutSpec& layout) {
   plans_[std::exchange(layout_, &layout)] = own_plan();
   auto kept = plans_.extract(layout_);
   show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
+  follow_explainer();
 }
 
 void WindowShell::reset_layout() {

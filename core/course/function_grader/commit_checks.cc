@@ -46,13 +46,21 @@ std::string describe_count(const Count& count) {
 std::string first_mismatch(std::initializer_list<Count> counts) {
   for (const Count& count : counts) {
     raft::State leader = leader_with(count);
-    const bool says = raft::maybe_commit(leader, raft::Io{});
+    raft::maybe_commit(leader, raft::Io{});
     const std::uint64_t committed = leader.log.committed().value();
-    if (committed != count.right) {
-      return text("{}. Expected commitIndex to be {} after the call, but it is {}.",
-                  describe_count(count), count.right, committed);
-    }
-    if (says == (committed != count.committed)) continue;
+    if (committed == count.right) continue;
+    return text("{}. Expected commitIndex to be {} after the call, but it is {}.",
+                describe_count(count), count.right, committed);
+  }
+  return "";
+}
+
+// Whether commitIndex should have advanced is up to the other points.
+std::string first_wrong_result(std::initializer_list<Count> counts) {
+  for (const Count& count : counts) {
+    raft::State leader = leader_with(count);
+    const bool says = raft::maybe_commit(leader, raft::Io{});
+    if (says == (leader.log.committed().value() != count.committed)) continue;
     return text(
         "{}. Expected the function to return {}, but it returned {}.", describe_count(count),
         says ? "false because commitIndex did not advance" : "true because commitIndex advanced",
@@ -85,7 +93,15 @@ std::string with_own_entry() {
 }
 
 std::string nothing_new() {
-  return first_mismatch({{{2, 2, 2}, 2, {3, 3, 3}, 3, 3}, {{2, 2, 2}, 2, {3, 2, 1}, 3, 3}});
+  std::string failure =
+      first_mismatch({{{2, 2, 2}, 2, {3, 3, 3}, 3, 3}, {{2, 2, 2}, 2, {3, 2, 1}, 3, 3}});
+  if (!failure.empty()) return failure;
+  return first_wrong_result({{{2, 2, 2}, 2, {3, 3, 3}, 3},
+                             {{2, 2, 2}, 2, {3, 2, 1}, 3},
+                             {{2, 2, 2}, 2, {3, 1, 1}, 1},
+                             {{1, 2, 4}, 4, {3, 2, 2, 1, 1}, 1},
+                             {{1, 2, 4}, 4, {3, 3, 3, 1, 1}, 1},
+                             {{1, 2, 2}, 2, {3, 3, 0}, 1}});
 }
 
 // n1 has an entry of term 2 that fills a message, so it reaches n2 without the first entry of n1's new term. n3 has a

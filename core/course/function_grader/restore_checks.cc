@@ -132,7 +132,9 @@ mark begin
 restart n1
 until leader != none within 5s
 settle
-expect n1.value("k1") == "c" and n1.version("k1") == 3 and n1.create_revision("k1") == 2
+expect n1.value("k1") == "c"
+put k1 d
+expect n1.version("k1") == 4 and n1.create_revision("k1") == 2
 expect n1.version("k2") == 1 and not n1.exists("k2")@6
 )";
 

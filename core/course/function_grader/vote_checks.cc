@@ -53,6 +53,16 @@ std::string compare_logs(const Terms& own, const Terms& theirs, bool is_right) {
       text_of(own), text_of(theirs), failure);
 }
 
+// Whether n1 rejects the outdated log is another point.
+std::string free_after_rejection() {
+  State voter = member_with({1, 1}, 4);
+  if (!ask(voter, request(3, voter, {}), false).empty()) return "";
+  const std::string failure = ask(voter, request(2, voter, {1, 1}), true);
+  if (failure.empty()) return "";
+  return text("n1 has rejected n3 for its log, and not voted. When n2 requested its vote, {}.",
+              failure);
+}
+
 std::string free_vote() {
   for (const auto& [own, theirs] : std::initializer_list<std::pair<Terms, Terms>>{
            {{}, {}}, {{1, 1}, {1, 1}}, {{1, 1}, {1, 1, 1}}, {{1, 1}, {1, 2}}}) {
@@ -62,7 +72,7 @@ std::string free_vote() {
   State voter = member_with({1, 1}, 4);
   voter.election_elapsed = 3;
   (void)ask(voter, request(2, voter, {1, 1}), true);
-  if (voter.election_elapsed == 0) return "";
+  if (voter.election_elapsed == 0) return free_after_rejection();
   return "n1 granted its vote to n2. Expected it to reset raft.election_elapsed to 0, but it did "
          "not.";
 }
@@ -99,10 +109,21 @@ std::string one_vote() {
              : text("n1 has voted for n2 in term 4. When n3 requested its vote, {}.", failure);
 }
 
+std::string same_candidate_after_its_election() {
+  State voter = member_with({1, 1}, 4, 2);
+  voter.role = raft::Follower{.leader = NodeId(2)};
+  const std::string failure = ask(voter, request(2, voter, {1, 1}), true);
+  if (failure.empty()) return "";
+  return text(
+      "n1 has voted for n2 in term 4, and knows that n2 leads. When a copy of n2's request "
+      "arrived, {}.",
+      failure);
+}
+
 std::string same_candidate() {
   State voter = member_with({1, 1}, 4, 2);
   const std::string failure = ask(voter, request(2, voter, {1, 1}), true);
-  if (failure.empty()) return "";
+  if (failure.empty()) return same_candidate_after_its_election();
   return text(
       "n1 has voted for n2 in term 4, and its reply was lost. When n2 requested its vote again, "
       "{}.",

@@ -66,12 +66,17 @@ std::vector<std::string> solutions_of(const std::string& lab_folder, const std::
   return out;
 }
 
-// The percentage of the solution's own lines that the submission has too.
-std::size_t percent_shared(const std::string& solution, const CodeLines& starter,
-                           const CodeLines& submitted) {
+CodeLines lines_added_by(const std::string& solution, const CodeLines& starter) {
   CodeLines own;
   add_code_lines(solution, own);
   std::erase_if(own, [&](const std::string& line) { return starter.contains(line); });
+  return own;
+}
+
+// The percentage of the solution's own lines that the submission has too.
+std::size_t percent_shared(const std::string& solution, const CodeLines& starter,
+                           const CodeLines& submitted) {
+  const CodeLines own = lines_added_by(solution, starter);
   const auto shared =
       std::ranges::count_if(own, [&](const std::string& line) { return submitted.contains(line); });
   return own.empty() ? 0 : 100 * static_cast<std::size_t>(shared) / own.size();
@@ -80,14 +85,20 @@ std::size_t percent_shared(const std::string& solution, const CodeLines& starter
 }  // namespace
 
 CodeOrigin origin_of_function(const Lab& lab, const std::string& name, const SubmittedFile& file) {
+  constexpr std::size_t kLongestObviousFix = 3;  // units: lines
+  const std::string starter =
+      platform::read_file(text("{}/hand-out/{}", lab.folder, name)).value_or("");
+  CodeLines given;
+  add_code_lines(starter, given);
   // A function is so short that anything less than equality can be a coincidence.
   for (const std::string& solution : solutions_of(lab.folder, name)) {
+    // Students who work alone arrive at the same few lines, so those say nothing about their origin.
+    if (lines_added_by(solution, given).size() <= kLongestObviousFix) return {};
     if (!function_grader::is_untouched(file.bytes, solution)) continue;
     return {.remark = text("{} is the reference solution, apart from comments and whitespace.",
                            file.path)};
   }
-  const auto starter = platform::read_file(text("{}/hand-out/{}", lab.folder, name));
-  if (function_grader::is_untouched(file.bytes, starter.value_or(""))) return {};
+  if (function_grader::is_untouched(file.bytes, starter)) return {};
   CodeLines lines;
   add_code_lines(file.bytes, lines);
   return {.fingerprint = fingerprint_of(lines)};

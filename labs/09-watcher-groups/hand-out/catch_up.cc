@@ -12,14 +12,15 @@
 //   round.current_revision         the store's revision when the events were read
 //   watchers_.edit(who)            a Watcher*, or nullptr if its client has canceled it
 //   watcher->place                 its group, such as Place::Unsynced
-//   watcher->min_revision          the next revision that it needs (minRev), which only your function advances.
-//                                  It is a std::int64_t, like every revision
+//   watcher->min_revision          the next revision that it needs (minRev), a std::int64_t like every revision.
+//                                  deliver() and move() do not change it
 //   deliver(who, *watcher, events, round.current_revision, guards)
 //                                  puts the events on the watch channel, and returns a SendKind. If the channel is
 //                                  full, it sends nothing and returns SendKind::ChannelFull
 //   make_victim(who, *watcher, {events, more_revision}, round.has_victims)
 //                                  moves the watcher to the victims with these pending events, for a later retry.
-//                                  After that retry, the watcher continues from its min_revision
+//                                  After that retry, the watcher continues from more_revision or, if that is 0, from
+//                                  its min_revision, which you must have advanced as if the events were delivered
 //   move(who, *watcher, Place::Synced)
 //                                  moves the watcher to the synced group
 //

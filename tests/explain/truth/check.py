@@ -108,7 +108,8 @@ class Tally:
     false_sentences: int = 0
 
     def add(self, reply: dict[str, Any], cursor: int, record: Record, place: str, chance: random.Random) -> None:
-        answer = Answer(cursor, reply["step"], reply["question"], [(one["step"], one["sentence"]) for one in reply["links"]])
+        links = [(one["step"], one["sentence"]) for one in reply["links"]]
+        answer = Answer(cursor, reply["step"], reply["question"], links, reply["answer"])
         before = self.false_sentences
         for sentence in sentences_of(reply):
             self.sentences += 1

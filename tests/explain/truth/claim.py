@@ -38,6 +38,7 @@ class Answer:
     step: int
     question: str
     links: list[tuple[int, str]]
+    short: str = ""
     text: str = field(init=False)
 
     def __post_init__(self) -> None:
@@ -169,10 +170,17 @@ class Said:
 
     @property
     def call(self) -> Call:
-        return self.sent("c1 ")
+        """The request in the question, which a long chain may have no link for."""
+        quoted = re.search(r'^Why did "([^"]+)"', self.answer.question) if self.answer.short else None
+        ended = [one for one in self.moved(self.answer.step).calls(quoted[1]) if one.ended == self.answer.step] if quoted else []
+        return ended[-1] if ended else self.sent("c1 ")
 
     @property
     def write(self) -> Call:
+        """The write that the short answer says has not taken effect."""
+        quoted = re.search(r'"(put [^"]+)" has not taken effect', self.answer.short)
+        if quoted:
+            return self.moved(self.answer.cursor).calls(quoted[1])[-1]
         return self.sent('c1 (?!sends "get|sends n. a request: get)')
 
     def sent(self, pattern: str) -> Call:

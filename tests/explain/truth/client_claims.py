@@ -26,7 +26,8 @@ def has_not_reached(s: Said) -> bool:
     watch = re.search(r"\bw\d+", s.answer.question)
     if watch and s.run.watches[watch[0]].via == s.n and f"watch {watch[0]}: open" not in s.run.shown(s.at, "clients"):
         return True
-    return s.call.via == s.n and not has_arrived(s, s.call, s.n)
+    call = s.write if "has not taken effect" in s.answer.short else s.call
+    return call.via == s.n and not has_arrived(s, call, s.n)
 
 
 def served_store(s: Said, call: Call) -> int:

@@ -33,8 +33,13 @@ void hide_faults(const HiddenFaults& hidden, std::vector<ShownMember>& members) 
 std::string cluster_health(const Scene& scene, const std::vector<ShownMember>& members) {
   const ShownMember* leader = shown_leader(scene.now, members);
   if (leader == nullptr) return "No leader yet";
-  return text("n{} leads term {}; {}", leader->no, leader->term,
-              scene.hidden_faults.until == 0 ? "no faults" : "the lab hides its faults");
+  const std::string lead = text("n{} leads term {}; ", leader->no, leader->term);
+  if (scene.hidden_faults.until != 0) return lead + "the lab hides its faults";
+  if (const server::VolatileState* memory = scene.running(leader->no)) {
+    if (memory->alarms.any(rpc::AlarmType::Corrupt)) return lead + "a CORRUPT alarm is raised";
+    if (memory->alarms.any(rpc::AlarmType::NoSpace)) return lead + "a NOSPACE alarm is raised";
+  }
+  return lead + "no faults";
 }
 
 // Returns where the fault and its button end.

@@ -71,6 +71,8 @@ class ComparedRevisionsPainter {
     draw_member(0, Rect(0, px(kComparedHeader), canvas_.width(), block));
     canvas_.picture().box(canvas_.line_at(px(kComparedHeader + 4) + block, 1), Color::Line);
     draw_member(1, Rect(0, px(kComparedHeader + 8) + block, canvas_.width(), block));
+    const double used = px(kComparedHeader + 12) + 2 * block;
+    if (used + px(2 * kTightComparedRow) <= bottom) draw_compaction_hashes(used);
     if (has_footer) draw_footer(canvas_.height() - px(kComparedFooter));
     return canvas_.finish(text("n{} and n{}", members_[0], members_[1]));
   }
@@ -229,13 +231,13 @@ class ComparedRevisionsPainter {
     if (entry == 0) return {"missing"};
     if (entry > memory(side).applied.value())
       return {text("entry {} is not applied yet", entry), "not applied yet"};
-    // The stores alone cannot tell a refused entry from a skipped one.
+    // The stores alone cannot tell whether the entry was skipped, applied in part, or undone by a compacted deletion.
     const std::uint32_t no = members_.at(side);
     const raftpb::Entry* own = entry_at(&memory(side), entry);
     const bool was_refused =
         own != nullptr && refusal_at(scene_, no, {own->term, own->index}) != nullptr;
     return {was_refused ? text("missing: n{} refused entry {}", no, entry)
-                        : text("missing: entry {} had no effect on n{}", entry, no),
+                        : text("missing: n{} has it from entry {}", members_.at(1 - side), entry),
             text("missing: entry {}", entry), "missing"};
   }
 
@@ -249,6 +251,29 @@ class ComparedRevisionsPainter {
                   Face::Small, Align::Centre);
     item.name += ", " + notes.front();
     canvas_.picture().item(std::move(item));
+  }
+
+  // The hash check compares these, and they can differ although the keys do not.
+  void draw_compaction_hashes(double top) {
+    const std::int64_t revision = memory(0).store.compact_revision();
+    if (scene_.now.settings_of(members_[0]).checks.compactions_every == Nanos(0)) return;
+    std::array<std::optional<std::uint32_t>, 2> hashes;
+    for (const std::size_t side : {0U, 1U}) {
+      for (const mvcc::KeyValueHash& one : memory(side).store.compaction_hashes()) {
+        if (one.revision == revision) hashes.at(side) = one.hash;
+      }
+    }
+    if (!hashes[0] && !hashes[1]) return;
+    const bool differ = hashes[0] && hashes[1] && hashes[0] != hashes[1];
+    Rect line = canvas_.line_at(top, px(kTightComparedRow));
+    for (const std::size_t side : {0U, 1U}) {
+      const std::optional<std::uint32_t> hash = hashes.at(side);
+      const std::string note = text("n{}'s hash of the compaction at {}: {}", members_.at(side),
+                                    revision, hash ? std::to_string(*hash) : "none");
+      const double end = canvas_.write(line, note, differ ? Color::Bad : Color::Muted);
+      canvas_.picture().item({.area = around_text(line, end), .name = note});
+      line.translate(0, line.height());
+    }
   }
 
   void draw_footer(double top) {

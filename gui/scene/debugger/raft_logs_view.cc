@@ -116,10 +116,12 @@ class LogPainter {
   double row_label_width() const {
     if (has_paper_names()) return 204;
     if (has_status_) return 168;
-    return has_short_status() ? 52 : 38;
+    if (!has_short_status()) return 38;
+    const auto is_apart = [&](const LogRow& row) { return is_partitioned(scene_.now, row.no); };
+    return std::ranges::any_of(window_.rows(), is_apart) ? 80 : 52;
   }
 
-  // On a phone, only "leader" and "down" have room, below the member's name.
+  // On a phone, only "leader", "down" and "partitioned" have room, below the member's name.
   bool has_short_status() const { return !has_status_ && canvas_.width() >= px(300); }
 
   double least_width_for_content() const {
@@ -278,12 +280,17 @@ class LogPainter {
     canvas_.write(at, message, color, face);
   }
 
-  void write_short_status(const server::VolatileState* memory, const Rect& at) {
+  void write_short_status(const LogRow& row, Rect at) {
+    const server::VolatileState* memory = row.log.running();
     if (memory == nullptr) {
       canvas_.write(at, "down", Color::Bad, Face::Small);
-    } else if (memory->raft.is_leader()) {
-      canvas_.write(at, "leader", Color::Muted, Face::Small);
+      return;
     }
+    if (is_partitioned(scene_.now, row.no)) {
+      canvas_.write(at, "partitioned", Color::Bad, Face::Small);
+      at = from_x(at, at.left() + px(23)).translated(0, -px(15));  // beside the name
+    }
+    if (memory->raft.is_leader()) canvas_.write(at, "leader", Color::Muted, Face::Small);
   }
 
   void draw_member(const LogRow& row, double y) {
@@ -307,7 +314,7 @@ class LogPainter {
         write_status(row, rest.translated(0, px(15)), second, Color::Muted, Face::Small);
       }
     } else if (has_short_status() && has_two_lines) {
-      write_short_status(memory, line.translated(0, px(15)).adjusted(0, 0, px(3), 0));
+      write_short_status(row, line.translated(0, px(15)).adjusted(0, 0, px(3), 0));
     }
     canvas_.picture().item(
         {.area = area,

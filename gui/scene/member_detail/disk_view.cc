@@ -298,7 +298,12 @@ class DiskPainter {
     canvas_.controls(line);
     if (!member_.up()) {
       canvas_.restart_link(line);
-    } else if (has_data_at_risk()) {
+      canvas_.write(line,
+                    canvas_.fitting({"A restart finds only what is left here.", ""}, line.width()),
+                    Color::Muted);
+      return;
+    }
+    if (has_data_at_risk()) {
       for (const char* keep : {"all", "none"}) {
         canvas_.link(
             line, keep,

@@ -84,12 +84,18 @@ class LeasesPainter {
     }
     draw_footer(bottom);
     const std::string count = counted(memory_->lessor.leases().size(), "lease");
-    return canvas_.finish(primary_ == 0
-                              ? count + "; none can expire without a leader"
-                              : text("{}; only the leader, n{}, expires them", count, primary_));
+    return canvas_.finish(count + "; " + who_expires());
   }
 
  private:
+  // A deposed leader keeps its timers until its raft lane handles the change.
+  std::string who_expires() const {
+    if (primary_ == 0) return "none can expire without a leader";
+    if (sim::leader_number(scene_.now) != primary_)
+      return text("n{} no longer leads, but still counts down", primary_);
+    return text("only the leader, n{}, expires them", primary_);
+  }
+
   double px(double pixels) const { return canvas_.px(pixels); }
   std::string name_of(const LeaseRow& row) const {
     return facts_.requests().lease_names().name_of(row.id);
@@ -326,14 +332,14 @@ class LeasesPainter {
     if (needs_key_list(row)) draw_key_count(row, keys);
   }
 
-  // The selected lease if it is running, or else the one that expires first.
+  // The selected lease if it is running, or else the one that is due next.
   const LeaseRow* next_due() const {
     const LeaseRow* out = nullptr;
     const auto rank = [](const LeaseRow& row) {
       return std::pair(!row.highlight.related, *row.lease->expiry);
     };
     for (const LeaseRow& row : rows_) {
-      if (row.lease == nullptr || !row.lease->expiry) continue;
+      if (row.lease == nullptr || !row.lease->expiry || *seconds_left(*row.lease) <= 0) continue;
       if (out == nullptr || rank(row) < rank(*out)) out = &row;
     }
     return out;
@@ -348,7 +354,7 @@ class LeasesPainter {
     const LeaseRow* due = next_due();
     if (const double left = due == nullptr ? 0 : *seconds_left(*due->lease);
         due != nullptr && left <= 600) {
-      const auto millis = static_cast<std::int64_t>(std::max(0.0, left) * 1000) + kRevocationMillis;
+      const auto millis = static_cast<std::int64_t>(left * 1000) + kRevocationMillis;
       const std::string label = text("Run until {} is due", name_of(*due));
       canvas_.link(line, label, {.name = label, .command = text("run {}ms", millis)});
     }

@@ -32,22 +32,44 @@ constexpr std::size_t kMostListedResults = 3;  // keys or events in one cell
 // Maps each client and call to its linearization point, which is empty if there is none.
 using Moments = std::map<std::pair<std::uint32_t, std::uint64_t>, std::optional<Nanos>>;
 
-Moments moments_of(const sim::World& world) {
-  std::vector<std::pair<std::uint32_t, std::uint64_t>> whose;
-  std::vector<invariants::AnsweredCall> effects;
+using AnsweredCalls = std::map<Moments::key_type, invariants::AnsweredCall>;
+
+AnsweredCalls answered_calls_of(const sim::World& world) {
+  AnsweredCalls out;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.returned || !call.answer || call.answer->error) continue;
       const auto effect =
           invariants::effect_of(call.request, call.answer->response, call.invoked, *call.returned);
-      if (!effect) continue;
-      whose.emplace_back(no, number);
-      effects.push_back(*effect);
+      if (effect) out.emplace(std::pair(no, number), *effect);
     }
   }
-  const auto points = invariants::linearization_points(effects);
+  return out;
+}
+
+// Of two calls that contradict each other, the later one gets no point: a stale read, and not the write that it missed.
+Moments moments_of(const sim::World& world) {
+  const AnsweredCalls calls = answered_calls_of(world);
+  std::map<Nanos, std::int64_t> newest;  // the highest revision that was returned by each time
+  for (const auto& [id, call] : calls)
+    newest[call.returned] = std::max(newest[call.returned], call.revision);
+  std::int64_t highest = 0;
+  for (auto& [time, revision] : newest) revision = highest = std::max(highest, revision);
   Moments out;
-  for (std::size_t i = 0; i < whose.size(); ++i) out.emplace(whose[i], points[i]);
+  std::vector<Moments::key_type> whose;
+  std::vector<invariants::AnsweredCall> effects;
+  for (const auto& [id, call] : calls) {
+    out[id] = std::nullopt;
+    // A script makes its next call at the instant at which the last one returns.
+    const auto later = call.returned > call.invoked ? newest.upper_bound(call.invoked)
+                                                    : newest.lower_bound(call.invoked);
+    const std::int64_t known = later == newest.begin() ? 0 : std::prev(later)->second;
+    if (call.revision < known + (call.writes ? 1 : 0)) continue;
+    whose.push_back(id);
+    effects.push_back(call);
+  }
+  const auto points = invariants::linearization_points(effects);
+  for (std::size_t i = 0; i < whose.size(); ++i) out[whose[i]] = points[i];
   return out;
 }
 

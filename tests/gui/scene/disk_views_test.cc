@@ -70,6 +70,7 @@ TEST(DiskView, ARecordThatIsNotSyncedMayBeLostAndACrashCanTearIt) {
   World crashed = world;
   EXPECT_TRUE(crashed.perform(*action));
   EXPECT_TRUE(names(draw_disk(tall_scene_of(crashed, world)), ".wal"));
+  EXPECT_FALSE(shows(draw_disk(tall_scene_of(crashed, world)), "survives a crash"));
 }
 
 TEST(DiskView, EveryOfferedCrashOutcomeCanBePerformedAndLeavesNothingUnsynced) {

@@ -262,6 +262,23 @@ TEST_F(RequestPanels, LeasesShowTheirTimeKeysRenewalsAndEnd) {
   expect_every_panel_fits();
 }
 
+TEST_F(RequestPanels, AStaleReadIsMarkedAndTheWriteThatItMissedIsNot) {
+  act("cluster 3 --as v3.4.23 --bug readindex_before_term_commit --seed 2\n"
+      "until leader != none within 5s\nsettle\nput x old\nsettle\npartition n3\n"
+      "put x new --endpoints=n1\ncrash n1\nheal\nhold n2->n3 MsgApp\ncampaign n2 --alone\n"
+      "until leader == n2 within 5s");
+  act("get x --endpoints=n2");
+  const Picture clients = draw_clients(scene());
+  EXPECT_THAT(item_with(clients, "get x").name, HasSubstr("x=old, rev 2; not linearizable"));
+  EXPECT_THAT(item_with(clients, "put x new").name, HasSubstr("took effect at"));
+}
+
+TEST_F(RequestPanels, ALeaseThatIsDueAlreadyHasNoLinkToRunUntilThen) {
+  act("lease grant 5\nsettle\nhold n3 lease\nrun 6s");
+  EXPECT_THAT(panel_text(draw_leases), HasSubstr("0 of 5 s"));
+  EXPECT_THAT(panel_text(draw_leases), Not(HasSubstr("Run until")));
+}
+
 TEST_F(RequestPanels, TheLeaseThatAStepTouchedIsVisibleAmongMany) {
   act("repeat 60 lease grant 100\nsettle");
   act("put k v --lease=L41");

@@ -104,6 +104,9 @@ class StoryChecker {
       require(block.kind == FigureBlock::Kind::Step, text("{} is not a step", quoted(block.label)));
       require(labels.insert(block.label).second,
               text("two steps are named {}", quoted(block.label)));
+      // The step's number stands before its name, and "3 n1 leads" reads as one thing.
+      require(std::isupper(static_cast<unsigned char>(block.label.front())) != 0,
+              text("{} must begin with a capitalized word", quoted(block.label)));
       check_caption(block);
     }
     if (!problems_.empty()) return;

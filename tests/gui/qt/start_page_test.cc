@@ -8,6 +8,7 @@
 #include "course/tracks.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/start_figure.h"
+#include "gui/qt/start_page/story_page.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/texts.h"
@@ -137,6 +138,9 @@ TEST(StartPage, TheDebuggerContinuesTheFiguresRun) {
 TEST(StartPage, AFeaturedBugOpensWithItsViolationAndAllBugsLeadsToTheGallery) {
   WindowDriver driver;
   driver.click(start_button(driver, u"The corruption that hid"_s));
+  ASSERT_EQ(driver.window().view(), WindowView::BugStory);
+  driver.click(driver.window().story().debugger());
+  EXPECT_NE(driver.window().view(), WindowView::BugStory);
   EXPECT_TRUE(
       driver.session().execute(u"expect violations > 0 and n3.auth_revision > n1.auth_revision"_s));
   driver.window().show_view(WindowView::Start);

@@ -1,5 +1,6 @@
 // Checks a student's function against one graded point. This code runs in a separate sandboxed program, into which
 // the student's function is linked and whose main() submission.cc generates.
+//   also in: bridge/runner.cc (serve_calls)
 #pragma once
 
 #include "course/function_grader/task.h"
@@ -9,6 +10,9 @@ namespace orrery::course::function_grader {
 
 // Returns a verdict whatever the function does, unless it terminates the process.
 Verdict try_point(const GradedPoint& point);
+
+// Answers a debugger's calls on standard input until it is closed, and returns the exit status.
+int serve_calls(std::string_view task);
 
 }  // namespace orrery::course::function_grader
 

@@ -4,7 +4,6 @@
 #include <string>
 #include <unistd.h>
 
-#include "course/function_grader/bridge/runner.h"
 #include "course/function_grader/checker.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"

@@ -55,8 +55,8 @@ sim::Timeline played_story(std::string_view story, const sim::SharedFunction& fu
   return player.timeline();
 }
 
-// Until its first wrong call, the student's function takes the same steps as Orrery's. The run then goes on for a moment,
-// so that the views can show the effect.
+// Until its first wrong call, the student's function takes the same steps as Orrery's. The run then goes on for a
+// moment, so that the views can show the effect.
 std::optional<sim::Timeline> up_to_wrong_call(const sim::Timeline& correct,
                                               const sim::SharedFunction& function) {
   constexpr std::size_t kStepsAfterCall = 30;

@@ -9,6 +9,7 @@
 
 #include "base/json_string.h"
 #include "course/function_grader/bridge/bridge.h"
+#include "course/function_grader/checker.h"
 #include "course/function_grader/submission.h"
 #include "platform/files.h"
 #include "platform/sandbox/coprocess.h"

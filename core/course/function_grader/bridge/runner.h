@@ -4,7 +4,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "base/result.h"
 #include "sim/config.h"
@@ -20,8 +19,5 @@ Result<sim::SharedFunction> build_function(const std::string& path, const std::s
 // The same for a checker program that exists already, and must outlive the function.
 Result<sim::SharedFunction> function_of_checker(const std::string& checker, const std::string& path,
                                                 const std::string& source);
-
-// The checker's side: answers calls on standard input until it is closed, and returns the exit status.
-int serve_calls(std::string_view task);
 
 }  // namespace orrery::course::function_grader

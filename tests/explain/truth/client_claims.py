@@ -1,5 +1,6 @@
 """Claims about requests, keys, watches, leases and storage."""
 
+import contextlib
 import re
 
 from claim import NoSubject, Said, event, in_both_tenses, is_about, names_in, past, seconds_in, state
@@ -26,8 +27,11 @@ def has_not_reached(s: Said) -> bool:
     watch = re.search(r"\bw\d+", s.answer.question)
     if watch and s.run.watches[watch[0]].via == s.n and f"watch {watch[0]}: open" not in s.run.shown(s.at, "clients"):
         return True
-    call = s.write if "has not taken effect" in s.answer.short else s.call
-    return call.via == s.n and not has_arrived(s, call, s.n)
+    # The answer about a read also tells of the write that it missed.
+    calls = [s.call]
+    with contextlib.suppress(NoSubject):
+        calls.append(s.write)
+    return any(one.via == s.n and not has_arrived(s, one, s.n) for one in calls)
 
 
 def served_store(s: Said, call: Call) -> int:

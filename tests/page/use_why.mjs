@@ -72,9 +72,9 @@ async function askInWords() {
   await page.ask('document.querySelector("#panel-why .view-field").focus()');
   await page.driver.insert('why did we lose the leader');
   await page.press('Enter');
-  await page.until(async () => (await namesIn('why')).includes('--pre-vote helps'));
+  await page.until(async () => (await namesIn('why')).includes('--pre-vote prevents'));
   assert.match(await namesIn('why'), /^Understood as/);
-  await click('why', '--pre-vote helps');
+  await click('why', '--pre-vote prevents');
   assert.match(await namesIn('compare'), /--pre-vote/);
   await screenshot('remedy');
   await page.press('Escape');

@@ -100,12 +100,16 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
   EXPECT_EQ(on_.branches().size(), 1U);
 }
 
-TEST_F(WhyInTheWindow, TheHarmIsInSightInAWindowOf1440By900AndNoMarkdownShows) {
+TEST_F(WhyInTheWindow, NoLinkIsCutInAWindowOf1440By900AndTheHarmIsAtMostOnePageAway) {
   for (const char* issue : {"19179", "11651"}) {
     open_bug(issue);
     ask();
+    view_ = {};
     const scene::Picture picture = draw("why", {415, 615});
-    EXPECT_THAT(picture.text_twin(), HasSubstr("Harm, step")) << issue;
+    // The seven links of #11651 need more than the panel's height.
+    if (std::string_view(issue) == "11651")
+      scene::apply_view_action(view_, picture.gestures.at("page-down"));
+    EXPECT_THAT(draw("why", {415, 615}).text_twin(), HasSubstr("Harm, step")) << issue;
     const scene::Metrics metrics;
     for (const scene::Shape& shape : picture.shapes) {
       EXPECT_THAT(shape.text, Not(HasSubstr("`")));
@@ -230,11 +234,11 @@ TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
   finish();
   EXPECT_THAT(shown("why"), HasSubstr("Setting: Pre-vote is off"));
 
-  click("why", "--pre-vote helps");
+  click("why", "--pre-vote prevents");
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare"));
   EXPECT_THAT(shown("compare"), HasSubstr("--pre-vote"));
   click("why", "1. ");
-  EXPECT_THAT(shown("why"), ContainsRegex("--pre-vote helps[^\n]*\\(shown\\)"));
+  EXPECT_THAT(shown("why"), ContainsRegex("--pre-vote prevents[^\n]*\\(shown\\)"));
   EXPECT_EQ(on_.branches().size(), 1U);
 
   on_.execute(std::string(why().model().shown_remedy));

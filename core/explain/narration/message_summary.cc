@@ -70,7 +70,7 @@ std::string label_of(const rpc::WatchResponse& response) {
   if (!response.events.empty()) return describe_events(response.events);
   if (response.canceled) return "watch canceled";
   if (response.created) return "watch created";
-  return text("progress: revision {}", response.header.revision);
+  return text("progress: rev {}", response.header.revision);
 }
 
 }  // namespace

@@ -126,6 +126,12 @@ Picture with_marks(Picture picture, const Scene& scene) {
     draw_mark(picture, item, scene.metrics.percent / 100.0);
     item.name += kNamedSuffix;
   }
+  // The number of a link of Why? lies on a member's rim, where the ring would cross it.
+  if (scene.causes.empty()) return picture;
+  std::ranges::stable_partition(picture.shapes, [&](const Shape& one) {
+    return one.part < 0 ||
+           !picture.parts[static_cast<std::size_t>(one.part)].name.starts_with("cause ");
+  });
   return picture;
 }
 

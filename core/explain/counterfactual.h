@@ -1,5 +1,5 @@
-// A counterfactual is the run with one thing changed: a fault or command left out, the bug fixed, or a remedy. What if?,
-// `without` and the side-by-side view all show one.
+// A counterfactual is the run with one thing changed: a fault or command left out, the bug fixed, or a remedy.
+// What if?, `without` and the side-by-side view all show one.
 #pragma once
 
 #include <cstddef>

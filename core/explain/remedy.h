@@ -30,7 +30,7 @@ struct Remedy {
   std::string limit = {};    // "It covers a silence of up to 3 s."; empty unless it is a threshold
   std::string price = {};    // "A failed leader is replaced later."
 
-  std::size_t step = 0;  // the first one that differs: the setting changes, or the request is sent
+  std::size_t step = 0;  // at which the setting changes, or the request is sent
   Nanos seen_at = {};    // when the replay showed `instead`, which can be after the run's end
   // Makes the replay a branch: "without 210 --remedy=pre-vote --to-end". what_if_remedy() previews it.
   std::string command = {};

@@ -22,7 +22,7 @@ bool renews_lease(const sim::Action& action) {
 }
 
 bool is_about_leadership(const RemedyRow& row) {
-  return row.bears_on == Symptom::LostLeader || row.bears_on == Symptom::SlowFailover;
+  return row.bears_on == SymptomKind::LostLeader || row.bears_on == SymptomKind::SlowFailover;
 }
 
 bool is_helpful(const RemedyResult& result) {
@@ -109,7 +109,7 @@ std::size_t RemedySearch::first_step_for(const RemedyRow& row) const {
 
 std::size_t RemedySearch::request_step_for(const RemedyRow& row) const {
   Symptoms of = goal_.symptoms;
-  if (row.bears_on == Symptom::LostLease) {
+  if (row.bears_on == SymptomKind::LostLease) {
     const FoundCall grant = grant_of(asked_, of.lease);
     of = {.client = grant.client, .call = grant.number};
   }
@@ -185,7 +185,7 @@ void RemedySearch::take(RemedyResult result) {
   }
   // If a long lease outlasts the run and then ends, nothing renews it, and a longer one would take many steps to say so.
   constexpr std::int64_t kLongTtl = 30;
-  const bool is_hopeless = one.change.row->bears_on == Symptom::LostLease &&
+  const bool is_hopeless = one.change.row->bears_on == SymptomKind::LostLease &&
                            one.change.value > kLongTtl &&
                            one.result.seen_at > source_->timing(source_->end()).time;
   if (is_helpful(one.result) || is_hopeless || one.values.empty()) return next_candidate();

@@ -28,7 +28,7 @@ struct RemedyRow {
   enum class Unit : std::uint8_t { Switch, Number, Duration };  // a Duration counts milliseconds
 
   std::string_view name;  // for `without --remedy`
-  Symptom bears_on = Symptom::LostLeader;
+  SymptomKind bears_on = SymptomKind::LostLeader;
   Unit unit = Unit::Switch;
   // The value in the recorded run. Nothing if the row does not apply, for example because it is on already.
   std::optional<std::int64_t> (*current)(const RemedySubject& subject) = nullptr;

@@ -76,8 +76,8 @@ Nanos reprieve_of(const ReplaySource& source, const RemedyGoal& goal, const Reme
   if (change.row == nullptr || is_about_client(goal.question)) return {};
   // A randomized timeout is up to twice the setting. A new leader gives every lease as much again.
   const Nanos timers = seconds(1) + 2 * election_timeout_at_end(source, change).value();
-  if (change.row->bears_on == Symptom::LostLease) return timers + seconds(change.value).value();
-  return change.row->bears_on == Symptom::LostLeader ? timers : Nanos(0);
+  if (change.row->bears_on == SymptomKind::LostLease) return timers + seconds(change.value).value();
+  return change.row->bears_on == SymptomKind::LostLeader ? timers : Nanos(0);
 }
 
 bool is_renewed_since(const sim::World& world, LeaseId id, Nanos time) {
@@ -136,7 +136,7 @@ std::optional<RemedyResult> RemedyTrial::follow_to_question() {
   const Leadership here = leadership_in(replay_.world());
   const Leadership& deposed = goal_->deposed;
   const bool is_about_leader =
-      change_.row != nullptr && change_.row->bears_on == Symptom::LostLeader;
+      change_.row != nullptr && change_.row->bears_on == SymptomKind::LostLeader;
   if (is_about_leader && !checks_outcome_ && step > goal_->anchor && has_recurred())
     return result(RemedyVerdict::NoHelp, deposed_clause(replay_.world(), deposed));
   replay_.follow();
@@ -222,7 +222,7 @@ std::optional<RemedyResult> RemedyTrial::look_for_cancellation() {
 }
 
 bool RemedyTrial::has_recurred() const {
-  if (change_.row->bears_on == Symptom::LostLease)
+  if (change_.row->bears_on == SymptomKind::LostLease)
     return is_lease_gone(replay_.world(), goal_->symptoms.lease);
   const Leadership now = leadership_in(replay_.world());
   return !now.is_same_as(goal_->deposed) && !keeps_first_leader(*source_, *goal_, change_, now);
@@ -230,7 +230,7 @@ bool RemedyTrial::has_recurred() const {
 
 std::optional<RemedyResult> RemedyTrial::look_for_recurrence() {
   constexpr Nanos kSameMoment = millis(500);
-  const bool is_lease = change_.row->bears_on == Symptom::LostLease;
+  const bool is_lease = change_.row->bears_on == SymptomKind::LostLease;
   const sim::World& world = replay_.world();
   if (has_recurred()) {
     const std::string clause =

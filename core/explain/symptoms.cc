@@ -9,15 +9,15 @@
 namespace orrery::explain {
 namespace {
 
-constexpr auto kErrorSymptoms = std::to_array<std::pair<Errc, Symptom>>({
-    {Errc::Compacted, Symptom::Compacted},
-    {Errc::InvalidAuthToken, Symptom::RejectedToken},
-    {Errc::NoSpace, Symptom::NoSpace},
-    {Errc::RequestTooLarge, Symptom::RequestTooLarge},
-    {Errc::TooManyOps, Symptom::TooManyOperations},
-    {Errc::TooManyLearners, Symptom::TooManyLearners},
-    {Errc::NoLeader, Symptom::LostLeader},
-    {Errc::LeaderChanged, Symptom::LostLeader},
+constexpr auto kErrorSymptoms = std::to_array<std::pair<Errc, SymptomKind>>({
+    {Errc::Compacted, SymptomKind::Compacted},
+    {Errc::InvalidAuthToken, SymptomKind::RejectedToken},
+    {Errc::NoSpace, SymptomKind::NoSpace},
+    {Errc::RequestTooLarge, SymptomKind::RequestTooLarge},
+    {Errc::TooManyOps, SymptomKind::TooManyOperations},
+    {Errc::TooManyLearners, SymptomKind::TooManyLearners},
+    {Errc::NoLeader, SymptomKind::LostLeader},
+    {Errc::LeaderChanged, SymptomKind::LostLeader},
 });
 
 LeaseId lease_named_by(const rpc::Request& request) {
@@ -31,13 +31,13 @@ LeaseId lease_named_by(const rpc::Request& request) {
 
 void add_lease_symptom(Symptoms& out, const sim::World& world, LeaseId id) {
   if (id == LeaseId(0) || !is_lease_gone(world, id)) return;
-  out.add(Symptom::LostLease);
+  out.add(SymptomKind::LostLease);
   out.lease = id;
 }
 
 void add_wait_symptoms(Symptoms& out) {
-  out.add(Symptom::LostLeader);
-  out.add(Symptom::SlowFailover);
+  out.add(SymptomKind::LostLeader);
+  out.add(SymptomKind::SlowFailover);
 }
 
 void add_error_symptoms(Symptoms& out, const client::Call& call) {
@@ -66,10 +66,10 @@ void add_call_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::Worl
   const client::Call* call = call_with(out, world);
   if (call == nullptr) return;
   add_error_symptoms(out, *call);
-  if (holds_alternative<StaleReadOutcome>(outcome)) return out.add(Symptom::StaleRead);
+  if (holds_alternative<StaleReadOutcome>(outcome)) return out.add(SymptomKind::StaleRead);
   if (is_unanswered(*call) || holds_alternative<CallSlowOutcome>(outcome)) {
     add_wait_symptoms(out);
-    return out.add(Symptom::UnansweredCall);
+    return out.add(SymptomKind::UnansweredCall);
   }
   const bool has_no_lease = call->answer->error ? call->answer->error->code == Errc::LeaseNotFound
                                                 : result_summary(*call) == "lease gone";
@@ -85,17 +85,17 @@ void add_watch_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::Wor
   if (watch == nullptr) return;
   out.member = watch->via;
   if (holds_alternative<PreviousValueMissingOutcome>(outcome))
-    return out.add(watch->request.prev_kv ? Symptom::Compacted : Symptom::NoPreviousValue);
+    return out.add(watch->request.prev_kv ? SymptomKind::Compacted : SymptomKind::NoPreviousValue);
   if (watch->state != client::Watch::State::Canceled) {
-    if (holds_alternative<EventMissingOutcome>(outcome)) out.add(Symptom::SilentWatch);
+    if (holds_alternative<EventMissingOutcome>(outcome)) out.add(SymptomKind::SilentWatch);
     return;
   }
   if (watch->responses.empty()) return;
   const rpc::WatchResponse& last = watch->responses.back();
-  if (last.compact_revision > 0) out.add(Symptom::Compacted);
-  if (last.compact_revision > 0 && watch->resumed > 0) out.add(Symptom::ResumedTooLate);
+  if (last.compact_revision > 0) out.add(SymptomKind::Compacted);
+  if (last.compact_revision > 0 && watch->resumed > 0) out.add(SymptomKind::ResumedTooLate);
   if (last.cancel_reason.ends_with(wire_text(Errc::InvalidAuthToken)))
-    out.add(Symptom::RejectedToken);
+    out.add(SymptomKind::RejectedToken);
 }
 
 // A condition can be about anything, so every recent trouble is suspect.
@@ -117,15 +117,15 @@ void add_cluster_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::W
     add_key_symptoms(out, world, Blob(key->key), {});
   // At that step, only the first member has revoked it.
   if (const auto* lease = get_if<LeaseGoneOutcome>(&outcome)) {
-    out.add(Symptom::LostLease);
+    out.add(SymptomKind::LostLease);
     out.lease = lease->id;
   }
-  if (holds_alternative<SnapshotSentOutcome>(outcome)) out.add(Symptom::SnapshotSent);
+  if (holds_alternative<SnapshotSentOutcome>(outcome)) out.add(SymptomKind::SnapshotSent);
   if (holds_alternative<LeaderChangedOutcome>(outcome) ||
       holds_alternative<NotLeaderOutcome>(outcome))
-    out.add(Symptom::LostLeader);
+    out.add(SymptomKind::LostLeader);
   if (holds_alternative<NoLeaderOutcome>(outcome)) add_wait_symptoms(out);
-  if (holds_alternative<LeaderStayedOutcome>(outcome)) out.add(Symptom::SlowFailover);
+  if (holds_alternative<LeaderStayedOutcome>(outcome)) out.add(SymptomKind::SlowFailover);
   if (holds_alternative<ConditionFalseOutcome>(outcome)) add_run_symptoms(out, world);
 }
 

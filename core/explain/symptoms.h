@@ -9,7 +9,7 @@
 
 namespace orrery::explain {
 
-enum class Symptom : std::uint8_t {
+enum class SymptomKind : std::uint8_t {
   LostLeader,  // only a suspicion, until the run's past confirms it
   SlowFailover,
   UnansweredCall,
@@ -37,8 +37,8 @@ struct Symptoms {
   LeaseId lease = {};
   Nanos since = {};  // an election that was over by then does not matter
 
-  bool has(Symptom one) const { return ((all >> static_cast<unsigned>(one)) & 1U) != 0; }
-  void add(Symptom one) { all |= 1U << static_cast<unsigned>(one); }
+  bool has(SymptomKind one) const { return ((all >> static_cast<unsigned>(one)) & 1U) != 0; }
+  void add(SymptomKind one) { all |= 1U << static_cast<unsigned>(one); }
 };
 
 // `world` is the one at the question's position.

@@ -84,6 +84,8 @@ bool is_exempt(const File& file, const Ban& ban) {
   if (file.in("core/course/gradebook")) return word == "<filesystem>" || word == "std::shared_ptr";
   // A scenario passes the conditions that it waits for as parameters.
   if (file.path.starts_with("core/course/raft_grader/scenario")) return word == "std::function";
+  // A question of Why? evaluates its condition in other worlds, and is no part of one.
+  if (file.path == "core/explain/question/condition.h") return word == "std::function";
   // Copies of a session share one temporary folder.
   return file.path == "core/course/script_files.h" && word == "std::shared_ptr";
 }

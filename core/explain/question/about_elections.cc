@@ -330,7 +330,7 @@ Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic) {
       return {};
     }
     term = world.member(leader).running().raft.term();
-    if (topic.expected == Expected::Present)
+    if (topic.expected == UserExpects::Present)
       inquiry.correct_user(text("n{} is the leader now.", leader));
   }
   const ElectionRecord election = find_election(inquiry, term);

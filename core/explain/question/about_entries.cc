@@ -128,7 +128,7 @@ class EntryInquiry {
         member_(member),
         name_(text("entry {}", index.value())) {}
 
-  void answer(Expected expected) {
+  void answer(UserExpects expected) {
     const raft::Log& log = log_of(world_, member_);
     const std::uint32_t committer = committer_of(world_, index_);
     if (log.last_index() < index_)
@@ -137,7 +137,7 @@ class EntryInquiry {
       const bool is_etcd = world_.member(member_).program() == nullptr;
       if (is_etcd && world_.member(member_).running().applied < index_)
         return answer_behind(text("Why has n{} not applied {}?", member_, name_));
-      if (expected == Expected::Present) inquiry_.correct_user("It is committed.");
+      if (expected == UserExpects::Present) inquiry_.correct_user("It is committed.");
       return answer_committed();
     }
     const Term other = committer == 0 ? Term(0) : log_of(world_, committer).term_or_zero(index_);

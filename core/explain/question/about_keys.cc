@@ -153,7 +153,7 @@ std::string explain_detachment(Inquiry& inquiry, const Blob& key, std::int64_t r
 }
 
 std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
-                        Expected expected) {
+                        UserExpects expected) {
   const server::VolatileState& memory = inquiry.world().member(member).running();
   const server::VolatileState& furthest = *sim::find_furthest(inquiry.world());
   if (furthest.applied > memory.applied &&
@@ -170,8 +170,8 @@ std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
                 explain_failure(inquiry, *failed, false));
   const auto kv = key_on(memory, key, memory.store.current_revision());
   if (!kv) return explain_absence(inquiry, member, key);
-  return expected == Expected::Absent ? explain_presence(inquiry, *kv)
-                                      : explain_value(inquiry, *kv);
+  return expected == UserExpects::Absent ? explain_presence(inquiry, *kv)
+                                         : explain_value(inquiry, *kv);
 }
 
 Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic) {
@@ -191,14 +191,14 @@ Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic) {
   std::string question = text("Why is there no key {}{}?", name, where);
   std::string sentence;
   if (kv) {
-    question = topic.expected == Expected::Absent
+    question = topic.expected == UserExpects::Absent
                    ? text("Why does {} still exist{}?", name, where)
                    : text("Why is {} = {}{}?", name, narration::shown(kv->value), where);
     if (topic.member == 0) sentence = explain_detachment(inquiry, key, kv->mod_revision);
-    if (!sentence.empty() && topic.expected != Expected::Absent)
+    if (!sentence.empty() && topic.expected != UserExpects::Absent)
       question = text("Why does {} have no lease?", name);
   }
-  if (topic.expected == (kv ? Expected::Present : Expected::Absent))
+  if (topic.expected == (kv ? UserExpects::Present : UserExpects::Absent))
     inquiry.correct_user(text("{} {}.", name, kv ? "exists" : "does not exist"));
   if (sentence.empty()) sentence = explain_key(inquiry, *member, key, topic.expected);
   inquiry.ask(question, "key " + name);

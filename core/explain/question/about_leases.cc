@@ -345,7 +345,7 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
   }
   const std::string about = "lease " + lease.name();
   const std::string name = grant_of(inquiry.world(), id) ? lease.name() : "";
-  if (topic.expected == (lease.exists() ? Expected::Present : Expected::Absent))
+  if (topic.expected == (lease.exists() ? UserExpects::Present : UserExpects::Absent))
     inquiry.correct_user(lease.exists() ? "The lease exists." : "The lease is gone.");
   if (!lease.exists()) {
     const bool has_expired = lease.end().is_internal;

@@ -142,7 +142,7 @@ void add_member_addition(Inquiry& inquiry, std::uint32_t member) {
   inquiry.add_faults({blocker_on(trace::Blocker::Kind::NotStarted, member)}, inquiry.position());
 }
 
-Result<void> ask_about_member(Inquiry& inquiry, const MemberTopic& topic) {
+Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic) {
   const sim::World& world = inquiry.world();
   const std::uint32_t no = topic.member;
   const server::VolatileState* memory = sim::find_running(world, no);

@@ -195,7 +195,8 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
                                inquiry.world_at(served->step - 1).member(served->member).running());
     // The user asks about the value, which the read only reported.
     inquiry.move_to(served->step - 1);
-    const std::string sentence = explain_key(inquiry, served->member, range.key, Expected::Unsaid);
+    const std::string sentence =
+        explain_key(inquiry, served->member, range.key, UserExpects::Unsaid);
     inquiry.move_to(request.last_step);
     return sentence;
   }
@@ -242,7 +243,7 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
       return followed.trace.cause +
              " A deletion adds tombstones, and frees no space until a compaction.";
     const bool is_single = erase->range_end.empty() && member_to_ask(inquiry.world(), member);
-    return is_single ? explain_key(inquiry, member, erase->key, Expected::Unsaid) : "";
+    return is_single ? explain_key(inquiry, member, erase->key, UserExpects::Unsaid) : "";
   }
   if (!holds_alternative<rpc::CompactionRequest>(request)) return {};
   return followed.trace.cause +
@@ -342,7 +343,7 @@ Result<void> answer_request(Inquiry& inquiry, const RequestTopic& topic, bool as
   if (asks_for_time && (has_succeeded || outcome == RequestOutcome::Error)) {
     conclude_delay(inquiry, followed->request);
   } else if (has_succeeded) {
-    if (outcome == RequestOutcome::Ok && topic.expected == Expected::Present)
+    if (outcome == RequestOutcome::Ok && topic.expected == UserExpects::Present)
       inquiry.correct_user("The request succeeded.");
     conclude_success(inquiry, *followed);
   } else {

@@ -190,7 +190,7 @@ void conclude_sent_snapshot(Inquiry& inquiry, std::size_t arrival) {
       {"raft-logs", no});
 }
 
-void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no, Expected expected) {
+void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no, UserExpects expected) {
   const VolatileState& memory = memory_at(inquiry, no, inquiry.position());
   const std::uint64_t setting = inquiry.world().settings_of(no).snapshots.count;
   const std::string limit =
@@ -211,7 +211,7 @@ void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no, Expected expected
     return inquiry.conclude(text("A member saves a snapshot after more than {}. {}.", limit, state),
                             LinkRole::Outcome, inquiry.position(), state + ".", {"storage", no});
   }
-  if (expected == Expected::Present) inquiry.correct_user(text("n{} has taken a snapshot.", no));
+  if (expected == UserExpects::Present) inquiry.correct_user(text("n{} has taken a snapshot.", no));
   inquiry.ask(text("Why did n{} take a snapshot at index {}?", no, memory.snapshot_index.value()),
               about);
   inquiry.conclude(
@@ -339,7 +339,7 @@ Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic
     return {};
   }
   inquiry.ask(text("Why did n{} compact at revision {}?", no, revision), about);
-  if (topic.expected == Expected::Present) inquiry.correct_user(text("n{} has compacted.", no));
+  if (topic.expected == UserExpects::Present) inquiry.correct_user(text("n{} has compacted.", no));
   inquiry.conclude(
       origin + " A compaction frees pages inside the file, and only `defrag` shrinks it.",
       LinkRole::Outcome, inquiry.position(),
@@ -349,7 +349,7 @@ Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic
 
 Result<void> ask_about_snapshot(Inquiry& inquiry, const SnapshotTopic& topic) {
   if (const std::size_t arrival = last_snapshot_arrival(inquiry, topic.member)) {
-    if (topic.expected == Expected::Present) inquiry.correct_user("A snapshot was sent.");
+    if (topic.expected == UserExpects::Present) inquiry.correct_user("A snapshot was sent.");
     conclude_sent_snapshot(inquiry, arrival);
     return {};
   }

@@ -34,7 +34,8 @@ struct Askable {
 };
 
 using Askables = std::vector<Askable>;
-// The words of a question that may be names. Of many things that are alike, only the last and the named ones are listed.
+// The words of a question that may be names. Of many things that are alike, only the last and the named ones
+// are listed.
 using Names = std::vector<std::string>;
 
 // -- askable_clients.cc

@@ -198,7 +198,7 @@ bool has_had_other_leader(const raft::Raft& leader) {
 Askable member_state_question(const sim::World& world, std::uint32_t no) {
   const auto question = [&](std::string words, Notability notability, std::vector<Cue> cues) {
     cues.push_back(Cue::Member);
-    return Askable{.topic = MemberTopic{no},
+    return Askable{.topic = MemberStateTopic{no},
                    .text = std::move(words),
                    .notability = notability,
                    .cues = std::move(cues)};
@@ -334,7 +334,7 @@ void add_leader_questions(Askables& out, const sim::World& world) {
   if (leader == 0 ||
       (steady_leader(world) == 0 && !trace::leader_obstacle(world, leader).empty())) {
     out.push_back(
-        {.topic = ElectionTopic{.expected = Expected::Present},
+        {.topic = ElectionTopic{.expected = UserExpects::Present},
          .text = leader == 0 ? "Why is there no leader?" : "Why is there no leader with a quorum?",
          .notability = Notability::Unwanted,
          .cues = {Cue::Leader, Cue::NoLeader}});

@@ -15,7 +15,7 @@ constexpr std::size_t kMaxPartsNamed = 4;
 constexpr std::size_t kMaxLinksBehind = 5;
 
 std::vector<WhyQuestion> questions_behind(const sim::Timeline& timeline,
-                                          const Condition& condition) {
+                                          const WhyCondition& condition) {
   std::vector<WhyQuestion> out;
   for (const ConditionPart& part : condition.parts) {
     for (const WhyTopic& topic : part.behind) {
@@ -32,7 +32,7 @@ std::vector<WhyQuestion> questions_behind(const sim::Timeline& timeline,
   return out;
 }
 
-std::string values_text(const Condition& condition) {
+std::string values_text(const WhyCondition& condition) {
   std::vector<std::string> values;
   for (const ConditionPart& part : condition.parts) {
     if (!part.values.empty() && std::ranges::count(values, part.values) == 0)
@@ -71,7 +71,7 @@ std::vector<WhyLink> links_behind(const std::vector<WhyQuestion>& questions, std
 Result<WhyQuestion> question_about_condition(const sim::Timeline& timeline,
                                              const ConditionTopic& topic) {
   if (!topic.condition) return fail(Errc::InvalidArgument, "expected a condition");
-  const Condition& condition = *topic.condition;
+  const WhyCondition& condition = *topic.condition;
   const std::string_view value = condition.is_true ? "true" : "false";
   const std::vector<WhyQuestion> behind = questions_behind(timeline, condition);
   const std::string values = values_text(condition);
@@ -101,7 +101,7 @@ Result<WhyQuestion> question_about_condition(const sim::Timeline& timeline,
 }
 
 OutcomeCheck check_condition(const ConditionTopic& topic, const sim::World& world) {
-  const Condition& condition = *topic.condition;
+  const WhyCondition& condition = *topic.condition;
   const Result<bool> value = condition.value_in(world);
   if (!value && value.error().code == Errc::NotFound)
     return {OutcomeCheck::Kind::Unknown, value.error().detail};

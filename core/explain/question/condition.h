@@ -1,4 +1,4 @@
-// Condition is an expression of the script language as Why? needs it. The language is in a higher layer, which builds
+// WhyCondition is an expression of the script language as Why? needs it. The language is in a higher layer, which builds
 // one for the cursor of a run (script/console/debugger/question_reading.h).
 //   in: condition.cc
 #pragma once
@@ -19,7 +19,7 @@ struct ConditionPart {
   std::vector<WhyTopic> behind;
 };
 
-struct Condition {
+struct WhyCondition {
   std::string text;
   bool is_true = false;
   bool is_as_expected = false;  // the user asked why it is false and it is true, or the reverse

@@ -106,7 +106,7 @@ Result<void> answer_topic(Inquiry& inquiry) {
           [&](const FileSizeTopic& one) { return ask_about_file_size(inquiry, one); },
           [&](const EntryTopic& one) { return ask_about_entry(inquiry, one); },
           [&](const SnapshotTopic& one) { return ask_about_snapshot(inquiry, one); },
-          [&](const MemberTopic& one) { return ask_about_member(inquiry, one); },
+          [&](const MemberStateTopic& one) { return ask_about_member(inquiry, one); },
           [&](const ElectionTopic& one) { return ask_about_election(inquiry, one); },
           [&](const CandidateTopic& one) { return ask_about_candidate(inquiry, one); },
           [&](const LeaderStayedTopic& one) { return ask_about_leader_stayed(inquiry, one); }},
@@ -187,7 +187,7 @@ Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic
   const std::uint32_t members = timeline.world().member_count();
   const std::uint32_t member = member_in(topic).value_or(0);
   const bool needs_member =
-      holds_alternative<MemberTopic>(topic) || holds_alternative<CandidateTopic>(topic);
+      holds_alternative<MemberStateTopic>(topic) || holds_alternative<CandidateTopic>(topic);
   if (member > members || (needs_member && member == 0)) {
     return fail(Errc::NotFound,
                 text("there is no member n{}: the members are n1 to n{}", member, members));

@@ -185,7 +185,7 @@ std::size_t terms_of_error(const std::vector<TypedTerm>& error,
 WordScore score_of_names(const Askable& question, const Names& names) {
   const WhyTopic& topic = question.topic;
   const bool is_of_thing = holds_alternative<KeyTopic>(topic) ||
-                           holds_alternative<MemberTopic>(topic) ||
+                           holds_alternative<MemberStateTopic>(topic) ||
                            holds_alternative<LeaseTopic>(topic);
   WordScore out;
   for (const std::string& name : names) {
@@ -354,7 +354,7 @@ std::vector<Reading> questions_about(const sim::Timeline& timeline, const WhyTop
     add_key_questions(all, world, {}, key);
     add_questions_near_key(all, world, *key);
   }
-  const auto* member = get_if<MemberTopic>(&item);
+  const auto* member = get_if<MemberStateTopic>(&item);
   if (member != nullptr && member->member >= 1 && member->member <= world.member_count())
     add_member_questions(all, world, member->member);
   if (const auto* step = get_if<StepTopic>(&item))

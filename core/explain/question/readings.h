@@ -39,6 +39,7 @@ struct Readings {
 inline constexpr std::size_t kMaxReadings = 4;
 
 // Whether the run has violated an invariant. Finding out can take a replay, so it is asked only when it matters.
+// It is only passed as a parameter.
 using ViolationCheck = std::function<bool()>;
 
 // Matches a question in plain words, or a pasted error, against what happened in the run. It never gives Exact.
@@ -48,8 +49,8 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
 // Whether people describe some question with this word, as with "gone" or "expired".
 bool is_question_word(std::string_view word);
 
-// The questions about the key, watch, member, entry, lease, request or step of a topic, the likeliest first. It is empty
-// if the run has no such thing. parse_topic() gives the topic of "r12", and topic_of_watcher() that of "s3/0".
+// The questions about the key, watch, member, entry, lease, request or step of a topic, the likeliest first. It is
+// empty if the run has no such thing. parse_topic() gives the topic of "r12", and topic_of_watcher() that of "s3/0".
 std::vector<Reading> questions_about(const sim::Timeline& timeline, const WhyTopic& item);
 
 }  // namespace orrery::explain

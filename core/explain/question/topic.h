@@ -14,7 +14,7 @@
 namespace orrery::explain {
 
 // What the user said that they expected. If the run agrees with them, the answer begins by saying so.
-enum class Expected : std::uint8_t {
+enum class UserExpects : std::uint8_t {
   Unsaid,   // the thing's state decides the question
   Present,  // "not", "no": that it exists, happens or succeeds
   Absent,   // "still": that it is gone
@@ -40,7 +40,7 @@ struct PanicTopic {
 struct RequestTopic {
   std::uint32_t client = 0;
   std::uint64_t call = 0;
-  Expected expected = Expected::Unsaid;
+  UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const RequestTopic&, const RequestTopic&) = default;
 };
 
@@ -76,19 +76,19 @@ struct PreviousValueTopic {
 struct KeyTopic {
   std::string key;
   std::uint32_t member = 0;
-  Expected expected = Expected::Unsaid;
+  UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const KeyTopic&, const KeyTopic&) = default;
 };
 
 struct LeaseTopic {
   LeaseId id;
-  Expected expected = Expected::Unsaid;
+  UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const LeaseTopic&, const LeaseTopic&) = default;
 };
 
 struct CompactionTopic {
   std::uint32_t member = 0;
-  Expected expected = Expected::Unsaid;
+  UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const CompactionTopic&, const CompactionTopic&) = default;
 };
 
@@ -103,24 +103,24 @@ struct FileSizeTopic {
 struct EntryTopic {
   Index index = {};  // 0 = the oldest that is not committed, or else the last
   std::uint32_t member = 0;
-  Expected expected = Expected::Unsaid;  // Present: that it is committed
+  UserExpects expected = UserExpects::Unsaid;  // Present: that it is committed
   friend bool operator==(const EntryTopic&, const EntryTopic&) = default;
 };
 
 struct SnapshotTopic {
   std::uint32_t member = 0;
-  Expected expected = Expected::Unsaid;
+  UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const SnapshotTopic&, const SnapshotTopic&) = default;
 };
 
-struct MemberTopic {
+struct MemberStateTopic {
   std::uint32_t member = 0;
-  friend bool operator==(const MemberTopic&, const MemberTopic&) = default;
+  friend bool operator==(const MemberStateTopic&, const MemberStateTopic&) = default;
 };
 
 struct ElectionTopic {
-  Term term = {};                        // 0 = the latest
-  Expected expected = Expected::Unsaid;  // Present: that there is a leader
+  Term term = {};                              // 0 = the latest
+  UserExpects expected = UserExpects::Unsaid;  // Present: that there is a leader
   friend bool operator==(const ElectionTopic&, const ElectionTopic&) = default;
 };
 
@@ -138,21 +138,22 @@ struct LeaderStayedTopic {
 
 // -- conditions
 
-struct Condition;
+struct WhyCondition;
 
 // Why an expression of the script language is false.
 struct ConditionTopic {
   std::string text;
-  std::shared_ptr<const Condition> condition;
+  std::shared_ptr<const WhyCondition> condition;  // never compared
   friend bool operator==(const ConditionTopic& a, const ConditionTopic& b) {
     return a.text == b.text;
   }
 };
 
-using TopicKinds = Kinds<StepTopic, ViolationTopic, PanicTopic, RequestTopic, SlowRequestTopic,
-                         WatchTopic, MissedEventTopic, PreviousValueTopic, KeyTopic, LeaseTopic,
-                         CompactionTopic, FileSizeTopic, EntryTopic, SnapshotTopic, MemberTopic,
-                         ElectionTopic, CandidateTopic, LeaderStayedTopic, ConditionTopic>;
+using TopicKinds =
+    Kinds<StepTopic, ViolationTopic, PanicTopic, RequestTopic, SlowRequestTopic, WatchTopic,
+          MissedEventTopic, PreviousValueTopic, KeyTopic, LeaseTopic, CompactionTopic,
+          FileSizeTopic, EntryTopic, SnapshotTopic, MemberStateTopic, ElectionTopic, CandidateTopic,
+          LeaderStayedTopic, ConditionTopic>;
 using WhyTopic = Choice<TopicKinds, false>;
 
 // The call or the watch that the topic is about, or null. A replay that omits a command renumbers them.

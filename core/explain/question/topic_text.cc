@@ -72,7 +72,7 @@ constexpr auto kNouns = std::to_array<Noun>({
 // The parts of a form, before its names are looked up.
 struct TopicForm {
   const Noun* noun = nullptr;  // not state: points into kNouns
-  Expected expected = Expected::Unsaid;
+  UserExpects expected = UserExpects::Unsaid;
   std::string name = {};
   std::string key = {};
   std::string member = {};  // "n2" or "leader"
@@ -89,9 +89,9 @@ const Noun* find_noun(std::string_view word) {
   return found == kNouns.end() ? nullptr : &*found;
 }
 
-Expected expectation_of(std::string_view word) {
-  if (word == "not" || word == "no") return Expected::Present;
-  return word == "still" ? Expected::Absent : Expected::Unsaid;
+UserExpects expectation_of(std::string_view word) {
+  if (word == "not" || word == "no") return UserExpects::Present;
+  return word == "still" ? UserExpects::Absent : UserExpects::Unsaid;
 }
 
 // The number after the letter in "n2", "r12" or "L1".
@@ -299,7 +299,7 @@ void take_ending(Words& words, TopicForm& form) {
 // The form has no noun if the words do not begin like one.
 TopicForm form_of(const sim::Timeline& timeline, Words words) {
   TopicForm out;
-  for (; !words.empty() && expectation_of(words.front()) != Expected::Unsaid;
+  for (; !words.empty() && expectation_of(words.front()) != UserExpects::Unsaid;
        words = words.subspan(1))
     out.expected = expectation_of(words.front());
   if (words.empty()) return out;
@@ -345,7 +345,7 @@ Result<WhyTopic> as_asked(WhyTopic topic, const TopicForm& form) {
   if (thing == Thing::Slow && request != nullptr) return SlowRequestTopic{*request};
   if (thing == Thing::PreviousValue && watch != nullptr)
     return PreviousValueTopic{*watch, form.key};
-  if (watch != nullptr && (form.expected == Expected::Present || !form.key.empty()))
+  if (watch != nullptr && (form.expected == UserExpects::Present || !form.key.empty()))
     return MissedEventTopic{*watch, form.key};
   if (request != nullptr) request->expected = form.expected;
   auto* lease = get_if<LeaseTopic>(&topic);
@@ -356,9 +356,11 @@ Result<WhyTopic> as_asked(WhyTopic topic, const TopicForm& form) {
 // "no leader" expects a leader. "no election" and "still leader" expect the present one to go.
 WhyTopic leadership_topic(const TopicForm& form) {
   const Term term(whole_number(form.name).value_or(0));
-  const Expected stays = form.noun->thing == Thing::Election ? Expected::Present : Expected::Absent;
+  const UserExpects stays =
+      form.noun->thing == Thing::Election ? UserExpects::Present : UserExpects::Absent;
   if (term == Term(0) && form.expected == stays) return LeaderStayedTopic{};
-  return ElectionTopic{term, form.expected == Expected::Present ? form.expected : Expected::Unsaid};
+  return ElectionTopic{term,
+                       form.expected == UserExpects::Present ? form.expected : UserExpects::Unsaid};
 }
 
 Result<WhyTopic> topic_of_form(const sim::Timeline& timeline, const TopicForm& form) {
@@ -376,7 +378,7 @@ Result<WhyTopic> topic_of_form(const sim::Timeline& timeline, const TopicForm& f
     case Thing::Key: return KeyTopic{form.name, *member, form.expected};
     case Thing::Entry:
       return EntryTopic{Index(whole_number(form.name).value_or(0)), *member, form.expected};
-    case Thing::Member: return MemberTopic{*member};
+    case Thing::Member: return MemberStateTopic{*member};
     case Thing::Leader:
     case Thing::Election: return leadership_topic(form);
     case Thing::Compaction: return CompactionTopic{*member, form.expected};
@@ -408,9 +410,9 @@ bool continues_sentence(const sim::Timeline& timeline, const TopicForm& form) {
 
 // -- formatting
 
-std::string with_expectation(Expected expected, const std::string& form) {
-  if (expected == Expected::Unsaid) return form;
-  return (expected == Expected::Present ? "no " : "still ") + form;
+std::string with_expectation(UserExpects expected, const std::string& form) {
+  if (expected == UserExpects::Unsaid) return form;
+  return (expected == UserExpects::Present ? "no " : "still ") + form;
 }
 
 std::string on_member(const std::string& form, std::uint32_t member) {
@@ -496,9 +498,9 @@ Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view wor
                                : text(", found {} after {}", excerpt(form.rest), form.noun->word)));
   }
   auto out = topic_of_form(timeline, form);
-  const auto* member = out ? get_if<MemberTopic>(&*out) : nullptr;
-  if (member == nullptr || all->size() != 2 || form.expected == Expected::Unsaid) return out;
-  if (form.expected == Expected::Present) return CandidateTopic{member->member};
+  const auto* member = out ? get_if<MemberStateTopic>(&*out) : nullptr;
+  if (member == nullptr || all->size() != 2 || form.expected == UserExpects::Unsaid) return out;
+  if (form.expected == UserExpects::Present) return CandidateTopic{member->member};
   if (member->member == sim::leader_number(timeline.world()))
     return LeaderStayedTopic{member->member};
   return out;
@@ -543,7 +545,7 @@ std::string to_text(const WhyTopic& topic, const sim::World& world) {
           [](const SnapshotTopic& one) {
             return with_expectation(one.expected, on_member("snapshot", one.member));
           },
-          [](const MemberTopic& one) { return text("n{}", one.member); },
+          [](const MemberStateTopic& one) { return text("n{}", one.member); },
           [](const ElectionTopic& one) {
             return with_expectation(
                 one.expected,

@@ -54,7 +54,8 @@ Result<void> ask_about_previous_value(Inquiry& inquiry, const PreviousValueTopic
 // Says that the put of this revision detached the key from a lease. Empty if it did not.
 std::string explain_detachment(Inquiry& inquiry, const Blob& key, std::int64_t revision);
 // Why the key has its state on a running member.
-std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key, Expected expected);
+std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
+                        UserExpects expected);
 Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic);
 
 // -- about_leases.cc
@@ -81,7 +82,7 @@ std::string explain_lag(Inquiry& inquiry, std::uint32_t member, std::size_t posi
 std::string explain_stop(Inquiry& inquiry, std::uint32_t member, std::size_t step);
 // Adds the `member add` of a member that is not an initial one.
 void add_member_addition(Inquiry& inquiry, std::uint32_t member);
-Result<void> ask_about_member(Inquiry& inquiry, const MemberTopic& topic);
+Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic);
 Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic);
 
 // -- about_elections.cc

@@ -104,7 +104,7 @@ class KeyChecker {
 
   OrderViolation explain(std::size_t at) {
     OrderViolation out{.operation = operations_[at]};
-    std::vector<Reading> readings = readings_;
+    std::vector<ResultOverride> readings = readings_;
     readings[at].is_answer_known = false;
     while (out.possible.size() < kMaxPossible) {
       readings[at].ruled_out = out.possible;
@@ -138,7 +138,7 @@ class KeyChecker {
   HeldValue initial_;
   const HistoryBudget& budget_;
   HistoryBudget brief_;
-  std::vector<Reading> readings_;
+  std::vector<ResultOverride> readings_;
 };
 
 // Keys that no transaction joins are judged apart.

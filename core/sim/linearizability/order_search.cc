@@ -32,7 +32,7 @@ const Operation& step_of(Operation&& one, std::size_t i) = delete;
 }  // namespace
 
 OrderSearch::OrderSearch(const std::vector<Operation>& operations, const HeldValue& initial,
-                         std::size_t until, const std::vector<Reading>& readings,
+                         std::size_t until, const std::vector<ResultOverride>& readings,
                          const HistoryBudget& budget)
     : operations_(operations),
       readings_(readings),

@@ -16,7 +16,7 @@
 namespace orrery::linearizability {
 
 // Overrides the recorded result of one operation.
-struct Reading {
+struct ResultOverride {
   bool is_answer_known = true;            // if false, it may have returned anything ...
   std::vector<HeldValue> ruled_out = {};  // ... except that it saw one of these values
 };
@@ -25,7 +25,7 @@ class OrderSearch {
  public:
   // Operations that return after `until` count as pending; 0 = no limit. `readings` is by operation, or empty.
   OrderSearch(const std::vector<Operation>& operations, const HeldValue& initial, std::size_t until,
-              const std::vector<Reading>& readings, const HistoryBudget& budget);
+              const std::vector<ResultOverride>& readings, const HistoryBudget& budget);
 
   Order find();
   // The most operations that were put in order.
@@ -75,7 +75,7 @@ class OrderSearch {
   void flip(std::size_t operation);
 
   const std::vector<Operation>& operations_;
-  const std::vector<Reading>& readings_;
+  const std::vector<ResultOverride>& readings_;
   const HistoryBudget& budget_;
   std::vector<Event> events_;           // [0] is the head
   std::vector<std::size_t> return_of_;  // by operation, its return in events_; 0 = pending

@@ -19,7 +19,7 @@ enum class LinkDetail : std::uint8_t {
   All,
   WithoutTest,
   RunIn,    // its role and its sentence share a paragraph, unless it is chosen
-  Outline,  // as RunIn, and the causes also fold their tests unless they are chosen
+  Outline,  // as RunIn, with only its first sentence; the causes fold their tests unless chosen
 };
 
 class AnswerColumn {

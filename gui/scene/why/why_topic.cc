@@ -15,7 +15,8 @@ std::optional<explain::WhyTopic> topic_of(const sim::Timeline& timeline, const R
   if (item.kind == Ref::Kind::Request) return if_found(explain::parse_topic(timeline, item.text));
   if (item.kind == Ref::Kind::Watcher)
     return if_found(explain::topic_of_watcher(timeline, item.member, item.text));
-  if (item.kind == Ref::Kind::Member) return WhyTopic(explain::MemberTopic{.member = item.member});
+  if (item.kind == Ref::Kind::Member)
+    return WhyTopic(explain::MemberStateTopic{.member = item.member});
   if (item.kind == Ref::Kind::Entry)
     return WhyTopic(explain::EntryTopic{.index = Index(item.number), .member = item.member});
   if (item.kind == Ref::Kind::Lease)

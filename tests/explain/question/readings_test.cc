@@ -126,7 +126,7 @@ TEST(Words, EachQuestionAboutAnItemHasAnAnswer) {
       EXPECT_TRUE(ask_why(run.timeline(), one.topic)) << one.command;
     }
   }
-  EXPECT_TRUE(questions_about(run.timeline(), MemberTopic{9}).empty());
+  EXPECT_TRUE(questions_about(run.timeline(), MemberStateTopic{9}).empty());
 }
 
 // -- conditions

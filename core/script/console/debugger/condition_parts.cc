@@ -107,7 +107,7 @@ Topics behind_leadership(const ReadTerm& term, const sim::World& world) {
   if (named != 0 && named != leader && (term.name == "leader" || other == "leader"))
     return {explain::CandidateTopic{named}};
   if (is_role || term.name == "lead")
-    return {explain::MemberTopic{member_number(world, term.argument(0))}};
+    return {explain::MemberStateTopic{member_number(world, term.argument(0))}};
   return {explain::ElectionTopic{}};
 }
 
@@ -121,7 +121,7 @@ Topics behind_progress(const ReadTerm& term, const sim::Timeline& timeline, std:
   const sim::World& world = timeline.world();
   if (term.name == "match" || term.name == "next") member = member_number(world, term.argument(1));
   const server::VolatileState* memory = sim::find_running(world, member);
-  if (memory == nullptr) return {explain::MemberTopic{member}};
+  if (memory == nullptr) return {explain::MemberStateTopic{member}};
   if (!term.is_too_low) return {};
   Topics out{explain::EntryTopic{.index = memory->applied + 1, .member = member}};
   const explain::FoundCall failed = explain::last_call(world, [](const client::Call& call) {
@@ -136,7 +136,7 @@ Topics behind_member_term(const ReadTerm& term, const sim::Timeline& timeline) {
   const std::string& name = term.name;
   const std::uint32_t member = member_number(world, term.argument(0));
   if (member == 0) return term.argument(0).empty() ? Topics{explain::ElectionTopic{}} : Topics{};
-  if (!world.member(member).up() || name == "status") return {explain::MemberTopic{member}};
+  if (!world.member(member).up() || name == "status") return {explain::MemberStateTopic{member}};
   if (is_term_among(name, "role term vote lead")) return behind_leadership(term, world);
   if (is_of_key(name)) return {explain::KeyTopic{term.argument(1), member}};
   if (is_term_among(name, "alarms db_size db_size_in_use")) return {explain::FileSizeTopic{member}};

@@ -39,11 +39,11 @@ Result<explain::WhyTopic> condition_topic(const Interpreter& run, const Expressi
   const Result<bool> value = holds(expression, terms);
   if (!value && value.error().code != Errc::InvalidState) return fail(value.error());
   const bool is_true = value.value_or(false);
-  explain::Condition condition{.text = to_text(expression),
-                               .is_true = is_true,
-                               .is_as_expected = is_true == is_denied,
-                               .parts = deciding_parts(expression, terms, run.timeline()),
-                               .value_in = {}};
+  explain::WhyCondition condition{.text = to_text(expression),
+                                  .is_true = is_true,
+                                  .is_as_expected = is_true == is_denied,
+                                  .parts = deciding_parts(expression, terms, run.timeline()),
+                                  .value_in = {}};
   const auto reads = [&](std::string_view term) { return has_term(expression, term); };
   if (!reads("violations") && !reads("steps") && !reads("var") && !reads("var_number")) {
     condition.value_in = [expression](const sim::World& world) {
@@ -51,8 +51,8 @@ Result<explain::WhyTopic> condition_topic(const Interpreter& run, const Expressi
     };
   }
   std::string form = (is_denied ? "not " : "") + condition.text;
-  return explain::ConditionTopic{std::move(form),
-                                 std::make_shared<const explain::Condition>(std::move(condition))};
+  return explain::ConditionTopic{
+      std::move(form), std::make_shared<const explain::WhyCondition>(std::move(condition))};
 }
 
 bool has_any_violation(const Interpreter& run) {

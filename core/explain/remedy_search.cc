@@ -25,6 +25,17 @@ bool is_about_leadership(const RemedyRow& row) {
   return row.bears_on == SymptomKind::LostLeader || row.bears_on == SymptomKind::SlowFailover;
 }
 
+// An interval that fits into the quiet time between the last write and the break of a watch's connection. A watch that
+// has just had an event skips one notification, and the timer has jitter. units: milliseconds
+std::int64_t fitting_progress_interval(const sim::World& world, Nanos broke) {
+  constexpr std::int64_t kShortest = 100;  // that etcd accepts
+  const FoundCall write = last_call(world, [&](const client::Call& call) {
+    return acknowledged_revision(call) != 0 && *call.returned <= broke;
+  });
+  const std::int64_t quiet = broke - (write ? *write.call->returned : Nanos(0));
+  return std::max<std::int64_t>(1, quiet / 3 / millis(kShortest).value()) * kShortest;
+}
+
 bool is_helpful(const RemedyResult& result) {
   return Remedy{.verdict = result.verdict}.helps();
 }
@@ -153,6 +164,11 @@ void RemedySearch::add_candidate(const RemedyRow& row) {
     if (server::with_flags(settings, out.change.flags())) out.values.push_back(out.change.value);
   }
   if (out.values.empty()) return;
+  if (row.bears_on == Symptom::ResumedTooLate && !goal_.faults.empty()) {
+    const std::int64_t fitting =
+        fitting_progress_interval(asked_, source_->timing(goal_.faults.back().steps.front()).time);
+    if (fitting < out.values.back()) out.values.push_back(fitting);
+  }
   out.change.value = out.values.front();
   out.values.erase(out.values.begin());
   candidates_.push_back(std::move(out));

@@ -65,6 +65,20 @@ std::optional<std::string> replay_obstacle(const sim::WorldConfig& config,
   return std::nullopt;
 }
 
+// Whether the outcome has a size, which a fault can change although the outcome stays.
+bool is_measured(const WhyOutcome& outcome) {
+  return holds_alternative<CallSlowOutcome>(outcome) ||
+         holds_alternative<LeaseAliveOutcome>(outcome);
+}
+
+bool grants_lease(const sim::Action& action) {
+  if (const auto* program = sim::submitted<client::BeginProgram>(action))
+    return holds_alternative<client::LockHold>(program->work);
+  const auto* call = sim::submitted<client::BeginCall>(action);
+  return call != nullptr &&
+         get_if<rpc::LeaseGrantRequest>(get_if<rpc::LeaseRequest>(&call->request)) != nullptr;
+}
+
 }  // namespace
 
 TrialGoal goal_of(const WhyQuestion& question) {
@@ -89,6 +103,7 @@ struct WhyJob::Work {
   void move_first_violation(const FaultyExecution& faulty);
   void find_effect();
   void test_faults();
+  void measure_non_causes();
   void test_commands();
   void enter(JobStage next);
   std::vector<std::size_t> suspects() const;
@@ -312,6 +327,29 @@ void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
 
 void WhyJob::Work::test_faults() {
   findings.faults = search_triggers(*trials, faults, suspects());
+  if (!trials->is_pending() && is_measured(answer.question.outcome)) measure_non_causes();
+}
+
+// A fault is cleared only if the size of the outcome is the same without it. Otherwise the answer says what changes.
+void WhyJob::Work::measure_non_causes() {
+  const std::string recorded =
+      check_outcome(answer.question, timeline.world_at(answer.question.position)).clause;
+  const std::vector<std::size_t> steps = suspects();
+  TriggerFindings& found = findings.faults;
+  for (Intervention& one : std::exchange(found.non_causes, {})) {
+    const OutcomeCheck check = trials->result_of({.omitted = one.steps});
+    std::string test = text("Without {}, {}.", one.name, check.clause);
+    if (!is_same(check)) {
+      found.untested.push_back(std::move(one));
+    } else if (check.clause == recorded) {
+      found.non_causes.push_back(std::move(one));
+    } else if (std::ranges::any_of(steps, [&](std::size_t step) { return one.has_step(step); })) {
+      found.triggers.push_back({std::move(one), std::move(test)});
+    } else {
+      found.notes.push_back(std::move(test));
+    }
+  }
+  std::ranges::sort(found.triggers, {}, [](const TestedTrigger& one) { return one.what.step(); });
 }
 
 void WhyJob::Work::test_commands() {
@@ -328,7 +366,16 @@ void WhyJob::Work::test_commands() {
       return std::ranges::none_of(steps, [&](std::size_t step) { return one.has_step(step); });
     });
   }
+  // Without a grant, the next lease takes its name or ID, so the replay would look at another lease.
+  const WhyOutcome& outcome = answer.question.outcome;
+  if (holds_alternative<LeaseGoneOutcome>(outcome) ||
+      holds_alternative<LeaseAliveOutcome>(outcome)) {
+    std::erase_if(tested, [&](const Intervention& one) {
+      return grants_lease(timeline.action_before(one.step()));
+    });
+  }
   findings.commands = test_each(*trials, tested);
+  if (is_measured(outcome)) findings.commands.non_causes.clear();
 }
 
 WhyJob::WhyJob(const sim::Timeline& timeline, WhyQuestion question, const WhyOptions& options)

@@ -141,6 +141,29 @@ TEST(Remedies, TheyDoNotDependOnHowTheWorkIsDivided) {
   EXPECT_EQ(job.answer().remedies, run.why("L1").remedies);
 }
 
+TEST(Remedies, ALongerTokenTtlSavesARetry) {
+  const ExplainedRun run(
+      "user add root:x\nuser grant-role root root\nauth enable\nput a 1 --user=root:x "
+      "--keep-token\n"
+      "run 8s\nput b 2 --user=root:x --keep-token",
+      "--auth-token-ttl 5");
+  const WhyAnswer answer = run.why("request");
+
+  EXPECT_THAT(to_text(answer),
+              AllOf(HasSubstr("need a new token"), HasSubstr("not been used for 5 s")));
+  EXPECT_EQ(remedy_named(answer, "auth-token-ttl").verdict, Remedy::Verdict::Prevents);
+}
+
+TEST(Remedies, TheProgressIntervalFitsTheQuietTime) {
+  const ExplainedRun run(
+      "watch a --endpoints=n2 --require-leader=false\nput a 1\nrepeat 5 put b %\ncompact 7\n"
+      "run 700ms\ncrash n2\nrestart n2\nrun 4s");
+  const Remedy remedy = remedy_named(run.why("w1"), "progress-notify");
+
+  EXPECT_EQ(remedy.verdict, Remedy::Verdict::Prevents);
+  EXPECT_EQ(remedy.value, 200);
+}
+
 TEST(Remedies, EveryRowCanBeTypedAndHasItsWords) {
   for (const RemedyRow& row : remedy_table()) {
     const RemedyChange change{&row, row.unit == RemedyRow::Unit::Switch ? 0 : 3'000, 7};

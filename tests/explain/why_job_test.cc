@@ -158,5 +158,39 @@ TEST(WhyCommand, MistakesGetErrors) {
   EXPECT_THAT(run.error("why 1 --json --report"), HasSubstr("not both"));
 }
 
+TEST(Measures, AFaultThatAddsToADelayIsNotCleared) {
+  const ExplainedRun run(
+      "link n1->n2 latency 300ms\nlink n1->n3 latency 300ms\nrun 1s\nget a --endpoints=n2");
+  EXPECT_THAT(to_text(run.why("slow request")),
+              AllOf(HasSubstr("Without the degraded link from n1 to n3, the get takes"),
+                    Not(HasSubstr("Not a cause"))));
+}
+
+TEST(Measures, AFaultThatProlongsALeaseIsItsTrigger) {
+  const ExplainedRun run("lease grant 30\nrun 5s\ncrash n1\nrun 4s");
+  EXPECT_THAT(to_text(run.why("L1")),
+              AllOf(HasSubstr("Without the crash of n1, the lease still exists, and its TTL ends"),
+                    Not(HasSubstr("Not a cause"))));
+}
+
+TEST(Measures, AFileThatExceedsItsQuotaSaysSo) {
+  const std::string puts = "repeat 12 put k% " + std::string(4'000, 'v');
+  EXPECT_THAT(ExplainedRun(puts + "\nrun 1s", "--quota-backend-bytes 50000").why("size").sentence,
+              HasSubstr("exceeds the quota of 50000 bytes"));
+  EXPECT_THAT(ExplainedRun(puts).why("size").sentence, Not(HasSubstr("quota")));
+}
+
+TEST(LostLock, NamesTheNextHolderAndTheCutAndDoesNotTestTheGrant) {
+  ExplainedRun run(
+      "as c1: lock job --ttl=3 --name first\nas c2: lock job --ttl=3 --name second\nrun 1s");
+  const std::size_t cut = run.step_of("cut c1<->n1");
+  run.run("cut c1<->n2\ncut c1<->n3\nuntil holds(second) within 20s");
+  const WhyAnswer answer = run.why("L1");
+
+  EXPECT_THAT(answer.sentence, HasSubstr("The lock job passed to c2's program second."));
+  EXPECT_EQ(links_of(answer, LinkRole::Trigger).at(0).step, cut);
+  EXPECT_EQ(links_of(answer, LinkRole::Setup).at(0).test, "");
+}
+
 }  // namespace
 }  // namespace orrery::explain::testing

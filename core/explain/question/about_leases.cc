@@ -307,6 +307,51 @@ class LeaseInquiry {
   WriteOrigin end_;
 };
 
+// A program that holds a lock or waits for it.
+struct LockClaim {
+  std::uint32_t client = 0;
+  std::uint64_t program = 0;
+  client::LockHold hold;
+};
+
+// The claims whose keys are in this store, the oldest first.
+std::vector<LockClaim> lock_claims(const sim::World& world, const server::VolatileState& memory) {
+  std::vector<LockClaim> out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, program] : client->programs()) {
+      const auto* hold = get_if<client::LockHold>(&program.work);
+      if (hold != nullptr && hold->revision != 0 &&
+          key_on(memory, hold->key, memory.store.current_revision()))
+        out.push_back({no, number, *hold});
+    }
+  }
+  std::ranges::sort(out, {}, [](const LockClaim& one) { return one.hold.revision; });
+  return out;
+}
+
+// Who was next for the lock that ended with the lease, as a sentence after a space.
+std::string explain_next_holder(Inquiry& inquiry, LeaseId id, const WriteOrigin& end) {
+  const sim::World& before = inquiry.world_at(end.step - 1);
+  const server::VolatileState* memory = sim::find_running(before, end.member);
+  if (memory == nullptr) return {};
+  std::vector<LockClaim> claims = lock_claims(before, *memory);
+  const auto lost =
+      std::ranges::find_if(claims, [&](const LockClaim& one) { return one.hold.lease == id; });
+  if (lost == claims.end()) return {};
+  const Blob name = lost->hold.name;
+  std::erase_if(claims, [&](const LockClaim& one) { return one.hold.name != name; });
+  if (claims.size() < 2 || claims[0].hold.lease != id) return {};
+  const client::Program* next =
+      sim::find_client(inquiry.world(), claims[1].client)->programs().find(claims[1].program);
+  if (next == nullptr) return {};
+  const client::LockHold& hold = get<client::LockHold>(next->work);
+  return text(" The {} {} {} c{}'s program {}.",
+              hold.kind == client::LockHold::Kind::Lock ? "lock" : "leadership of",
+              narration::shown_key(name),
+              hold.phase == client::LockHold::Phase::Held ? "passed to" : "was then free for",
+              claims[1].client, next->name);
+}
+
 }  // namespace
 
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
@@ -349,6 +394,7 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
     inquiry.correct_user(lease.exists() ? "The lease exists." : "The lease is gone.");
   if (!lease.exists()) {
     const bool has_expired = lease.end().is_internal;
+    sentence += explain_next_holder(inquiry, id, lease.end());
     inquiry.ask(text("Why did {} {}?", about, has_expired ? "expire" : "end"), about);
     inquiry.expect(LeaseGoneOutcome{id, name}, has_expired ? Nanos(0) : millis(100));
     inquiry.conclude(sentence, has_expired ? LinkRole::Harm : LinkRole::Outcome, lease.end().step,

@@ -254,6 +254,39 @@ bool is_kept_behind(const sim::World& world, std::uint32_t member) {
   return !trace::apply_obstacle(world, member, Index(UINT64_MAX)).blockers.empty();
 }
 
+// The request as it would have ended without a retry, if a member rejected the token that its client had kept.
+std::optional<TracedRequest> before_retry(TracedRequest request, const client::Call* call) {
+  if (call == nullptr || !call->login.keeps_token || call->token_rejections.empty())
+    return std::nullopt;
+  const Error& error = call->token_rejections.front();
+  for (std::size_t i = 0; i < request.attempts.size(); ++i) {
+    const trace::Milestone* told =
+        request.attempts[i].find(TraceStage::Delivered, request.last_step);
+    if (told == nullptr || told->number != static_cast<std::int64_t>(error.code)) continue;
+    request.last_step = told->step;
+    request.ended = told->when;
+    request.outcome = RequestOutcome::Error;
+    request.error = error;
+    request.result = narration::describe_error(error);
+    request.attempts.resize(i + 1);
+    return request;
+  }
+  return std::nullopt;
+}
+
+void conclude_retry(Inquiry& inquiry, const TracedRequest& request, const TracedRequest& rejected) {
+  inquiry.ask(text("Why did \"{}\" need a new token?", request.text), "request " + request.text);
+  const std::string sentence = explain_refusal(
+      inquiry, {rejected, trace::trace_request(rejected, inquiry.run(), rejected.last_step)});
+  inquiry.expect(CallResultOutcome{std::string(server::name_of(request.request)),
+                                   text("error {}", static_cast<int>(rejected.error->code))},
+                 seconds(1));
+  inquiry.conclude(sentence, LinkRole::Outcome, request.last_step,
+                   text("After \"{}\" and a new login, c{} receives: {}.", rejected.result,
+                        request.client, request.result),
+                   {"request-trace"});
+}
+
 void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   const TracedRequest& request = followed.request;
   const client::Call* call = find_call(inquiry.world(), request.client, request.call);
@@ -263,8 +296,11 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   if (missed) inquiry.ask(text("Why did \"{}\" return a stale value?", request.text), about);
   const bool has_failed = request.outcome == RequestOutcome::CompareFailed;
   const bool is_gone = call != nullptr && result_summary(*call) == "lease gone";
-  if (!missed && !has_failed && !is_gone && is_slow(request))
-    return conclude_delay(inquiry, request);
+  if (!missed && !has_failed && !is_gone) {
+    if (const auto rejected = before_retry(request, call))
+      return conclude_retry(inquiry, request, *rejected);
+    if (is_slow(request)) return conclude_delay(inquiry, request);
+  }
   std::string sentence;
   if (holds_alternative<rpc::RangeRequest>(request.request)) {
     sentence = explain_read(inquiry, followed, missed);

@@ -1,5 +1,6 @@
 // Answers Why? about a member's storage: a compaction, the size of the backend's file, and snapshots.
 #include <algorithm>
+#include <utility>
 
 #include "base/strings/plural.h"
 #include "base/text.h"
@@ -133,6 +134,15 @@ std::string explain_other_defrag(Inquiry& inquiry, std::uint32_t member) {
     return {};
   return text("{} went to n{}, and it acts only on its own endpoint.",
               add_call_link(inquiry, defrag, LinkRole::Setup), call.via);
+}
+
+// A sentence after a space, or nothing if the file fits its quota.
+std::string explain_excess(Inquiry& inquiry, std::uint32_t member) {
+  const std::int64_t quota = inquiry.world().settings_of(member).store.quota_bytes;
+  if (quota <= 0 ||
+      std::cmp_less_equal(memory_at(inquiry, member, inquiry.position()).backend.size(), quota))
+    return {};
+  return text(" The file exceeds the quota of {} bytes, which counts free pages too.", quota);
 }
 
 // -- snapshots
@@ -305,8 +315,10 @@ Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic) {
   const std::string size = kib_text(memory_at(inquiry, *member, inquiry.position()).backend.size());
   inquiry.ask(text("Why does n{}'s backend file take {}?", *member, size),
               text("backend file of n{}", *member));
-  inquiry.conclude(explain_file_size(inquiry, *member), LinkRole::Outcome, inquiry.position(),
-                   text("n{}'s file takes {}.", *member, size), {"pages", *member});
+  const std::string sentence = explain_file_size(inquiry, *member);
+  inquiry.conclude(sentence + explain_excess(inquiry, *member), LinkRole::Outcome,
+                   inquiry.position(), text("n{}'s file takes {}.", *member, size),
+                   {"pages", *member});
   return {};
 }
 

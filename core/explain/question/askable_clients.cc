@@ -33,6 +33,7 @@ struct MadeCall {
   std::uint32_t via = 0;
   bool checks_health = false;  // `endpoint health` sends a get to each endpoint
   std::string program = {};    // the name of the program that made it
+  bool has_recovered = false;  // from `error`, by a retry with a new token
 };
 
 Cue result_of_error(const Error& error) {
@@ -75,6 +76,12 @@ void add_simulated_calls(std::vector<MadeCall>& out, const sim::World& world,
            .via = call.via,
            .checks_health = call.each && holds_alternative<rpc::RangeRequest>(call.request),
            .program = program_name(*client, call.program)});
+      if (out.back().result != Cue::Request || !call.login.keeps_token ||
+          call.token_rejections.empty())
+        continue;
+      out.back().error = &call.token_rejections.front();
+      out.back().result = Cue::Failed;
+      out.back().has_recovered = true;
     }
   }
 }
@@ -163,7 +170,8 @@ Askable result_question(const MadeCall& call, const std::string& request) {
   Askable out = about_call(call);
   out.text =
       text("Why {} \"{}\" {}?", wording.before, request, is_timeout ? "time out" : wording.after);
-  out.notability = wording.notability;
+  out.notability = call.has_recovered ? Notability::Unwanted : wording.notability;
+  if (call.has_recovered) out.text = text("Why did \"{}\" need a new token?", request);
   if (call.result == Cue::Waiting && call.took < kSlowRequest)
     out.notability = Notability::Possible;
   out.cues.push_back(call.result);

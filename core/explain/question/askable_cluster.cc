@@ -112,7 +112,7 @@ void add_lock_questions(Askables& out, const sim::World& world) {
           {.topic = KeyTopic{name},
            .text = text("Why is {} still held?", narration::shown_key(name)),
            .notability = Notability::Unwanted,
-           .cues = {Cue::Lock, Cue::Waiting, Cue::Remains},
+           .cues = {Cue::Lock, Cue::Waiting, Cue::Remains, Cue::Leased},
            .names = {name, program.name, text("c{}", no)},
            .subject = hold->kind == client::LockHold::Kind::Election ? "elect leader" : ""});
     }
@@ -148,6 +148,16 @@ std::map<LeaseId, LeaseUse> lease_uses(const sim::World& world) {
   return out;
 }
 
+// Whether the lease has more time left than its last grant or renewal gave it, as after an election.
+bool is_prolonged(const sim::World& world, LeaseId id, const LeaseUse& use) {
+  const std::uint32_t leader = sim::leader_number(world);
+  const lease::Lease* lease =
+      leader == 0 ? nullptr : world.member(leader).running().lessor.find(id);
+  if (lease == nullptr || !lease->expiry || use.granted == Nanos(0)) return false;
+  const std::int64_t age = world.now() - std::max(use.granted, use.renewed);
+  return age + (*lease->expiry - world.clock_of(leader)) > seconds(lease->ttl + 1).value();
+}
+
 Askable lease_question(const sim::World& world, const lease::Lease* lease, LeaseId id,
                        const std::string& name, const LeaseUse& use) {
   Askable out{.topic = LeaseTopic{id},
@@ -166,7 +176,8 @@ Askable lease_question(const sim::World& world, const lease::Lease* lease, Lease
   const std::int64_t age = (world.now() - std::max(use.granted, use.renewed)) / seconds(1).value();
   const bool is_overdue = use.granted > Nanos(0) && age >= lease->ttl;
   out.text = text("Why does lease {} still exist?", name);
-  out.notability = is_overdue ? Notability::Unwanted : Notability::Possible;
+  out.notability =
+      is_overdue || is_prolonged(world, id, use) ? Notability::Unwanted : Notability::Possible;
   out.cues.push_back(Cue::Unexpired);
   if (!lease->keys.empty()) out.cues.insert(out.cues.end(), {Cue::Key, Cue::Remains});
   for (const auto& [key, is_attached] : lease->keys) out.names.emplace_back(key.view());

@@ -39,7 +39,8 @@ constexpr auto kCueWords = std::to_array<CueWords>({
     {Cue::CompareFailed, "", "compare comparison condition conflict false else fail !succeed",
      "version revision mod create value"},
     {Cue::FoundNothing, "", "empty nothing null nil lose !find !found !exist !return !get", "zero"},
-    {Cue::Full, "", "space nospace quota alarm full", "database size exceed exceeded disarm limit"},
+    {Cue::Full, "", "space nospace quota alarm full",
+     "database size exceed exceeded disarm limit defrag"},
     {Cue::Compacted, "", "compact", "revision history old required"},
 
     {Cue::Watch, "watch event notify subscribe subscription informer", "",
@@ -69,8 +70,9 @@ constexpr auto kCueWords = std::to_array<CueWords>({
     {Cue::Expired, "", "expire revoke early earlier premature soon lose !renew !found !alive",
      "delete remove end unexpected fail"},
     {Cue::Unexpired, "",
-     "still remain alive longer reset extend increase negative forever !expire !revoke !decrease",
-     "expire exist late restart change"},
+     "still remain alive longer reset restart extend increase negative forever !expire !revoke "
+     "!decrease",
+     "expire exist late change"},
 
     {Cue::Leader, "leader elect term vote", "", "raft cluster heartbeat"},
     {Cue::LeaderChanged, "",

@@ -62,6 +62,17 @@ std::string cuts_sentence(const sim::World& world, std::vector<trace::Blocker> b
   return out;
 }
 
+// A series of cuts counts as one fault, at its last step. Returns the step from which these blockers' cuts were made.
+std::size_t step_of_cuts(Inquiry& inquiry, const std::vector<trace::Blocker>& blockers,
+                         std::size_t step) {
+  const std::string sentence = cuts_sentence(inquiry.world_at(step), blockers);
+  const std::size_t kind = inquiry.run().action_before(step).index();
+  while (step > 1 && inquiry.run().action_before(step - 1).index() == kind &&
+         cuts_sentence(inquiry.world_at(step - 1), blockers) == sentence)
+    --step;
+  return step;
+}
+
 // Drops the oldest links of the least telling roles.
 void shorten(std::vector<WhyLink>& links, std::size_t max_count) {
   for (const LinkRole role :
@@ -167,8 +178,11 @@ void Inquiry::add_faults(const std::vector<trace::Blocker>& blockers, std::size_
       }
       // Only some sets of cuts are narrated as a partition, and the last cut alone may not be the one that matters.
       if (blocker.kind == trace::Blocker::Kind::CutLink &&
-          links_.back().sentence.starts_with("The link"))
-        links_.back().sentence = cuts_sentence(world_at(step), blockers);
+          links_.back().sentence.starts_with("The link")) {
+        const std::size_t cut = step_of_cuts(*this, blockers, step);
+        links_.back() = narrated(links_.back().role, cut);
+        links_.back().sentence = cuts_sentence(world_at(cut), blockers);
+      }
       if (blocker.kind == trace::Blocker::Kind::Down) add_origin_of_stop(blocker.at.no, step);
     }
   }

@@ -70,9 +70,14 @@ OutcomeCheck look_for(const CallUnansweredOutcome& outcome, const WhyTopic& topi
 
 OutcomeCheck look_for(const CallResultOutcome& outcome, const WhyTopic& topic,
                       const sim::World& world) {
-  return check_call(call_in(world, topic, outcome.request), [&](const client::Call& call) {
-    return result_summary(call) == outcome.summary;
-  });
+  const client::Call* call = call_in(world, topic, outcome.request);
+  const auto is_it = [&](const Error& error) {
+    return outcome.summary == text("error {}", static_cast<int>(error.code));
+  };
+  if (call != nullptr && std::ranges::any_of(call->token_rejections, is_it))
+    return {OutcomeCheck::Kind::Same, text("the token of {} is rejected", call_name(*call))};
+  return check_call(
+      call, [&](const client::Call& one) { return result_summary(one) == outcome.summary; });
 }
 
 // A healthy follower applies a write a moment after the leader does, so a read right after it is stale without any
@@ -174,6 +179,15 @@ OutcomeCheck look_for(const KeyStateOutcome& outcome, const WhyTopic& /*topic*/,
   return same_if(state == outcome.state || is_about_to_go, outcome.state, state);
 }
 
+std::string survival_clause(const sim::World& world, LeaseId id) {
+  const std::uint32_t leader = sim::leader_number(world);
+  const lease::Lease* lease =
+      leader == 0 ? nullptr : world.member(leader).running().lessor.find(id);
+  if (lease == nullptr || !lease->expiry) return "the lease still exists";
+  return text("the lease still exists, and its TTL ends {} into the run",
+              narration::time_text(world.now() + (*lease->expiry - world.clock_of(leader))));
+}
+
 // A replay may give the lease of this name another ID.
 OutcomeCheck check_lease(const sim::World& world, LeaseId id, const std::string& name,
                          bool was_alive) {
@@ -185,7 +199,7 @@ OutcomeCheck check_lease(const sim::World& world, LeaseId id, const std::string&
   const server::VolatileState* memory = sim::find_furthest(world);
   if (memory == nullptr) return unknown("every member is down");
   const bool exists = memory->lessor.find(id) != nullptr;
-  if (was_alive) return same_if(exists, "the lease still exists", "the lease has ended");
+  if (was_alive) return same_if(exists, survival_clause(world, id), "the lease has ended");
   return same_if(!exists || is_about_to_expire(world, id), "the lease ends", "the lease lives on");
 }
 

@@ -198,7 +198,9 @@ WordScore score_of_names(const Askable& question, const Names& names) {
 
 WordScore score_of_words(const Askable& question, const std::vector<TypedTerm>& typed,
                          const Names& names) {
-  static const TermSet kDistinct = terms_of_list(kDistinctSubjects);
+  // Nothing but a lease has a TTL or is renewed.
+  static const TermSet kDistinct = terms_of_list(
+      text("{} {}", kDistinctSubjects, cue_table()[static_cast<std::size_t>(Cue::Lease)].subjects));
   const CueTerms own{.subjects = terms_of_list(question.subject), .symptoms = {}, .related = {}};
   const std::vector<TypedTerm> error = typed_terms(question.error);
   const std::size_t of_error = terms_of_error(error, typed);
@@ -258,12 +260,24 @@ struct ScoredQuestion {
   bool is_worth_offering = true;  // as another reading
 };
 
+// People ask about what went wrong, so an unwanted outcome goes before an ordinary one that fits little better.
+void prefer_unwanted(std::vector<ScoredQuestion>& ranked) {
+  if (ranked.empty() || ranked.front().question->notability != Notability::Ordinary) return;
+  const auto unwanted = std::ranges::find_if(ranked, [](const ScoredQuestion& one) {
+    return one.question->notability >= Notability::Unwanted &&
+           !holds_alternative<ViolationTopic>(one.question->topic);
+  });
+  if (unwanted != ranked.end() && 4 * unwanted->score >= 3 * ranked.front().score)
+    std::rotate(ranked.begin(), unwanted, unwanted + 1);
+}
+
 // The same question about another member or call is no other reading.
 std::vector<Reading> best_readings(std::vector<ScoredQuestion> scored, const sim::World& world,
                                    const ViolationCheck& has_violation) {
   std::ranges::stable_sort(scored, std::ranges::greater(), [](const ScoredQuestion& one) {
     return std::pair(one.score, one.question->when);
   });
+  prefer_unwanted(scored);
   std::vector<Reading> out;
   std::set<std::pair<std::size_t, std::vector<Cue>>> kinds;
   int best = 0;

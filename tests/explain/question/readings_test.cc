@@ -57,6 +57,28 @@ TEST(Words, APastedErrorFindsItsRequestAmongLaterOnes) {
               HasSubstr("put b"));
 }
 
+TEST(Words, AnUnwantedOutcomeWinsAmongEqualFits) {
+  const ExplainedRun run(
+      "put door 1\nuser add root:x\nuser grant-role root root\nuser add ann:y\nauth enable\n"
+      "get hall --user ann:y &\nsettle");
+  EXPECT_EQ(understood(run, "my user can get the key door, and that is all"), "why request");
+  EXPECT_EQ(understood(run, "what wrote the value of door"), "why key door");
+}
+
+TEST(Words, ATtlIsAboutALeaseEvenBesideAnElection) {
+  const ExplainedRun run("lease grant 30\nrun 5s\ncrash n1\nrun 4s");
+  EXPECT_EQ(understood(run, "the new leader restarted my ttl"), "why L1");
+}
+
+TEST(Words, ARejectedTokenIsFoundAlthoughTheRetrySucceeded) {
+  const ExplainedRun run(
+      "user add root:x\nuser grant-role root root\nauth enable\nput a 1 --user=root:x "
+      "--keep-token\n"
+      "run 8s\nput b 2 --user=root:x --keep-token",
+      "--auth-token-ttl 5");
+  EXPECT_THAT(match_words(run.timeline(), "invalid auth token").all.at(0).text, HasSubstr("put b"));
+}
+
 TEST(Words, ADenialChoosesBetweenTwoLeases) {
   const ExplainedRun run("lease grant 2\nlease grant 60\nrun 4s");
   EXPECT_EQ(understood(run, "my lease expired"), "why L1");

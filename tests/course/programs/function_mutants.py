@@ -46,6 +46,7 @@ CHANGES = [
     (r"(?<=\()row\.revision(?=\))", "{row.revision.main + 1}"),
     (r"\bkv\.(?:create_revision|version)\b", "row.revision.main"),
     (r"\*lease\.expiry", "now"),
+    (r"\bvoter->match\b", "raft.log.last_index()"),
     (r"SendKind::(?:Gone|NothingToSend)", "SendKind::Delivered"),
     (r"if \(.*\)(?= (?:\{$|return|continue|[\w>-]+ =|\w+\())", "if (false)"),
     (r"^ {2,4}(?:break|[\w.>-]+\(.*\)|[\w.:>-]+ = .*);$", ";"),

@@ -115,7 +115,7 @@ until leader != none within 5s
 put a 1
 mark begin
 del b
-role delete nobody
+role grant-permission nobody read a
 lease grant 60
 run 200ms
 expect n1.consistent_on_disk == n1.applied - 3

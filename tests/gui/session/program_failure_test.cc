@@ -114,6 +114,7 @@ TEST_F(PlantedMistake, AForgottenVoteHasBothVotesAndTheRestartWithTheirLines) {
 }
 
 TEST_F(PlantedMistake, AClearedVoteOpensAtItsLineWithItsVariableInView) {
+  edit("self.write(self.last() + 1, [[self.term, None]])", "pass");
   edit("        index, term = before\n",
        "        self.vote = None\n        index, term = before\n");
   open_failure(23, scenarios::second_candidate_after_heartbeat);

@@ -33,9 +33,10 @@ void add_topic(const WhyQuestion& question, const WhyLink& link, const sim::Worl
   if (!key.empty() && link_says(link, " " + narration::shown_key(key)))
     out.add({.kind = NamedItem::Kind::Key, .text = key});
   const auto* lease = get_if<LeaseTopic>(&topic);
-  if (lease != nullptr && link.panel == "leases" && lease->id != LeaseId(0))
+  if (lease != nullptr && link.panel == "leases" && lease->id != LeaseId(0)) {
     out.add(
         {.kind = NamedItem::Kind::Lease, .number = static_cast<std::uint64_t>(lease->id.value())});
+  }
   const WatchTopic* asked = watch_in(topic);
   const client::Client* client =
       asked == nullptr ? nullptr : sim::find_client(world, asked->client);

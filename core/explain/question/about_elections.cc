@@ -162,9 +162,10 @@ void conclude_no_leader(Inquiry& inquiry) {
   const bool is_blocked =
       !obstacle.empty() && !(is_recent && std::ranges::any_of(obstacle.blockers, only_delays));
   const Nanos timeout = world.config().settings.raft.election_timeout();
-  if (old.member != 0 || is_blocked)
+  if (old.member != 0 || is_blocked) {
     inquiry.expect(NoLeaderOutcome{},
                    Nanos(obstacle.empty() ? 0 : kTimeoutsToElect * timeout.value()));
+  }
   inquiry.conclude(is_blocked ? explain_missing_quorum(inquiry, obstacle)
                               : explain_pending_election(inquiry, old),
                    LinkRole::Outcome, inquiry.position(), "No leader has a quorum.", {"cluster"});
@@ -359,9 +360,10 @@ Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic) 
   } else {
     ElectionRecord election = find_election(inquiry, raft.term());
     sentence = explain_lost_election(inquiry, election, no);
-    if (election.won != 0)
+    if (election.won != 0) {
       inquiry.add(LinkRole::Spread, election.won, victory_text(inquiry, election),
                   {"cluster", leader});
+    }
   }
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("n{} is still the leader.", leader), {"cluster", no});

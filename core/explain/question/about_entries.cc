@@ -175,16 +175,18 @@ class EntryInquiry {
     };
     const std::size_t step = inquiry_.first_time(
         inquiry_.position(), [&](const sim::World& world) { return committer_in(world) != 0; });
-    if (step == 0)
+    if (step == 0) {
       return inquiry_.conclude("It was committed before this run began.", LinkRole::Outcome, 0, "",
                                view());
+    }
     const sim::World& then = inquiry_.world_at(step);
     const std::uint32_t no = committer_in(then);
     const raft::Raft& raft = then.member(no).running().raft;
     if (then.member(no).program() == nullptr && raft.is_leader() &&
-        raft.log().first_index() <= index_)
+        raft.log().first_index() <= index_) {
       return inquiry_.conclude(explain_commit(no, step), LinkRole::Outcome, step, "",
                                {"raft-logs", no});
+    }
     inquiry_.add_causes_of(step);
     inquiry_.conclude(narration::why(inquiry_, step).text, LinkRole::Outcome, step, "", view());
   }

@@ -216,9 +216,10 @@ std::string origin_of_denial(Inquiry& inquiry, const Refusal& refusal) {
   const trace::PermissionCheck check = trace::explain_permissions(refusal.decision);
   const trace::Access* access = check.deciding();
   if (access == nullptr || !access->refusal || !check.user.exists) return refusal.cause;
-  if (const FoundCall revoked = revocation_of(inquiry, refusal.decision, *access))
+  if (const FoundCall revoked = revocation_of(inquiry, refusal.decision, *access)) {
     return refusal.with(
         text("{} took that permission away.", add_call_link(inquiry, revoked, LinkRole::Trigger)));
+  }
   // With a bug, the roles may well permit it.
   if (check.user.roles.empty() || !refusal.decision.run().auth.cache().contains(check.user.user))
     return refusal.cause;

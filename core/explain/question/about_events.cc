@@ -62,9 +62,10 @@ std::string WatchInquiry::explain_unblocked(const mvccpb::Event& event,
   if (one == nullptr || one->place != watch::Place::Synced) return state_text;
   const server::VolatileState& memory = inquiry_.world().member(watch_.via).running();
   const std::int64_t revision = event.kv.mod_revision;
-  if (one->start_revision > revision)
+  if (one->start_revision > revision) {
     return inquiry_.world().recovery() ? explain_reused_revision(inquiry_, watch_, revision)
                                        : state_text;
+  }
   if (memory.store.current_revision() < revision) {
     const std::string lag = explain_lag(inquiry_, watch_.via, inquiry_.position());
     return text("n{} has yet to apply revision {}{}.", watch_.via, revision,
@@ -263,15 +264,17 @@ void WatchInquiry::answer_missed(const Blob& key) {
 std::string WatchInquiry::explain_no_previous_value(const mvccpb::Event& event,
                                                     std::size_t received) {
   const std::int64_t revision = event.kv.mod_revision;
-  if (event.type == mvccpb::EventType::Put && event.kv.create_revision == revision)
+  if (event.type == mvccpb::EventType::Put && event.kv.create_revision == revision) {
     return text("That put created {}, so the key had no previous value.",
                 narration::shown_key(event.kv.key));
+  }
   inquiry_.expect(
       PreviousValueMissingOutcome{std::string(event.kv.key.view()), event_summary(event)},
       millis(300));
-  if (!watch_.request.prev_kv)
+  if (!watch_.request.prev_kv) {
     return text("{} was created without --prev-kv, and etcd sends previous values only on request.",
                 name_);
+  }
   const client::Watch* then = find_watch(inquiry_.world_at(received), topic_.client, topic_.watch);
   const std::uint32_t no = then == nullptr ? watch_.via : then->via;
   const server::VolatileState* memory = sim::find_running(inquiry_.world_at(received), no);

@@ -165,9 +165,10 @@ std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
   const FoundCall write = last_call(inquiry.world(), [&](const client::Call& call) {
     return writes_into(call.request, key, {});
   });
-  if (const auto failed = follow_failure(inquiry, write))
+  if (const auto failed = follow_failure(inquiry, write)) {
     return text("\"{}\" has not taken effect. {}", failed->request.text,
                 explain_failure(inquiry, *failed, false));
+  }
   const auto kv = key_on(memory, key, memory.store.current_revision());
   if (!kv) return explain_absence(inquiry, member, key);
   return expected == UserExpects::Absent ? explain_presence(inquiry, *kv)

@@ -291,9 +291,10 @@ class LeaseInquiry {
                   renewal ? text("c{}'s", renewal.client) : "Its");
     }
     is_overdue_ = true;
-    if (lease.remaining > 0)
+    if (lease.remaining > 0) {
       return text("{}. The new leader n{} restarted it from its last checkpoint of {} s.", out,
                   timer.member, lease.remaining);
+    }
     return text(
         "{}. The new leader n{} restarted the TTL, because it cannot know how much was left.", out,
         timer.member);

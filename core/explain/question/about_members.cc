@@ -157,9 +157,10 @@ Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic) {
   }
   const trace::Obstacle obstacle = trace::leader_obstacle(world, no);
   const std::uint32_t leader = sim::leader_number(world);
-  if (obstacle.blockers.empty() || leader == 0)
+  if (obstacle.blockers.empty() || leader == 0) {
     return leader == no || leader == 0 ? ask_about_election(inquiry, {})
                                        : ask_about_candidate(inquiry, {no});
+  }
   inquiry.ask(text("Why can n{} not serve writes?", no), text("member n{}", no));
   inquiry.add_faults(obstacle.blockers, inquiry.position());
   inquiry.conclude(trace::with_obstacle("A write needs a leader with a quorum", obstacle).text +

@@ -169,9 +169,10 @@ std::string explain_selection(const rpc::RangeRequest& get, const server::Volati
     return text("The get reads {} as of revision {}, and {}.", name, revision, fact);
   }
   std::uint64_t count = 0;
-  for (const auto& [key, index] : memory.store.index().keys())
+  for (const auto& [key, index] : memory.store.index().keys()) {
     count +=
         range_covers(get.key, get.range_end, Blob(key.view())) && index.find(revision) ? 1U : 0U;
+  }
   const std::string fact =
       text("At revision {}, the range {} has {}", revision,
            narration::describe_range(get.key, get.range_end), count_text(count, "key"));
@@ -190,9 +191,10 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
   inquiry.add_rule(served->step, followed.trace.cause, {"revisions", served->member}, "");
   const auto& range = get<rpc::RangeRequest>(request.request);
   if (!missed) {
-    if (range.revision > 0 || !range.range_end.empty())
+    if (range.revision > 0 || !range.range_end.empty()) {
       return explain_selection(range,
                                inquiry.world_at(served->step - 1).member(served->member).running());
+    }
     // The user asks about the value, which the read only reported.
     inquiry.move_to(served->step - 1);
     const std::string sentence =
@@ -239,9 +241,10 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
   if (is_about_size && member_to_ask(inquiry.world(), member))
     return explain_file_size(inquiry, member);
   if (const auto* erase = get_if<rpc::DeleteRangeRequest>(&request)) {
-    if (followed.trace.revision != 0)
+    if (followed.trace.revision != 0) {
       return followed.trace.cause +
              " A deletion adds tombstones, and frees no space until a compaction.";
+    }
     const bool is_single = erase->range_end.empty() && member_to_ask(inquiry.world(), member);
     return is_single ? explain_key(inquiry, member, erase->key, UserExpects::Unsaid) : "";
   }
@@ -316,9 +319,10 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   }
   if (call != nullptr && result_summary(*call) != "ok" && result_summary(*call) != "succeeded") {
     const std::string name(server::name_of(request.request));
-    if (missed)
+    if (missed) {
       inquiry.expect(StaleReadOutcome{name},
                      is_kept_behind(inquiry.world(), call->via) ? seconds(1) : Nanos(0));
+    }
     if (!missed) inquiry.expect(CallResultOutcome{name, result_summary(*call)}, seconds(1));
   }
   inquiry.conclude(sentence.empty() ? followed.trace.cause : sentence,

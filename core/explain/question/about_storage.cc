@@ -112,9 +112,10 @@ std::string explain_no_compaction(Inquiry& inquiry, std::uint32_t member) {
   const FoundCall asked = last_call(inquiry.world(), [](const client::Call& call) {
     return holds_alternative<rpc::CompactionRequest>(call.request);
   });
-  if (const auto failed = follow_failure(inquiry, asked))
+  if (const auto failed = follow_failure(inquiry, asked)) {
     return text("\"{}\" has not taken effect. {}", failed->request.text,
                 explain_failure(inquiry, *failed, false));
+  }
   if (sim::find_furthest(inquiry.world())->store.compact_revision() > 0) {
     const std::string lag = explain_lag(inquiry, member, inquiry.position());
     return text("n{} has not applied the compaction{}.", member, lag.empty() ? "" : ": " + lag);
@@ -273,9 +274,10 @@ std::string explain_file_contents(Inquiry& inquiry, std::uint32_t member, std::s
   }
   add_last_write(inquiry, position);
   if (records.live == 0 && !has_history) return "The file holds no key, only etcd's own metadata.";
-  if (!has_history)
+  if (!has_history) {
     return text("The file holds {}, which no compaction removes.",
                 count_text(records.live, "live key"));
+  }
   return text(
       "Puts and deletions only add records: n{} keeps {} (old versions and tombstones) until a "
       "compaction, and {}.",

@@ -21,9 +21,10 @@ std::string name_in_sentence(const client::Watch& watch, std::uint32_t client) {
 std::string progress_text(const sim::World& world, const client::Watch& watch) {
   const Nanos interval = world.settings_of(watch.via).watches.progress_interval;
   if (!watch.request.progress_notify) return {};
-  if (interval == Nanos(0))
+  if (interval == Nanos(0)) {
     return " This run sends no periodic progress notifications (--watch-progress-notify-interval), "
            "and etcd's default is one in 10 minutes.";
+  }
   return text(
       " A progress notification comes only after {} without an event "
       "(--watch-progress-notify-interval).",
@@ -156,9 +157,10 @@ void WatchInquiry::add_reason_for_lag(const trace::TracedRequest& request) {
     for (const trace::Milestone& one : attempt.milestones) {
       const bool is_pause = one.stage == trace::TraceStage::Paused && one.number == 1;
       if (is_pause) inquiry_.add_narrated(LinkRole::Trigger, one.step);
-      if (one.stage == trace::TraceStage::Crashed)
+      if (one.stage == trace::TraceStage::Crashed) {
         inquiry_.add_faults(
             trace::process_obstacle(inquiry_.world_at(one.step), one.member).blockers, one.step);
+      }
     }
   }
 }
@@ -181,9 +183,10 @@ std::string WatchInquiry::explain_end(const FollowedRequest& followed) {
 void WatchInquiry::answer_canceled() {
   inquiry_.ask(text("Why was {} canceled?", name_), about_);
   const auto followed = follow_request(inquiry_, topic_, inquiry_.position());
-  if (!followed)
+  if (!followed) {
     return inquiry_.conclude("It was canceled before this run began.", LinkRole::Outcome, 0, "",
                              view());
+  }
   const trace::TracedRequest& request = followed->request;
   add_creation();
   if (request.error) inquiry_.expect(WatchEndedOutcome{}, millis(300));

@@ -223,9 +223,10 @@ void add_call_questions(Askables& out, const sim::World& world, const std::vecto
   for (const auto& [likeness, pair] : alike) {
     const auto [last, slowest] = pair;
     out.push_back(result_question(*last, trace::request_text(*last->request, leases, world)));
-    if (slowest->result != Cue::Waiting && slowest->result != Cue::TimedOut)
+    if (slowest->result != Cue::Waiting && slowest->result != Cue::TimedOut) {
       out.push_back(
           slowness_question(*slowest, trace::request_text(*slowest->request, leases, world)));
+    }
   }
 }
 
@@ -350,9 +351,10 @@ void add_watch_questions(Askables& out, const sim::World& world, const Names& na
       // A lock's watch is a detail of the question about the lock.
       const bool is_asked = only == nullptr ? !is_lock_program(program_name(*client, watch.program))
                                             : only->client == no && only->watch == number;
-      if (is_asked)
+      if (is_asked) {
         all.push_back(
             {{.client = no, .watch = number}, &watch, program_name(*client, watch.program)});
+      }
     }
   }
   const std::string key = all.empty() ? "" : written_key_among(world, names);

@@ -216,9 +216,10 @@ void Inquiry::add_origin_of_stop(std::uint32_t no, std::size_t step) {
     }));
   }
   const bool has_panicked = member.status() == server::Status::Panicked;
-  if (has_panicked && (member.faults().is_damaged || member.installs() > 0))
+  if (has_panicked && (member.faults().is_damaged || member.installs() > 0)) {
     return add_faults({{.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(no)}},
                       step);
+  }
   const bool is_shutdown = !narration::is_act_of_people(run().action_before(step)) &&
                            !has_panicked &&
                            world_at(step - 1).member(no).faults().stops_by.has_value();

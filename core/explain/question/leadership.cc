@@ -147,9 +147,10 @@ std::string explain_deposal(Inquiry& inquiry, KnownLeader old, const TermEnd& en
                            return memory.raft.term() > old.term;
                          }));
   const PastBlockers found = find_silence(inquiry, old.member, no, left == 0 ? raised : left);
-  if (found.blockers.empty())
+  if (found.blockers.empty()) {
     return text("n{} raised its term to {} in an election, {}{}", no, end.higher.value(), rule,
                 setting);
+  }
   const std::string cause = inquiry.blame(found.blockers, found.position);
   if (inquiry.add_repair(found.blockers, found.position, end.step) != 0 &&
       is_of_kind(found, trace::Blocker::Kind::CutLink))

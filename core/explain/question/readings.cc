@@ -125,9 +125,10 @@ const std::vector<CueTerms>& cue_terms() {
   static const std::vector<CueTerms> kTerms = [] {
     std::vector<CueTerms> out;
     out.reserve(cue_table().size());
-    for (const CueWords& row : cue_table())
+    for (const CueWords& row : cue_table()) {
       out.push_back(
           {terms_of_list(row.subjects), terms_of_list(row.symptoms), terms_of_list(row.related)});
+    }
     return out;
   }();
   return kTerms;
@@ -374,9 +375,10 @@ std::vector<Reading> questions_about(const sim::Timeline& timeline, const WhyTop
   if (const auto* step = get_if<StepTopic>(&item))
     all.push_back({item, text("Why did step {} happen?", step->step)});
   // The item's own question stays first.
-  if (!all.empty())
+  if (!all.empty()) {
     std::ranges::stable_sort(all.begin() + 1, all.end(), std::ranges::greater(),
                              &Askable::notability);
+  }
   std::vector<Reading> out;
   for (const Askable& one : all) {
     if (out.size() < kMaxReadings) out.push_back(reading_of(one, world));

@@ -315,9 +315,10 @@ Result<void> without_command(Interpreter& on, const Arguments& arguments) {
     return fail(Errc::Unsupported,
                 "--fix is not available in a lab, where finding the flaw is the task");
   }
-  if (arguments.has("--remedy") && on.in_lab())
+  if (arguments.has("--remedy") && on.in_lab()) {
     return fail(Errc::Unsupported,
                 "--remedy is not available in a lab, which chooses the settings");
+  }
   const auto other = counterfactual_for(on.timeline(), step, arguments, options);
   if (!other) return fail(other.error());
   if (const auto entered = enter_branch(on, *other); !entered) return entered;

@@ -164,7 +164,7 @@ void RemedySearch::add_candidate(const RemedyRow& row) {
     if (server::with_flags(settings, out.change.flags())) out.values.push_back(out.change.value);
   }
   if (out.values.empty()) return;
-  if (row.bears_on == Symptom::ResumedTooLate && !goal_.faults.empty()) {
+  if (row.bears_on == SymptomKind::ResumedTooLate && !goal_.faults.empty()) {
     const std::int64_t fitting =
         fitting_progress_interval(asked_, source_->timing(goal_.faults.back().steps.front()).time);
     if (fitting < out.values.back()) out.values.push_back(fitting);
@@ -199,7 +199,8 @@ void RemedySearch::take(RemedyResult result) {
     one.change.step = one.result.parted_at;
     return begin_trial(one.change);
   }
-  // If a long lease outlasts the run and then ends, nothing renews it, and a longer one would take many steps to say so.
+  // If a long lease outlasts the run and then ends, nothing renews it, and a longer one would take many steps to
+  // say so.
   constexpr std::int64_t kLongTtl = 30;
   const bool is_hopeless = one.change.row->bears_on == SymptomKind::LostLease &&
                            one.change.value > kLongTtl &&

@@ -371,6 +371,16 @@ std::string to_text(const MessageId& message) {
               server::to_text(message.channel), message.number);
 }
 
+namespace {
+
+std::string select_text(const SetSelect& action) {
+  const server::SelectRow& row = server::row_of(action.select);
+  const std::string_view choice = action.choice < row.cases.size() ? row.cases[action.choice] : "?";
+  return text("select n{} {} {}", action.member, row.name, choice);
+}
+
+}  // namespace
+
 std::string to_text(const Action& action) {
   return visit(
       Overloaded{
@@ -408,11 +418,7 @@ std::string to_text(const Action& action) {
           [](const Wait& a) {
             return text("wait {}ns{}", a.until.value(), member_suffix(a.member));
           },
-          [](const SetSelect& a) {
-            const server::SelectRow& row = server::row_of(a.select);
-            const std::string_view choice = a.choice < row.cases.size() ? row.cases[a.choice] : "?";
-            return text("select n{} {} {}", a.member, row.name, choice);
-          },
+          [](const SetSelect& a) { return select_text(a); },
           [](const Arrive& a) { return to_text(a); },
           [](const Reply& a) { return to_text(a); },
           [](const MemberFault& a) { return to_text(a); },

@@ -82,9 +82,10 @@ const watch::Watcher* WatchInquiry::watcher() {
 const mvccpb::Event* WatchInquiry::last_event(const Blob& key) const {
   for (std::size_t i = watch_.responses.size(); i > 0; --i) {
     const std::vector<mvccpb::Event>& events = watch_.responses[i - 1].events;
-    for (auto one = events.rbegin(); one != events.rend(); ++one) {
-      if (key.empty() || one->kv.key == key) return &*one;
-    }
+    const auto last = std::find_if(events.rbegin(), events.rend(), [&](const mvccpb::Event& one) {
+      return key.empty() || one.kv.key == key;
+    });
+    if (last != events.rend()) return &*last;
   }
   return nullptr;
 }

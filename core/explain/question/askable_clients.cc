@@ -269,14 +269,19 @@ std::string written_key_among(const sim::World& world, const Names& names) {
   return {};
 }
 
-void add_questions_of_watch(Askables& out, const sim::World& world, const OpenedWatch& one,
-                            const std::string& key) {
-  const client::Watch& watch = *one.watch;
-  const std::string name =
-      watch.name.empty() ? text("the watch of {}",
-                                one.program.empty() ? text("c{}", one.topic.client) : one.program)
-                         : watch.name;
-  const auto add = [&](WhyTopic topic, std::string question, Notability notability, Cue cue) {
+// The questions about one watch, which share its names.
+struct WatchQuestions {
+  Askables& out;
+  const OpenedWatch& one;
+  const std::string& key;
+
+  std::string name() const {
+    if (!one.watch->name.empty()) return one.watch->name;
+    return "the watch of " + (one.program.empty() ? text("c{}", one.topic.client) : one.program);
+  }
+
+  Askable& add(WhyTopic topic, std::string question, Notability notability, Cue cue) const {
+    const client::Watch& watch = *one.watch;
     out.push_back({.topic = std::move(topic),
                    .text = std::move(question),
                    .notability = notability,
@@ -284,39 +289,58 @@ void add_questions_of_watch(Askables& out, const sim::World& world, const Opened
                    .names = {watch.name, one.program, key, std::string(watch.request.key.view()),
                              text("c{}", one.topic.client), text("n{}", watch.via)},
                    .when = Nanos(static_cast<std::int64_t>(one.topic.watch))});
-  };
+    return out.back();
+  }
+
+  void add_cancellation(const std::string& error) const {
+    Askable& added = add(one.topic, text("Why was {} canceled?", name()),
+                         error.empty() ? Notability::Ordinary : Notability::Harmful, Cue::Canceled);
+    added.error = error;
+    if (!error.empty()) added.cues.push_back(Cue::Missed);
+  }
+
+  void add_silence(const std::optional<mvccpb::Event>& missing) const {
+    if (!missing) {
+      const char* what = one.watch->events == 0 ? "no event" : "nothing more";
+      add(one.topic, text("Why has {} received {}?", name(), what), Notability::Possible,
+          Cue::Silent);
+      return;
+    }
+    Askable& added = add(one.topic,
+                         text("Why has {} not received the change of {}?", name(),
+                              narration::shown_key(missing->kv.key)),
+                         Notability::Harmful, Cue::Silent);
+    if (key.empty() || key == missing->kv.key.view()) added.cues.push_back(Cue::Missed);
+    added.names.emplace_back(missing->kv.key.view());
+  }
+};
+
+void add_questions_of_watch(Askables& out, const sim::World& world, const OpenedWatch& one,
+                            const std::string& key) {
+  const client::Watch& watch = *one.watch;
+  const WatchQuestions questions{.out = out, .one = one, .key = key};
   const bool has_ended = watch.state == client::Watch::State::Canceled;
   const std::string error = has_ended ? cancel_error(watch) : "";
-  const auto missing =
-      has_ended && error.empty() ? std::nullopt : first_missing_event(world, watch);
+  const bool was_closed = has_ended && error.empty();
+  const auto missing = was_closed ? std::nullopt : first_missing_event(world, watch);
   if (has_ended) {
-    add(one.topic, text("Why was {} canceled?", name),
-        error.empty() ? Notability::Ordinary : Notability::Harmful, Cue::Canceled);
-    out.back().error = error;
-    if (!error.empty()) out.back().cues.push_back(Cue::Missed);
-  } else if (missing) {
-    add(one.topic,
-        text("Why has {} not received the change of {}?", name,
-             narration::shown_key(missing->kv.key)),
-        Notability::Harmful, Cue::Silent);
-    if (key.empty() || key == missing->kv.key.view()) out.back().cues.push_back(Cue::Missed);
-    out.back().names.emplace_back(missing->kv.key.view());
+    questions.add_cancellation(error);
   } else {
-    add(one.topic,
-        text("Why has {} received {}?", name, watch.events == 0 ? "no event" : "nothing more"),
-        Notability::Possible, Cue::Silent);
+    questions.add_silence(missing);
   }
   // The question above is already about the first event that is missing.
   if (!missing || has_ended || !key.empty()) {
-    add(MissedEventTopic{one.topic, key},
-        text("Why did {} miss an event{}?", name,
-             key.empty() ? "" : " of " + narration::shown_key(key)),
-        has_ended && error.empty() ? Notability::Ordinary : Notability::Possible, Cue::Missed);
+    questions.add(MissedEventTopic{one.topic, key},
+                  text("Why did {} miss an event{}?", questions.name(),
+                       key.empty() ? "" : " of " + narration::shown_key(key)),
+                  was_closed ? Notability::Ordinary : Notability::Possible, Cue::Missed);
   }
   if (const mvccpb::Event* event = event_without_previous(watch)) {
-    add(PreviousValueTopic{one.topic, std::string(event->kv.key.view())},
-        text("Why did {} get no previous value of {}?", name, narration::shown_key(event->kv.key)),
-        watch.request.prev_kv ? Notability::Unwanted : Notability::Ordinary, Cue::NoPreviousValue);
+    questions.add(PreviousValueTopic{one.topic, std::string(event->kv.key.view())},
+                  text("Why did {} get no previous value of {}?", questions.name(),
+                       narration::shown_key(event->kv.key)),
+                  watch.request.prev_kv ? Notability::Unwanted : Notability::Ordinary,
+                  Cue::NoPreviousValue);
   }
 }
 

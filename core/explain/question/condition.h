@@ -1,5 +1,5 @@
-// WhyCondition is an expression of the script language as Why? needs it. The language is in a higher layer, which builds
-// one for the cursor of a run (script/console/debugger/question_reading.h).
+// WhyCondition is an expression of the script language as Why? needs it. The language is in a higher layer, which
+// builds one for the cursor of a run (script/console/debugger/question_reading.h).
 //   in: condition.cc
 #pragma once
 

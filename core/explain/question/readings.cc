@@ -62,6 +62,10 @@ void add_phrase(std::vector<TypedTerm>& out, std::string& phrase, bool is_denied
     out.push_back({std::move(term), is_denied && count++ < 2, is_circumstance});
 }
 
+void mark_as_circumstance(std::vector<TypedTerm>& terms, std::size_t first) {
+  for (std::size_t at = first; at < terms.size(); ++at) terms[at].is_circumstance = true;
+}
+
 void add_clause(std::vector<TypedTerm>& out, std::string_view clause) {
   const std::size_t first = out.size();
   const std::vector<std::string> words = lower_case_words(clause);
@@ -80,8 +84,7 @@ void add_clause(std::vector<TypedTerm>& out, std::string_view clause) {
     if (word == "still") out.push_back({word, false, is_circumstance});
     if (!denies && !has_cause && !has_effect) continue;
     add_phrase(out, phrase, std::exchange(is_denied, denies), is_circumstance);
-    for (std::size_t at = first; has_effect && at < out.size(); ++at)
-      out[at].is_circumstance = true;
+    if (has_effect) mark_as_circumstance(out, first);
     is_circumstance = has_cause || (is_circumstance && !has_effect);
   }
   add_phrase(out, phrase, is_denied, is_circumstance);
@@ -122,7 +125,7 @@ struct CueTerms {
 };
 
 const std::vector<CueTerms>& cue_terms() {
-  static const std::vector<CueTerms> kTerms = [] {
+  static const std::vector<CueTerms> terms = [] {
     std::vector<CueTerms> out;
     out.reserve(cue_table().size());
     for (const CueWords& row : cue_table()) {
@@ -131,7 +134,7 @@ const std::vector<CueTerms>& cue_terms() {
     }
     return out;
   }();
-  return kTerms;
+  return terms;
 }
 
 int score_of_term(const CueTerms& cue, const TypedTerm& typed) {
@@ -197,10 +200,15 @@ WordScore score_of_names(const Askable& question, const Names& names) {
   return out;
 }
 
+// A second word for the thing says little more, unless it is denied: "no leader is elected".
+int score_of_subject(bool is_repeated, bool is_denial) {
+  return (is_repeated ? kSubjectScore / 2 : kSubjectScore) + (is_denial ? kSymptomScore : 0);
+}
+
 WordScore score_of_words(const Askable& question, const std::vector<TypedTerm>& typed,
                          const Names& names) {
   // Nothing but a lease has a TTL or is renewed.
-  static const TermSet kDistinct = terms_of_list(
+  static const TermSet distinct = terms_of_list(
       text("{} {}", kDistinctSubjects, cue_table()[static_cast<std::size_t>(Cue::Lease)].subjects));
   const CueTerms own{.subjects = terms_of_list(question.subject), .symptoms = {}, .related = {}};
   const std::vector<TypedTerm> error = typed_terms(question.error);
@@ -217,14 +225,10 @@ WordScore score_of_words(const Askable& question, const std::vector<TypedTerm>& 
       is_denial |= one.is_denied && terms.symptoms.contains("!" + one.term);
     }
     out.is_specific |= best == kSymptomScore || is_denial;
-    // A second word for the thing says little more, unless it is denied: "no leader is elected".
-    if (best == kSubjectScore) {
-      if (std::exchange(has_subject, true)) best /= 2;
-      if (is_denial) best += kSymptomScore;
-    }
+    if (best == kSubjectScore) best = score_of_subject(std::exchange(has_subject, true), is_denial);
     if (of_error > 0 && std::ranges::count(error, one.term, &TypedTerm::term) > 0)
       best = std::max(best, kSymptomScore);
-    lacks_subject |= best == 0 && !one.is_circumstance && kDistinct.contains(one.term);
+    lacks_subject |= best == 0 && !one.is_circumstance && distinct.contains(one.term);
     out.points += one.is_circumstance ? best / 2 : best;
   }
   if (of_error > 0 && 3 * of_error >= 2 * error.size()) out.points += kWholeErrorScore;

@@ -40,9 +40,9 @@ WatchTopic* watch_in(WhyTopic& topic) {
 }
 
 const std::string& invariant_in(const WhyTopic& topic) {
-  static const std::string kNone;
+  static const std::string none;
   const auto* violation = get_if<ViolationTopic>(&topic);
-  return violation != nullptr ? violation->invariant : kNone;
+  return violation != nullptr ? violation->invariant : none;
 }
 
 }  // namespace orrery::explain

@@ -15,6 +15,7 @@
 #include "explain/program_failure.h"
 #include "explain/short_answer.h"
 #include "explain/step_link.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::explain {
 namespace {
@@ -234,10 +235,30 @@ class ChainBuilder {
                LinkWeight::Essential);
   }
 
+  // If the faulty line ran for a lease's expiry, that timer is the trigger, and the commands only prepared it.
+  bool add_expiry_as_trigger() {
+    constexpr std::size_t kMaxStepsBetween = 4;
+    if (!findings_.faulty || findings_.faulty->link.about.members.empty()) return false;
+    const auto revocations_at = [&](std::size_t position) {
+      const sim::World world = timeline_.world_at(position);
+      const auto* memory = sim::find_running(world, findings_.faulty->link.about.members.front());
+      return memory == nullptr ? 0 : memory->lease_lane.workers;
+    };
+    for (std::size_t step = faulty_step() - 1; step > 0 && faulty_step() - step <= kMaxStepsBetween;
+         --step) {
+      if (revocations_at(step) <= revocations_at(step - 1)) continue;
+      WhyLink link = link_of_step(timeline_, step, LinkRole::Trigger);
+      link.sentence = "A lease expires, so " + link.sentence;
+      add(std::move(link), LinkWeight::Essential);
+      return true;
+    }
+    return false;
+  }
+
   void add_commands() {
     std::vector<TestedTrigger> all = findings_.commands.triggers;
     if (all.empty()) return;
-    if (findings_.faults.triggers.empty()) {
+    if (findings_.faults.triggers.empty() && !add_expiry_as_trigger()) {
       // The commands after the faulty line only reveal its damage.
       const auto later = std::ranges::find_if(
           all, [&](const TestedTrigger& one) { return one.what.step() > faulty_step(); });

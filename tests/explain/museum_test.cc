@@ -177,6 +177,7 @@ TEST(MixedVersions, TheConsoleExplainsTheSurvivingKeyWithEtcdsOwnFix) {
 
   SCOPED_TRACE(to_text(answer));
   EXPECT_THAT(links_of(answer, LinkRole::FaultyLine).at(0).file, HasSubstr("request_checks.cc"));
+  EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).sentence, StartsWith("A lease expires"));
   EXPECT_THAT(answer.links.back().sentence, HasSubstr("--endpoints=n3 --user=u` returns /k = v"));
   const sim::Timeline fixed = with_branch(run.timeline(), answer.with_fix.value());
   for (std::uint32_t no = 1; no <= 3; ++no)

@@ -73,14 +73,22 @@ def packed_texts(more: dict[str, str]) -> bytes:
 
 
 def in_letters(data: bytes) -> str:
-    """Seven bytes in eight letters of seven bits; core.js reads them. Three that HTML changes get an eighth bit."""
+    """Seven bytes in eight letters of seven bits; core.js reads them.
+
+    HTML changes three letters. Each of those shares a character of two bytes with the next letter, and so costs nothing.
+    """
     whole = data + bytes(-len(data) % 7)
     out = bytearray()
     for at in range(0, len(whole), 7):
         seven = int.from_bytes(whole[at : at + 7], "big")
         out += bytes(seven >> shift & 127 for shift in range(49, -1, -7))
     letters = out[: -(-len(data) * 8 // 7)].decode("latin-1")
-    return letters.translate({ord(one): ord(one) | 128 for one in "\0\r<"})
+
+    def escaped(found: re.Match[str]) -> str:
+        first, second = found[1], found[2]
+        return chr(128 * ("\0\r<".index(first) + 1) + ord(second)) if second else chr(512 + ord(first))
+
+    return re.sub("([\0\r<])(.?)", escaped, letters, flags=re.DOTALL)
 
 
 def hidden(name: str, words: str) -> str:

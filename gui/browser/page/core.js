@@ -71,15 +71,21 @@ const nothing = new Proxy({}, {
   },
 });
 
-// Seven bits a letter, the highest first: make_site.py writes them.
+// Seven bits a letter, the highest first: make_site.py writes them. A character from 128 to 511 holds two letters.
 function bytesOf(letters) {
-  const out = new Uint8Array(Math.floor(letters.length * 7 / 8));
-  for (let from = 0, to = 0, held = 0; from < letters.length; ++from) {
-    held = held << 7 | letters.charCodeAt(from) & 127;
-    const spare = 7 - from % 8;
+  const out = new Uint8Array(2 * letters.length);
+  let from = 0, to = 0, held = 0;
+  const add = (letter) => {
+    held = held << 7 | letter;
+    const spare = 7 - from++ % 8;
     if (spare < 7) out[to++] = held >> spare;
+  };
+  for (let at = 0; at < letters.length; ++at) {
+    const code = letters.charCodeAt(at);
+    if (code >= 128 && code < 512) add('\0\r<'.charCodeAt((code >> 7) - 1));
+    add(code & 127);
   }
-  return out;
+  return out.subarray(0, to);
 }
 
 // What was packed with gzip: in letters in the page, or at an address.

@@ -45,7 +45,7 @@ async function findItsCauseInTwoClicks() {
   await page.click('#story .controls button', 'Open in the debugger');
   await page.until('document.querySelector("#headline").matches(".lost")');
   await page.click('#why');
-  await page.until('Boolean(document.querySelector("#run [aria-label*=\'restore_index.cc\']"))');
+  await page.until('Boolean(document.querySelector("#run [aria-label*=\'hit etcd bug #19179\']"))');
 }
 
 try {

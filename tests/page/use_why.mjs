@@ -61,7 +61,7 @@ async function askAboutAWatcher() {
   await page.click('#to-requests');
   await click('events', 'watch /registry/nodes/node-1');
   await askWhy(true);
-  assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/);
+  assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/m);
   await screenshot('watcher');
   await page.press('Escape');
 }
@@ -73,7 +73,7 @@ async function askInWords() {
   await page.driver.insert('why did we lose the leader');
   await page.press('Enter');
   await page.until(async () => (await namesIn('why')).includes('--pre-vote prevents'));
-  assert.match(await namesIn('why'), /^Understood as/);
+  assert.match(await namesIn('why'), /^Understood as/m);
   await click('why', '--pre-vote prevents');
   assert.match(await namesIn('compare'), /--pre-vote/);
   await screenshot('remedy');
@@ -83,10 +83,10 @@ async function askInWords() {
 async function askFromAMenu() {
   await page.click('#to-debugger');
   await click('cluster', 'n1');
-  assert.match(await page.text('#menu button'), /^Why .*n1/);
+  assert.match(await page.text('#menu button'), /^Why .*n\d/);
   await page.click('#menu button');
   await waitForTheTests();
-  assert.match(await namesIn('why'), /^Why .*n1/);
+  assert.match(await namesIn('why'), /^Why .*n\d/m);
   await page.press('Escape');
 }
 

@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 // A picture has no lines.
 std::vector<std::string> read_lines(const fs::path& path) {
   std::vector<std::string> out;
-  if (path.extension() == ".png") return out;
+  if (path.extension() == ".png" || path.extension() == ".gif") return out;
   std::ifstream in(path);
   for (std::string line; std::getline(in, line);) out.push_back(line);
   return out;

@@ -21,6 +21,7 @@ ORRERY = Path(sys.argv.pop(1)).resolve()
 FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 # The text uses these as names. They lack arguments or run until stopped, so only their spelling is checked.
 NAMES = {
+    "orrery grade",
     "orrery grade --class",
     "orrery lab starter",
     "orrery fuzz",

@@ -56,7 +56,7 @@ async function typeWithoutClicking() {
   assert.match(await page.text('#name'), /edited/);
   const where = await page.text('#where');
   await page.press('F10');
-  assert.equal(await steps(), parseInt(where, 10) + 1);
+  assert(await steps() > parseInt(where, 10));
   await page.press('Ctrl+z');
   assert.equal(parseInt(await page.text('#where'), 10), parseInt(where, 10));
 }

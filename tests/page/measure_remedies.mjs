@@ -13,26 +13,37 @@ const kLines = ['cluster 3 --as v3.4.23', 'settle election', 'repeat 20 put k% v
   'until leader != none and leader.term > 2 within 10s'];
 
 // It runs in the page, so that no round trip to the browser is counted.
-const kMeasure = `(async () => {
+/** @type {(ask: string, first: string) => string} */
+const measuring = (ask, first) => `(async () => {
   const shows = (words) => [...document.querySelectorAll('#panel-why .things button')].some((one) => one.title.includes(words));
   const began = performance.now();
   const shown = async (words) => {
     while (!shows(words) && performance.now() - began < 20000) await new Promise((done) => setTimeout(done, 2));
     return shows(words) ? Math.round(performance.now() - began) : -1;
   };
-  document.querySelector('#why').click();
-  return [await shown('Why'), await shown('--election-timeout')];
+  ${ask};
+  return [await shown('${first}'), await shown('--election-timeout')];
 })()`;
+
+// The button also opens the panel, and so lays out and draws all others again.
+const kWays = {
+  'by the button': measuring("document.querySelector('#why').click()", 'Why'),
+  'in words': measuring(`Object.assign(document.querySelector('#panel-why .view-field'), { value: 'why did we lose the leader' })
+    .dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }))`, 'Understood as'),
+};
 
 const page = await Browser.open(program, address);
 try {
   await page.driver.resize(1440, 900);
   await page.explore();
   for (const line of kLines) await page.type(line);
-  /** @type {number[]} */
-  const [first, remedies] = await page.ask(kMeasure);
-  assert(first >= 0 && remedies >= 0, 'the answer and its remedies appear');
-  console.log(`Why? for a deposed leader: first sentence after ${first} ms, remedies after ${remedies} ms`);
+  for (const [way, measure] of Object.entries(kWays)) {
+    /** @type {number[]} */
+    const [first, remedies] = await page.ask(measure);
+    assert(first >= 0 && remedies >= 0, 'the answer and its remedies appear');
+    console.log(`Why? for a deposed leader, ${way}: first sentence after ${first} ms, remedies after ${remedies} ms`);
+    await page.settle();
+  }
 } finally {
   await page.close();
 }

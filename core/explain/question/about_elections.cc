@@ -188,7 +188,11 @@ std::string explain_abstention(Inquiry& inquiry, const ElectionRecord& election,
   if (winning == nullptr) return text("n{} did not campaign {}.", no, when);
   if (winning->is_transfer && election.previous.member != 0)
     return explain_leader_loss(inquiry, election).sentence;
+  const bool was_campaigning =
+      world.member(no).running().raft.role() == raft::RoleName::PreCandidate ||
+      world.member(no).running().raft.role() == raft::RoleName::Candidate;
   add_campaign(inquiry, *winning);
+  if (was_campaigning) return text("n{} had campaigned earlier, but had not won {}.", no, when);
   return text(
       "{} fired while n{} was still waiting for its own. The timeouts are random, so that one "
       "member is "

@@ -225,6 +225,16 @@ class LeaseInquiry {
                                      trace::Tense::Past));
   }
 
+  // A leader that was deposed without knowing it can be the first to find the expiry.
+  std::uint32_t finder_at(std::size_t step, std::uint32_t leader) {
+    const sim::World& world = inquiry_.world_at(step);
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      const lease::Lease* lease = lease_on(world, no);
+      if (lease != nullptr && lease->expiry && lease->queued != lease->expiry) return no;
+    }
+    return leader;
+  }
+
   std::string explain_expiry() {
     const std::size_t proposed = inquiry_.since(end_.step - 1, [&](const sim::World& world) {
       return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
@@ -237,10 +247,10 @@ class LeaseInquiry {
     if (timer.member == 0) return "expired under an earlier leader.";
     const std::int64_t ttl = lease_on(inquiry_.world_at(expired), timer.member)->ttl;
     add_start(timer);
+    const std::uint32_t finder = finder_at(proposed, timer.member);
     inquiry_.add_rule(
-        proposed,
-        text("n{} finds that {} has expired, and proposes to revoke it.", timer.member, name_),
-        {"leases", timer.member}, "expir");
+        proposed, text("n{} finds that {} has expired, and proposes to revoke it.", finder, name_),
+        {"leases", finder}, "expir");
     return text("expired: the leader n{} saw no keep-alive within its TTL of {} s. {}",
                 timer.member, ttl, explain_missing_renewal(timer, expired));
   }
@@ -345,7 +355,7 @@ std::string explain_next_holder(Inquiry& inquiry, LeaseId id, const WriteOrigin&
   const client::Program* next =
       sim::find_client(inquiry.world(), claims[1].client)->programs().find(claims[1].program);
   if (next == nullptr) return {};
-  const client::LockHold& hold = get<client::LockHold>(next->work);
+  const auto& hold = get<client::LockHold>(next->work);
   return text(" The {} {} {} c{}'s program {}.",
               hold.kind == client::LockHold::Kind::Lock ? "lock" : "leadership of",
               narration::shown_key(name),

@@ -290,6 +290,17 @@ void conclude_retry(Inquiry& inquiry, const TracedRequest& request, const Traced
                    {"request-trace"});
 }
 
+// A plain success is no outcome that a replay could lose.
+void expect_same_result(Inquiry& inquiry, const TracedRequest& request, const client::Call& call,
+                        bool is_stale) {
+  const std::string summary = result_summary(call);
+  if (summary == "ok" || summary == "succeeded") return;
+  const std::string name(server::name_of(request.request));
+  if (!is_stale) return inquiry.expect(CallResultOutcome{name, summary}, seconds(1));
+  inquiry.expect(StaleReadOutcome{name},
+                 is_kept_behind(inquiry.world(), call.via) ? seconds(1) : Nanos(0));
+}
+
 void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   const TracedRequest& request = followed.request;
   const client::Call* call = find_call(inquiry.world(), request.client, request.call);
@@ -317,14 +328,7 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
     sentence = explain_surprise(inquiry, followed, call);
     add_progress(inquiry, request, request.last_step);
   }
-  if (call != nullptr && result_summary(*call) != "ok" && result_summary(*call) != "succeeded") {
-    const std::string name(server::name_of(request.request));
-    if (missed) {
-      inquiry.expect(StaleReadOutcome{name},
-                     is_kept_behind(inquiry.world(), call->via) ? seconds(1) : Nanos(0));
-    }
-    if (!missed) inquiry.expect(CallResultOutcome{name, result_summary(*call)}, seconds(1));
-  }
+  if (call != nullptr) expect_same_result(inquiry, request, *call, static_cast<bool>(missed));
   inquiry.conclude(sentence.empty() ? followed.trace.cause : sentence,
                    missed ? LinkRole::Harm : LinkRole::Outcome, request.last_step,
                    text("c{} receives: {}.", request.client, request.result), {"request-trace"});

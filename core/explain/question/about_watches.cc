@@ -82,10 +82,9 @@ const watch::Watcher* WatchInquiry::watcher() {
 const mvccpb::Event* WatchInquiry::last_event(const Blob& key) const {
   for (std::size_t i = watch_.responses.size(); i > 0; --i) {
     const std::vector<mvccpb::Event>& events = watch_.responses[i - 1].events;
-    const auto last = std::find_if(events.rbegin(), events.rend(), [&](const mvccpb::Event& one) {
-      return key.empty() || one.kv.key == key;
-    });
-    if (last != events.rend()) return &*last;
+    for (std::size_t at = events.size(); at > 0; --at) {
+      if (key.empty() || events[at - 1].kv.key == key) return &events[at - 1];
+    }
   }
   return nullptr;
 }

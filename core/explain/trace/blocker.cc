@@ -321,6 +321,8 @@ std::vector<Blocker> degraded_links(const sim::World& world, const server::Addre
 
 std::string quorum_text(const sim::World& world, std::uint32_t member) {
   const std::size_t voters = world.member(member).running().raft.cluster().voters.ids().size();
+  // A member that has just started learns the voters as it applies its log.
+  if (voters == 0) return "a majority of the voters";
   return text("{} of {}", raft::majority_of(voters), count_text(voters, "voter"));
 }
 

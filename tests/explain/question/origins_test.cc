@@ -14,6 +14,11 @@ std::string sentence_of(std::string_view lines, std::string_view words,
 
 // -- leadership
 
+TEST(Origins, AMemberThatHasNotAppliedItsLogCountsNoVoters) {
+  EXPECT_THAT(sentence_of("crash n1\nrestart n1\nfreeze n1", "leader", "1"),
+              AllOf(HasSubstr("n1 is paused"), ::testing::Not(HasSubstr("of 0 voters"))));
+}
+
 TEST(Origins, AMemberThatReturnsWithAHigherTermDeposesTheLeader) {
   // With the put, the returning member cannot win.
   for (const std::string_view meanwhile : {"", "put a 1"}) {

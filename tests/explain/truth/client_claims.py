@@ -70,10 +70,18 @@ def has_failed(s: Said, call: Call, reason: str) -> bool:
 
 def has_taken_effect(s: Said, line: str) -> bool:
     words = gist(line)
-    if words[0] == "compact":
-        return any(s.store(one).compacted == int(words[1]) for one in s.up)
     sent = max(one.step for one in s.calls(line))
-    return any(sent < step <= s.at and made_revision(s, line, revision) for revision, step in s.run.revisions.items())
+    if words[0] == "compact":
+        now, then = (any(at.store(one).compacted == int(words[1]) for one in at.up) for at in (s, s.moved(sent)))
+        return now and not then
+    made = [step for revision, step in s.run.revisions.items() if sent < step <= s.at and made_revision(s, line, revision)]
+    if words[0] == "revoke":  # a del also makes a revision of deletions
+        return any(count_holders(s.moved(step), words[1]) < count_holders(s.moved(step - 1), words[1]) for step in made)
+    return bool(made)
+
+
+def count_holders(s: Said, lease: str) -> int:
+    return sum(f"lease {lease}:" in s.run.shown(s.at, f"{name} leases") for name in s.up)
 
 
 def is_in_a_log(s: Said, call: Call) -> bool:
@@ -260,7 +268,7 @@ def has_received(s: Said, change: Change) -> bool:
 def has_all_events(s: Said) -> bool:
     """The watch has every change of its key that its member has applied since the watch was created there."""
     created = s.steps(rf"deliver c1->{s.watch.via} .*watch create", since=s.watch.step)
-    if not created or f"watch {s['w']}: open" not in s.run.shown(s.at, "clients"):
+    if not created or f"watch {s['w']}: open at" not in s.run.shown(s.at, "clients"):
         return True
     first = max(s.watch.start, s.run.members(created[-1])[s.watch.via].revision + 2)
     due = [one for one in range(first, s.now(s.watch.via).revision + 1) if s.watch.key in {c.key for c in s.run.changes(one)}]

@@ -304,7 +304,8 @@ TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) 
   on_.type("cluster 5 --seed 1|until leader != none|settle|partition leader|continue within 10s");
   ask();
   EXPECT_TRUE(holds_alternative<explain::ElectionTopic>(why().model().answer.question.topic));
-  EXPECT_THAT(shown("why"), ContainsRegex("^Why did n5 .*n4 campaigned[^\n]*then n5's election timeout"));
+  EXPECT_THAT(shown("why"),
+              ContainsRegex("^Why did n5 .*n4 campaigned[^\n]*then n5's election timeout"));
 }
 
 TEST_F(WhyInTheWindow, ScrollingNeverLeavesThePanelBlankAndNothingLeavesThePanel) {

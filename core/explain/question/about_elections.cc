@@ -111,11 +111,20 @@ std::uint32_t next_to_campaign(const sim::World& world) {
   return out;
 }
 
+std::string explain_no_candidate(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!trace::process_obstacle(world, no).empty()) continue;
+    if (world.member(no).running().raft.cluster().voters.ids().empty())
+      return text("n{} has started, but has not yet learned from its log who the voters are.", no);
+  }
+  return "No running member is a voter that may campaign.";
+}
+
 std::string explain_pending_election(Inquiry& inquiry, KnownLeader old) {
   const sim::World& world = inquiry.world();
   const std::size_t now = inquiry.position();
   const std::uint32_t next = next_to_campaign(world);
-  if (next == 0) return "No running member is a voter that may campaign.";
+  if (next == 0) return explain_no_candidate(world);
   const LeaderLoss loss = old.member == 0 ? LeaderLoss{"The cluster started without a leader."}
                                           : explain_leader_loss(inquiry, old, next, 0, now);
   if (loss.is_deposed) return loss.sentence;

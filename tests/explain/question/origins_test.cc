@@ -15,6 +15,7 @@ std::string sentence_of(std::string_view lines, std::string_view words,
 // -- leadership
 
 TEST(Origins, AMemberThatHasNotAppliedItsLogCountsNoVoters) {
+  EXPECT_THAT(sentence_of("crash n1\nrestart n1", "leader", "1"), HasSubstr("not yet learned"));
   EXPECT_THAT(sentence_of("crash n1\nrestart n1\nfreeze n1", "leader", "1"),
               AllOf(HasSubstr("n1 is paused"), ::testing::Not(HasSubstr("of 0 voters"))));
 }

@@ -25,7 +25,7 @@ Qt::Alignment flags(Align align) {
 void paint_text_shape(QPainter& painter, const Shape& shape, const Theme& theme,
                       const FontMeasurer& faces) {
   painter.setPen(theme.color(shape.pen));
-  painter.setFont(faces.font(shape.face));
+  if (painter.font() != faces.font(shape.face)) painter.setFont(faces.font(shape.face));
   TextLayoutCache::shared().draw(painter, q(shape.at), flags(shape.align),
                                  shape.cut == Elision::Middle ? Qt::ElideMiddle : Qt::ElideRight,
                                  q(shape.text));

@@ -1,6 +1,7 @@
 #include "gui/qt/paint/picture_raster.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstring>
 #include <utility>
 
@@ -19,6 +20,24 @@ QRect whole_tiles(const QRect& area) {
   return {QPoint(tile_start(area.left()), tile_start(area.top())),
           QPoint(tile_start(area.right()) + kRasterTile - 1,
                  tile_start(area.bottom()) + kRasterTile - 1)};
+}
+
+// Whether `holds` is true of a piece of the shape. A long slanted line touches little of the rectangle around it.
+template <class Condition>
+bool any_piece(const Shape& shape, Condition holds) {
+  constexpr double kPiece = 24;
+  constexpr double kMaxPieces = 64;
+  const Rect& at = shape.at;
+  const double slant = std::min(std::abs(at.width()), std::abs(at.height()));
+  if (shape.kind != Shape::Kind::Line || slant <= kPiece) return holds(shape);
+  const int count = qCeil(std::min(slant / kPiece, kMaxPieces));
+  const Point way(at.width() / count, at.height() / count);
+  Shape piece = shape;
+  for (int i = 0; i < count; ++i) {
+    piece.at = Rect(at.x() + way.x() * i, at.y() + way.y() * i, way.x(), way.y());
+    if (holds(piece)) return true;
+  }
+  return false;
 }
 
 void copy_pixels(const QImage& from, const QRect& area, QImage& to) {
@@ -65,7 +84,12 @@ QRegion PictureRaster::changed_region(const std::vector<Shape>& next, const Them
   // Bounds the work for unrelated pictures, and the damage of matching a shape that has moved far up the list.
   constexpr std::size_t kLookAhead = 96;
   QRegion out;
-  const auto add = [&](const Shape& shape) { out += whole_tiles(pixels_of(shape, theme)); };
+  const auto add = [&](const Shape& shape) {
+    any_piece(shape, [&](const Shape& piece) {
+      out += whole_tiles(pixels_of(piece, theme));
+      return false;
+    });
+  };
   std::size_t old = 0;
   for (const Shape& shape : next) {
     const std::size_t end = std::min(shapes_.size(), old + kLookAhead);
@@ -85,14 +109,18 @@ QRegion PictureRaster::changed_region(const std::vector<Shape>& next, const Them
 // Qt may rasterize a clipped line differently, so shapes are painted whole and the region is copied from them.
 std::size_t PictureRaster::repaint(const QRegion& region, const Theme& theme) {
   QPainter painter(&scratch_);
-  const QRectF bounds = region.boundingRect().adjusted(-1, -1, 1, 1);
-  painter.fillRect(
-      QRectF(bounds.topLeft() / frame_.pixel_ratio, bounds.size() / frame_.pixel_ratio),
-      theme.color(Color::Card));
+  const double ratio = frame_.pixel_ratio;
+  for (const QRect& tiles : region) {
+    const QRectF area = tiles.adjusted(-1, -1, 1, 1);
+    painter.fillRect(QRectF(area.topLeft() / ratio, area.size() / ratio), theme.color(Color::Card));
+  }
   painter.translate(-frame_.visible.topLeft());
+  const auto is_in_region = [&](const Shape& piece) {
+    return region.intersects(pixels_of(piece, theme));
+  };
   std::size_t painted = 0;
   for (const Shape& shape : shapes_) {
-    if (!region.intersects(pixels_of(shape, theme))) continue;
+    if (!any_piece(shape, is_in_region)) continue;
     paint(painter, shape, theme);
     ++painted;
   }

@@ -3,9 +3,11 @@
 //   requires: called on the GUI thread
 #pragma once
 
+#include <list>
 #include <optional>
 
 #include <QFont>
+#include <QFontMetricsF>
 #include <QHash>
 #include <QPainter>
 #include <QStaticText>
@@ -24,26 +26,25 @@ class TextLayoutCache {
             const QString& text);
 
  private:
-  struct Key {
-    QFont font;
-    QString text;
-
-    friend bool operator==(const Key&, const Key&) = default;
-    // NOLINTNEXTLINE(readability-identifier-naming): Qt looks this name up.
-    friend size_t qHash(const Key& key, size_t seed = 0) {
-      return qHashMulti(seed, key.font, key.text);
-    }
-  };
-
   struct Shaped {
     double width = 0;
-    double height = 0;
     std::optional<QStaticText> text = {};  // none = they were only measured
+    double elided_width = -1;
+    Qt::TextElideMode elided_mode = Qt::ElideNone;
+    QString elided = {};
   };
 
-  Shaped& find(const QFont& font, const QString& text);
+  // There are few fonts, and hashing one takes longer than looking through them.
+  struct KnownFont {
+    QFont font;
+    QFontMetricsF metrics;
+    QHash<QString, Shaped> texts;
+  };
 
-  QHash<Key, Shaped> known_;
+  KnownFont& find(const QFont& font);
+  static Shaped& find(KnownFont& font, const QString& text);
+
+  std::list<KnownFont> fonts_;  // the latest first
 };
 
 }  // namespace orrery::gui

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstddef>
+#include <map>
 
 #include <QApplication>
 #include <QFontMetricsF>
@@ -49,7 +50,11 @@ QColor Theme::color(Color color) const {
   return QColor::fromRgba(scene::colour(color, mode_));
 }
 
+// Copies of a font share its glyphs, whereas a new one looks them up again.
 QFont Theme::font(Face face) const {
+  // Leaked on purpose, because fonts must not be destroyed after the QApplication.
+  static auto* const known = new std::map<std::pair<Face, int>, QFont>;
+  if (const auto found = known->find({face, scale_}); found != known->end()) return found->second;
   const scene::Font row = scene::type_of(face);
   // conda-forge has no Inter. With the wider DejaVu Sans, some labs' choices need scrolling at 1280x800.
   QFont font(row.mono ? QStringList{u"DejaVu Sans Mono"_s}
@@ -57,7 +62,7 @@ QFont Theme::font(Face face) const {
   font.setStyleHint(row.mono ? QFont::Monospace : QFont::SansSerif);
   font.setPixelSize(row.pixels * scale_ / 100);
   font.setWeight(static_cast<QFont::Weight>(row.weight));
-  return font;
+  return (*known)[{face, scale_}] = font;
 }
 
 Metrics Theme::metrics() const {

@@ -13,6 +13,7 @@ include(CMakeDependentOption)
 cmake_dependent_option(ORRERY_LIBRARY_ONLY "Build only the library Orrery::cluster" OFF PROJECT_IS_TOP_LEVEL ON)
 
 include(core/cmake/targets.cmake)
+include(core/cmake/merged_units.cmake)
 if(ORRERY_LIBRARY_ONLY)
   add_subdirectory(core EXCLUDE_FROM_ALL)
   include(core/cmake/package.cmake)

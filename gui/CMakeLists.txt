@@ -28,16 +28,26 @@ add_library(orrery_gui STATIC
   qt/shell/timeline_bar.cc qt/shell/tool_bar.cc qt/shell/armed_crash_bar.cc qt/shell/focus_frame.cc
   qt/dock/dock_area.cc qt/dock/dock_layout.cc qt/dock/folded_panels.cc
   qt/dock/dock_geometry.cc qt/dock/dock_layout_json.cc qt/dock/panel_stack.cc
-  qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc qt/progress.cc qt/main_window.cc
+  qt/command_line.cc qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc qt/progress.cc qt/main_window.cc
   qt/notices.cc qt/open_dialog.cc qt/open_runs.cc
   qt/saved_settings.cc qt/render.cc qt/run_commands.cc qt/classroom_client.cc)
 file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/figures/start.figure)
 configure_file(qt/start_page/start_figure_source.h.in ${PROJECT_BINARY_DIR}/generated/start_figure_source.h @ONLY)
-set_target_properties(orrery_gui PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF)
+# The headers with Q_OBJECT. AUTOMOC would find them itself, but parses all that they include, and adds a unit.
+qt6_wrap_cpp(meta_objects
+  qt/code_editor/code_card.h qt/code_editor/code_editor.h qt/controls/button.h qt/dock/dock_area.h qt/dock/panel_stack.h
+  qt/lab_guide/answer_reveal.h qt/lab_guide/guide.h qt/lab_guide/question.h qt/open_dialog.h qt/pages/result_page.h
+  qt/pages/violation_banner.h qt/panels/console_panel.h qt/panels/inspector_panel.h qt/panels/picture_panel.h
+  qt/reports/divergence_page.h qt/reports/history_page.h qt/reports/report_page.h qt/session/player.h qt/session/session.h
+  qt/session/world_server.h qt/shell/headline.h qt/shell/search_box.h qt/shell/shell.h qt/shell/timeline_bar.h
+  qt/shell/tool_bar.h qt/start_page/bug_gallery.h qt/start_page/figure_pane.h qt/start_page/lab_grid.h
+  qt/start_page/start_figure.h qt/start_page/start_page.h qt/start_page/story_page.h)
+target_sources(orrery_gui PRIVATE ${meta_objects})
 orrery_unity(orrery_gui)
-# Two thirds of a unit's time would go to these.
-if(ORRERY_UNITY)
+orrery_merge(INTO gui)
+# Two thirds of a small unit's time would go to these.
+if(ORRERY_UNITY AND NOT ORRERY_MERGE)
   target_precompile_headers(orrery_gui PRIVATE
     <QApplication> <QBoxLayout> <QKeyEvent> <QLabel> <QMenu> <QPainter> <QPushButton> <QScrollArea> <QTimer> qt/session/session.h)
 endif()
@@ -50,9 +60,5 @@ target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_session orrery_scene
   PRIVATE orrery_warnings)
 
 add_executable(orrery-gui qt/main.cc)
-orrery_unity(orrery-gui)
 target_link_libraries(orrery-gui PRIVATE orrery_gui orrery_warnings)
-if(ORRERY_UNITY)
-  target_precompile_headers(orrery-gui REUSE_FROM orrery_gui)
-endif()
 orrery_hot_first(orrery-gui)

@@ -40,10 +40,10 @@ constexpr std::size_t kMaxSetupLinks = 2;
 
 // "a, b, c and 4 more"
 std::string short_list(std::vector<std::string> names) {
-  constexpr std::size_t kMaxNames = 6;
-  if (names.size() > kMaxNames) {
-    const std::size_t more = names.size() - (kMaxNames - 1);
-    names.resize(kMaxNames - 1);
+  constexpr std::size_t kMaxListedNames = 6;
+  if (names.size() > kMaxListedNames) {
+    const std::size_t more = names.size() - (kMaxListedNames - 1);
+    names.resize(kMaxListedNames - 1);
     names.push_back(text("{} more", more));
   }
   return narration::format_list(names);

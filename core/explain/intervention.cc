@@ -59,19 +59,21 @@ FaultWording message_wording(std::string_view done, const sim::MessageId& id) {
 }
 
 FaultWording member_fault_wording(const sim::MemberFault& fault) {
-  using Words = std::pair<std::string_view, std::string_view>;  // a noun, and what follows "n1"
-  const Words words = visit(
+  using Wording = std::pair<std::string_view, std::string_view>;  // a noun, and what follows "n1"
+  const Wording words = visit(
       Overloaded{
-          [](const sim::LimitDisk&) { return Words("full disk", "'s disk filled up"); },
-          [](const sim::FailDisk&) { return Words("disk errors", "'s disk began to fail"); },
-          [](const sim::SlowDisk&) { return Words("slow disk", "'s disk became slow"); },
-          [](const sim::FlipBit&) { return Words("flipped bit", "'s disk was corrupted"); },
-          [](const sim::WipeDisk&) { return Words("wiped disk", "'s disk was wiped"); },
-          [](const sim::PauseProcess&) { return Words("pause", " was paused"); },
-          [](const sim::SetWallClock&) { return Words("clock jump", "'s wall clock jumped"); },
-          [](const sim::SetFailpoint&) { return Words("failpoint", " got a failpoint"); },
-          [](const sim::TruncateFile&) { return Words("truncated file", "'s file was truncated"); },
-          [](const sim::StopProcess&) { return Words("shutdown", " was shut down"); }},
+          [](const sim::LimitDisk&) { return Wording("full disk", "'s disk filled up"); },
+          [](const sim::FailDisk&) { return Wording("disk errors", "'s disk began to fail"); },
+          [](const sim::SlowDisk&) { return Wording("slow disk", "'s disk became slow"); },
+          [](const sim::FlipBit&) { return Wording("flipped bit", "'s disk was corrupted"); },
+          [](const sim::WipeDisk&) { return Wording("wiped disk", "'s disk was wiped"); },
+          [](const sim::PauseProcess&) { return Wording("pause", " was paused"); },
+          [](const sim::SetWallClock&) { return Wording("clock jump", "'s wall clock jumped"); },
+          [](const sim::SetFailpoint&) { return Wording("failpoint", " got a failpoint"); },
+          [](const sim::TruncateFile&) {
+            return Wording("truncated file", "'s file was truncated");
+          },
+          [](const sim::StopProcess&) { return Wording("shutdown", " was shut down"); }},
       fault.what);
   return wording_by_name(text("the {} of n{}", words.first, fault.member),
                          text("n{}{}", fault.member, words.second));

@@ -21,7 +21,7 @@ constexpr auto kErrorSymptoms = std::to_array<std::pair<Errc, SymptomKind>>({
     {Errc::LeaderChanged, SymptomKind::LostLeader},
 });
 
-LeaseId lease_named_by(const rpc::Request& request) {
+LeaseId lease_needed_by(const rpc::Request& request) {
   if (const auto* put = get_if<rpc::PutRequest>(&request)) return put->lease;
   const auto* lease = get_if<rpc::LeaseRequest>(&request);
   if (const auto* one = get_if<rpc::LeaseKeepAliveRequest>(lease)) return one->id;
@@ -57,7 +57,7 @@ void add_key_symptoms(Symptoms& out, const sim::World& world, const Blob& key, c
       world, [&](const client::Call& call) { return writes_into(call.request, key, end); });
   if (!write) return;
   add_error_symptoms(out, *write.call);
-  add_lease_symptom(out, world, lease_named_by(write.call->request));
+  add_lease_symptom(out, world, lease_needed_by(write.call->request));
   const client::Program* program =
       sim::find_client(world, write.client)->programs().find(write.call->program);
   if (const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work))
@@ -75,7 +75,7 @@ void add_call_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::Worl
   }
   const bool has_no_lease = call->answer->error ? call->answer->error->code == Errc::LeaseNotFound
                                                 : result_summary(*call) == "lease gone";
-  if (has_no_lease) add_lease_symptom(out, world, lease_named_by(call->request));
+  if (has_no_lease) add_lease_symptom(out, world, lease_needed_by(call->request));
   const auto* get = get_if<rpc::RangeRequest>(&call->request);
   const auto* found = get_if<rpc::RangeResponse>(&call->answer->response);
   if (get != nullptr && !call->answer->error && found != nullptr && found->count == 0)
@@ -106,10 +106,10 @@ void add_run_symptoms(Symptoms& out, const sim::World& world) {
       last_call(world, [](const client::Call& call) { return !call.answer || call.answer->error; });
   if (failed) add_error_symptoms(out, *failed.call);
   const FoundCall leased = last_call(world, [&](const client::Call& call) {
-    const LeaseId id = lease_named_by(call.request);
+    const LeaseId id = lease_needed_by(call.request);
     return id != LeaseId(0) && is_lease_gone(world, id);
   });
-  if (leased) add_lease_symptom(out, world, lease_named_by(leased.call->request));
+  if (leased) add_lease_symptom(out, world, lease_needed_by(leased.call->request));
   out.since = Nanos(0);
   add_wait_symptoms(out);
 }

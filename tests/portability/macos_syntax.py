@@ -16,7 +16,7 @@ from pathlib import Path
 
 ZIG = "ziglang==0.14.1"
 # The libraries that come before these in core/CMakeLists.txt make no system calls, and compile to WebAssembly.
-TARGETS = r"orrery(_(base|platform|node_runner|net\w*|etcd|importer|course|cli\w*))?"
+TARGETS = r"orrery(_(base|platform|node_runner|net\w*|etcd|importer|course|function_grader|confirm|cli\w*))?"
 # Only these are taken from the host, so that none of Linux's own headers is found.
 PORTABLE_HEADERS = (
     *("CLI", "absl", "editline", "fmt", "google", "grpc", "grpcpp", "nghttp2", "nlohmann", "openssl", "tl"),

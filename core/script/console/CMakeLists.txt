@@ -1,3 +1,5 @@
+# The parser in syntax/ reads the command table, whose rows name functions of the interpreter, which calls the parser.
+# So they are one library.
 orrery_library(console
   SOURCES
     client_submission.cc etcdctl_plan.cc
@@ -23,16 +25,12 @@ orrery_library(console
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
     commands/why.cc commands/reconcile.cc debugger/condition_parts.cc debugger/question_reading.cc
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
+    syntax/command_table.cc syntax/command_text.cc syntax/completion.cc syntax/help.cc syntax/matcher.cc
+    syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc shell/grep_pattern.cc
+    shell/shell_command_translation.cc shell/pipe_filters.cc shell/shell.cc shell/etcd_line.cc shell/shell_input.cc
+    shell/shell_operators.cc shell/shell_pipeline.cc shell/shell_expansion.cc shell/shell_substitution.cc
+    shell/shell_text.cc syntax/as_etcdctl.cc
   USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain language etcdctl client rule_catalog plain_code)
-
-# The parser reads the command table, whose rows name functions of the interpreter, which calls the parser. So they
-# are one library.
-orrery_add_unit(orrery_console syntax
-  syntax/command_table.cc syntax/command_text.cc syntax/completion.cc syntax/help.cc syntax/matcher.cc
-  syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc shell/grep_pattern.cc
-  shell/shell_command_translation.cc shell/pipe_filters.cc shell/shell.cc shell/etcd_line.cc shell/shell_input.cc
-  shell/shell_operators.cc shell/shell_pipeline.cc shell/shell_expansion.cc shell/shell_substitution.cc
-  shell/shell_text.cc syntax/as_etcdctl.cc)
 
 # The Source layout's copy of the reference implementation. It is a unit of its own, so that an edit there does not
 # recompile the console.

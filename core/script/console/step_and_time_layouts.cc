@@ -54,7 +54,7 @@ constexpr auto kLaterLayouts = std::to_array<std::string_view>({
     "| {} | {time} | {}",
 });
 
-constexpr std::string_view kDigits = "0123456789";
+constexpr std::string_view kTimeDigits = "0123456789";
 
 // Removes the leading characters that are in `set`, and returns how many there were.
 std::size_t skip_all(std::string_view& line, std::string_view set) {
@@ -84,13 +84,13 @@ bool skip_next(std::string_view& layout, std::string_view& line) {
   }
   if (skip_text(layout, "{step}")) {
     skip_all(line, " ");
-    if (skip_all(line, kDigits) == 0) return false;
-    if (skip_text(line, "-")) skip_all(line, kDigits);
+    if (skip_all(line, kTimeDigits) == 0) return false;
+    if (skip_text(line, "-")) skip_all(line, kTimeDigits);
     return true;
   }
   if (skip_text(layout, "{clock}")) {
-    return skip_all(line, kDigits) > 0 && skip_text(line, ".") && skip_all(line, kDigits) == 6 &&
-           skip_text(line, "s");
+    return skip_all(line, kTimeDigits) > 0 && skip_text(line, ".") &&
+           skip_all(line, kTimeDigits) == 6 && skip_text(line, "s");
   }
   if (skip_text(layout, "{time}")) {
     skip_all(line, " ");
@@ -155,7 +155,7 @@ bool differs_only_in_timing(std::string_view found, std::string_view expected) {
 bool differs_only_in_steps(std::string_view found, std::string_view expected) {
   const auto without_steps = [](std::string_view sentence) {
     return without_after("step ", sentence,
-                         [](std::string_view& rest) { skip_all(rest, kDigits); });
+                         [](std::string_view& rest) { skip_all(rest, kTimeDigits); });
   };
   return without_steps(found) == without_steps(expected);
 }

@@ -55,7 +55,7 @@ Printed formatted(const client::Call& call, const rpc::Response& response,
     case WriteOut::Simple: return {.out = simple_text(call, response, endpoint)};
     case WriteOut::Json:
       if (lacks_json(call)) return no_format("json");
-      return {.out = json_text(response, call.style) + "\n"};
+      return {.out = response_json(response, call.style) + "\n"};
     case WriteOut::Fields: {
       const auto lines = fields_text(call, response, endpoint);
       return lines ? Printed{.out = *lines} : no_format("fields");
@@ -89,7 +89,7 @@ Printed print_user_details(const client::Call& call) {
 std::string formatted(const rpc::WatchResponse& response, const PrintStyle& style) {
   switch (style.write_out) {
     case WriteOut::Simple: return simple_text(response, style);
-    case WriteOut::Json: return json_text(response) + "\n";
+    case WriteOut::Json: return response_json(response) + "\n";
     case WriteOut::Fields: return fields_text(response, style);
     case WriteOut::Table: break;
   }

@@ -28,8 +28,8 @@ std::string simple_text(const client::Call& call, const rpc::Response& response,
 std::string simple_text(const rpc::Response& response, const PrintStyle& style);
 std::string simple_text(const rpc::WatchResponse& response, const PrintStyle& style);
 // Formats a response for -w json, without a trailing newline.
-std::string json_text(const rpc::Response& response, const PrintStyle& style);
-std::string json_text(const rpc::WatchResponse& response);
+std::string response_json(const rpc::Response& response, const PrintStyle& style);
+std::string response_json(const rpc::WatchResponse& response);
 // Formats a response for -w fields. Returns nothing if etcdctl does not support that.
 std::optional<std::string> fields_text(const client::Call& call, const rpc::Response& response,
                                        const std::string& endpoint);

@@ -236,7 +236,8 @@ Printed print_parts(const client::Call& call, std::span<const server::PeerPlace>
       printed.exit_status = kUnhealthy;
     } else if (format == WriteOut::Json) {
       json.push_back(text(R"({{"Endpoint":{},"{}":{}}})", quoted(where),
-                          is_status ? "Status" : "HashKV", json_text(answer.response, call.style)));
+                          is_status ? "Status" : "HashKV",
+                          response_json(answer.response, call.style)));
     } else if (format == WriteOut::Table) {
       std::ranges::move(table_rows(answer.response, where, call.style), std::back_inserter(rows));
     } else {

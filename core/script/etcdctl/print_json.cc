@@ -168,7 +168,7 @@ std::string hex_json_of(const rpc::MemberListResponse& list) {
 
 }  // namespace
 
-std::string json_text(const rpc::Response& response, const PrintStyle& style) {
+std::string response_json(const rpc::Response& response, const PrintStyle& style) {
   const auto* list = get_if<rpc::MemberListResponse>(get_if<rpc::ClusterResponse>(&response));
   if (list != nullptr && style.hex && style.version >= EtcdctlVersion::V3_5)
     return hex_json_of(*list);
@@ -177,7 +177,7 @@ std::string json_text(const rpc::Response& response, const PrintStyle& style) {
   return json_of(response);
 }
 
-std::string json_text(const rpc::WatchResponse& response) {
+std::string response_json(const rpc::WatchResponse& response) {
   const bool refused = is_refused_create(response);
   // clientv3 makes up the response with which a stream ends.
   const bool is_made_up = response.watch_id == -1 && response.canceled;

@@ -10,3 +10,4 @@ orrery_library(rule_catalog
   SOURCES
     ${embedded} rule_catalog.cc rules_page.cc
   USES base compat)
+set_source_files_properties(${embedded} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

@@ -18,10 +18,10 @@ namespace {
 
 // Indexes the steps up to `position`. Returns false if the user has canceled.
 bool index_up_to(Interpreter& on, trace::EventIndex& index, std::size_t position) {
-  constexpr std::size_t kStepsPerReport = 1024;
+  constexpr std::size_t kTracedStepsPerReport = 1024;
   do {
     if (!on.progress_callback().lasts(index.steps(), position)) return false;
-    index.follow(on.timeline(), std::min(kStepsPerReport, position - index.steps()));
+    index.follow(on.timeline(), std::min(kTracedStepsPerReport, position - index.steps()));
   } while (index.steps() < position);
   return true;
 }

@@ -99,9 +99,9 @@ bool has_word(const CommandRow& row, std::string_view word) {
          usage.find(" " + std::string(word) + " ") != std::string::npos;
 }
 
-class Reader {
+class LineNormalizer {
  public:
-  explicit Reader(std::string_view line) : line_(line) {}
+  explicit LineNormalizer(std::string_view line) : line_(line) {}
 
   NormalizedLine read() {
     while (at_ < line_.size()) {
@@ -283,7 +283,8 @@ class Reader {
 NormalizedLine as_it_looks(std::string_view line) {
   const bool is_plain =
       std::ranges::all_of(line, [](char c) { return (c >= ' ' && c < '\x7f') || c == '\t'; });
-  return is_plain ? NormalizedLine{.text = std::string(line), .hidden = {}} : Reader(line).read();
+  return is_plain ? NormalizedLine{.text = std::string(line), .hidden = {}}
+                  : LineNormalizer(line).read();
 }
 
 bool has_joined_dashes(std::string_view line) {

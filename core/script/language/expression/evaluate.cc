@@ -4,7 +4,7 @@ namespace orrery::script {
 
 namespace {
 
-std::int64_t number(const Value& value) {
+std::int64_t integer(const Value& value) {
   return get<std::int64_t>(value.held);
 }
 
@@ -39,7 +39,7 @@ Result<Value> list_function(std::string_view name, const Value& list) {
   if (all.empty()) {
     return fail(Errc::InvalidState, text("cannot compute the {} of an empty list", name));
   }
-  const auto less = [](const Value& a, const Value& b) { return number(a) < number(b); };
+  const auto less = [](const Value& a, const Value& b) { return integer(a) < integer(b); };
   return name == "min" ? *std::ranges::min_element(all, less)
                        : *std::ranges::max_element(all, less);
 }
@@ -54,7 +54,7 @@ Result<Value> the_only(const std::vector<Value>& found) {
 Result<Value> apply_unary(UnaryOp op, const Value& operand) {
   switch (op) {
     case UnaryOp::Not: return Value(!truth(operand));
-    case UnaryOp::Negate: return sum(0, number(operand), false);
+    case UnaryOp::Negate: return sum(0, integer(operand), false);
   }
   return Value();
 }
@@ -63,12 +63,12 @@ Result<Value> apply_binary(BinaryOp op, const Value& left, const Value& right) {
   switch (op) {
     case BinaryOp::Equal: return Value(left == right);
     case BinaryOp::NotEqual: return Value(left != right);
-    case BinaryOp::Less: return Value(number(left) < number(right));
-    case BinaryOp::LessEqual: return Value(number(left) <= number(right));
-    case BinaryOp::Greater: return Value(number(left) > number(right));
-    case BinaryOp::GreaterEqual: return Value(number(left) >= number(right));
-    case BinaryOp::Add: return sum(number(left), number(right), true);
-    case BinaryOp::Subtract: return sum(number(left), number(right), false);
+    case BinaryOp::Less: return Value(integer(left) < integer(right));
+    case BinaryOp::LessEqual: return Value(integer(left) <= integer(right));
+    case BinaryOp::Greater: return Value(integer(left) > integer(right));
+    case BinaryOp::GreaterEqual: return Value(integer(left) >= integer(right));
+    case BinaryOp::Add: return sum(integer(left), integer(right), true);
+    case BinaryOp::Subtract: return sum(integer(left), integer(right), false);
     case BinaryOp::In: return Value(std::ranges::count(items(right), left) > 0);
     case BinaryOp::Or:
     case BinaryOp::And: break;

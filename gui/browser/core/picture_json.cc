@@ -1,5 +1,6 @@
 #include "gui/browser/core/picture_json.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -14,6 +15,10 @@ namespace {
 
 // Rounds to a tenth of a pixel, since more precision is invisible.
 void add_number(std::string& out, double value) {
+  if (value == 0) {
+    out += "0,";
+    return;
+  }
   const auto tenths = static_cast<std::int64_t>(std::lround(value * 10));
   std::array<char, 24> digits{};
   const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), tenths / 10).ptr;
@@ -25,6 +30,16 @@ void add_number(std::string& out, double value) {
     out += static_cast<char>('0' + rest);
   }
   out += ',';
+}
+
+// Most labels need no escape, and a picture has thousands.
+void add_string(std::string& out, std::string_view words) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  if (std::ranges::all_of(words, is_plain)) {
+    out.append(1, '"').append(words).append(1, '"');
+  } else {
+    out += json_string(valid_utf8(words));
+  }
 }
 
 template <class... T>
@@ -48,7 +63,8 @@ void add_shape(std::string& out, const scene::Shape& one) {
               static_cast<int>(one.face), static_cast<int>(one.align), static_cast<int>(one.cut),
               one.radius, one.share * kHundred, static_cast<int>(one.icon), one.angle,
               one.alpha * kHundred, one.drained * kHundred);
-  out += json_string(valid_utf8(one.text)) + "],";
+  add_string(out, one.text);
+  out += "],";
 }
 
 void close_list(std::string& out) {
@@ -56,8 +72,22 @@ void close_list(std::string& out) {
   out += ']';
 }
 
-std::string json_of_item(const scene::Item& one) {
-  std::string out = "{\"at\":[";
+void add_member(std::string& out, std::string_view name, std::string_view words) {
+  out.append(",\"").append(name).append("\":");
+  add_string(out, words);
+}
+
+void add_ref(std::string& out, const scene::Ref& ref) {
+  out += '[';
+  add_numbers(out, static_cast<int>(ref.kind), ref.member);
+  add_string(out, std::to_string(ref.number));
+  out += ',';
+  add_string(out, ref.text);
+  out += ']';
+}
+
+void add_item(std::string& out, const scene::Item& one) {
+  out += "{\"at\":[";
   add_area(out, one.area);
   close_list(out);
   if (!one.along.is_null()) {
@@ -66,14 +96,12 @@ std::string json_of_item(const scene::Item& one) {
                 one.along.p2().y());
     close_list(out);
   }
-  out += ",\"name\":" + json_string(valid_utf8(one.name));
-  if (one.ref.kind != scene::Ref::Kind::Nothing) out += ",\"ref\":" + json_of(one.ref).dump();
-  if (!one.command.empty()) out += ",\"command\":" + json_string(valid_utf8(one.command));
+  add_member(out, "name", one.name);
+  if (one.ref.kind != scene::Ref::Kind::Nothing) add_ref(out += ",\"ref\":", one.ref);
+  if (!one.command.empty()) add_member(out, "command", one.command);
   if (one.is_button) out += ",\"button\":true";
-  if (!one.view_action.empty()) {
-    out += ",\"view_action\":" + json_string(valid_utf8(one.view_action));
-  }
-  return out + "}";
+  if (!one.view_action.empty()) add_member(out, "view_action", one.view_action);
+  out += "},";
 }
 
 // What a panel needs besides the drawing: its subtitle, text boxes and gestures.
@@ -101,7 +129,7 @@ std::string json_of(const scene::Picture& picture, bool moves) {
   for (const scene::Shape& one : picture.shapes) add_shape(out, one);
   close_list(out);
   out += ",\"items\":[";
-  for (const scene::Item& one : picture.items) out += json_of_item(one) + ",";
+  for (const scene::Item& one : picture.items) add_item(out, one);
   close_list(out);
   out += panel_members(picture);
   if (picture.is_empty()) out += ",\"empty\":true";
@@ -109,7 +137,9 @@ std::string json_of(const scene::Picture& picture, bool moves) {
 }
 
 nlohmann::json json_of(const scene::Ref& ref) {
-  return {static_cast<int>(ref.kind), ref.member, text("{}", ref.number), valid_utf8(ref.text)};
+  std::string out;
+  add_ref(out, ref);
+  return parse_json(out);
 }
 
 scene::Ref ref_of(const nlohmann::json& value) {

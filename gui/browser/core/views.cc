@@ -44,7 +44,13 @@ std::optional<Picture> draw_view(PageSession& session, std::string_view name, co
 
 std::uint32_t member_of(const PageSession& session, const Json& question) {
   const std::uint32_t members = session.world().member_count();
-  return std::clamp(question.value("member", 1U), 1U, std::max(members, 1U));
+  std::uint32_t wanted = question.value("member", 1U);
+  const scene::PictureRow* row = scene::find_picture_row(question.at("view").get<std::string>());
+  if (row != nullptr && question.contains("pinned")) {
+    wanted = session.member_for(row->topic, ref_of(question.value("chosen", Json())),
+                                question.at("pinned").get<std::uint32_t>());
+  }
+  return std::clamp(wanted, 1U, std::max(members, 1U));
 }
 
 Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeasurer& measurer) {

@@ -10,7 +10,8 @@
 namespace orrery::browser {
 
 // Draws the picture for {"view": NAME, "width": W, "height": H, "percent": 100, "member": 1, "chosen": REF}. With
-// "moves", the picture is remembered and the response says whether it differs from the previous one.
+// "pinned" (0 for none), the view chooses its member as in the window. With "moves", the picture is remembered and the
+// response says whether it differs from the previous one.
 std::string picture_answer(PageSession& session, const nlohmann::json& question);
 
 // Returns the animation frame at "share" between the last two remembered pictures of "view", by default the latest.

@@ -5,6 +5,7 @@
 const kLeastTarget = 24; // pixels, for a finger
 const kSmallest = 70; // percent of the usual size
 const kMostThings = 600;
+const sameNumbers = (a, b) => a?.length === b?.length && (!a || a.every((one, i) => one === b[i]));
 
 class Board {
   // `onPress(item, button, event)`: one was clicked, or chosen by a key.
@@ -16,12 +17,23 @@ class Board {
     this.sheet = make('div', { className: 'sheet' }, this.canvas, this.things);
     this.buttons = new Map();
     place.append(this.sheet);
+    this.things.onclick = (event) => event.target.item && this.onPress(event.target.item, event.target, event);
+    this.things.oncontextmenu = (event) => {
+      if (!this.onMenu || !event.target.item?.ref) return;
+      event.preventDefault();
+      this.onMenu(event.target.item, event.target);
+    };
     place.addEventListener('keydown', (event) => this.walk(event));
   }
 
   // Shrunk to `width` as long as its words are no smaller than small ones of usual text; then it is scrolled.
-  // `paints`: false = somebody else does, who shows how it came to be.
   show(painter, picture, width = Infinity, chosen = null, paints = true) {
+    this.showPicture(painter, picture, width, paints);
+    this.showThings(picture.items, chosen);
+  }
+
+  // `paints`: false = somebody else does, who shows how it came to be.
+  showPicture(painter, picture, width, paints) {
     if (paints) painter.show(this.canvas, picture);
     const scale = Math.max(Math.min(1, width / picture.size[0]), kSmallest / Math.max(painter.percent, 100));
     this.sheet.style.transform = scale < 1 ? `scale(${scale})` : '';
@@ -30,41 +42,46 @@ class Board {
     this.place.classList.toggle('fits', picture.size[0] * scale <= width + 1);
     this.place.style.setProperty('--drawn-width', `${picture.size[0] * scale}px`);
     this.place.style.setProperty('--drawn-height', `${picture.size[1] * scale}px`);
-    this.showThings(picture.items.slice(0, kMostThings), JSON.stringify(chosen));
   }
 
   // A button stays the same one as long as its thing is there: the focus and a click in two steps don't get lost.
-  showThings(items, chosen) {
-    const old = this.buttons;
+  showThings(all, chosenRef) {
+    const [old, items, chosen] = [this.buttons, all.slice(0, kMostThings), JSON.stringify(chosenRef)];
+    const isSameSize = this.least === this.placedLeast;
+    this.placedLeast = this.least;
     this.buttons = new Map();
     // Lines lie below, so that what is on them can be touched.
     const inOrder = [...items.filter((one) => one.along), ...items.filter((one) => !one.along)];
     for (const item of inOrder) {
-      let key = item.ref ? JSON.stringify(item.ref) : item.name;
+      const ref = item.ref && JSON.stringify(item.ref);
+      let key = ref ?? item.name;
       while (this.buttons.has(key)) key += '+';
-      const button = old.get(key) ?? make('button', { type: 'button' });
+      const button = old.get(key) ?? this.makeButton();
       old.delete(key);
       this.buttons.set(key, button);
-      this.put(button, item);
-      button.setAttribute('aria-label', item.name);
-      button.title = item.name;
-      // Items are reached by the arrows: there are many.
-      button.tabIndex = -1;
-      button.className = item.ref?.[0] === 1 && item.at[2] === item.at[3] ? 'round' : '';
-      button.setAttribute('aria-pressed', Boolean(item.ref) && JSON.stringify(item.ref) === chosen);
-      button.onclick = (event) => this.onPress(item, button, event);
-      button.oncontextmenu = this.onMenu && item.ref ? (event) => event.preventDefault() ?? this.onMenu(item, button) : null;
+      const was = button.item;
+      button.item = item;
+      if (!isSameSize || !was || !sameNumbers(was.at, item.at) || !sameNumbers(was.along, item.along)) this.put(button, item);
+      if (was?.name !== item.name) button.setAttribute('aria-label', button.title = item.name);
+      const isChosen = ref === chosen;
+      if (button.isChosen !== isChosen) button.setAttribute('aria-pressed', button.isChosen = isChosen);
     }
     const hadFocus = [...old.values()].includes(document.activeElement);
-    for (const gone of old.values()) gone.remove();
-    [...this.buttons.values()].forEach((button, i) => {
-      if (this.things.children[i] !== button) this.things.insertBefore(button, this.things.children[i] ?? null);
-    });
+    arrangeChildren(this.things, [...this.buttons.values()]);
     if (hadFocus) this.place.focus();
   }
 
-  put(button, { at: [left, top, width, height], along }) {
+  // Items are reached by the arrows: there are many.
+  makeButton() {
+    const button = document.createElement('button');
+    button.type = 'button';
+    button.tabIndex = -1;
+    return button;
+  }
+
+  put(button, { at: [left, top, width, height], along, ref }) {
     const style = button.style;
+    button.classList.toggle('round', ref?.[0] === 1 && width === height);
     if (along) {
       const [x, y, toX, toY] = along;
       const length = Math.hypot(toX - x, toY - y);

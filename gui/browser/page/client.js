@@ -14,14 +14,14 @@ class Core {
 
   // `worker`: where core.js is; `begin`: what it starts with. `onProgress(share)`: 0 to 1, or null while nobody knows.
   constructor(worker, begin, onProgress = () => {}) {
-    Object.assign(this, { address: worker, begin, onProgress, deeds: [], goesBack: false, count: 0, waiting: new Map(), unposted: [], isThere: false });
+    Object.assign(this, { address: worker, begin, onProgress, deeds: [], goesBack: false, count: 0, waiting: new Map(), unposted: [], held: [], pictures: new Map(), isThere: false });
     this.ready = this.start();
   }
 
   // ask('execute', {line: 'put hello world'}). A request with a `label` is the user's input, which can be canceled until it starts.
   ask(name, more = {}, label = '') {
     const question = JSON.stringify({ ask: name, ...more });
-    return this.send({ question, label }, Core.acts.has(name));
+    return this.send({ question, label, isView: Core.views.has(name), panel: name === 'picture' ? more.view : '' }, Core.acts.has(name));
   }
 
   // The input that has no answer yet, in order.
@@ -49,6 +49,7 @@ class Core {
   close(why = 'Stopped.') {
     clearTimeout(this.watchdog);
     this.worker.terminate();
+    this.release();
     for (const { reject } of this.waiting.values()) reject(new Error(why));
     this.waiting.clear();
   }
@@ -77,6 +78,7 @@ class Core {
     this.watch(0);
     if (!running) return;
     this.worker.terminate();
+    this.release();
     this.waiting.clear();
     const left = new Set([running, ...queued].map(({ message }) => message));
     const done = this.deeds.filter((one) => !left.has(one));
@@ -92,6 +94,7 @@ class Core {
     this.worker = new Worker(this.address);
     this.worker.onmessage = ({ data }) => this.hear(data);
     this.worker.onerror = (event) => {
+      this.release();
       for (const { reject } of this.waiting.values()) reject(new Error(event.message || 'the worker could not start'));
     };
     return this.send({ begin: this.begin });
@@ -133,10 +136,25 @@ class Core {
     this.post();
     if (broken) return reject(new Error(broken));
     if (message.begin) this.isThere = true;
-    const told = JSON.parse(answer);
-    return told?.error ? reject(new Error(told.error)) : resolve(told);
+    const told = this.parse(answer, message.panel);
+    this.held.push(() => (told?.error ? reject(new Error(told.error)) : resolve(told)));
+    const [next] = this.waiting.values();
+    return message.isView && next?.isPosted && next.message.isView ? null : this.release();
+  }
+
+  release() {
+    for (const settle of this.held.splice(0)) settle();
+  }
+
+  // A panel whose picture has not changed gets the same object again.
+  parse(answer, panel) {
+    if (!panel) return JSON.parse(answer);
+    if (this.pictures.get(panel)?.answer !== answer) this.pictures.set(panel, { answer, told: JSON.parse(answer) });
+    return this.pictures.get(panel).told;
   }
 }
 
 // What changes something: done again when a worker takes another one's place.
 Core.acts = new Set(['execute', 'attempt', 'step', 'back', 'undo', 'origin', 'drag', 'lab', 'keep', 'tick', 'granularity', 'violation', 'runs']);
+// Quick questions whose answers are handed over together, so that the browser shows a step in one frame.
+Core.views = new Set(['panels', 'picture', 'moment', 'claims', 'source_link']);

@@ -77,7 +77,7 @@ class Console {
       at('said').append(make('span', { className: kind }, `${kind === 'command' ? '> ' : ''}${text.replace(/\n$/, '')}\n`));
     }
     while (at('said').childElementCount > kMostLines) at('said').firstChild.remove();
-    at('said').scrollTop = at('said').scrollHeight;
+    if (lines.length && !at('said-box').hidden) at('said').scrollTop = at('said').scrollHeight;
   }
 
   async offer() {

@@ -6,6 +6,7 @@ const utf8 = new TextDecoder();
 let core = null; // the module's exports
 let lookedUp = 0; // when the page heard last how far it has come
 let isFull = false;
+let lastFont = '';
 const programs = new Programs(bytesAt); // make_site.py puts ../worker/*.js before this file
 
 function bytesAt(from, size) {
@@ -20,7 +21,7 @@ function textAt(from) {
 function setFont(pixels, weight, mono) {
   const family = mono ? '"DejaVu Sans Mono", monospace' : 'Inter, "DejaVu Sans", system-ui, sans-serif';
   const font = `${weight} ${pixels}px ${family}`;
-  if (fonts.font !== font) fonts.font = font;
+  if (lastFont !== font) fonts.font = lastFont = font;
 }
 
 const page = {

@@ -61,6 +61,7 @@ class Crank {
   }
 
   show(icon, words) {
+    if (at('play').dataset.icon === icon) return;
     at('play').dataset.icon = icon;
     at('play').setAttribute('aria-label', words);
     at('play').querySelector('span').textContent = words;

@@ -87,8 +87,9 @@ class Documents {
   follow() {
     const { id, name, edited } = this.current;
     const [title, mark] = at('name').querySelectorAll('span, small');
-    title.textContent = name;
-    mark.textContent = `${edited ? 'edited' : ''}${this.open.length > 1 ? ` (${this.open.length} open)` : ''}`;
+    const state = `${edited ? 'edited' : ''}${this.open.length > 1 ? ` (${this.open.length} open)` : ''}`;
+    if (title.textContent !== name) title.textContent = name;
+    if (mark.textContent !== state) mark.textContent = state;
     if (!at('run').hidden && this.page.router) document.title = `${name}${edited ? ' (edited)' : ''} – Orrery`;
     // The `save` command writes to the page's memory only.
     for (const path of this.run.stand.saved?.splice(0) ?? []) this.run.core.ask('file', { path }).then(({ text }) => Files.save(path, text));

@@ -15,6 +15,17 @@ function make(tag, more = {}, ...inner) {
   return one;
 }
 
+// Like replaceChildren, but a child that is in its place already is not touched.
+function arrangeChildren(parent, children) {
+  const kept = new Set(children);
+  for (const child of [...parent.children]) if (!kept.has(child)) child.remove();
+  let next = parent.firstChild;
+  for (const child of children) {
+    if (child === next) next = next.nextSibling;
+    else parent.insertBefore(child, next);
+  }
+}
+
 const Icons = {
   names: ['', 'back', 'forward', 'down', 'up', 'check', 'cross', 'plus', 'minus', 'search', 'scissors', 'clock', 'logs',
     'disk', 'store', 'eye', 'lease', 'user', 'client', 'panels', 'folder', 'bolt', 'restart', 'pin', 'hand', 'warn',

@@ -117,6 +117,8 @@ interface BoardApi {
   buttons: Map<string, HTMLElement>;
   onMenu?: (item: Item, button: HTMLElement) => unknown;
   show(painter: PainterApi, picture: Picture, width: number, chosen: Ref | null, paints: boolean): void;
+  showPicture(painter: PainterApi, picture: Picture, width: number, paints: boolean): void;
+  showThings(items: Item[], chosen: Ref | null): void;
 }
 
 interface PageApi {
@@ -147,6 +149,7 @@ interface PageApi {
   loadText(path: string, text: string, isDraft?: boolean): Promise<boolean>;
 }
 
+declare function arrangeChildren(parent: HTMLElement, children: HTMLElement[]): void;
 declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown) => BoardApi;
 declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
 declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;

@@ -93,7 +93,10 @@ class Headline {
    * @param {boolean} violated
    */
   showInvariants(words, violated) {
-    at('invariants').replaceChildren(Icons.make(violated ? 'warn' : this.page.run.stand.checking ? 'clock' : 'check') ?? '', make('span', {}, words));
+    const icon = violated ? 'warn' : this.page.run.stand.checking ? 'clock' : 'check';
+    if (at('invariants').dataset.shown === `${icon} ${words}`) return;
+    at('invariants').dataset.shown = `${icon} ${words}`;
+    at('invariants').replaceChildren(Icons.make(icon) ?? '', make('span', {}, words));
     at('invariants').setAttribute('aria-label', words);
     at('invariants').classList.toggle('violated', violated);
   }

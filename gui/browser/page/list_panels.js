@@ -1,7 +1,7 @@
 // The panels that are lists of text and not pictures: breakpoints, pinned values, next steps, the server log, the
 // invariants and the inspector.
 /// <reference path="./globals.d.ts" />
-/* global Icons, make, Panel */
+/* global arrangeChildren, Icons, make, Panel */
 /* exported addListPanels */
 'use strict';
 
@@ -41,7 +41,8 @@ class ListPanel extends Panel {
     this.shown = JSON.stringify(data);
     this.isEmpty = ['breakpoints', 'pinned'].includes(this.name) && this.shown === '[]';
     const hadFocus = this.body.contains(document.activeElement);
-    this.body.replaceChildren(...this.build(data));
+    const content = this.build(data);
+    if (content[0] !== this.body.firstChild) this.body.replaceChildren(...content);
     if (hadFocus) this.body.focus({ preventScroll: true });
     if (this.followsBottom) this.body.scrollTop = this.body.scrollHeight;
   }
@@ -73,7 +74,20 @@ function rowsOf(run, empty, tabIndex = 0) {
       remove ? make('button', { type: 'button', className: 'tool', title: 'Remove', 'aria-label': `Remove ${text}`, onclick: () => run.execute(remove) },
         Icons.make('cross')) : '');
   };
-  return (rows) => [rows.length ? make('ul', {}, ...rows.map(item)) : make('p', {}, empty)];
+  const list = make('ul', {});
+  /** @type {Map<string, HTMLElement>} A step changes few rows, and the browser lays out only new ones. */
+  let items = new Map();
+  return (rows) => {
+    const old = items;
+    items = new Map();
+    for (const row of rows) {
+      let key = JSON.stringify(row);
+      while (items.has(key)) key += '+';
+      items.set(key, old.get(key) ?? item(row));
+    }
+    arrangeChildren(list, [...items.values()]);
+    return [rows.length ? list : make('p', {}, empty)];
+  };
 }
 
 /**

@@ -6,7 +6,7 @@ class Painter {
   // `look`: the core's answer to "look"; `mode`: 'light' or 'dark'; `percent`: the size of the text.
   constructor(look, mode = 'light', percent = 100) {
     Object.assign(this, { look, inks: look[mode], percent });
-    this.widths = new Map();
+    this.faces = [];
     this.icons = look.icons.map((outline) => new Path2D(Painter.svgPath(outline)));
   }
 
@@ -15,8 +15,8 @@ class Painter {
     const [width, height] = picture.size;
     const size = [Math.round(width * scale), Math.round(height * scale)];
     if (canvas.width !== size[0] || canvas.height !== size[1]) [canvas.width, canvas.height] = size;
-    canvas.style.width = `${width}px`;
-    canvas.style.height = `${height}px`;
+    if (canvas.style.width !== `${width}px`) canvas.style.width = `${width}px`;
+    if (canvas.style.height !== `${height}px`) canvas.style.height = `${height}px`;
     const context = canvas.getContext('2d');
     context.setTransform(scale, 0, 0, scale, 0, 0);
     context.clearRect(0, 0, width, height);
@@ -25,11 +25,19 @@ class Painter {
 
   paint(context, picture) {
     this.context = context;
+    this.tools = {};
+    context.save();
     for (const shape of picture.shapes) this.paintShape(Painter.named(shape));
+    context.restore();
   }
 
-  static named([kind, x, y, width, height, fill, pen, line, marks, face, align, cut, radius, share, icon,
-    angle, alpha, drained, words]) {
+  // The context parses every color and font that it is given, even the one that it has.
+  use(tool, value) {
+    if (this.tools[tool] !== value) this.context[tool] = this.tools[tool] = value;
+  }
+
+  static named({ 0: kind, 1: x, 2: y, 3: width, 4: height, 5: fill, 6: pen, 7: line, 8: marks, 9: face, 10: align, 11: cut, 12: radius,
+    13: share, 14: icon, 15: angle, 16: alpha, 17: drained, 18: words }) {
     return { kind, x, y, width, height, fill, pen, line, marks, face, align, cut, radius, share: share / 100,
       icon, angle, alpha: alpha / 100, drained: drained / 100, words };
   }
@@ -43,8 +51,11 @@ class Painter {
   paintShape(shape) {
     if (shape.alpha <= 0 || shape.drained >= 1) return;
     const { context } = this;
-    context.save();
-    context.globalAlpha = shape.alpha;
+    this.takeTools(shape);
+    const leavesTraces = shape.drained > 0 || shape.marks & 3 || shape.kind === 6;
+    if (leavesTraces) context.save();
+    if (shape.marks & 1) context.setLineDash([3 * shape.line, 3 * shape.line]);
+    if (shape.marks & 2) context.setLineDash([0.01, 2.4 * shape.line]);
     if (shape.drained > 0) {
       const edge = shape.line;
       const whole = shape.height + 2 * edge;
@@ -53,20 +64,24 @@ class Painter {
         whole * (1 - shape.drained));
       context.clip();
     }
-    this.takeTools(shape);
     Painter.kinds[shape.kind].call(this, shape);
-    context.restore();
+    if (leavesTraces) context.restore();
   }
 
-  takeTools({ kind, fill, pen, line, marks }) {
-    const { context, inks } = this;
-    context.fillStyle = inks[fill];
-    context.strokeStyle = inks[pen];
-    context.lineWidth = line;
+  takeTools({ kind, fill, pen, line, marks, face, alpha }) {
+    const { inks } = this;
+    this.use('globalAlpha', alpha);
+    if (kind === 4) {
+      this.use('fillStyle', inks[pen]);
+      this.use('font', this.face(face).font);
+      return;
+    }
+    if (fill) this.use('fillStyle', inks[fill]);
+    if (!pen && kind < 3) return;
+    this.use('strokeStyle', inks[pen]);
+    this.use('lineWidth', line || 1);
     const isRound = (line >= 2.5 && kind === 3) || kind === 5 || marks & 2;
-    context.lineCap = isRound ? 'round' : 'butt';
-    if (marks & 1) context.setLineDash([3 * line, 3 * line]);
-    if (marks & 2) context.setLineDash([0.01, 2.4 * line]);
+    this.use('lineCap', isRound ? 'round' : 'butt');
   }
 
   finish({ fill, pen, line }) {
@@ -81,10 +96,9 @@ class Painter {
 
   paintBox(shape) {
     const { context } = this;
-    context.beginPath();
-    if (shape.pen) context.rect(...Painter.crisp(shape));
-    else context.rect(shape.x, shape.y, shape.width, shape.height);
-    this.finish(shape);
+    const at = shape.pen ? Painter.crisp(shape) : [shape.x, shape.y, shape.width, shape.height];
+    if (shape.fill) context.fillRect(...at);
+    if (shape.pen && shape.line > 0) context.strokeRect(...at);
   }
 
   paintRound(shape) {
@@ -139,20 +153,23 @@ class Painter {
     return `${weight} ${Math.floor(pixels * this.percent / 100)}px ${family}`;
   }
 
-  width(words) {
-    const key = `${this.context.font}\n${words}`;
-    let known = this.widths.get(key);
+  face(number) {
+    return this.faces[number] ??= { font: this.font(number), widths: new Map(), drop: null };
+  }
+
+  width(words, { widths }) {
+    let known = widths.get(words);
     if (known === undefined) {
-      if (this.widths.size > 20000) this.widths.clear();
+      if (widths.size > 20000) widths.clear();
       known = this.context.measureText(words).width;
-      this.widths.set(key, known);
+      widths.set(words, known);
     }
     return known;
   }
 
   // The longest that fits, with three dots at its end, or in its middle.
-  fitted(words, room, inMiddle) {
-    if (this.width(words) <= room + 0.5) return words;
+  fitted(words, face, room, inMiddle) {
+    if (this.width(words, face) <= room + 0.5) return words;
     const letters = [...words];
     const cut = (kept) => (inMiddle
       ? [...letters.slice(0, Math.ceil(kept / 2)), '…', ...letters.slice(letters.length - Math.floor(kept / 2))]
@@ -160,7 +177,7 @@ class Painter {
     let [fits, most] = [0, letters.length];
     while (fits < most) {
       const middle = Math.ceil((fits + most) / 2);
-      if (this.width(cut(middle)) <= room) fits = middle;
+      if (this.width(cut(middle), face) <= room) fits = middle;
       else most = middle - 1;
     }
     return cut(fits);
@@ -168,14 +185,14 @@ class Painter {
 
   paintWords(shape) {
     const { context } = this;
-    context.font = this.font(shape.face);
-    context.fillStyle = this.inks[shape.pen];
-    const words = this.fitted(shape.words.replaceAll('\n', ' '), shape.width, shape.cut === 1);
-    const spare = shape.width - this.width(words);
-    const sizes = context.measureText('x');
-    const middle = shape.y + shape.height / 2;
-    context.fillText(words, shape.x + spare * shape.align / 2,
-      middle + (sizes.fontBoundingBoxAscent - sizes.fontBoundingBoxDescent) / 2);
+    const face = this.face(shape.face);
+    const words = this.fitted(shape.words.replaceAll('\n', ' '), face, shape.width, shape.cut === 1);
+    const spare = shape.width - this.width(words, face);
+    if (face.drop === null) {
+      const sizes = context.measureText('x');
+      face.drop = (sizes.fontBoundingBoxAscent - sizes.fontBoundingBoxDescent) / 2;
+    }
+    context.fillText(words, shape.x + spare * shape.align / 2, shape.y + shape.height / 2 + face.drop);
   }
 }
 

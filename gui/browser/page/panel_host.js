@@ -35,7 +35,12 @@ class Panel {
     return this.body.clientWidth > 0;
   }
 
-  /** @type {(answer: PanelsAnswer) => unknown} Called after every change, while the panel is visible. */
+  /** @type {() => unknown} Called after every change, while the panel is visible. It needs no answer to wait for. */
+  draw() {
+    return null;
+  }
+
+  /** @type {(answer: PanelsAnswer) => unknown} Called after draw(), with what all panels share. */
   refresh() {
     return null;
   }
@@ -56,13 +61,17 @@ class Panel {
     const picker = this.tools.querySelector('select');
     if (!picker) return shown;
     if (picker.length !== members + 1) picker.replaceChildren(...Array.from({ length: members + 1 }, (_, no) => make('option', { value: no }, `n${no}`)));
-    picker.options[0].textContent = shown === 0 ? 'all' : shown === pinned ? 'auto' : `auto: n${shown}`;
-    picker.value = String(shown === pinned ? pinned : 0);
+    // Setting an equal text would make the browser lay out the page again.
+    const label = shown === 0 ? 'all' : shown === pinned ? 'auto' : `auto: n${shown}`;
+    if (picker.options[0].textContent !== label) picker.options[0].textContent = label;
+    const value = String(shown === pinned ? pinned : 0);
+    if (picker.value !== value) picker.value = value;
     return shown;
   }
 
   /** @param {string} words */
   setSubtitle(words) {
+    if (this.subtitle.title === words) return;
     this.subtitle.textContent = words;
     this.subtitle.title = words;
   }
@@ -319,14 +328,14 @@ class PanelHost {
     const { run } = this;
     if (at('run').hidden || !run.stand) return;
     const request = ++this.requests;
-    /** @type {PanelsAnswer | null} */
-    const answer = await run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: run.pinned }));
+    // Only its picture tells when a folded panel has something to show.
+    const panels = [...this.panels.values()].filter((panel) => panel.isVisible || this.placement.folded.includes(panel.name));
+    /** @type {[PanelsAnswer | null, ...unknown[]]} */
+    const [answer] = await Promise.all([run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: run.pinned })), ...panels.map((panel) => panel.draw())]);
     if (request !== this.requests || !answer?.breakpoints) return;
     // An external program has other panels than etcd.
     if (this.layout && this.layout.has_program !== answer.has_program) await this.showLayout(this.layout.name);
-    // Only its picture tells when a folded panel has something to show.
-    await Promise.all([...this.panels.values()].filter((panel) => panel.isVisible || this.placement.folded.includes(panel.name))
-      .map((panel) => panel.refresh(answer)));
+    await Promise.all(panels.map((panel) => panel.refresh(answer)));
     if (request === this.requests) await this.place(answer);
   }
 

@@ -7,6 +7,15 @@
 // Their items keep their identity from step to step.
 const kMovingViews = ['cluster', 'raft-logs', 'revisions', 'watchers', 'interval-tree', 'storage'];
 
+// A tab that is hidden meanwhile has no next frame.
+const kLongestFrameMillis = 100;
+
+/** @returns {Promise<void>} */
+const afterNextFrame = () => new Promise((resolve) => {
+  requestAnimationFrame(() => setTimeout(resolve));
+  setTimeout(resolve, kLongestFrameMillis);
+});
+
 class PicturePanel extends Panel {
   /**
    * @param {ViewRow} view
@@ -16,11 +25,12 @@ class PicturePanel extends Panel {
     super(view);
     this.page = page;
     this.run = page.run;
-    this.member = 1;
     this.requests = 0;
     /** @type {Picture | null} */
     this.picture = null;
     this.drawnStand = this.run.stand;
+    /** @type {unknown[]} Everything that the last drawing depended on. */
+    this.drawn = [];
     /** @type {object | null} Identifies the transition that is under way. */
     this.motion = null;
     this.body.classList.add('board');
@@ -33,8 +43,7 @@ class PicturePanel extends Panel {
 
   /** @param {PanelsAnswer} answer */
   refresh(answer) {
-    this.member = this.showMember(answer, this.run.pinned);
-    return this.draw();
+    return this.showMember(answer, this.run.pinned);
   }
 
   /** @returns {Promise<unknown>} */
@@ -44,17 +53,29 @@ class PicturePanel extends Panel {
     const { clientWidth: width, clientHeight: height } = body;
     /** @type {Picture | null} */
     const picture = await run.wait(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
-      member: this.member, chosen: run.chosen, view_action: viewAction, moves: kMovingViews.includes(this.name) }));
+      pinned: run.pinned, chosen: run.chosen, view_action: viewAction, moves: kMovingViews.includes(this.name) }));
     if (request !== this.requests || !picture?.shapes) return;
     const [was, now] = [this.drawnStand, run.stand];
+    const drawn = [picture, painter, run.chosen, width, devicePixelRatio];
+    const isUnchanged = drawn.every((one, i) => one === this.drawn[i]);
+    Object.assign(this, { drawnStand: now, drawn });
+    if (isUnchanged && !picture.moves && !this.motion) return;
     const mayMove = Boolean(picture.moves) && !document.hidden && !viewAction && was?.generation === now.generation;
-    const begins = mayMove && (was.step !== now.step || was.branch !== now.branch);
+    const isStep = was?.step !== now.step || was.branch !== now.branch;
+    const begins = mayMove && isStep;
     if (!mayMove) this.motion = null;
-    Object.assign(this, { picture, drawnStand: run.stand, isEmpty: Boolean(picture.empty) });
-    this.board.show(painter, picture, width, run.chosen, !begins && !this.motion);
+    Object.assign(this, { picture, isEmpty: Boolean(picture.empty) });
+    this.board.showPicture(painter, picture, width, !begins && !this.motion);
+    this.showButtons(isStep && !document.hidden);
     this.controls.show(picture);
     this.setSubtitle(picture.subtitle);
     if (begins) this.animate();
+  }
+
+  /** @param {boolean} afterFrame The buttons are invisible, and laying them out takes as long as painting the picture. */
+  async showButtons(afterFrame) {
+    if (afterFrame) await this.run.wait(afterNextFrame());
+    if (this.picture) this.board.showThings(this.picture.items, this.run.chosen);
   }
 
   /** Moves from the previous picture to this one, until the next step. With reduced motion, rings mark what changed. */
@@ -64,10 +85,14 @@ class PicturePanel extends Panel {
     const rings = matchMedia('(prefers-reduced-motion: reduce)').matches;
     const motion = this.motion = {};
     const began = performance.now();
-    for (let share = 0; share < 1 && motion === this.motion; share = rings ? 1 : (performance.now() - began) / motionMillis) {
+    const nextFrame = () => new Promise((resolve) => { if (rings) setTimeout(resolve, ringMillis); else requestAnimationFrame(resolve); });
+    // The canvas still shows the first frame.
+    if (!rings) await nextFrame();
+    const progress = () => (performance.now() - began) / motionMillis;
+    for (let share = progress(); share < 1 && motion === this.motion; share = rings ? 1 : progress()) {
       const frame = await this.run.core.ask('moment', { view: this.name, share, rings, items: false });
       if (motion === this.motion) painter.show(this.board.canvas, frame);
-      await new Promise((resolve) => { if (rings) setTimeout(resolve, ringMillis); else requestAnimationFrame(resolve); });
+      await nextFrame();
     }
     if (motion !== this.motion || !this.picture) return;
     this.motion = null;

@@ -30,7 +30,7 @@ class Timeline {
     const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.64 * percent, percent }));
     if (!picture?.shapes) return;
     const { step, steps, clock, branch } = this.run.stand;
-    at('branches').lastChild.textContent = branch;
+    if (at('branches').lastChild.textContent !== branch) at('branches').lastChild.textContent = branch;
     at('where').replaceChildren(make('span', {}, `${step} of ${steps}`), make('small', { 'data-clock': `t = ${clock}` }));
     this.board.show(painter, picture, width);
   }

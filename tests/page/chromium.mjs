@@ -41,6 +41,8 @@ export class Chromium {
       if (method === 'Runtime.exceptionThrown') this.faults.push(params.exceptionDetails.exception?.description);
       // "Leave this page?"
       if (method === 'Page.javascriptDialogOpening' && ++this.questions) this.send('Page.handleJavaScriptDialog', { accept: true });
+      if (method === 'Tracing.dataCollected') this.traced.push(params.value);
+      if (method === 'Tracing.tracingComplete') this.onTraced();
       if (!this.waiting.has(id)) continue;
       const { resolve, reject } = this.waiting.get(id);
       this.waiting.delete(id);
@@ -87,6 +89,17 @@ export class Chromium {
   async resize(width, height, mode = 'light') {
     await this.send('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: mode }] });
     return this.send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: width < 600 });
+  }
+
+  // Resolves to the trace events of these categories while `act` ran.
+  async trace(includedCategories, act) {
+    this.traced = [];
+    const ended = new Promise((resolve) => { this.onTraced = resolve; });
+    await this.send('Tracing.start', { traceConfig: { includedCategories } });
+    await act();
+    await this.send('Tracing.end');
+    await ended;
+    return this.traced.flat();
   }
 
   // What a screen reader is told: "button: n3, leader of term 2".

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// Measures the web app's frames in Chromium at 1440x900, on the clusters of gui_bench's StepInLayout. A step's frame lasts from the click on Step
-// until every panel has its new picture. A transition's frame lasts from its first request to the core until its last panel is painted.
-// These are elapsed times, so the machine must be idle. They leave out the browser's own rasterizing, which another thread does.
+// Measures the web app's frames in Chromium at 1440x900, on the clusters of gui_bench's StepInLayout. A frame costs the CPU time of the page's
+// thread, with style, layout and painting, as Chromium's trace has it. A step's frame lasts from the click until its last picture is committed.
+// The core works in another thread, so this also reports the elapsed time until every panel has its picture. The machine must be idle.
 //   use: measure_frames.mjs CHROMIUM SITE [CLUSTER...]      CLUSTER: a name of kClusters; all by default
 import { Browser } from './browser.mjs';
 import { serve } from './server.mjs';
@@ -17,30 +17,49 @@ const kClusters = {
   keys_200_steps_100000: ['cluster 5', kElection, 'workload --keys 200 --watchers 50', 'step 100000'],
 };
 
-// Runs in the page. The frames of all panels that wait for one animation frame count as one.
+// Runs in the page, and marks each drawn picture in the trace.
 const kProbe = `(() => {
-  const probe = window.probe = { shown: 0, asked: 0, painted: 0, frames: [] };
-  const after = (kind, name, note) => {
-    const original = kind.prototype[name];
-    kind.prototype[name] = function (...all) { const out = original.apply(this, all); note(...all); return out; };
+  const { showPicture } = Board.prototype;
+  Board.prototype.showPicture = function (...all) {
+    showPicture.apply(this, all);
+    window.shown = performance.mark('shown').startTime;
   };
-  after(Board, 'show', () => { probe.shown = performance.now(); });
-  after(Core, 'ask', (name) => { if (name === 'moment') probe.waiting = (probe.waiting ?? 0) + 1, probe.asked ||= performance.now(); });
-  after(Painter, 'show', (canvas, picture) => {
-    if (picture.items?.length || !probe.waiting || --probe.waiting) return;
-    probe.frames.push(performance.now() - probe.asked);
-    probe.asked = 0;
-  });
 })()`;
 
 const kOneStep = `(async () => {
-  Object.assign(probe, { shown: 0, asked: 0, waiting: 0, frames: [] });
-  const began = performance.now();
+  window.shown = 0;
+  const began = performance.mark('click').startTime;
   at('step').click();
   do await new Promise((resolve) => { setTimeout(resolve, 400); }); while (at('run').ariaBusy === 'true');
-  if (!probe.shown) throw new Error('a step drew nothing');
-  return { step: probe.shown - began, frames: probe.frames };
+  if (!shown) throw new Error('a step drew nothing');
+  performance.mark('rest');
+  return shown - began;
 })()`;
+
+/** @typedef {{name: string, pid: number, tid: number, ts: number, dur?: number, tdur?: number}} TraceEvent Times are microseconds. */
+
+/**
+ * @param {TraceEvent[]} events Of the page's thread, from the task of a click until the rest after it.
+ * @returns {number[]} The milliseconds of the step's frame, and of each later one.
+ */
+function framesOfStep(events) {
+  const lastShown = events.findLast(({ name }) => name === 'shown')?.ts ?? 0;
+  const commits = events.filter(({ name, ts }) => name === 'Commit' && ts > lastShown);
+  if (!commits.length) throw new Error('the trace has no frame after a step');
+  const tasks = events.filter(({ name }) => name === 'RunTask');
+  return commits.map(({ ts: end }, i) => tasks.filter(({ ts }) => ts <= end && ts > (commits[i - 1]?.ts ?? 0))
+    .reduce((sum, { tdur = 0 }) => sum + tdur / 1000, 0));
+}
+
+/** @param {TraceEvent[]} trace */
+function framesByStep(trace) {
+  const clicks = trace.filter(({ name }) => name === 'click');
+  const own = trace.filter(({ pid, tid }) => pid === clicks[0].pid && tid === clicks[0].tid).sort((a, b) => a.ts - b.ts);
+  return clicks.map((click) => {
+    const rest = own.find(({ name, ts }) => name === 'rest' && ts > click.ts)?.ts ?? Infinity;
+    return framesOfStep(own.filter(({ ts, dur = 0 }) => ts + dur >= click.ts && ts < rest));
+  });
+}
 
 /** @param {number[]} times */
 function summary(times) {
@@ -59,14 +78,17 @@ const page = await Browser.open(program, `${address}index.html`);
 /** @type {(name: string, layout: string) => Promise<void>} */
 async function measure(name, layout) {
   await page.click(`#to-${layout}`);
-  /** @type {{step: number, frames: number[]}[]} */
-  const all = [];
-  for (let i = 0; i < kSteps; ++i) {
-    // There is always something to show.
-    if (i % 10 === 0) await page.type('repeat 2 put /registry/pods/default/web-% Running &');
-    all.push(await page.ask(kOneStep));
-  }
-  console.log(`${name}, ${layout}: step ${summary(all.map(({ step }) => step))}; transition ${summary(all.flatMap(({ frames }) => frames))}`);
+  /** @type {number[]} */
+  const waits = [];
+  const frames = framesByStep(await page.driver.trace(['disabled-by-default-devtools.timeline', 'blink.user_timing'], async () => {
+    for (let i = 0; i < kSteps; ++i) {
+      // There is always something to show.
+      if (i % 10 === 0) await page.type('repeat 2 put /registry/pods/default/web-% Running &');
+      waits.push(await page.ask(kOneStep));
+    }
+  }));
+  console.log(`${name}, ${layout}: step ${summary(frames.map(([first]) => first))}; transition ${summary(frames.flatMap((all) => all.slice(1)))}; ` +
+    `until drawn ${summary(waits)}`);
 }
 
 try {

@@ -53,7 +53,7 @@ LinkGraph configured_link_graph() {
 std::vector<std::string> library_folders() {
   std::vector<std::string> out;
   for (const std::string& folder : folder_order()) out.push_back("core/" + folder);
-  out.insert(out.end(), {"gui/scene/requests", "gui/scene", "gui/session", "gui"});
+  out.insert(out.end(), {"gui/scene", "gui/session", "gui"});
   return out;
 }
 

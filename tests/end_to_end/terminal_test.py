@@ -1,8 +1,12 @@
 """Uses `orrery` for each of its main jobs."""
 
 import json
+import os
 import re
 import shutil
+import subprocess
+import sys
+import urllib.request
 
 import pytest
 
@@ -48,6 +52,35 @@ def test_a_saved_run_opens_in_the_state_that_it_had(orrery):
 def test_why_names_the_partition_behind_a_failed_put(orrery):
     output = orrery("console", typed="settle\npartition n1\nput a 1 --endpoints=n1\nwhy r1\n")
     assert "partition" in output.partition("deadline exceeded")[2]
+
+
+def test_why_names_the_next_holder_of_a_lock_whose_lease_has_expired(orrery):
+    contenders = "settle\nlock m --ttl=2 --name a &\nrun 1s\nlock m --ttl=60 --name b --client c2 &\nrun 1s\n"
+    before, after = orrery("console", typed=contenders + "why key m\npause a\nrun 6s\nwhy key m\n").split("Why is m")[1:]
+    assert "c1's program a has the oldest key" in before
+    assert "c2's program b has the oldest key" in after
+
+
+@pytest.mark.parametrize("interpreter", ["python3", sys.executable])
+def test_a_python_node_is_traced_however_its_interpreter_is_named(orrery, labs, tmp_path, interpreter):
+    shutil.copy(labs / "21-it-answers/hand-out/python/node.py", tmp_path)
+    listing = orrery("console", typed=f'cluster 1 --program "{interpreter} node.py"\nstep 3\nsource\n')
+    assert re.search(r"^ *\d+\* +print\(json.dumps", listing, re.MULTILINE)
+
+
+def test_a_mirrored_script_names_an_added_member_by_the_real_clusters_id(orrery, tmp_path):
+    changes = "member add n2 --learner --peer-urls=http://127.0.0.1:2\nmember promote n2\nmember remove n2\n"
+    (tmp_path / "learner.crank").write_text("cluster 1\nsettle\n" + changes)
+    command = [os.environ["ORRERY"], "serve", "--control", "127.0.0.1:0"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, cwd=tmp_path) as server:
+        try:
+            ready = json.loads(server.stdout.readline())
+            # An added member's ID depends on the time, which must therefore differ from the script's.
+            later = urllib.request.Request(ready["control"], b"run 60s", {"Authorization": f"Bearer {ready['token']}"})
+            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(later).close()
+            assert orrery("mirror-script", "learner.crank", "--endpoints", ready["endpoints"]["n1"]).count("same") == 3
+        finally:
+            server.terminate()
 
 
 def test_the_fuzzer_finds_a_bug_that_is_switched_on_and_none_without_it(orrery):

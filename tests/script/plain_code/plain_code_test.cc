@@ -117,6 +117,15 @@ TEST(PlainCode, OnlyTheBranchTakenWithBugsOffAndRulesOnIsShown) {
             "2|  x = a(b, c);[+]\n");
 }
 
+TEST(PlainCode, TheCommentAboveAFoldedBranchStaysOnlyIfItGivesARulesReason) {
+  const auto keeps_comment_above = [](std::string_view condition) {
+    return plain(text("  // Reason.\n  if ({}) return;\n  b();\n", condition)).find("Reason") !=
+           std::string::npos;
+  };
+  EXPECT_TRUE(keeps_comment_above("!context.rule(SafetyRule::SaveConsistentIndex)"));
+  EXPECT_FALSE(keeps_comment_above("has_bug(Bug::TxnEndBeforePanic)"));
+}
+
 TEST(PlainCode, TheCheckOfADisabledSafetyRuleIsShownAsWritten) {
   FoldOptions options = without_bugs();
   options.behavior.omitted_rules.set(SafetyRule::CommitOwnTerm, true);

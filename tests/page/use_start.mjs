@@ -13,6 +13,14 @@ const page = await Browser.open(program, `${address}index.html`);
 /** @type {(selector: string, words: string) => Promise<void>} */
 const untilText = (selector, words) => page.until(`document.querySelector(${JSON.stringify(selector)})?.textContent.includes(${JSON.stringify(words)})`);
 
+async function watchHeartbeatsAfterAResize() {
+  const pictures = new Set();
+  await untilText('#start .time', 'Pause');
+  await page.driver.resize(700, 800);
+  await page.until(async () => pictures.add(await page.ask('document.querySelector("#start canvas").toDataURL()')).size > 20);
+  await page.driver.resize(1280, 800);
+}
+
 async function crashTheLeaderAndRewind() {
   await page.click('#start .things button', ', leader of term');
   await untilText('#start .caption', 'You crashed the leader.');
@@ -49,6 +57,7 @@ async function findItsCauseInTwoClicks() {
 }
 
 try {
+  await watchHeartbeatsAfterAResize();
   await crashTheLeaderAndRewind();
   await searchTheGallery();
   await readAStory();

@@ -43,6 +43,7 @@ class LiveFigure {
     this.width = 0;
     // Incremented by each action, which ends whatever is playing.
     this.turn = 0;
+    this.idling = { turn: -1, end: 0 };
     /** @type {Promise<unknown>} */
     this.queue = Promise.resolve();
     this.time = new FigureTime(this);
@@ -64,10 +65,13 @@ class LiveFigure {
     this.element.querySelector('.controls')?.replaceWith(this.controls.buttons);
     this.element.classList.add('is-live');
     this.show(answer);
-    const restyle = () => {
+    const restyle = async () => {
       choosePainter();
       this.caption.style.minHeight = '';
-      this.draw();
+      // Drawing ends whatever plays, but the reader has not asked the heartbeats to stop.
+      if (this.idling.turn === this.turn) this.idling.turn += 1;
+      await this.draw();
+      if (this.idling.turn === this.turn && performance.now() < this.idling.end) this.idle(this.idling.end);
     };
     new ResizeObserver(() => ![0, this.width].includes(this.paneArea.clientWidth) && restyle()).observe(this.paneArea);
     new MutationObserver(restyle).observe(document.documentElement, { attributeFilter: ['data-mode', 'style'] });
@@ -159,11 +163,12 @@ class LiveFigure {
   }
 
   /** Shows the heartbeats until the reader acts. They run on a copy, so the reader's run starts where its caption says. */
-  idle() {
+  idle(end = performance.now() + kIdleMillis) {
     const path = `${this.source.path} idle`;
+    this.idling = { turn: this.turn + 1, end };
     return this.whilePlaying(async (isLast) => {
       await this.ask({ path, do: 'open', text: this.source.text });
-      for (const end = performance.now() + kIdleMillis; performance.now() < end && isLast() && LiveFigure.mayMove();) {
+      while (performance.now() < end && isLast() && LiveFigure.mayMove()) {
         await Promise.all([this.animate(await this.ask({ path, do: 'idle' }), isLast, path), LiveFigure.wait(kStopMillis, isLast)]);
       }
       if (isLast()) this.show(await this.ask({ do: 'draw' }));

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Turns Ninja's count of steps into an estimate of the time left. Sourced by tests/setup.sh.
-# A step takes anything from milliseconds to a minute, so each counts by the size of the sources that it compiles.
-: "${root:?}"
+# A step takes anything from milliseconds to two minutes, so each counts by the size of the sources that it compiles.
+: "${root:?}" "${jobs:?}"
 
 # weight_of DIR OBJECT: in bytes of source. The constant stands for the headers.
 weight_of() {
@@ -11,15 +11,14 @@ weight_of() {
   echo $((10000 + $(cat "${sources[@]}" </dev/null 2>/dev/null | wc -c)))
 }
 
-# describe_time_left DONE ALL SECONDS
+# describe_time_left SECONDS: nothing stands for an unknown time.
 describe_time_left() {
-  local left=$(($3 * ($2 - $1) / ($1 + 1)))
-  if [ $(($1 * 8)) -lt "$2" ]; then
+  if [ -z "$1" ]; then
     echo "estimating the time"
-  elif [ $left -lt 50 ]; then
+  elif [ "$1" -lt 50 ]; then
     echo "less than a minute left"
   else
-    echo "about $(((left + 30) / 60)) min left"
+    echo "about $((($1 + 30) / 60)) min left"
   fi
 }
 
@@ -31,25 +30,36 @@ objects_to_build() {
 
 # show_time_left DIR OBJECT...: filters the output of a build of these objects. Everything but its steps passes through.
 show_time_left() {
-  local dir=$1 start=$SECONDS all=0 finished=0 shown=$SECONDS line object status clear=''
+  local dir=$1 start=$SECONDS all=0 squares=0 finished=0 shown=$SECONDS end='' line='' part object status clear=''
   local -A weights=()
   for object in "${@:2}"; do
     weights[$object]=$(weight_of "$dir" "$object")
-    all=$((all + weights[$object]))
+    all=$((all + weights[$object])) squares=$((squares + weights[$object] ** 2))
   done
+  # When a step ends, each other job is on average halfway through a unit, and more likely through a large one.
+  local begun=$(((jobs - 1) * squares / (2 * all + 1)))
   if [ -t 1 ]; then clear=$'\r\033[K'; fi
-  while IFS= read -r line; do
-    if ! [[ $line =~ ^\[[0-9]+/[0-9]+\]\  ]]; then
-      printf '%s%s\n' "$clear" "$line"
-    elif [[ $line == *' Building CXX object '* ]]; then
-      finished=$((finished + ${weights[${line##* }]:-0}))
-      status="building: $((SECONDS - start)) s so far, $(describe_time_left $finished $all $((SECONDS - start)))"
-      if [ -n "$clear" ]; then
-        printf '%s%s' "$clear" "$status"
-      elif [ $((SECONDS - shown)) -ge 20 ]; then
-        echo "$status"
-        shown=$SECONDS
+  while true; do
+    if IFS= read -r -t 1 part; then
+      line+=$part
+      if ! [[ $line =~ ^\[[0-9]+/[0-9]+\]\  ]]; then
+        printf '%s%s\n' "$clear" "$line"
+      elif [[ $line == *' Building CXX object '* ]]; then
+        finished=$((finished + ${weights[${line##* }]:-0}))
+        if [ $((finished * 8)) -gt "$all" ]; then end=$((start + (SECONDS - start) * all / (finished + begun))); fi
       fi
+      line=''
+    elif [ $? -gt 128 ]; then
+      line+=$part
+    else
+      break
+    fi
+    status="building: $((SECONDS - start)) s so far, $(describe_time_left "${end:+$((${end:-0} - SECONDS))}")"
+    if [ -n "$clear" ]; then
+      printf '%s%s' "$clear" "$status"
+    elif [ $((SECONDS - shown)) -ge 20 ]; then
+      echo "$status"
+      shown=$SECONDS
     fi
   done
   printf '%s' "$clear"

@@ -44,6 +44,7 @@ qt6_wrap_cpp(meta_objects
   qt/shell/tool_bar.h qt/start_page/bug_gallery.h qt/start_page/figure_pane.h qt/start_page/lab_grid.h
   qt/start_page/start_figure.h qt/start_page/start_page.h qt/start_page/story_page.h)
 target_sources(orrery_gui PRIVATE ${meta_objects})
+orrery_generate_early(orrery_gui ${meta_objects})
 orrery_unity(orrery_gui)
 orrery_merge(INTO gui)
 # Two thirds of a small unit's time would go to these.

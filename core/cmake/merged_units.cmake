@@ -34,8 +34,8 @@ function(orrery_take_unity_sources library taken)
   return(PROPAGATE ${taken})
 endfunction()
 
-# orrery_merge(NAME ... INTO HOST): the library HOST compiles the others' sources with its own. Every library keeps its
-# archive and its declared dependencies. Libraries that ORRERY_FAST optimizes stay apart, so its code is always the same.
+# orrery_merge(NAME ... INTO HOST): the library HOST compiles its own sources and the others' as one unit. Every library keeps
+# its archive and its declared dependencies. Libraries that ORRERY_FAST optimizes stay apart, so its code is always the same.
 function(orrery_merge)
   cmake_parse_arguments(ARG "" INTO "" ${ARGN})
   set(host orrery_${ARG_INTO})

@@ -12,4 +12,3 @@ orrery_precompiled(orrery_session)
 target_link_libraries(orrery_session
   PUBLIC orrery_scene $<IF:$<BOOL:${ORRERY_PAGE}>,orrery_page_lab,orrery_course>
   PRIVATE $<IF:$<BOOL:${ORRERY_PAGE}>,orrery_page_grader,orrery_raft_grader> orrery_fuzz orrery_warnings)
-orrery_merge(scene INTO session)

@@ -45,4 +45,5 @@ add_custom_command(OUTPUT ${embedded}.cc
           -P ${CMAKE_CURRENT_SOURCE_DIR}/debugger/embed_sources.cmake
   DEPENDS ${read_files} ${embedded}.list debugger/embed_sources.cmake VERBATIM)
 target_sources(orrery_console PRIVATE ${embedded}.cc)
+orrery_generate_early(orrery_console ${embedded}.cc)
 set_source_files_properties(${embedded}.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

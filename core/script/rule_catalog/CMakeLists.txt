@@ -11,3 +11,4 @@ orrery_library(rule_catalog
     ${embedded} rule_catalog.cc rules_page.cc
   USES base compat)
 set_source_files_properties(${embedded} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+orrery_generate_early(orrery_rule_catalog ${embedded})

@@ -35,7 +35,7 @@ function(orrery_take_unity_sources library taken)
 endfunction()
 
 # orrery_merge(NAME ... INTO HOST): the library HOST compiles its own sources and the others' as one unit. Every library keeps
-# its archive and its declared dependencies. Libraries that ORRERY_FAST optimizes stay apart, so its code is always the same.
+# its archive and its declared dependencies. Libraries that ORRERY_FAST optimizes stay apart, so merging cannot change their speed.
 function(orrery_merge)
   cmake_parse_arguments(ARG "" INTO "" ${ARGN})
   set(host orrery_${ARG_INTO})

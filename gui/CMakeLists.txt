@@ -3,7 +3,8 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 
 add_library(orrery_gui STATIC
   qt/paint/font_measurer.cc qt/paint/glossary.cc qt/paint/icons.cc qt/paint/inline_code.cc
-  qt/paint/painter.cc qt/paint/picture_raster.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc qt/paint/theme.cc
+  qt/paint/painter.cc qt/paint/picture_raster.cc qt/paint/sprite_cache.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc
+  qt/paint/theme.cc
   qt/session/autosave.cc qt/session/open_lab.cc qt/session/player.cc qt/session/session.cc qt/session/world_server.cc
   qt/session/input_queue.cc qt/input_during_work.cc qt/panels/checks_progress.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc

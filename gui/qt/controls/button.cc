@@ -240,7 +240,7 @@ void Button::paint_label(QPainter& painter, const Colors& shown, double left) co
     painter.drawText(page, Qt::AlignVCenter | Qt::TextWordWrap, text());
     return;
   }
-  const double wide = QFontMetricsF(label_font()).horizontalAdvance(text());
+  const double wide = TextLayoutCache::shared().width(label_font(), text());
   painter.drawText(QRectF(left, 0, wide + 2, height()), Qt::AlignVCenter | Qt::TextSingleLine,
                    text());
   if (!opens_) return;

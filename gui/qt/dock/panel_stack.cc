@@ -32,6 +32,14 @@ QString maximize_button_name(bool is_window, bool is_maximized) {
   return phrase("Maximize");
 }
 
+// The part of a card that its outline and its corners leave alone.
+QRegion away_from_outline(const QRect& card) {
+  constexpr int kOutline = 2;
+  const int corner = static_cast<int>(kCardCorner) + kOutline;
+  return QRegion(card.adjusted(corner, kOutline, -corner, -kOutline)) +
+         card.adjusted(kOutline, corner, -kOutline, -corner);
+}
+
 }  // namespace
 
 // -- CardSign
@@ -196,7 +204,7 @@ void PanelStack::show_header(const PanelFace& front) {
       header_link_ == front.link && subtitle_.isEmpty() == front.subtitle.isEmpty();
   subtitle_ = front.subtitle;
   header_link_ = front.link;
-  is_same_layout ? update(subtitle_at_) : lay_out();
+  is_same_layout ? update(away_from_outline(rect()) & subtitle_at_) : lay_out();
 }
 
 int PanelStack::head_height() const {
@@ -306,11 +314,15 @@ void PanelStack::show_hidden_tabs() {
   menu->popup(more_->mapToGlobal(QPoint(0, more_->height())));
 }
 
-void PanelStack::paintEvent(QPaintEvent*) {
+void PanelStack::paintEvent(QPaintEvent* event) {
   QPainter painter(this);
-  const double corner = isWindow() ? 0 : kCardCorner;
-  paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Color::Card),
-            QPen(theme_->color(Color::Line), 1));
+  // Qt rasterizes the whole rounded card, however little of it is exposed.
+  if ((event->region() - away_from_outline(rect())).isEmpty()) {
+    painter.fillRect(event->rect(), theme_->color(Color::Card));
+  } else {
+    paint_box(painter, inside_of(this, 0.5), isWindow() ? 0 : kCardCorner,
+              theme_->color(Color::Card), QPen(theme_->color(Color::Line), 1));
+  }
   painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
   const auto [lines, face] = scene::fit_subtitle(
       font_measurer(theme_->scale()), subtitle_.toStdString(), Face::Dense, subtitle_at_.width());

@@ -6,6 +6,7 @@
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/sprite_cache.h"
 #include "gui/qt/paint/text_layout_cache.h"
 
 namespace orrery::gui {
@@ -22,8 +23,8 @@ Qt::Alignment flags(Align align) {
   return Qt::AlignLeft | Qt::AlignVCenter;
 }
 
-void paint_text_shape(QPainter& painter, const Shape& shape, const Theme& theme,
-                      const FontMeasurer& faces) {
+void paint_text_shape(QPainter& painter, const Shape& shape, const Theme& theme) {
+  const FontMeasurer& faces = font_measurer(theme.scale());
   painter.setPen(theme.color(shape.pen));
   if (painter.font() != faces.font(shape.face)) painter.setFont(faces.font(shape.face));
   TextLayoutCache::shared().draw(painter, q(shape.at), flags(shape.align),
@@ -71,8 +72,7 @@ void paint_turned_icon(QPainter& painter, const Shape& shape, const Theme& theme
   painter.restore();
 }
 
-void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
-                 const FontMeasurer& faces) {
+void rasterize_shape(QPainter& painter, const Shape& shape, const Theme& theme) {
   if (shape.kind != Shape::Kind::Text) set_tools(painter, shape, theme);
   painter.setRenderHint(QPainter::Antialiasing, shape.kind != Shape::Kind::Box);
   switch (shape.kind) {
@@ -91,14 +91,21 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
     case Shape::Kind::Arc:
       painter.drawArc(q(shape.at), 90 * 16, -static_cast<int>(shape.share * 360 * 16));
       break;
-    case Shape::Kind::Text: paint_text_shape(painter, shape, theme, faces); break;
+    case Shape::Kind::Text: paint_text_shape(painter, shape, theme); break;
     case Shape::Kind::Icon: paint_turned_icon(painter, shape, theme); break;
   }
 }
 
+void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme) {
+  // A box is only filled, and how glyphs are blended depends on their background.
+  if (shape.kind == Shape::Kind::Box || shape.kind == Shape::Kind::Text) {
+    return rasterize_shape(painter, shape, theme);
+  }
+  paint_as_sprite(painter, shape, painted_area(shape, theme), theme, rasterize_shape);
+}
+
 // Paints a shape in mid-animation, faded or partly drained.
-void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
-                   const FontMeasurer& faces) {
+void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme) {
   if (shape.alpha <= 0 || shape.drained >= 1) return;
   painter.save();
   painter.setOpacity(shape.alpha);
@@ -106,7 +113,7 @@ void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
     const Rect whole = shape.at.adjusted(-shape.width, -shape.width, shape.width, shape.width);
     painter.setClipRect(q(whole.adjusted(0, whole.height() * shape.drained, 0, 0)));
   }
-  paint_shape(painter, shape, theme, faces);
+  paint_shape(painter, shape, theme);
   painter.restore();
 }
 
@@ -125,9 +132,8 @@ QRectF painted_area(const Shape& shape, const Theme& theme) {
 }
 
 void paint(QPainter& painter, const Shape& shape, const Theme& theme) {
-  const FontMeasurer& faces = font_measurer(theme.scale());
-  if (shape.alpha < 1 || shape.drained > 0) return paint_passing(painter, shape, theme, faces);
-  paint_shape(painter, shape, theme, faces);
+  if (shape.alpha < 1 || shape.drained > 0) return paint_passing(painter, shape, theme);
+  paint_shape(painter, shape, theme);
 }
 
 void paint(QPainter& painter, const Picture& picture, const Theme& theme, const QRectF& visible) {

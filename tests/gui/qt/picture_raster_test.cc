@@ -1,6 +1,8 @@
-// Tests that painting only what changed gives the pixels of a full repaint, and paints far fewer shapes.
+// Tests that painting only what changed gives the pixels of a full repaint, and paints far fewer shapes, and that
+// cached sprites look like the shapes themselves.
 #include "gui/qt/paint/picture_raster.h"
 
+#include <QPicture>
 #include <gtest/gtest.h>
 
 #include "gui/qt/paint/painter.h"
@@ -69,6 +71,47 @@ TEST_P(PartialRepaint, FollowsTheOrderOfShapesTheThemeAndScrolling) {
   expect_full_repaint(raster, picture);
   picture.shapes.pop_back();
   expect_full_repaint(raster, picture);
+}
+
+int largest_difference(const QImage& one, const QImage& other) {
+  int largest = 0;
+  for (qsizetype at = 0; at < one.sizeInBytes(); ++at) {
+    largest = std::max(largest, std::abs(one.constBits()[at] - other.constBits()[at]));
+  }
+  return largest;
+}
+
+// A recording lays text out anew, and starts the dashes of a rounded box at another corner.
+bool is_recorded_differently(const Shape& shape) {
+  return shape.kind == Shape::Kind::Text || (shape.kind == Shape::Kind::Round && shape.dashed);
+}
+
+// A recording has no pixels, so it gets the shapes themselves.
+TEST_P(PartialRepaint, SpritesLookLikeTheirShapesInBothThemes) {
+  Session session;
+  session.explore();
+  for (const char* line : {"put a 1", "watch a &", "partition leader", "run 2s"})
+    ASSERT_TRUE(session.execute(q(line))) << line;
+  visible_.translate(3, 5);
+  for (const Theme& theme : {Theme(), Theme(Theme::Mode::Dark)}) {
+    for (const PictureRow& row : picture_rows()) {
+      Picture picture = row.draw(session, scene_of(session, theme, visible_.size(), visible_));
+      std::erase_if(picture.shapes, is_recorded_differently);
+      PictureRaster raster;
+      raster.update(picture, theme, visible_, GetParam());
+      QPicture recording;
+      QPainter painter(&recording);
+      paint(painter, picture, theme, visible_);
+      painter.end();
+      QImage direct(raster.image().size(), QImage::Format_RGB32);
+      direct.fill(theme.color(Color::Card));
+      painter.begin(&direct);
+      painter.scale(GetParam(), GetParam());
+      painter.drawPicture(-visible_.topLeft(), recording);
+      painter.end();
+      EXPECT_LE(largest_difference(raster.image(), direct), 16) << row.name;
+    }
+  }
 }
 
 INSTANTIATE_TEST_SUITE_P(PixelRatios, PartialRepaint, ::testing::Values(1.0, 1.25, 2.0));

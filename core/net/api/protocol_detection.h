@@ -30,13 +30,13 @@ constexpr std::size_t kSniffBytes = 8;
 
 constexpr Protocol protocol_of(std::string_view received) {
   constexpr std::string_view kGrpc = "PRI * HT";
-  constexpr std::string_view kJson = "POST /v3";
+  constexpr std::string_view kJsonRequest = "POST /v3";
   constexpr std::string_view kSocket = "GET /v3";
   constexpr char kHandshake = 0x16;
   if (received.starts_with(kHandshake)) return Protocol::Tls;
   const std::string_view first = received.substr(0, kSniffBytes);
   const bool may_be_grpc = kGrpc.starts_with(first);
-  const bool may_be_json = kJson.starts_with(first);
+  const bool may_be_json = kJsonRequest.starts_with(first);
   const bool may_be_socket = first.starts_with(kSocket) || kSocket.starts_with(first);
   if (!may_be_grpc && !may_be_json && !may_be_socket) return Protocol::Pages;
   if (first.size() < kSniffBytes) return Protocol::Unknown;

@@ -79,18 +79,18 @@ std::string table_text(const TableRow& headings, const std::vector<TableRow>& ro
 }
 
 std::string size_text(std::int64_t bytes) {
-  static constexpr std::array<std::string_view, 5> kUnits{"B", "kB", "MB", "GB", "TB"};
+  static constexpr std::array<std::string_view, 5> kSizeUnits{"B", "kB", "MB", "GB", "TB"};
   std::size_t unit = 0;
   std::int64_t tenths = 0;  // of the unit, rounded
-  for (std::int64_t base = 1; bytes / base >= 1000 && unit + 1 < kUnits.size(); ++unit) {
+  for (std::int64_t base = 1; bytes / base >= 1000 && unit + 1 < kSizeUnits.size(); ++unit) {
     base *= 1000;
     tenths = (bytes * 10 + base / 2) / base;
   }
   if (unit == 0) return text("{} B", bytes);
-  if (tenths < 100) return text("{}.{} {}", tenths / 10, tenths % 10, kUnits.at(unit));
+  if (tenths < 100) return text("{}.{} {}", tenths / 10, tenths % 10, kSizeUnits.at(unit));
   // Rounds half to even, as Go does.
   const bool up = tenths % 10 > 5 || (tenths % 10 == 5 && tenths / 10 % 2 == 1);
-  return text("{} {}", tenths / 10 + (up ? 1 : 0), kUnits.at(unit));
+  return text("{} {}", tenths / 10 + (up ? 1 : 0), kSizeUnits.at(unit));
 }
 
 }  // namespace orrery::script

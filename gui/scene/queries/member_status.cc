@@ -116,9 +116,11 @@ MemberLog::MemberLog(const server::Member& member) {
 MemberLog::OnDisk MemberLog::read(disk::Disk disk) {
   const auto snapshots = wal::valid_snapshots(disk, datadir::kWalDir);
   if (!snapshots || snapshots->empty()) return {};
-  auto opened = wal::open_repairing(disk, datadir::kWalDir, snapshots->back());
+  // A follower can record its own, older snapshot after one that the leader sent.
+  const walpb::Snapshot newest = std::ranges::max(*snapshots, {}, &walpb::Snapshot::index);
+  auto opened = wal::open_repairing(disk, datadir::kWalDir, newest);
   if (!opened) return {};
-  const std::uint64_t snapshot = snapshots->back().index.value();
+  const std::uint64_t snapshot = newest.index.value();
   return {.is_readable = true,
           .snapshot = snapshot,
           .committed = std::max(snapshot, opened->hard_state.commit.value()),

@@ -37,7 +37,9 @@ struct DurableLog {
 inline DurableLog log_on_disk(const server::Member& member) {
   disk::Disk disk = after_crash(member);
   const auto known = wal::valid_snapshots(disk, datadir::kWalDir);
-  const walpb::Snapshot at = known && !known->empty() ? known->back() : walpb::Snapshot{};
+  const walpb::Snapshot at = known && !known->empty()
+                                 ? std::ranges::max(*known, {}, &walpb::Snapshot::index)
+                                 : walpb::Snapshot{};
   const auto opened = wal::open_repairing(disk, datadir::kWalDir, at);
   if (!opened) return {};
   return {.state = opened->hard_state, .before = at.index, .entries = opened->entries};

@@ -3,9 +3,11 @@
 
 #include "base/text.h"
 #include "datadir/paths.h"
+#include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
 #include "server/member.h"
 #include "tests/gui/scene/shown_run.h"
@@ -255,6 +257,27 @@ TEST(PagesView, ADownMembersFileIsShownAsItsDiskHasIt) {
   const Picture picture = draw_pages(tall_scene_of(world, world));
   EXPECT_TRUE(names(picture, "key, 60 rows"));
   EXPECT_EQ(item_named(draw_disk(tall_scene_of(world, world)), "crash n1"), nullptr);
+}
+
+// A follower can record its own, older snapshot after one that the leader sent.
+TEST(LogOfADownMember, BeginsAtTheHighestSnapshotRecordAndNotAtTheLast) {
+  World world = elected();
+  ASSERT_TRUE(world.perform(sim::Crash{.member = 1, .survivors = {}}));
+  server::Member member = world.member(1);
+  disk::Disk& disk = member.edit_disk();
+  auto opened = wal::open_repairing(disk, datadir::kWalDir, {});
+  ASSERT_TRUE(opened);
+  const Term term = opened->hard_state.term;
+  ASSERT_TRUE(opened->wal.write_snapshot(disk, {Index(18), term, {}}));
+  ASSERT_TRUE(opened->wal.write_snapshot(disk, {Index(4), term, {}}));
+  raftpb::Entry entry;
+  entry.index = Index(19);
+  entry.term = term;
+  opened->hard_state.commit = Index(18);
+  ASSERT_TRUE(opened->wal.write(disk, std::vector{entry}, opened->hard_state));
+  ASSERT_TRUE(opened->wal.sync(disk));
+  EXPECT_EQ(MemberLog(member).first(), 19U);
+  EXPECT_EQ(end_of_log(member, 8).last, 19U);
 }
 
 }  // namespace

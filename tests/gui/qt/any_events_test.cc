@@ -93,7 +93,9 @@ class AnyEvents {
   AnyEvents(std::uint64_t seed, std::size_t count, const QString& folder)
       : random_(seed), left_(count), folder_(folder) {
     window_.resize(1280, 800);
+    // The program turns these two on when it starts.
     window_.set_motion(Motion::Moves);
+    session_.trace_in_slices();
     window_.show();
     window_.activateWindow();
     for (const script::CommandRow& row : script::command_table()) {

@@ -52,9 +52,9 @@ class FigurePane {
     this.board.show(this.figure.painter, picture, this.figure.width, null, paints);
     // In a text, the wheel must go on scrolling the page.
     this.controls.show({ ...picture, gestures: { ...picture.gestures, up: '', down: '' } });
-    for (const member of this.board.buttons.keys()) {
-      const ref = member.startsWith('[') ? JSON.parse(member.replace(/\++$/, '')) : [];
-      this.board.buttons.get(member)?.classList.toggle('acts', ref[0] === kMemberRef && clickable.includes(ref[1]));
+    for (const button of this.board.buttons.values()) {
+      const [kind, member] = button.item.ref ?? [];
+      button.classList.toggle('acts', kind === kMemberRef && clickable.includes(member));
     }
   }
 

@@ -114,7 +114,7 @@ interface BoardApi {
   place: HTMLElement;
   sheet: HTMLElement;
   canvas: HTMLCanvasElement;
-  buttons: Map<string, HTMLElement>;
+  buttons: Map<string, HTMLElement & { item: Item }>;
   onMenu?: (item: Item, button: HTMLElement) => unknown;
   show(painter: PainterApi, picture: Picture, width: number, chosen: Ref | null, paints: boolean): void;
   showPicture(painter: PainterApi, picture: Picture, width: number, paints: boolean): void;

@@ -25,6 +25,7 @@ struct SpriteKey {
 
   friend bool operator==(const SpriteKey&, const SpriteKey&) = default;
 
+  // NOLINTNEXTLINE(readability-identifier-naming): QCache looks for this name
   friend std::size_t qHash(const SpriteKey& key, std::size_t seed) {
     const Shape& one = key.shape;
     return qHashMulti(seed, one.at.x(), one.at.y(), one.at.width(), one.at.height(),

@@ -53,8 +53,8 @@ class FigurePane {
     // In a text, the wheel must go on scrolling the page.
     this.controls.show({ ...picture, gestures: { ...picture.gestures, up: '', down: '' } });
     for (const button of this.board.buttons.values()) {
-      const [kind, member] = button.item.ref ?? [];
-      button.classList.toggle('acts', kind === kMemberRef && clickable.includes(member));
+      const { ref } = button.item;
+      button.classList.toggle('acts', ref?.[0] === kMemberRef && clickable.includes(ref[1]));
     }
   }
 

@@ -81,7 +81,7 @@ int largest_difference(const QImage& one, const QImage& other) {
   return largest;
 }
 
-// A recording lays text out anew, and starts the dashes of a rounded box at another corner.
+// A recording lays text out again, and starts the dashes of a rounded box at another corner.
 bool is_recorded_differently(const Shape& shape) {
   return shape.kind == Shape::Kind::Text || (shape.kind == Shape::Kind::Round && shape.dashed);
 }

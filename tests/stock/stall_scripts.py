@@ -69,9 +69,10 @@ class StallScript:
         for client in range(3, 3 + REQUESTS):
             self.lines += [f"as c{client}: {self.request(forms, members)} &", "run 333ms"]
 
-    def send_during(self, seconds: int, stalled: str) -> None:
+    def send_during(self, seconds: int, stalled: str, forms: list[str] | None = None) -> None:
         """Sends requests, mostly to the stalled member, and waits until the stall is over."""
-        forms = ALL_REQUESTS if seconds == LONG_STALL else self.random.choice([READS, WRITES])
+        if forms is None:
+            forms = ALL_REQUESTS if seconds == LONG_STALL else self.random.choice([READS, WRITES])
         self.send(forms, self.members + [stalled] * len(self.members))
         self.lines.append(f"run {seconds - 1}s")
 
@@ -113,9 +114,11 @@ class StallScript:
         member = self.follower()
         self.lines += [f"partition {member}", f"repeat 14 put c % --endpoints={self.leader}", "run 300ms"]
         points = ["raftBeforeSaveSnap", "raftBeforeApplySnap", "applyBeforeOpenSnapshot", "raftAfterSaveSnap"]
-        self.sleep_at(member, points, LONG_STALL)
+        point = self.random.choice(points)
+        self.sleep_at(member, [point], LONG_STALL)
         self.lines += ["heal", "run 1500ms"]
-        self.send_during(LONG_STALL, member)
+        # A stalled Raft loop forwards its proposals just as the member reconnects to its peers, which can lose them.
+        self.send_during(LONG_STALL, member, READS if point.startswith("raft") else None)
 
     def election(self) -> None:
         """Replaces the leader, then sends requests and changes the membership."""

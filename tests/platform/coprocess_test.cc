@@ -35,6 +35,18 @@ TEST_F(Coprocesses, AnswerEachLineAndKeepStderrSeparate) {
   EXPECT_NE(two.beside.find("beside"), std::string::npos);
 }
 
+// The last two writes come while the reader is still busy with the long answer.
+TEST_F(Coprocesses, ReturnTheStderrThatPrecedesTheEndOfAnAnswer) {
+  Coprocess echo = shell(
+      "long=$(printf %0100000d 0); "
+      "while read -r line; do printf %s \"$long\"; echo \"$line\" >&2; echo; done");
+
+  for (int i = 0; i < 1'000; ++i) {
+    const std::string line = std::to_string(i) + "\n";
+    ASSERT_EQ(echo.ask(line, 1).beside, line);
+  }
+}
+
 TEST_F(Coprocesses, AnswerEveryLineOfAnInputLargerThanThePipeBuffer) {
   Coprocess echo = shell("while read -r line; do echo \"$line\"; done");
   std::string lines;

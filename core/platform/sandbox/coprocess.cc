@@ -175,7 +175,8 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
       return ended(std::move(out), *how);
     }
   }
-  // poll() has reported any standard error output together with the answer.
+  // The program may have written to both streams after the last poll().
+  if (beside_.is_open()) read_standard_error(beside_, out.beside);
   has_answered_ = true;
   return out;
 }

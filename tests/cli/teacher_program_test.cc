@@ -124,7 +124,14 @@ TEST_F(Teacher, OneBadSubmissionDoesNotStopTheClassFromBeingGraded) {
   EXPECT_NE(result.out.find("this is not a lab record"), std::string::npos) << result.out;
   const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find("\"'=anna\""), std::string::npos) << csv;
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+  // Under a sanitizer, the limit on CPU time may come before the limit on steps.
+  EXPECT_TRUE(csv.find("Stopped: ") != std::string::npos ||
+              csv.find("stopped after 60 seconds") != std::string::npos)
+      << csv;
+#else
   EXPECT_NE(csv.find("Stopped: "), std::string::npos) << csv;
+#endif
   EXPECT_NE(csv.find("\"carla\",\"carla\",0,"), std::string::npos) << csv;
   // A name that may begin with a dash stands behind two.
   ASSERT_EQ(

@@ -130,7 +130,12 @@ Lines played(const Lines& block, const std::string& where) {
     const std::string arguments = command.substr(kOrrery.size());
     if (conversation.empty()) {
       const ProcessResult result = orrery(arguments);
-      add(typed[i], lines_in(result.out + result.err));
+      Lines printed = lines_in(result.out + result.err);
+      // The pages show an optimized build.
+      std::erase_if(printed, [](const std::string& line) {
+        return line.starts_with("orrery: this build is not optimized yet");
+      });
+      add(typed[i], printed);
     } else {
       add(typed[i], {});
       const std::vector<Lines> printed = talk(arguments, conversation);

@@ -37,9 +37,8 @@ TEST_F(Coprocesses, AnswerEachLineAndKeepStderrSeparate) {
 
 // The last two writes come while the reader is still busy with the long answer.
 TEST_F(Coprocesses, ReturnTheStderrThatPrecedesTheEndOfAnAnswer) {
-  Coprocess echo = shell(
-      "long=$(printf %0100000d 0); "
-      "while read -r line; do printf %s \"$long\"; echo \"$line\" >&2; echo; done");
+  Coprocess echo =
+      shell("while read -r line; do printf %0100000d 0; echo \"$line\" >&2; echo; done");
 
   for (int i = 0; i < 1'000; ++i) {
     const std::string line = std::to_string(i) + "\n";

@@ -1,6 +1,6 @@
 // Implements the backend's batch tx lock and read tx lock, and the watch store's mutex.
 //   differs: when a stall ends, Go's scheduler decides in which order etcd serves the requests that waited for it.
-//            Orrery's order is fixed. Only in etcd can a follower that was saving a snapshot lose such writes.
+//            Orrery's order is fixed. An etcd follower that was saving a snapshot can also lose the waiting writes.
 //   from: etcd server/storage/backend/batch_tx.go (Lock, Unlock), server/storage/mvcc/watchable_store.go
 #include "base/assert.h"
 #include "server/context.h"

@@ -35,9 +35,10 @@ std::string share_folder() {
 Result<void> make_folder(const std::string& path) {
   std::error_code error;
   std::filesystem::create_directories(path, error);
-  if (error)
+  if (error) {
     return fail(Errc::InvalidArgument,
                 text("{}: cannot create the directory: {}", path, error.message()));
+  }
   return {};
 }
 

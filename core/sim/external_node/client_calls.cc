@@ -37,9 +37,10 @@ Question unsupported_request(std::string why) {
 Question question_of(const rpc::PutRequest& put) {
   const bool is_plain =
       put.lease == LeaseId(0) && !put.prev_kv && !put.ignore_value && !put.ignore_lease;
-  if (!is_plain)
+  if (!is_plain) {
     return unsupported_request(
         "a program of your own is asked to put a value, and nothing besides");
+  }
   return {
       .op = "put", .fields = {{"key", put.key.view()}, {"value", put.value.view()}}, .why_not = {}};
 }

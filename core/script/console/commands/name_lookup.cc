@@ -34,9 +34,10 @@ Result<Ends> ends_of(const sim::World& world, const Link& link) {
   if (!from) return fail(from.error());
   const auto to = address_of(world, link.to);
   if (!to) return fail(to.error());
-  if (*from == *to)
+  if (*from == *to) {
     return fail(Errc::InvalidArgument,
                 "a network link needs two different endpoints, as in n1->n2");
+  }
   return Ends{*from, *to};
 }
 

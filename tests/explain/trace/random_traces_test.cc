@@ -85,8 +85,11 @@ class RandomTraces {
     check_effect(at_end, trace);
     counts["took effect after a timeout"] +=
         trace.outcome == RequestOutcome::TimedOut && trace.effect == WriteEffect::Taken ? 1 : 0;
-    // One connection reset can end several calls, and Why? explains the first.
-    if (call.answer->error && call.answer->error->code == Errc::Unavailable) return;
+    // A connection reset or a late timer can end several calls, and Why? explains the first.
+    const bool is_first = std::ranges::none_of(index_.requests().all(), [&](const auto& other) {
+      return other.no < request.no && other.last_step == last && !other.is_watch;
+    });
+    if (!is_first) return;
     EXPECT_THAT(narration::why(run_, last).text, StartsWith(at_end.cause));
   }
 

@@ -41,6 +41,8 @@ if(ORRERY_PYTHON3)
     lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep)
   set_tests_properties(lab_ladder PROPERTIES LABELS short)
   set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
+  # It takes two minutes in a release build, and several times as long under the sanitizers.
+  set_tests_properties(teaching_examples PROPERTIES TIMEOUT 3000)
   set_tests_properties(lab_agent_mended lab_agent_with_a_gap PROPERTIES TIMEOUT 200)
   set_tests_properties(lab_agent_with_a_gap PROPERTIES PASS_REGULAR_EXPRESSION "4 of 5 points")
 endif()

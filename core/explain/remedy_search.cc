@@ -45,8 +45,16 @@ bool is_helpful(const RemedyResult& result) {
   return Remedy{.verdict = result.verdict}.helps();
 }
 
-std::int64_t tried_value(const RemedyRow& row, std::int64_t current, std::int64_t tried) {
-  if (row.scale == RemedyRow::Tries::Divisors) return std::max<std::int64_t>(1, current / tried);
+// A member raises a shorter TTL to this one. units: seconds
+std::int64_t shortest_ttl(const sim::World& world) {
+  const server::VolatileState* memory = sim::find_furthest(world);
+  return memory == nullptr ? 1 : memory->lessor.rules().min_ttl;
+}
+
+std::int64_t tried_value(const RemedyRow& row, std::int64_t current, std::int64_t tried,
+                         const sim::World& world) {
+  if (row.scale == RemedyRow::Tries::Divisors)
+    return std::min(current, std::max(shortest_ttl(world), current / tried));
   return row.scale == RemedyRow::Tries::Factors ? tried * current : tried;
 }
 
@@ -201,7 +209,9 @@ void RemedySearch::add_candidate(const RemedyRow& row) {
   if (!current || (is_scaled && (*current <= 0 || *current > kMaxMultiplied))) return;
   Candidate out{.change = {.row = &row, .value = 0, .step = step}, .current = *current};
   for (const std::int64_t one : row.tries) {
-    out.change.value = tried_value(row, *current, one);
+    out.change.value = tried_value(row, *current, one, world_);
+    if (is_scaled && out.change.value == (out.values.empty() ? *current : out.values.back()))
+      continue;
     if (server::with_flags(settings, out.change.flags())) out.values.push_back(out.change.value);
   }
   if (out.values.empty()) return;

@@ -280,6 +280,18 @@ TEST(Remedies, AShorterTtlFreesTheLockOfAKilledHolder) {
   EXPECT_TRUE(remedy_named(answer, "shorter-lease-ttl").helps());
 }
 
+TEST(Remedies, NoTtlIsOfferedThatAMemberWouldRaise) {
+  for (const int ttl : {2, 3, 5}) {
+    const ExplainedRun run(
+        text("lock m --ttl={} --name a\nlock m --name b --client=c2 &\nrun 100ms\npause a\nrun 9s",
+             ttl));
+    std::vector<std::string> offered;
+    for (const Remedy& one : run.why("slow request c2:2").remedies) offered.push_back(one.setting);
+
+    EXPECT_EQ(offered, std::vector<std::string>(ttl > 2 ? 1 : 0, "a lease TTL of 2 s")) << ttl;
+  }
+}
+
 TEST(Remedies, ARetentionComesWithItsMode) {
   const RemedyChange revisions = parse_remedy("auto-compaction-revisions=100", 1).value();
   const server::Settings counted = server::with_flags({}, revisions.flags()).value();

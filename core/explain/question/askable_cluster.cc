@@ -185,6 +185,7 @@ Askable lease_question(const sim::World& world, const lease::Lease* lease, Lease
     out.notability = use.renewed > Nanos(0) ? Notability::Unwanted : Notability::Unusual;
     if (use.is_revoked) out.notability = Notability::Ordinary;
     out.cues.push_back(Cue::Expired);
+    if (use.is_of_program && !use.is_revoked) out.cues.push_back(Cue::LostLock);
     return out;
   }
   const std::int64_t age = (world.now() - std::max(use.granted, use.renewed)) / seconds(1).value();

@@ -30,11 +30,11 @@ constexpr auto kCueWords = std::to_array<CueWords>({
      "return code stop start"},
     {Cue::TimedOut, "",
      "timeout deadline exceed exceeded unavailable stuck unresponsive read-only readonly outage "
-     "!respond !return !answer !complete !commit",
+     "!respond !return !answer !complete !commit !connect",
      "context slow long wait unhealthy connection connect lose down quorum partition"},
     {Cue::Waiting, "",
      "stuck wait pending forever indefinitely unresponsive !respond !return !answer !complete "
-     "!finish !acquire !release !get",
+     "!finish !acquire !release !get !connect",
      "slow long timeout unavailable down quorum partition minute"},
     {Cue::Slow, "",
      "slow slower slowness slowdown latency long longer took take delay performance spike sluggish "
@@ -70,8 +70,8 @@ constexpr auto kCueWords = std::to_array<CueWords>({
      "work nothing stop stuck slow long took silent reconnect resume restart partition start "
      "expire lease"},
     {Cue::Silent, "",
-     "stop stuck silent idle nothing quiet unresponsive dead progress !respond !cancel !close "
-     "!error !return !detect !notice",
+     "stop stuck silent idle nothing quiet unresponsive dead progress !progress !respond !cancel "
+     "!close !error !return !detect !notice",
      "receive forever partition connection leader slow unsynced"},
     {Cue::NoPreviousValue, "",
      "prev previous prevkv kv prior old-value return-value empty-value value-empty is-empty !value",
@@ -90,6 +90,10 @@ constexpr auto kCueWords = std::to_array<CueWords>({
     {Cue::Expired, "",
      "expire revoke early earlier premature soon ran-out run-out died !renew !found !alive",
      "lose delete remove end unexpected fail late longer long took outlive timeout"},
+    {Cue::LostLock, "",
+     "two-clients two-holders two-owners two-processes two-leaders both same-time simultaneously "
+     "mutual exclusion steal stolen stole lose",
+     "fence another other"},
     {Cue::Unexpired, "",
      "still remain alive longer reset restart extend increase negative forever outlive jump "
      "went-up back-up !expire !revoke !decrease",
@@ -100,7 +104,7 @@ constexpr auto kCueWords = std::to_array<CueWords>({
     {Cue::LeaderChanged, "",
      "change new switch lose flap frequent often unstable step depose disrupt disruption "
      "disruptive failover transfer increase higher replace move win won took-over take-over "
-     "another again jump",
+     "another again jump two-leaders",
      "stop keep constant repeated trigger add restart partition timeout prevote differ up down"},
     {Cue::NoLeader, "",
      "!leader !elect leaderless quorum unavailable unhealthy read-only readonly outage "

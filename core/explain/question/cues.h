@@ -41,6 +41,7 @@ enum class Cue : std::uint8_t {
   Remains,
   Leased,
   Expired,
+  LostLock,
   Unexpired,
   // -- members
   Leader,

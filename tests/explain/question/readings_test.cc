@@ -72,6 +72,24 @@ TEST(Words, ATtlIsAboutALeaseEvenBesideAnElection) {
   EXPECT_EQ(understood(run, "the new leader restarted my ttl"), "why L1");
 }
 
+TEST(Words, TwoHoldersOfALockAreAboutTheLeaseThatEnded) {
+  const ExplainedRun run("lock job --ttl=5 --name a\nlock job --name b\npause a\nrun 10s");
+  EXPECT_EQ(understood(run, "why did two clients hold the lock"), "why L1");
+  EXPECT_EQ(understood(run, "both workers had the lock at the same time"), "why L1");
+  EXPECT_THAT(understood(run, "why did it take so long to get the lock"), StartsWith("why slow"));
+}
+
+TEST(Words, TwoLeadersAreThoseOfAnElectionProgramIfOneLostItsLease) {
+  const ExplainedRun run("elect e a --name a\nelect e b --name b\npause a\nrun 63s");
+  EXPECT_THAT(understood(run, "why do I have two leaders in my election"),
+              ::testing::AnyOf("why L1", "unsure"));
+}
+
+TEST(Words, AMissingProgressNotificationIsNoMissedEvent) {
+  const ExplainedRun run("put a 1\nwatch a --progress-notify\nrun 2s");
+  EXPECT_EQ(understood(run, "why do I get no progress notifications"), "why w1");
+}
+
 TEST(Words, ARejectedTokenIsFoundAlthoughTheRetrySucceeded) {
   const ExplainedRun run(
       "user add root:x\nuser grant-role root root\nauth enable\nput a 1 --user=root:x "

@@ -7,6 +7,8 @@
 #include "explain/narration/why/why.h"
 #include "explain/question/topics.h"
 #include "explain/question/world_facts.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/invariants/member_status.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -68,7 +70,7 @@ void conclude_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
   const auto orderly = std::ranges::find_if(kOrderlyExits, [&](const OrderlyExit& one) {
     return member.panic_text().ends_with(one.ending);
   });
-  if (orderly != kOrderlyExits.end()) {
+  if (orderly != kOrderlyExits.end() && invariants::has_exited(member)) {
     inquiry.ask(text("Why did n{} exit?", no), about);
     return inquiry.conclude(text("n{} {}", no, orderly->reason), LinkRole::Harm, step, "",
                             {"cluster", no});
@@ -132,7 +134,7 @@ std::string explain_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
   const sim::Action action = inquiry.run().action_before(step);
   if (holds_alternative<sim::Crash>(action)) return "crashed";
   if (holds_alternative<sim::Install>(action)) return "was stopped to replace its data";
-  if (trace::is_removed(member)) return "was removed from the cluster";
+  if (invariants::was_removed(member)) return "was removed from the cluster";
   if (sim::is_wiped(member)) return "was killed and lost its data";
   if (member.status() != server::Status::Panicked) return "was shut down";
   return member.faults().stopped_by_fault ? "exited after a fault" : "panicked";

@@ -10,6 +10,7 @@
 #include "explain/narration/why/why.h"
 #include "explain/trace/request_text.h"
 #include "sim/branches.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -221,7 +222,7 @@ std::size_t Inquiry::add_repair(const std::vector<trace::Blocker>& blockers, std
 
 void Inquiry::add_origin_of_stop(std::uint32_t no, std::size_t step) {
   const server::Member& member = world_at(step).member(no);
-  if (trace::is_removed(member)) {
+  if (invariants::was_removed(member)) {
     return add_command(*this, trace::last_action(run(), step, [&](const sim::Action& action) {
       const auto* call = sim::submitted<client::BeginCall>(action);
       const auto* remove =

@@ -10,6 +10,7 @@
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/request_text.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -300,7 +301,7 @@ trace::Obstacle obstacle_to_any_quorum(const sim::World& world) {
   std::vector<trace::Blocker> all;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    if (trace::is_removed(member)) continue;
+    if (invariants::was_removed(member)) continue;
     trace::Obstacle own = trace::process_obstacle(world, no);
     if (own.empty() && member.running().raft.cluster().is_voter(member.id())) {
       own = trace::quorum_obstacle(world, no);

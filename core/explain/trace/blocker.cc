@@ -326,10 +326,6 @@ std::string quorum_text(const sim::World& world, std::uint32_t member) {
   return text("{} of {}", raft::majority_of(voters), count_text(voters, "voter"));
 }
 
-bool is_removed(const server::Member& member) {
-  return !member.up() && member.panic_text().ends_with("removed from the cluster");
-}
-
 bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b) {
   return world.network().is_cut(a, b) || world.network().is_cut(b, a);
 }

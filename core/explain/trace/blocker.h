@@ -83,8 +83,6 @@ std::vector<Blocker> degraded_links(const sim::World& world, const server::Addre
                                     const server::Address& b);
 // "2 of 3 voters": a quorum, as the running member knows it.
 std::string quorum_text(const sim::World& world, std::uint32_t member);
-// Whether the member has exited because the cluster removed it.
-bool is_removed(const server::Member& member);
 // Whether either direction of the link is cut.
 bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b);
 

@@ -7,6 +7,7 @@
 #include "explain/narration/list_format.h"
 #include "explain/narration/plain_names.h"
 #include "explain/trace/blocker.h"
+#include "sim/invariants/member_invariants.h"
 
 namespace orrery::trace {
 namespace {
@@ -45,7 +46,7 @@ class BlockerWording {
     const std::string name = no == 0 ? "a new member" : to_text(blocker.at);
     switch (blocker.kind) {
       case Kind::Down:
-        if (is_removed(world_.member(no)))
+        if (invariants::was_removed(world_.member(no)))
           return {"@ was removed from the cluster", "@ were removed from the cluster", {name}};
         return state(name, "down");
       case Kind::NotStarted:

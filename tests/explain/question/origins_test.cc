@@ -55,6 +55,20 @@ TEST(Origins, EachWayToLoseALeaderIsNamed) {
   EXPECT_THAT(chain_of(removed), HasSubstr("Trigger: c1 sends \"member remove n1\""));
 }
 
+TEST(Origins, AFailpointsMessageIsNotTakenForEtcds) {
+  const auto answer_after = [](std::string_view message) {
+    return sentence_of(text("failpoint n2 raftBeforeSave panic(\"{}\")\nput a 1\nrun 1s", message),
+                       "panic on n2");
+  };
+  for (const char* message : {"removed from the cluster", "no space left on device",
+                              "already been bootstrapped", "nil pointer dereference"}) {
+    std::string expected = answer_after("oops");
+    for (std::size_t at = 0; (at = expected.find("oops")) != std::string::npos;)
+      expected.replace(at, 4, message);
+    EXPECT_EQ(answer_after(message), expected);
+  }
+}
+
 TEST(Origins, AVoterThatWasAddedButNotStartedTakesTheQuorum) {
   const AskedRun run("member add n2 --peer-urls=http://127.0.0.1:22380\nrun 3s\nput a 1", "1");
   for (const char* words : {"request", "leader"}) {

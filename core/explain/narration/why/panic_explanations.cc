@@ -13,6 +13,8 @@ struct Panic {
 };
 
 constexpr auto kPanics = std::to_array<Panic>({
+    // The rest of this message is the user's, and may quote any of the others.
+    {"failpoint panic: ", ""},
     {"tocommit(",
      "The member has lost entries that it had acknowledged. The leader still remembers its "
      "matchIndex and sent a commitIndex beyond the end of its log, so the member must be removed "

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "platform/files.h"
+#include "script/language/text/document_kind.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::course {
@@ -79,14 +80,6 @@ std::string with_plain_spaces(std::string_view source) {
   return out;
 }
 
-// Empty for plain text.
-std::string_view document_kind(std::string_view source) {
-  if (source.starts_with("{\\rtf")) return "a rich text (RTF) document";
-  if (source.starts_with("%PDF")) return "a PDF document";
-  if (source.starts_with("PK\3\4")) return "a word processor's document or a ZIP archive";
-  return source.find('\0') == std::string_view::npos ? "" : "a binary file";
-}
-
 }  // namespace
 
 std::string source_text(std::string_view bytes) {
@@ -98,7 +91,8 @@ Result<std::string> read_source(const std::string& file) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return bytes;
   std::string source = source_text(*bytes);
-  const std::string_view kind = document_kind(source);
+  std::string_view kind = script::document_kind(*bytes);
+  if (kind.empty() && source.find('\0') != std::string::npos) kind = "a binary file";
   if (kind.empty()) return source;
   return fail(Errc::InvalidArgument,
               text("{}: this is {}; save the C++ code as plain text", file, kind));

@@ -167,6 +167,15 @@ TEST(Script, ASavedRunIsRefusedAsAScript) {
             "`load` in a console to continue it");
 }
 
+TEST(Script, ADocumentOrArchiveIsNamedAsWhatItIs) {
+  const auto error_of = [](std::string_view bytes) {
+    return read_script("work", bytes).error().detail;
+  };
+  EXPECT_EQ(error_of("%PDF-1.4\n"), "work: this is a PDF document; expected a plain text file");
+  EXPECT_THAT(error_of("PK\3\4\x14"), ::testing::HasSubstr("ZIP archive"));
+  EXPECT_THAT(error_of("\x1f\x8b\x08"), ::testing::HasSubstr("gzip"));
+}
+
 TEST(Script, InvalidUtf8IsRefusedWithItsPosition) {
   const auto script = read_script("old.crank", "cluster 3\nput name J\xf6rg\n");
   ASSERT_FALSE(script);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/unicode_lookalikes.h"
+#include "script/language/text/document_kind.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::script {
@@ -168,6 +169,10 @@ Result<Script> read_script(std::string_view file, std::string_view bytes) {
                 orrery::text("{}: this is a saved run, not a script: use `orrery replay` to replay "
                              "it, or `load` in a console to continue it",
                              file));
+  }
+  if (const std::string_view kind = document_kind(bytes); !kind.empty()) {
+    return fail(Errc::InvalidArgument,
+                orrery::text("{}: this is {}; expected a plain text file", file, kind));
   }
   const std::string text = utf8_text(bytes);
   if (const auto foreign = foreign_byte(text)) return no_text(file, text, *foreign);

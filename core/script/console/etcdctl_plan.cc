@@ -42,13 +42,13 @@ std::optional<Printed> refusal_by_etcdctl(const PlainCommand& typed,
                                           const client::ClientCommand& command,
                                           const sim::World& world) {
   constexpr int kInterrupted = 5;
-  constexpr int kBadArguments = 128;
+  constexpr int kWrongUse = 128;
   const Arguments& arguments = typed.arguments;
   if (!arguments.has(kAsEtcdctl)) return std::nullopt;
   const std::string_view name = typed.row->name;
-  if (name == "role") return refused(permission_range_error(arguments), kBadArguments);
+  if (name == "role") return refused(permission_range_error(arguments), kWrongUse);
   if (name == "elect" && arguments.is_on("--listen") && arguments.has("VALUE"))
-    return refused("proposal given but -l is set", kBadArguments);
+    return refused("proposal given but -l is set", kWrongUse);
   if (name != "snapshot") return std::nullopt;
   std::vector<std::string> endpoints;
   for (const std::uint32_t no : get<client::BeginCall>(command).among)

@@ -171,7 +171,7 @@ class EvidenceCollector {
       watcher = answered_watcher(*answer);
     } else if (const auto* pause = sim::submitted<client::PauseWatch>(step_.action)) {
       watcher = watcher_item(step_.after, pause->name);
-    } else if (step_.runs_on(server::LaneKind::StreamSend) && says("watch channel")) {
+    } else if (row_.kind == "stream-send event") {
       watcher = dequeued_watcher();
     } else if (step_.client != 0 && says("{name}")) {
       watcher = watcher_item(step_.after, word("{name}"));

@@ -21,6 +21,7 @@ struct Counterfactual {
   std::string title;     // "Without the crash of n1", "With the fix"
   std::string question;  // "What if n1 hadn't crashed?"
   std::string sentence;  // the changed outcome: "Without the crash of n1, w2 receives DELETE k1."
+  std::string outcome = {};  // its last clause, unless it is about a remedy
   // The console command that makes it a branch of the user's run: "without 213 --to-end".
   std::string command;
   std::string branch;                // a name for that branch: "without-213"

@@ -76,9 +76,9 @@ scene::RunEvent outcome_event(const std::string& words, std::size_t step) {
 // The first of each invariant. A panic is among the run's landmarks.
 void add_violation(scene::ComparedRun& run, const std::string& invariant, std::size_t step) {
   const std::string words = narration::invariant_text(invariant) + " is violated";
-  const bool is_new = std::ranges::count(run.outcomes, words, &scene::RunEvent::text) == 0;
+  const bool is_new = std::ranges::count(run.outcomes, invariant, &scene::RunEvent::invariant) == 0;
   if (is_new && invariant != explain::kPanicInvariant)
-    run.outcomes.push_back(outcome_event(words, step));
+    run.outcomes.emplace_back(outcome_event(words, step)).invariant = invariant;
 }
 
 void add_violations(scene::ComparedRun& run, script::ViolationLog& log) {
@@ -86,24 +86,13 @@ void add_violations(scene::ComparedRun& run, script::ViolationLog& log) {
     add_violation(run, one.what.invariant, one.position);
 }
 
-// How a sentence says that the other run lacks an outcome.
-std::string negated(const std::string& outcome) {
-  if (outcome.starts_with('n') && outcome.find(" panics") != std::string::npos)
-    return "no member panics";
-  constexpr std::string_view kViolated = "violated";
-  if (!outcome.ends_with(kViolated)) return {};
-  return outcome.substr(0, outcome.size() - kViolated.size()) + "not violated";
-}
-
-// The row whose words the sentence uses, or else the first that differs.
+// The row that has this outcome of the other run, or else the first that differs.
 std::optional<std::size_t> announced_row(const std::vector<scene::ComparedRow>& rows,
-                                         const std::string& sentence) {
-  const auto is_said = [&](std::string_view clause) {
-    if (clause.starts_with(scene::kAtTheEnd)) clause.remove_prefix(scene::kAtTheEnd.size());
-    return !clause.empty() && sentence.find(text(", {}.", clause)) != std::string::npos;
-  };
+                                         const std::string& outcome) {
   auto found = std::ranges::find_if(rows, [&](const scene::ComparedRow& row) {
-    return row.differs() && (is_said(row.other.text) || is_said(negated(row.own.text)));
+    if (outcome.empty() || !row.differs()) return false;
+    return row.other.text == outcome || row.other.text == text("{}{}", scene::kAtTheEnd, outcome) ||
+           (!row.own.invariant.empty() && narration::invariant_kept(row.own.invariant) == outcome);
   });
   if (found == rows.end()) found = std::ranges::find_if(rows, &scene::ComparedRow::differs);
   if (found == rows.end()) return std::nullopt;
@@ -152,6 +141,7 @@ SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& ot
   shown_.own_title = "This run";
   shown_.title = other.title;
   shown_.sentence = other.sentence;
+  outcome_ = other.outcome;
   shown_.switch_command = other.command;
   outcome_step_ = answer.links.back().step;
   const sim::Timeline own = at_tip(host.timeline());
@@ -160,7 +150,7 @@ SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& ot
     if (!progress_callback.lasts(0, 0)) return;
   }
   compare_rows(own, &answer.question);
-  shown_.outcome_row = announced_row(shown_.rows, shown_.sentence);
+  shown_.outcome_row = announced_row(shown_.rows, outcome_);
   if (outcome) add_outcome(*outcome, answer.question.topic, own.world());
 }
 
@@ -231,7 +221,7 @@ void SideBySide::compare_rows(const sim::Timeline& own, const explain::WhyQuesti
   if (question != nullptr && holds_alternative<explain::ViolationOutcome>(question->outcome)) {
     const std::string& name = explain::invariant_in(question->topic);
     const script::Report end = violations_.report(timeline_, true);
-    const bool is_gone = shown_.sentence.find(narration::invariant_text(name)) != std::string::npos;
+    const bool is_gone = outcome_ == narration::invariant_kept(name);
     if (end.settled || is_gone) add_violation(here, name, question->position);
     if (std::ranges::count(end.at_rest, name, &Violation::invariant) > 0)
       add_violation(there, name, timeline_.position());
@@ -268,11 +258,11 @@ void SideBySide::compare_branches() {
   followed_.reset();
   compare_rows(own, nullptr);
   const auto seen = explain::first_client_difference(own.world(), timeline_.world());
-  shown_.sentence =
-      seen && seen->client != 0
-          ? explain::compare_outcomes(own, timeline_)
-          : first_difference_text(shown_, sim::common_past(own, own.branch(), *branch_));
-  shown_.outcome_row = announced_row(shown_.rows, shown_.sentence);
+  outcome_ = seen && seen->client != 0 ? seen->there : "";
+  shown_.sentence = !outcome_.empty() ? explain::compare_outcomes(own, timeline_)
+                                      : first_difference_text(
+                                            shown_, sim::common_past(own, own.branch(), *branch_));
+  shown_.outcome_row = announced_row(shown_.rows, outcome_);
   outcome_step_ = length;
 }
 

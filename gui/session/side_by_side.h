@@ -63,6 +63,7 @@ class SideBySide : public scene::RunFacts {
   // The host's position and base, and the length of its branch, that `shown_` is for.
   std::optional<std::pair<std::size_t, std::size_t>> followed_;
   std::optional<std::size_t> compared_length_;
+  std::string outcome_;                  // what the sentence says of the other run
   std::size_t outcome_step_ = SIZE_MAX;  // of the host's run
 
   // These start as copies of the host's, which cover the steps that both runs share.

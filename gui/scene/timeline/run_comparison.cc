@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/checked_world.h"
 #include "explain/client_difference.h"
 #include "explain/intervention.h"
 #include "sim/invariants/member_invariants.h"
@@ -52,8 +53,9 @@ class RunOutline {
     }
     for (const narration::Landmark& mark : run.summary.landmarks()) {
       if (is_part_of_a_command(mark)) continue;
-      add(RunEvent::Kind::Outcome, narration::is_snapshot(mark) ? mark.text : mark.label,
-          mark.position);
+      RunEvent& event = add(RunEvent::Kind::Outcome,
+                            narration::is_snapshot(mark) ? mark.text : mark.label, mark.position);
+      if (mark.kind == "panics") event.invariant = explain::kPanicInvariant;
     }
     std::ranges::stable_sort(events_, {}, &RunEvent::step);
   }
@@ -126,20 +128,22 @@ class RunOutline {
     if (is_heal) {
       if (mark == nullptr || mark->kind == "mended-all" || last > first + 1) words = "heal";
     } else if (mark != nullptr && (!is_cut || mark->kind == "cut-off")) {
-      words = mark->kind == "cannot-start" ? failed_start_text(action, *mark) : mark->label;
+      words = mark->label;
     } else if (last > first) {
       words += text(" and {} more", last - first);
     }
-    add(RunEvent::Kind::Fault, words, last);
+    const auto* restart = get_if<sim::Restart>(&action);
+    const bool panics = restart != nullptr && mark != nullptr && is_panic(*mark, restart->member);
+    if (panics) words = text("n{} panics as it restarts", restart->member);
+    RunEvent& event = add(RunEvent::Kind::Fault, words, last);
+    if (panics) event.invariant = explain::kPanicInvariant;
     return last;
   }
 
-  std::string failed_start_text(const sim::Action& action, const narration::Landmark& mark) const {
-    const auto* restart = get_if<sim::Restart>(&action);
+  bool is_panic(const narration::Landmark& mark, std::uint32_t member) const {
+    if (mark.kind != "cannot-start") return false;
     const sim::World after = sim::Timeline(run_.timeline).world_at(mark.position);
-    if (restart == nullptr || !invariants::has_panicked(after.member(restart->member)))
-      return mark.label;
-    return text("n{} panics as it restarts", restart->member);
+    return invariants::has_panicked(after.member(member));
   }
 
   const ComparedRun& run_;

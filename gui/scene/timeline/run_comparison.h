@@ -29,6 +29,7 @@ struct RunEvent {
   std::uint32_t client = 0;
   std::uint64_t call = 0;
   std::string watch = {};
+  std::string invariant = {};  // the one that this event violates
 };
 
 struct ComparedRow {

@@ -1,11 +1,12 @@
 // Tests that side by side shows the difference that its sentence claims, and marks nothing that both runs share. The
-// checks read only the picture's text. Each sweep prints how many sentences it could check.
+// checks read only the text. Each sweep prints how many sentences it could check.
 #include <algorithm>
 #include <array>
 #include <filesystem>
 #include <iostream>
 #include <random>
 
+#include "explain/narration/invariant_text.h"
 #include "gui/session/explainer.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "tests/gui/session/headless_controller.h"
@@ -53,7 +54,7 @@ class TwoRuns : public ::testing::Test {
     return why().model().answer;
   }
 
-  scene::Picture draw(scene::Size size = kPanelSizes.back()) {
+  scene::Scene make_scene(scene::Size size) {
     finish();
     scene::Scene scene{.now = on_.world(),
                        .before = on_.base(),
@@ -62,7 +63,11 @@ class TwoRuns : public ::testing::Test {
                        .view = view_,
                        .steps = &on_.steps()};
     why().complete(scene, kSideBySidePanel);
-    return scene::picture_row(kSideBySidePanel).draw(on_, scene);
+    return scene;
+  }
+
+  scene::Picture draw(scene::Size size = kPanelSizes.back()) {
+    return scene::picture_row(kSideBySidePanel).draw(on_, make_scene(size));
   }
 
   static std::vector<std::string> marked_in(const scene::Picture& picture) {
@@ -96,11 +101,24 @@ class TwoRuns : public ::testing::Test {
       EXPECT_TRUE(is_named) << "no mark names " << subject << ":\n" << picture.text_twin();
     }
     EXPECT_TRUE(is_marked) << draw().text_twin();
+    check_kept_invariant();
     ++claims_;
     marked_ += is_marked ? 1 : 0;
     if (subject.empty() || on_.position() < outcome_step()) return;
     ++with_subject_;
     named_ += is_named ? 1 : 0;
+  }
+
+  // If the sentence says that the other run keeps an invariant, its row is the violation.
+  void check_kept_invariant() {
+    const explain::WhyTopic& topic = why().model().answer.question.topic;
+    if (!holds_alternative<explain::ViolationTopic>(topic)) return;
+    const std::string& name = explain::invariant_in(topic);
+    const scene::OtherRun& other = *make_scene(kPanelSizes.back()).other_run;
+    if (!other.sentence.ends_with(narration::invariant_kept(name) + ".")) return;
+    EXPECT_THAT(other.rows.at(other.outcome_row.value()).own.text,
+                ContainsRegex("is violated|panics"))
+        << other.sentence;
   }
 
   std::size_t outcome_step() {

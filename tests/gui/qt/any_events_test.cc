@@ -12,6 +12,7 @@
 #include <fstream>
 #include <functional>
 #include <iostream>
+#include <set>
 #include <string>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -110,7 +111,7 @@ class AnyEvents {
   }
 
   double longest_silence() const { return longest_; }
-  // How many events each view has got.
+  // The views that got an event.
   const auto& seen() const { return seen_; }
   const std::string& longest_after() const { return longest_after_; }
 
@@ -140,7 +141,7 @@ class AnyEvents {
       longest_ = now - worked_;
       longest_after_ = last_;
     }
-    ++seen_[static_cast<std::size_t>(window_.view())];
+    seen_.insert(window_.view());
     if (left_ == 0) return finish();
     --left_;
     plan_next();
@@ -365,7 +366,7 @@ class AnyEvents {
   QString folder_;
   QStringList lines_;
   std::deque<InputEvent> operations_;
-  std::array<std::size_t, kViewNames.size()> seen_{};
+  std::set<WindowView> seen_;
   double worked_ = 0;
   double longest_ = 0;
   std::string last_;
@@ -390,7 +391,7 @@ TEST(AnyEvents, RandomInputEventsCauseNoCrashHangOrQtWarning) {
 
   const std::size_t rounds = std::getenv("ORRERY_LONG") == nullptr ? kRounds : kManyRounds;
   const std::uint64_t seed = setting("ORRERY_SEED", 1);
-  std::array<std::size_t, kViewNames.size()> seen{};
+  std::set<WindowView> seen;
   std::size_t half = 0;
   for (std::size_t round = 0; round < rounds; ++round) {
     SCOPED_TRACE("ORRERY_SEED=" + std::to_string(seed + round));
@@ -403,13 +404,12 @@ TEST(AnyEvents, RandomInputEventsCauseNoCrashHangOrQtWarning) {
     EXPECT_LT(events.longest_silence(), kLongestSilence) << events.longest_after();
     EXPECT_TRUE(complaints().isEmpty()) << complaints().join(u'\n').left(2000).toStdString();
     complaints().clear();
-    std::ranges::transform(seen, events.seen(), seen.begin(), std::plus());
+    seen.insert(events.seen().begin(), events.seen().end());
     if (round == rounds / 2) half = memory_held();
   }
   for (const WindowView view : {WindowView::Start, WindowView::Overview, WindowView::Storage,
                                 WindowView::Debugger, WindowView::Lecture}) {
-    const auto at = static_cast<std::size_t>(view);
-    EXPECT_GT(seen[at], 0U) << kViewNames[at];
+    EXPECT_TRUE(seen.contains(view)) << kViewNames.at(static_cast<std::size_t>(view));
   }
   EXPECT_TRUE(rounds != kManyRounds || memory_held() < half * 5 / 4);
   ASSERT_TRUE(QDir::setCurrent(QDir::rootPath()));

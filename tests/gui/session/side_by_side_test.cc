@@ -7,6 +7,7 @@
 #include <random>
 
 #include "explain/narration/invariant_text.h"
+#include "gui/scene/views/side_by_side_view.h"
 #include "gui/session/explainer.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "tests/gui/session/headless_controller.h"

@@ -66,6 +66,7 @@ constexpr auto kComponentNames = std::to_array<StateName>({
     {"auth", "auth store"},
     {"membership", "member list"},
     {"disk", "disk"},
+    {"messages", "network"},
     {"", "memory"},
 });
 
@@ -90,6 +91,18 @@ std::optional<std::string> field_name(std::string_view path) {
   return std::nullopt;
 }
 
+std::string_view component_name(std::string_view path) {
+  const auto is_in = [&](const StateName& one) { return path.starts_with(one.path); };
+  return std::ranges::find_if(kComponentNames, is_in)->name;
+}
+
+// "stores_hash" for "compact.jobs[0].job.stores_hash". A key in brackets may have dots of its own.
+std::string_view last_field(std::string_view path) {
+  const std::size_t closed = path.rfind("].");
+  if (closed != std::string_view::npos) path.remove_prefix(closed + 2);
+  return path.substr(path.rfind('.', path.find('[')) + 1);
+}
+
 // A struct's fields and raw bytes mean nothing without the code. A key's revisions, "{2, 7 deleted}", do.
 bool is_readable(std::string_view value) {
   const bool is_struct = value.size() > 1 && value[0] == '{' && value[1] > '9';
@@ -104,15 +117,15 @@ bool is_nothing(std::string_view value) {
 }  // namespace
 
 std::string state_name(std::string_view path) {
-  const auto is_in = [&](const StateName& one) { return path.starts_with(one.path); };
-  return field_name(path).value_or(std::string(std::ranges::find_if(kComponentNames, is_in)->name));
+  return field_name(path).value_or(text("{} in the {}", last_field(path), component_name(path)));
 }
 
 std::string difference_clause(const StateDifference& difference) {
   if (difference.member == 0) return "With the fix, other messages are in flight";
-  const std::string name = state_name(difference.path);
+  const std::optional<std::string> field = field_name(difference.path);
+  const std::string name = field.value_or(std::string(component_name(difference.path)));
   const std::uint32_t no = difference.member;
-  if (field_name(difference.path)) {
+  if (field) {
     const auto shown = [&](const std::string& value) {
       return difference.path.ends_with(".vote") && value == "0" ? std::string("none") : value;
     };

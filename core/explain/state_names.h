@@ -8,7 +8,8 @@
 
 namespace orrery::explain {
 
-// "saved consistent index" for "consistent_in_tx". A field without a common name is given by its component.
+// "saved consistent index" for "consistent_in_tx". A field without a common name keeps its name in the code:
+// "stores_hash in the compaction".
 std::string state_name(std::string_view path);
 
 // "n1's key index entry for k1 is missing; with the fix it is {7 deleted}". Values that only the code explains are left

@@ -19,6 +19,8 @@ assert(at > 0, 'the page has no cluster in it: ./labs/page makes what it needs')
 const page = await Browser.open(program, pathToFileURL(file).href, hand);
 const step = async () => Number((await page.text('#where')).match(/\d+/)[0]);
 try {
+  // The step counter follows with the timeline's picture, after the page is ready.
+  await page.settle();
   assert.equal(await step(), at);
   await page.until('!document.getElementById("promise").hidden');
   assert.match(await page.text('#promise'), /^Invariant violated: /);

@@ -5,6 +5,7 @@
 
 #include "analysis/fuzz/scenario_player.h"
 #include "base/text.h"
+#include "script/console/fault_actions.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 

@@ -12,6 +12,7 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/reports/report_page.h"
+#include "gui/qt/shell/headline.h"
 #include "gui/qt/start_page/book_page.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/start_figure.h"

@@ -1,5 +1,6 @@
 // Tests `orrery mirror-script`, which plays a script against upstream etcd or `orrery serve` and compares each response
 // with the model's.
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <string>

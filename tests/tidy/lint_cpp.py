@@ -19,6 +19,7 @@ from checkout import ROOT, SetupError
 
 CLANG_TIDY = "clang-tidy-22"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+MAIN = re.compile(r"^int main\(", re.MULTILINE)
 FINDING = re.compile(r"^(?=\S+:\d+:\d+: (?:error|warning):)", re.MULTILINE)
 
 
@@ -101,7 +102,8 @@ def units_outside_the_build(units: list[Unit], files: list[Path]) -> list[Unit]:
     flags = next(unit.flags for unit in units if any(source.is_relative_to(scene) for source in unit.sources))
     groups: dict[Path, list[Path]] = {}
     for file in files:
-        groups.setdefault(file.parent, []).append(file)
+        # Two programs cannot share a unit.
+        groups.setdefault(file if MAIN.search(file.read_text()) else file.parent, []).append(file)
     # The web app's entry points have WebAssembly attributes, and the libFuzzer program names its target by a macro.
     flags = [*flags, "-Wno-unknown-attributes", "-Wno-ignored-attributes", '-DORRERY_FUZZ_TARGET="wal"']
     # Only tests include <orrery/gtest.h>, so it is checked on its own, with the include path that its users have.

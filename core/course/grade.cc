@@ -55,12 +55,12 @@ void look_whether_done(LabProgress& course, bool is_end, std::optional<Done>& be
 }
 
 // `held_at` is the last step at which all goals held, or 0.
-std::string unmet_goal_text(const TaskCondition& goal, const sim::World& world,
-                            std::size_t held_at) {
+std::string unmet_goal_text(const TaskCondition& goal, LabProgress& course, std::size_t held_at) {
   std::vector<std::string> sentences{
       goal.name.empty() ? text("Expected that {}, but that is not the case.", goal.goal_text())
                         : text("The goal {} was not reached.", goal.goal_text()),
-      facts_behind(goal.expression, world),
+      facts_behind(goal.expression, course.session().interpreter(),
+                   course.violated(goal.expression)),
       held_at == 0 ? "" : text("The goal held at step {}, but not afterward.", held_at)};
   std::erase(sentences, "");
   return joined(sentences, " ");
@@ -91,8 +91,10 @@ void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions
     }
     if (!counts && out.points > before) --out.points;
     if (!done) done = last_step_meeting(run, same_run ? from : 0, conditions.all);
+    // Only the checks of a settled cluster, which the search leaves out, can have failed there.
+    if (*done == run.timeline().position()) done = 0;
     out.lost.push_back(
-        {unmet_goal_text(one, run.world(), *done), *done == 0 ? run.timeline().position() : *done});
+        {unmet_goal_text(one, course, *done), *done == 0 ? run.timeline().position() : *done});
   }
 }
 

@@ -301,18 +301,23 @@ bool LabProgress::has_hints() const {
   return std::ranges::any_of(parts_, [](const Part& one) { return !one.hints.empty(); });
 }
 
-bool LabProgress::holds(const script::Expression& condition) {
+std::vector<std::string> LabProgress::violated(const script::Expression& condition) {
   script::Interpreter& run = student_.interpreter();
-  if (has_left_setup(*this)) return false;
-  std::vector<std::string> violated = run.monitor().violated(run.timeline(), condition);
+  std::vector<std::string> out = run.monitor().violated(run.timeline(), condition);
   // The interpreter also counts an `always` that fails after the cursor, but a try that was taken back must not block
   // the goal.
   const bool is_students = stage_.session().interpreter().monitor().user_violations() == 0;
-  if (is_students && std::ranges::count(violated, "always") > 0 &&
+  if (is_students && std::ranges::count(out, "always") > 0 &&
       !violates_always_since(run, setup().position()))
-    std::erase(violated, "always");
-  return script::holds(condition,
-                       script::WorldTerms(run.world(), std::move(violated), &run.tracer()))
+    std::erase(out, "always");
+  return out;
+}
+
+bool LabProgress::holds(const script::Expression& condition) {
+  if (has_left_setup(*this)) return false;
+  std::vector<std::string> names = violated(condition);
+  const script::Interpreter& run = student_.interpreter();
+  return script::holds(condition, script::WorldTerms(run.world(), std::move(names), &run.tracer()))
       .value_or(false);
 }
 

@@ -119,6 +119,8 @@ class LabProgress {
   // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated
   // invariants.
   bool holds(const script::Expression& condition);
+  // What the term `violations` counts in holds(). Empty if the condition does not use it.
+  std::vector<std::string> violated(const script::Expression& condition);
   // Whether all goals hold at the student's cursor. False if the task has no checkable goal.
   bool is_reached();
   // One sentence on what is still missing, or an empty string.

@@ -1,6 +1,7 @@
 #include "course/open_goal.h"
 
 #include <algorithm>
+#include <string>
 
 #include "base/text.h"
 #include "script/console/syntax/parser.h"
@@ -28,7 +29,7 @@ std::size_t step_run_past(script::Interpreter run, std::size_t task_start,
       std::max(task_start, timeline.position() - std::min(timeline.position(), kMaxStepsBack));
   if (!commands.empty()) from = std::max(from, commands.back().at);
   const std::size_t step = last_step_meeting(run, from, conditions);
-  // A world alone does not know which invariants have been violated, so the run has the last word.
+  // The search leaves out the checks of a settled cluster, so the run has the last word.
   return step != 0 && run.go_to(step) && meets_all(run, conditions) ? step : 0;
 }
 
@@ -48,16 +49,36 @@ bool is_met_by_waiting(script::Interpreter run, const std::vector<TaskCondition>
   return meets_all(run, conditions);
 }
 
+// What the term `violations` counts at an earlier position of the branch. An `always` that holds again still counts.
+std::vector<std::string> violated_until(const script::Interpreter& run, const sim::World& world,
+                                        std::size_t at, const Sequence<script::Finding>& findings) {
+  std::vector<std::string> out = run.monitor().violated_at(world, at, findings, run.tracer());
+  std::erase(out, "always");
+  for (const script::WatchedInvariant& one : run.invariants()) {
+    if (one.broken_at && *one.broken_at <= at) out.emplace_back("always");
+  }
+  return out;
+}
+
 }  // namespace
 
 std::size_t last_step_meeting(script::Interpreter& run, std::size_t from,
                               const std::vector<TaskCondition>& conditions) {
+  const bool counts_violations = std::ranges::any_of(conditions, [](const TaskCondition& one) {
+    return script::has_term(one.expression, "violations");
+  });
+  const auto findings =
+      counts_violations ? run.monitor().log().findings(run.timeline(), run.timeline().position())
+                        : Sequence<script::Finding>();
   std::size_t out = 0;
   sim::World world = run.world_at(from);
-  const auto holds = [&](const TaskCondition& one) {
-    return script::holds(one.expression, script::WorldTerms(world)).value_or(false);
-  };
   for (std::size_t at = from;; ++at) {
+    const script::WorldTerms terms(world, counts_violations
+                                              ? violated_until(run, world, at, findings)
+                                              : std::vector<std::string>());
+    const auto holds = [&](const TaskCondition& one) {
+      return script::holds(one.expression, terms).value_or(false);
+    };
     if (std::ranges::all_of(conditions, holds)) out = at;
     if (at == run.timeline().position()) return out;
     if (!world.perform(run.timeline().action_before(at + 1))) return out;

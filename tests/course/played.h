@@ -11,7 +11,7 @@
 
 namespace orrery::course {
 
-inline sim::Timeline played(std::initializer_list<std::string> lines) {
+inline script::Interpreter played_run(std::initializer_list<std::string> lines) {
   FileSession session;
   session.grant(Capabilities::of_user());
   for (const std::string& line : lines) {
@@ -21,7 +21,11 @@ inline sim::Timeline played(std::initializer_list<std::string> lines) {
     const script::Outcome outcome = session.execute(*command, line);
     EXPECT_FALSE(outcome.error) << outcome.error->detail;
   }
-  return session.interpreter().timeline();
+  return session.interpreter();
+}
+
+inline sim::Timeline played(std::initializer_list<std::string> lines) {
+  return played_run(lines).timeline();
 }
 
 }  // namespace orrery::course

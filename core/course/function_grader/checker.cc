@@ -80,8 +80,7 @@ Verdict play(const GradedPoint& point) {
     const std::string line = script::to_text(command->body);
     if (line == kBegin) begins.push_back(player.timeline().position());
     const script::Outcome outcome = player.execute(*command, line);
-    if (outcome.error)
-      stopped_by = describe_unmet_goal(*command, outcome.error->detail, player.world());
+    if (outcome.error) stopped_by = describe_unmet_goal(*command, outcome.error->detail, player);
     if (!stopped_by.empty()) break;
   }
   const sim::Timeline& run = player.timeline();

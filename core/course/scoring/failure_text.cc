@@ -6,7 +6,6 @@
 #include "course/scoring/goal_facts.h"
 #include "course/scoring/goal_text.h"
 #include "script/console/show/unmet_goals.h"
-#include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 
 namespace orrery::course {
@@ -35,16 +34,16 @@ script::Expression condition_of(const script::Command& command) {
 }  // namespace
 
 std::string describe_unmet_goal(const script::Command& command, const std::string& error,
-                                const sim::World& world) {
+                                const script::Interpreter& run) {
   const script::Expression condition = condition_of(command);
   if (condition.empty()) return without_place(error, command.place.file) + ".";
   std::vector<std::string> goal_texts;
   std::vector<std::string> facts;
   for (const script::Expression& one : conditions_in(condition)) {
-    const auto is_so = script::holds(one, script::WorldTerms(world));
+    const auto is_so = script::holds(one, run.terms(one));
     if (is_so && *is_so) continue;
     goal_texts.push_back(describe_goal(one));
-    facts.push_back(facts_behind(one, world));
+    facts.push_back(facts_behind(one, run, run.monitor().violated(run.timeline(), one)));
   }
   return text("expected that {}, but that is not the case. {}", joined(goal_texts, " and "),
               joined(facts, " "));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -27,7 +28,7 @@ struct TermWording {
   std::string_view if_true = {};  // replaces the value of a condition
 };
 
-// The lists of members, clients and watches only lead to other terms. A world does not know its violations, and a
+// The lists of members, clients and watches only lead to other terms. Violations have a sentence of their own, and a
 // member's bugs can be the answer to a lab.
 constexpr std::array kTermWordings{
     TermWording{"leader", "The leader"},
@@ -205,17 +206,44 @@ std::string fact_sentence(std::string_view name, const std::vector<Value>& argum
   return text("{} is {}.", reading.subject(), reading.predicate(*value));
 }
 
+// `violated` has the word "always" for each invariant that a script stated, and the run knows their names.
+std::string violations_sentence(const std::vector<Value>& arguments,
+                                const std::vector<std::string>& violated,
+                                const script::Interpreter& run) {
+  std::set<std::string> names(violated.begin(), violated.end());
+  if (!arguments.empty()) {
+    const auto& asked = get<std::string>(arguments.front().held);
+    if (!names.contains(asked)) {
+      return asked == "always" ? "No `always` invariant was violated."
+                               : text("The invariant {} was not violated.", asked);
+    }
+    names = {asked};
+  }
+  if (names.empty()) return "No invariant was violated.";
+  if (names.erase("always") > 0) {
+    for (const script::WatchedInvariant& one : run.invariants()) {
+      if (one.broken_at) names.insert(one.name);
+    }
+  }
+  if (names.empty()) return "An invariant was violated, and then deleted.";
+  if (names.size() == 1) return text("The invariant {} was violated.", *names.begin());
+  return text("The invariants {} were violated.",
+              narration::format_list({names.begin(), names.end()}));
+}
+
 }  // namespace
 
-std::string facts_behind(const script::Expression& condition, const sim::World& world) {
+std::string facts_behind(const script::Expression& condition, const script::Interpreter& run,
+                         const std::vector<std::string>& violated) {
   constexpr std::size_t kMaxFacts = 3;
-  const script::WorldTerms terms(world);
+  const script::WorldTerms terms(run.world(), violated, &run.tracer());
   std::vector<std::string> out;
   for (const script::Expression& part : conditions_in(condition)) {
     std::vector<std::string> facts;
     const auto listen = [&](std::string_view name, const std::vector<Value>& arguments) {
       Result<Value> value = terms(name, arguments);
-      std::string fact = fact_sentence(name, arguments, value, world);
+      std::string fact = name == "violations" ? violations_sentence(arguments, violated, run)
+                                              : fact_sentence(name, arguments, value, run.world());
       std::erase(facts, fact);
       if (!fact.empty()) facts.push_back(std::move(fact));
       return value;

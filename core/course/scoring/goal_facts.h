@@ -4,13 +4,15 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "script/console/interpreter.h"
 #include "script/language/expression/expression.h"
-#include "sim/world.h"
 
 namespace orrery::course {
 
-// "The last log index is 5 on n1, and 6 on n2. n3 is not up."
-std::string facts_behind(const script::Expression& condition, const sim::World& world);
+// "The last log index is 5 on n1, and 6 on n2. n3 is not up." `violated` is what the term `violations` counts.
+std::string facts_behind(const script::Expression& condition, const script::Interpreter& run,
+                         const std::vector<std::string>& violated);
 
 }  // namespace orrery::course

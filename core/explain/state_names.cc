@@ -22,6 +22,7 @@ constexpr auto kFieldNames = std::to_array<StateName>({
     {"status", "status"},
     {"store.index.keys[*]", "key index entry for *"},
     {"store.current_revision", "revision"},
+    {"applied", "applied index"},
     {"consistent", "consistent index"},
     {"consistent_in_tx", "saved consistent index"},
     {"consistent_on_disk", "consistent index on disk"},

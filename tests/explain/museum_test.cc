@@ -207,7 +207,7 @@ TEST(StateNames, AValueIsLabeledWithItsFieldAndNotOnlyItsComponent) {
   EXPECT_EQ(state_name("consistent_in_tx"), "saved consistent index");
   EXPECT_EQ(state_name("compact.jobs[0].job.stores_hash"), "stores_hash in the compaction");
   EXPECT_EQ(state_name("auth.users[a.b]"), "users[a.b] in the auth store");
-  EXPECT_EQ(state_name("applied"), "applied in the memory");
+  EXPECT_EQ(state_name("applied"), "applied index");
   EXPECT_EQ(state_name("messages n1->n2 append"), "messages n1->n2 append in the network");
 }
 

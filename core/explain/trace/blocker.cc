@@ -284,7 +284,10 @@ Obstacle leader_obstacle(const sim::World& world, std::uint32_t member) {
   const std::uint32_t leader = world.number_of(raft.leader());
   if (leader == 0) return {};
   out = peer_obstacle(world, member, leader);
-  const bool is_own = out.text.starts_with(text("n{} ", member));
+  // A member that is cut off from all others would reach no other leader either.
+  const bool is_own =
+      std::ranges::count(out.blockers, Blocker::Kind::CutLink, &Blocker::kind) > 0 &&
+      is_isolated(world, member_address(member));
   if (!out.empty() && leader != member && !is_own)
     out.text = text("its leader is n{}, and {}", leader, out.text);
   const bool is_reached = out.empty() && sim::find_running(world, leader) != nullptr;
@@ -328,6 +331,16 @@ std::string quorum_text(const sim::World& world, std::uint32_t member) {
 
 bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b) {
   return world.network().is_cut(a, b) || world.network().is_cut(b, a);
+}
+
+bool is_isolated(const sim::World& world, const server::Address& member) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Address other = server::member_address(no);
+    const bool is_cut =
+        world.network().is_cut(member, other) && world.network().is_cut(other, member);
+    if (other != member && !is_cut) return false;
+  }
+  return world.member_count() > 2;
 }
 
 std::size_t step_behind(const Blocker& blocker, sim::Timeline& timeline, std::size_t position) {

@@ -85,6 +85,8 @@ std::vector<Blocker> degraded_links(const sim::World& world, const server::Addre
 std::string quorum_text(const sim::World& world, std::uint32_t member);
 // Whether either direction of the link is cut.
 bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b);
+// Whether its links to all other members, at least two, are cut in both directions.
+bool is_isolated(const sim::World& world, const server::Address& member);
 
 // Returns the step that caused a blocker of the world at `position`, or 0 if it was there from the start. `timeline`
 // may gain checkpoints.

@@ -19,16 +19,6 @@ struct SharedClause {
   std::vector<std::string> names;
 };
 
-bool is_isolated(const sim::World& world, const server::Address& member) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Address other = server::member_address(no);
-    const bool is_cut =
-        world.network().is_cut(member, other) && world.network().is_cut(other, member);
-    if (other != member && !is_cut) return false;
-  }
-  return world.member_count() > 2;
-}
-
 bool are_all_links_alike(const sim::World& world, const sim::LinkQuality& quality) {
   const auto alike = std::ranges::count_if(world.network().degraded(), [&](const auto& row) {
     return row.first.first.kind == row.first.second.kind && row.second.quality == quality;

@@ -67,6 +67,7 @@ TraceEvent replay_step(const sim::Timeline& timeline, std::size_t step, sim::Wor
   const sim::World before = world;
   TraceEvent out{.step = step, .at = place_of_action(action), .text = describe(world, action)};
   if (const auto* deliver = get_if<sim::Deliver>(&action)) out.from = deliver->message.from;
+  if (const auto* run = get_if<sim::RunLane>(&action)) out.phase = lane_about(world, *run);
   if (sim::reads_large_store(world, action)) {
     sim::walk_on(timeline, step - 1, world);
   } else {

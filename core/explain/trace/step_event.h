@@ -31,6 +31,7 @@ struct TraceEvent {
   RequestNumber request = 0;  // the request that begins, or the first one that the step concerned
   std::string text =
       {};  // "deliver n1->n2 append#3 (MsgApp term 2 ...)"; empty for a request, which has its own
+  std::string phase = {};  // of a lane's step, as server::position_of() names it
 };
 
 // Advances `world` by the step that leads to position `step` of the timeline's branch, and describes that step.

@@ -30,16 +30,24 @@ void hide_faults(const HiddenFaults& hidden, std::vector<ShownMember>& members) 
   }
 }
 
-std::string cluster_health(const Scene& scene, const std::vector<ShownMember>& members) {
+struct ClusterHealth {
+  std::string brief;
+  std::string whole;
+  bool is_sound = false;
+};
+
+ClusterHealth cluster_health(const Scene& scene, const std::vector<ShownMember>& members) {
   const ShownMember* leader = shown_leader(scene.now, members);
-  if (leader == nullptr) return "No leader yet";
-  const std::string lead = text("n{} leads term {}; ", leader->no, leader->term);
-  if (scene.hidden_faults.until != 0) return lead + "the lab hides its faults";
+  if (leader == nullptr) return {"No leader yet", "No leader yet"};
+  const std::string lead = text("n{} leads term {}", leader->no, leader->term);
+  if (scene.hidden_faults.until != 0) return {lead, lead + "; the lab hides its faults"};
   if (const server::VolatileState* memory = scene.running(leader->no)) {
-    if (memory->alarms.any(rpc::AlarmType::Corrupt)) return lead + "a CORRUPT alarm is raised";
-    if (memory->alarms.any(rpc::AlarmType::NoSpace)) return lead + "a NOSPACE alarm is raised";
+    if (memory->alarms.any(rpc::AlarmType::Corrupt))
+      return {lead, lead + "; a CORRUPT alarm is raised"};
+    if (memory->alarms.any(rpc::AlarmType::NoSpace))
+      return {lead, lead + "; a NOSPACE alarm is raised"};
   }
-  return lead + "no faults";
+  return {.brief = lead, .whole = lead + "; no faults", .is_sound = true};
 }
 
 // Returns where the fault and its button end.
@@ -241,12 +249,12 @@ Picture draw_cluster(const Scene& scene) {
   canvas.picture().begin({.name = "footer", .quiet = true});
   const Rect line = canvas.line_at(area.bottom(), pitch);
   if (faults.empty()) {
-    const std::string health = cluster_health(scene, painter.members);
-    if (!scene.is_at_rest || !health.ends_with("no faults")) {
-      canvas.write(line, canvas.fitting({health, health.substr(0, health.find(';'))}, line.width()),
-                   Color::Muted, Face::Dense, has_legend ? Align::Left : Align::Centre);
+    const ClusterHealth health = cluster_health(scene, painter.members);
+    if (!scene.is_at_rest || !health.is_sound) {
+      canvas.write(line, canvas.fitting({health.whole, health.brief}, line.width()), Color::Muted,
+                   Face::Dense, has_legend ? Align::Left : Align::Centre);
     }
-    canvas.picture().item({.area = line, .name = health});
+    canvas.picture().item({.area = line, .name = health.whole});
   } else {
     draw_fault_row(canvas, line, faults);
   }

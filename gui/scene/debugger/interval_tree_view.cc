@@ -35,6 +35,15 @@ struct LookCounts {
   std::size_t matches = 0;
 };
 
+// Why a lookup skipped a subtree, in three lengths.
+struct SkipReason {
+  std::string whole;
+  std::string brief;
+  std::string briefest;
+
+  bool empty() const { return whole.empty(); }
+};
+
 class TreePainter {
  public:
   explicit TreePainter(const Scene& scene)
@@ -130,17 +139,18 @@ class TreePainter {
   bool is_visited(std::size_t node) const { return lookup_.looks.contains(node); }
 
   // Why the search did not enter a subtree; empty if it did, or if it never reached the parent.
-  std::string skip_reason(std::size_t node) const {
+  SkipReason skip_reason(std::size_t node) const {
     const auto parent = nodes_[node].place.parent;
     if (!has_lookup() || is_on_path(node) || (parent && !is_on_path(*parent))) return {};
     if (!lookup_.looks.contains(node) && parent && *parent < node &&
         lookup_.key < range_of(*parent).begin) {
-      return "start is above the key";
+      return {"start is above the key", "start > key", "start > key"};
     }
     const Blob& largest = nodes_[node].place.largest_end;
-    if (before_end(lookup_.key, largest)) return "not searched";
-    return text("{} {} the key", max_label(node, px(kTreeBoxWidth)),
-                largest == lookup_.key ? "equals" : "is below");
+    if (before_end(lookup_.key, largest)) return {"not searched", "skipped", "skipped"};
+    const std::string max = max_label(node, px(kTreeBoxWidth));
+    return {text("{} {} the key", max, largest == lookup_.key ? "equals" : "is below"),
+            max + " \u2264 key", "max \u2264 key"};
   }
 
   std::optional<std::size_t> node_of(const Interval& range) const {
@@ -407,22 +417,13 @@ class TreePainter {
            elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }
 
-  static const char* briefest_reason(const std::string& reason) {
-    if (reason.starts_with("start")) return "start > key";
-    if (reason.starts_with("max")) return "max \u2264 key";
-    return "skipped";
-  }
-
-  std::string short_reason(const std::string& reason, double available_width) const {
-    const std::string max =
-        reason.substr(0, std::min(reason.rfind(" is "), reason.rfind(" equals ")));
-    const char* brief = briefest_reason(reason);
-    return canvas_.fitting({reason, reason.starts_with("max") ? max + " \u2264 key" : brief, brief},
-                           available_width - px(9), Face::Small);
+  std::string short_reason(const SkipReason& reason, double available_width) const {
+    return canvas_.fitting({reason.whole, reason.brief, reason.briefest}, available_width - px(9),
+                           Face::Small);
   }
 
   void draw_fold(std::size_t node, const Rect& at) {
-    const std::string reason = skip_reason(node);
+    const SkipReason reason = skip_reason(node);
     const LookCounts looks = looks_below(node);
     const std::string count = counted(size_of(node), "node");
     const std::string visited = text("{} visited, {} match", looks.visited, looks.matches);
@@ -430,7 +431,7 @@ class TreePainter {
     std::string outcome;
     if (!reason.empty()) {
       detail = short_reason(reason, at.width());
-      outcome = "; " + reason;
+      outcome = "; " + reason.whole;
     } else if (is_on_path(node)) {
       detail = visited;
       outcome = "; " + visited;
@@ -469,8 +470,8 @@ class TreePainter {
     });
     if (watchers.size() > kNamedWatchers)
       names.push_back(text("{} more", watchers.size() - kNamedWatchers));
-    const std::string reason = skip_reason(node);
-    const std::string verdict = verdict_suffix(node, reason);
+    const SkipReason reason = skip_reason(node);
+    const std::string verdict = verdict_suffix(node, reason.whole);
     const Interval& range = range_of(node);
     return {.name = text("Range [{}, {}), max {}, {}, watched by {}{}{}", key_text(range.begin),
                          range_end_label(range.end, {}),
@@ -506,7 +507,7 @@ class TreePainter {
 
   // A node's second line: what the last edit did to its max, or what the lookup found there, or else its max.
   std::string node_detail(std::size_t node, double width) {
-    const std::string reason = skip_reason(node);
+    const SkipReason reason = skip_reason(node);
     const narration::NodeEdit* edit = node_edit_of(edit_, range_of(node));
     const bool is_new = std::ranges::binary_search(edit_.added, range_of(node), std::less<>());
     const std::string max = max_label(node, width);
@@ -518,7 +519,7 @@ class TreePainter {
           width - px(9), Face::Small);
     }
     if (!reason.empty())
-      return canvas_.is_at_rest() ? briefest_reason(reason) : short_reason(reason, width);
+      return canvas_.is_at_rest() ? reason.briefest : short_reason(reason, width);
     if (matches(node) && canvas_.is_at_rest()) return "matches " + watchers_of(node);
     return is_new ? canvas_.fitting({"new, " + max, "new"}, width - px(9), Face::Small) : max;
   }

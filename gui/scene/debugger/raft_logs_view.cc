@@ -307,7 +307,8 @@ class LogPainter {
   void write_status(const LogRow& row, const Rect& at, std::string message, Color color,
                     Face face) {
     if (canvas_.text_width(message, face) > at.width()) face = Face::Small;
-    if (canvas_.text_width(message, face) > at.width() && message.starts_with("match")) {
+    const bool is_progress = row.progress != nullptr && message == progress_of(row);
+    if (is_progress && canvas_.text_width(message, face) > at.width()) {
       message = text("m {}, n {}", row.progress->match.value(), row.progress->next.value());
     }
     canvas_.write(at, message, color, face);

@@ -6,6 +6,7 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/condition_text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/diagram/bands.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
@@ -218,7 +219,7 @@ bool holds_lock(const BandSource& source, const sim::World& world, server::LaneK
 bool waits_for_lock(const sim::World& world, const std::string& subject) {
   return std::ranges::any_of(world.blocked(), [&](const sim::BlockedAction& one) {
     return one.subject == subject && !one.reasons.empty() &&
-           std::string_view(one.reasons.back().description).ends_with("is free");
+           narration::lock_owner(one.reasons.back()).has_value();
   });
 }
 

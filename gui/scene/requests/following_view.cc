@@ -67,9 +67,8 @@ void add_phases(const RequestFacts& facts, const trace::Milestone& end, server::
     const sim::Action action = facts.timeline().action_before(event->step);
     const auto* run = get_if<sim::RunLane>(&action);
     if (run == nullptr || run->member != end.member || run->lane.kind != lane) continue;
-    const std::size_t open = event->text.find('(');
-    if (open == std::string::npos) continue;
-    const std::string phase = event->text.substr(open + 1, event->text.find(')') - open - 1);
+    const std::string& phase = event->phase;
+    if (phase.empty()) continue;
     if (std::ranges::count(steps, event->step, &FollowedStep::step) == 0)
       steps.push_back({event->step, text("n{} {}", end.member, phase_meaning(lane, phase))});
     if (phase == "begin") return;

@@ -61,6 +61,7 @@ struct Milestone {
   Nanos when = {};
   std::int64_t number = 0;
   std::uint64_t detail = 0;
+  std::uint64_t handler = 0;  // its number on `member`; 0 = the milestone is not one handler's
 };
 
 // How far an attempt of a call has come, which is also what it waits for.

@@ -125,7 +125,8 @@ void RequestLog::mark(const Link& link, TraceStage stage, std::uint32_t member, 
                                          .step = step_,
                                          .when = now_,
                                          .number = number,
-                                         .detail = detail});
+                                         .detail = detail,
+                                         .handler = link.handler});
   if (concerned_ == 0) concerned_ = link.request;
 }
 

@@ -77,6 +77,7 @@ class RequestLog {
     RequestNumber request = 0;
     std::size_t attempt = 0;
     std::size_t step = 0;
+    std::uint64_t handler = 0;  // set only in handlers_
   };
   // A client and its number for a call, a watch or a stream.
   using ClientKey = std::pair<std::uint32_t, std::uint64_t>;

@@ -54,7 +54,8 @@ void RequestLog::observe_member(const Scene& scene) {
 }
 
 void RequestLog::observe_crash(const Scene& scene) {
-  const auto crashed = [&](const Link& link) {
+  const auto crashed = [&](Link link) {
+    link.handler = 0;  // one milestone ends all handlers
     const Milestone* known = attempt_of(link).find_last(TraceStage::Crashed, step_, scene.member);
     if (known == nullptr || known->step != step_) mark(link, TraceStage::Crashed, scene.member);
   };
@@ -110,6 +111,7 @@ void RequestLog::observe_new_handler(const Scene& scene, std::uint64_t no, const
     }
   }
   link.step = step_;
+  link.handler = no;
   handlers_[key] = link;
   mark(link, TraceStage::Received, scene.member);
 }

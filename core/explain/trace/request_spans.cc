@@ -58,6 +58,11 @@ std::string_view phase_label(HandlerPhase phase) {
   return {};
 }
 
+// A call that is forwarded again has several handlers on one member, whose milestones can interleave.
+bool are_of_two_handlers(const Milestone& a, const Milestone& b) {
+  return a.member == b.member && a.handler != 0 && b.handler != 0 && a.handler != b.handler;
+}
+
 class SpanBuilder {
  public:
   SpanBuilder(const TracedRequest& request, std::size_t position, Nanos now)
@@ -93,6 +98,7 @@ class SpanBuilder {
     const std::size_t start =
         from == nullptr ? 0 : static_cast<std::size_t>(from - marks_.data()) + 1;
     for (const Milestone& one : marks_.subspan(start)) {
+      if (from != nullptr && are_of_two_handlers(*from, one)) continue;
       if (std::ranges::find(stages, one.stage) != stages.end() && (on == 0 || one.member == on))
         return &one;
     }
@@ -189,7 +195,8 @@ class SpanBuilder {
   }
 
   void add_response() {
-    const Milestone* responded = next(nullptr, {TraceStage::Responded}, attempt_->member);
+    const Milestone* received = next(nullptr, {TraceStage::Received}, attempt_->member);
+    const Milestone* responded = next(received, {TraceStage::Responded}, attempt_->member);
     if (responded == nullptr || request_.client == 0) return;
     const Milestone* delivered = next(responded, {TraceStage::Delivered});
     const bool is_answer = delivered != nullptr && delivered->step == request_.last_step;

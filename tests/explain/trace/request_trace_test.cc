@@ -40,6 +40,16 @@ TEST(RequestTrace, ShowsALinearizableReadWaitingForItsReadIndexAndASerializableO
               HasSubstr("at revision 2, while another member was already at 3"));
 }
 
+TEST(RequestTrace, KeepsTheHandlersOfACallThatIsForwardedTwiceApart) {
+  TracedRun run;
+  run.play("lease timetolive 77 --endpoints=n2 &\nhold n1 handler at handler.serve\nrun 600ms");
+  EXPECT_THAT(span_texts(run.trace("lease")),
+              IsSupersetOf({"n1: serve from local state (open)", "n1: serve from local state"}));
+  run.play("crash n1");
+  EXPECT_THAT(span_texts(run.trace("lease")),
+              Contains("n1: serve from local state: crashed (failed)"));
+}
+
 TEST(RequestTrace, AWriteThatTimedOutMayTakeEffectUntilItIsAppliedOrOverwritten) {
   TracedRun run;
   run.play("mark start\npartition n1\nput a 1 --endpoints=n1");

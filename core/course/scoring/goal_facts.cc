@@ -212,12 +212,12 @@ std::string violations_sentence(const std::vector<Value>& arguments,
                                 const script::Interpreter& run) {
   std::set<std::string> names(violated.begin(), violated.end());
   if (!arguments.empty()) {
-    const auto& asked = get<std::string>(arguments.front().held);
-    if (!names.contains(asked)) {
-      return asked == "always" ? "No `always` invariant was violated."
-                               : text("The invariant {} was not violated.", asked);
+    const auto& invariant = get<std::string>(arguments.front().held);
+    if (!names.contains(invariant)) {
+      return invariant == "always" ? "No `always` invariant was violated."
+                                   : text("The invariant {} was not violated.", invariant);
     }
-    names = {asked};
+    names = {invariant};
   }
   if (names.empty()) return "No invariant was violated.";
   if (names.erase("always") > 0) {

@@ -160,6 +160,7 @@ void run_snapshot(BytesView input) {
 }
 
 void run_v2(BytesView input) {
+  (void)datadir::read_v2_removed_ids(input);
   const auto members = datadir::read_v2_members(input);
   if (!members) return;
   const auto again = datadir::read_v2_members(datadir::encode_v2_store(*members, "3.4.0"));

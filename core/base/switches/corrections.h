@@ -39,6 +39,7 @@ enum class Correction : std::uint16_t {
   RenewalHeaderIsFilledOnArrival,
   ForwardingReportsNoLeader,
   ForcedRemovalsAreApplied,
+  SnapshotsKeepRemovedIds,
 };
 
 }  // namespace orrery::switches

@@ -120,6 +120,10 @@ constexpr std::array kCorrectionRows{
                   "storage/util.go (CreateConfigChangeEnts)",
                   "The removals that etcd's --force-new-cluster has written are applied like any "
                   "other, although they have no request ID."},
+    CorrectionRow{Correction::SnapshotsKeepRemovedIds, "SnapshotsKeepRemovedIds", 7,
+                  "etcdserver/api/membership/cluster.go (Store)",
+                  "A snapshot lists the IDs of removed members, so a member that starts from it "
+                  "rejects them as the others do."},
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "base/big_endian.h"
 #include "base/safety_rules.h"
 #include "base/text.h"
+#include "datadir/v2_store.h"
 
 namespace orrery::server {
 
@@ -102,6 +103,19 @@ void recover_membership(const Context& context) {
       memory.backend.get(backend::View::Batch, backend::Bucket::Cluster, kDowngradeKey);
   if (downgrade) members.set_downgrade(parse_downgrade(downgrade->view()));
   memory.membership = std::move(members);
+}
+
+std::optional<Membership> members_in_snapshot(const Context& context,
+                                              const raftpb::Snapshot& snapshot) {
+  const auto members = datadir::read_v2_members(snapshot.data.view());
+  if (!members) return std::nullopt;
+  Membership out;
+  for (const rpc::Member& one : *members) out.restore_member(one);
+  if (!context.has_correction(Correction::SnapshotsKeepRemovedIds)) return out;
+  const auto removed = must(context.effects, datadir::read_v2_removed_ids(snapshot.data.view()),
+                            "recover the v2 store");
+  for (const NodeId id : removed) out.restore_removed(id);
+  return out;
 }
 
 std::vector<rpc::Member> initial_members(const ClusterPlan& plan) {

@@ -4,6 +4,7 @@
 //   from: etcd server/etcdserver/server.go (NewServer, applySnapshot), bootstrap.go
 #pragma once
 
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -29,6 +30,9 @@ void recover_store(const Context& context);
 void recover_alarms(const Context& context);
 void recover_auth(const Context& context);
 void recover_membership(const Context& context);
+// Returns the member list at the snapshot's index, or nothing if the snapshot has no v2 store.
+std::optional<Membership> members_in_snapshot(const Context& context,
+                                              const raftpb::Snapshot& snapshot);
 // Returns the members with which the cluster was bootstrapped.
 std::vector<rpc::Member> initial_members(const ClusterPlan& plan);
 

@@ -22,7 +22,6 @@
 #include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/force_new_cluster.h"
-#include "datadir/v2_store.h"
 #include "proto/walpb.h"
 #include "server/recover.h"
 #include "server/start_checks.h"
@@ -226,18 +225,15 @@ backend::Backend open_newest_backend(const Effects& effects, Member& member,
 // -- The member lists, which releases keep in different places
 
 // Configuration changes in the log are validated again, against the membership at the start of the log.
-void recover_v2_members(VolatileState& memory, const ClusterPlan& plan,
-                        const std::optional<raftpb::Snapshot>& snapshot) {
-  if (!snapshot) {
-    for (const rpc::Member& one : initial_members(plan)) memory.v2_members.restore_member(one);
+void recover_v2_members(const Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
+  VolatileState& memory = context.memory;
+  if (snapshot) {
+    memory.v2_members = members_in_snapshot(context, *snapshot).value_or(memory.membership);
     return;
   }
-  const auto members = datadir::read_v2_members(snapshot->data.view());
-  if (!members) {
-    memory.v2_members = memory.membership;  // a snapshot without a v2 store
-    return;
+  for (const rpc::Member& one : initial_members(context.member.plan())) {
+    memory.v2_members.restore_member(one);
   }
-  for (const rpc::Member& one : *members) memory.v2_members.restore_member(one);
 }
 
 // Takes learner status from the log, because the stored records may be wrong (etcd #19557).
@@ -262,7 +258,7 @@ void check_peers(const Context& context, bool has_snapshot) {
 
 void reconcile_member_lists(Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
   VolatileState& memory = context.memory;
-  recover_v2_members(memory, context.member.plan(), snapshot);
+  recover_v2_members(context, snapshot);
   if (snapshot && repairs_learners_at_start(context)) repair_learner_records(context);
   check_may_restart(context);
   check_peers(context, snapshot.has_value());

@@ -97,6 +97,17 @@ TEST(V2Store, MembersRoundTrip) {
   EXPECT_FALSE(read_v2_members("no json"));
 }
 
+TEST(V2Store, RemovedIdsRoundTrip) {
+  const std::vector<NodeId> removed = {NodeId(0x10), NodeId(0xff)};
+  std::string store = encode_v2_store({}, "3.4.0", removed);
+
+  EXPECT_EQ(read_v2_removed_ids(store).value(), removed);
+  EXPECT_TRUE(read_v2_members(store).value().empty());
+  EXPECT_TRUE(read_v2_removed_ids(encode_v2_store({}, "")).value().empty());
+  EXPECT_FALSE(read_v2_removed_ids("no json"));
+  EXPECT_FALSE(read_v2_removed_ids(store.replace(store.find("\"ff\""), 4, "\"zz\"")));
+}
+
 TEST(V2Store, SerializesToTheSameJsonAsEtcd) {
   const MemberInfo member{.id = NodeId(0xa),
                           .name = "a\n",

@@ -26,6 +26,37 @@ void expect_each_follower_can_win(const std::string& cluster, const std::string&
   }
 }
 
+// A member's ID comes from its URL and the second of the request, so adding n4 again proposes the removed ID.
+void expect_removed_id_to_stay_out(const std::string& release, bool installs, bool replays) {
+  TestConsole console;
+  console.run(
+      "cluster 3 --snapshot-count=3 --snapshot-catchup-entries=1 --strict-reconfig-check=false "
+      "--as " +
+      release);
+  const std::string add = "member add n4 --peer-urls=http://127.0.0.1:42380 --via=n1";
+  console.run("campaign n1\nrun 2s");
+  if (installs) console.run("crash n3");
+  console.run(add + " --learner\nmember remove n4 --via=n1");
+  for (int i = 0; i < 8; ++i) console.run("put k v --via=n1");
+  console.run(installs ? "run 150ms\nrestart n3\nrun 250ms" : "run 150ms");
+  if (!replays) console.run("crash n3\nrestart n3");
+  EXPECT_TRUE(has(console.run(add), "member not found"));
+  if (replays) console.run("run 150ms\ncrash n3\nrestart n3");
+  console.run("run 1s\nexpect n3.applied == n1.applied");
+  EXPECT_EQ(console.run("print n3.voters"), "[\"n1\", \"n2\", \"n3\"]\n");
+}
+
+TEST(RemovedId, IsRejectedByAMemberThatStartedFromASnapshot) {
+  for (const char* release : {"v3.4", "v3.5", "v3.6"}) {
+    for (const bool installs : {false, true}) {
+      for (const bool replays : {false, true}) {
+        SCOPED_TRACE(text("{}, installs {}, replays {}", release, installs, replays));
+        expect_removed_id_to_stay_out(release, installs, replays);
+      }
+    }
+  }
+}
+
 // One follower in ten draws the shortest timeout, which fires at the tick that ends its lease.
 TEST(Campaign, TheCampaignCommandElectsTheChosenFollowerWhenTheLeaderIsDownOrPartitioned) {
   for (int seed = 1; seed <= 12; ++seed) {

@@ -5,7 +5,6 @@
 #include "base/assert.h"
 #include "base/safety_rules.h"
 #include "base/text.h"
-#include "datadir/v2_store.h"
 #include "server/bugs.h"
 #include "server/context.h"
 #include "server/recover.h"
@@ -71,19 +70,20 @@ void replace_users(Context& context) {
 // The backend may be newer than the snapshot. The membership changes in between arrive again through the log, and must
 // be validated against the snapshot's member list.
 // from: etcd server/etcdserver/server.go (applySnapshot: v2store.Recovery)
-void recover_v2_members(VolatileState& memory, const raftpb::Snapshot& snapshot) {
+void recover_v2_members(const Context& context, const raftpb::Snapshot& snapshot) {
+  VolatileState& memory = context.memory;
   memory.v2_members = memory.membership;
-  const auto members = datadir::read_v2_members(snapshot.data.view());
-  if (!members) return;  // a snapshot without a v2 store
-  Membership before;
-  for (const rpc::Member& one : *members) before.restore_member(one);
-  if (!are_same_members(before, memory.membership)) memory.v2_members = std::move(before);
+  const auto before = members_in_snapshot(context, snapshot);
+  if (!before) return;
+  if (!are_same_members(*before, memory.membership)) memory.v2_members = *before;
+  if (!context.has_correction(Correction::SnapshotsKeepRemovedIds)) return;
+  if (before->removed() != memory.membership.removed()) memory.v2_members = *before;
 }
 
 void replace_members(Context& context, InstallFrame& frame) {
   recover_membership(context);
   meet_members(context);
-  recover_v2_members(context.memory, current_snapshot(context.memory));
+  recover_v2_members(context, current_snapshot(context.memory));
   if (context.release_does(Change::SnapshotRepairsLearners) && context.memory.batch_tx.free()) {
     repair_learner_records(context);
   }

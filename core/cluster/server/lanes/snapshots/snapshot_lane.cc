@@ -148,7 +148,10 @@ raftpb::Snapshot applied_snapshot(const Context& context) {
   const Membership& known = is_ahead ? memory.v2_members : memory.membership;
   std::vector<datadir::MemberInfo> members;
   for (const auto& [id, member] : known.members()) members.push_back(member);
-  return {.data = Blob(datadir::encode_v2_store(members, memory.membership.version())),
+  std::vector<NodeId> removed;
+  for (const auto& [id, unused] : memory.v2_members.removed()) removed.push_back(id);
+  if (!context.has_correction(Correction::SnapshotsKeepRemovedIds)) removed.clear();
+  return {.data = Blob(datadir::encode_v2_store(members, memory.membership.version(), removed)),
           .conf_state = memory.conf_state,
           .index = memory.applied,
           .term = memory.applied_term};

@@ -18,7 +18,8 @@ from bundled_libraries import add_libraries
 from bundled_licenses import add_licenses
 from pack_wheel import pack_wheel
 
-SIZE_LIMIT = 80_000_000
+# Catches files that were added by accident. By default, PyPI refuses a wheel above 100 MB.
+SIZE_LIMIT = 95_000_000
 # What Orrery's headers include, and so a student's function too.
 HEADER_FOLDERS = ("fmt", "tl", "nlohmann")
 # Libraries without a shared object, whose code is in the programs.

@@ -12,6 +12,7 @@
 #include "explain/narration/recent_sentences.h"
 #include "explain/narration/step_granularity.h"
 #include "sim/branches.h"
+#include "sim/heartbeats.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
 
@@ -107,6 +108,7 @@ void BranchSummary::forget_after(std::size_t position) {
   ranks_.resize(at);
   forget(landmarks_, at);
   forget(faults_, at);
+  std::erase_if(losses_at_cuts_, [at](std::size_t one) { return one > at; });
   own_changes().forget_after(at);
   if (!faults_.empty() && faults_.back().goes_on && faults_.back().position == at) {
     faults_.back().goes_on = false;
@@ -150,6 +152,7 @@ void BranchSummary::look_at(const sim::Action& action) {
   for (StateChange& change : find_changes(before, action, *world_))
     own_changes().add(std::move(change));
   if (const std::uint32_t client = client_in(action); client != 0) follow_calls(before, client);
+  if (!sent_into_cuts(before, action).empty()) losses_at_cuts_.push_back(position);
   if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
 }
 
@@ -244,6 +247,21 @@ const ChangeLog& BranchSummary::changes() const {
 ChangeLog& BranchSummary::own_changes() {
   if (changes_.use_count() != 1) changes_ = std::make_shared<ChangeLog>(changes());
   return *changes_;
+}
+
+std::vector<server::Packet> sent_into_cuts(const sim::World& before, const sim::Action& action) {
+  std::vector<server::Packet> sent;
+  const bool may_send =
+      holds_alternative<sim::RunLane>(action) || holds_alternative<sim::Reply>(action);
+  if (!may_send || before.network().cuts().empty() || sim::reads_large_store(before, action))
+    return sent;
+  sim::World world = before;
+  if (!world.perform_guarded(action, Guards(), nullptr, &sent)) return {};
+  std::erase_if(sent, [&](const server::Packet& one) {
+    return one.from.kind != one.to.kind || !before.network().is_cut(one.from, one.to) ||
+           sim::is_heartbeat(one.payload);
+  });
+  return sent;
 }
 
 std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std::size_t count) {

@@ -70,6 +70,9 @@ class BranchSummary {
 
   const ChangeLog& changes() const;
 
+  // The positions of the steps for which sent_into_cuts() finds a message, ascending.
+  const std::vector<std::size_t>& losses_at_cuts() const { return losses_at_cuts_; }
+
   // The next and the previous position at which Step stops, or the end of the branch if there is none.
   std::size_t stop_after(std::size_t position, Rank limit = Rank::Story) const;
   std::size_t stop_before(std::size_t position, Rank limit = Rank::Story) const;
@@ -92,10 +95,15 @@ class BranchSummary {
   std::vector<Landmark> landmarks_;
   std::vector<Landmark> faults_;
   std::vector<Bar> calls_;
+  std::vector<std::size_t> losses_at_cuts_;
   // Copies of the summary share it until one of them changes. It is never compared.
   std::shared_ptr<ChangeLog> changes_;
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> open_;  // indexes into calls_
 };
+
+// The messages between members, other than heartbeats, that the step sends into a cut link. They never enter the
+// network, so no later step delivers or drops them.
+std::vector<server::Packet> sent_into_cuts(const sim::World& before, const sim::Action& action);
 
 // A narrated step. last_narrated_steps() returns up to `count` of the latest ones at which Step stops, oldest first.
 struct NarratedStep {

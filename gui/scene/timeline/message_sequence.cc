@@ -22,6 +22,26 @@ narration::Tone tone_of_label(const MessageLabel& label) {
   return label.tone == MessageLabel::Tone::No ? narration::Tone::Lost : narration::Tone::Neutral;
 }
 
+SequenceEvent message_event(const sim::World& world, const sim::MessageId& id,
+                            const server::Payload& payload) {
+  const MessageLabel label = carried_by(world, payload);
+  if (const auto* own = get_if<server::ProgramMessage>(&payload)) {
+    constexpr std::size_t kLongestLabel = 80;
+    const std::string description = external_node::message_text(*own);
+    return {.kind = SequenceEvent::Kind::InFlight,
+            .message = id,
+            .label = truncate_text(description, kLongestLabel),
+            .description = text("{} to {}: {}", to_text(id.from), to_text(id.to), description)};
+  }
+  return {.kind = label.tone == MessageLabel::Tone::Beat ? SequenceEvent::Kind::Hidden
+                                                         : SequenceEvent::Kind::InFlight,
+          .message = id,
+          .label = label.text,
+          .description = text("{} to {}: {} ({})", to_text(id.from), to_text(id.to), label.text,
+                              describe_payload(payload)),
+          .tone = tone_of_label(label)};
+}
+
 SequenceEvent event_of_step(const sim::World& before, const sim::Action& action,
                             const sim::World& after) {
   const auto* deliver = get_if<sim::Deliver>(&action);
@@ -68,7 +88,9 @@ std::vector<std::size_t> sequence_positions(const narration::BranchSummary& bran
     const bool is_message =
         marks[i].kind == StepKind::Message && ranks[i] != narration::Rank::Quiet;
     const bool is_fault = marks[i].kind == StepKind::Fault && ranks[i] <= narration::Rank::Story;
-    if (is_message || is_fault || ranks[i] == narration::Rank::Landmark) out.push_back(i + 1);
+    const bool loses = std::ranges::binary_search(branch_summary.losses_at_cuts(), i + 1);
+    if (is_message || is_fault || loses || ranks[i] == narration::Rank::Landmark)
+      out.push_back(i + 1);
   }
   return out;
 }
@@ -76,22 +98,7 @@ std::vector<std::size_t> sequence_positions(const narration::BranchSummary& bran
 SequenceEvent flight_event(const sim::World& world, const sim::MessageId& id) {
   const sim::InFlight* message = world.network().find(id);
   if (message == nullptr) return {};
-  const MessageLabel label = carried_by(world, message->payload);
-  if (const auto* own = get_if<server::ProgramMessage>(&message->payload)) {
-    constexpr std::size_t kLongestLabel = 80;
-    const std::string description = external_node::message_text(*own);
-    return {.kind = SequenceEvent::Kind::InFlight,
-            .message = id,
-            .label = truncate_text(description, kLongestLabel),
-            .description = text("{} to {}: {}", to_text(id.from), to_text(id.to), description)};
-  }
-  return {.kind = label.tone == MessageLabel::Tone::Beat ? SequenceEvent::Kind::Hidden
-                                                         : SequenceEvent::Kind::InFlight,
-          .message = id,
-          .label = label.text,
-          .description = text("{} to {}: {} ({})", to_text(id.from), to_text(id.to), label.text,
-                              describe_payload(message->payload)),
-          .tone = tone_of_label(label)};
+  return message_event(world, id, message->payload);
 }
 
 bool directly_precedes(const SequenceEvent& earlier, const SequenceEvent& later) {
@@ -122,6 +129,13 @@ const SequenceEvent& SequenceReader::read(const sim::Timeline& timeline, std::si
   sim::walk_on(timeline, world_position_++, *world_);
   SequenceEvent event = event_of_step(before, timeline.action_before(position), *world_);
   event.position = position;
+  for (const server::Packet& one :
+       narration::sent_into_cuts(before, timeline.action_before(position))) {
+    SequenceEvent lost = message_event(*world_, {one.from, one.to, one.channel, 0}, one.payload);
+    lost.kind = SequenceEvent::Kind::Loss;
+    lost.position = position;
+    event.lost_at_cuts.push_back(std::move(lost));
+  }
   for (const auto& [channel, state] : before.network().channels()) {
     if (channel.from == event.at) event.sent_before[channel] = state.sent;
   }

@@ -23,7 +23,7 @@ struct SequenceEvent {
   enum class Kind : std::uint8_t {
     Hidden,  // a step that turned out to be routine
     Delivery,
-    Loss,      // the message was dropped, or its receiver was down
+    Loss,      // the message was dropped, its link was cut, or its receiver was down
     InFlight,  // the message has not arrived at the cursor
     Landmark,
     Fault,
@@ -39,6 +39,7 @@ struct SequenceEvent {
       {};  // of a delivery, such as an election; a landmark if it has a label
   // How many messages the party had sent on each of its channels before this step.
   std::map<sim::ChannelId, std::uint64_t> sent_before = {};
+  std::vector<SequenceEvent> lost_at_cuts = {};  // of the messages that this step sent
 
   bool has_message() const { return message.from.no != 0; }
 };

@@ -48,7 +48,7 @@ class SequencePainter {
     if (rows_.empty()) {
       canvas_.empty_state(Rect(Point(), scene_.viewport_size), "No messages yet.",
                           "Step, and each message between members and clients appears here.");
-      return canvas_.finish(subtitle());
+      return canvas_.finish("heartbeats hidden");
     }
     link_rows();
     draw_columns();
@@ -57,22 +57,13 @@ class SequencePainter {
                               canvas_.width() - px(10), pitch_));
     }
     draw_footer();
-    return canvas_.finish(subtitle());
+    return canvas_.finish("heartbeats hidden");
   }
 
  private:
   using Kind = SequenceEvent::Kind;
 
   double px(double pixels) const { return canvas_.px(pixels); }
-
-  // A message that is sent into a cut link never enters the network, so no step delivers or drops it.
-  const char* subtitle() const {
-    const bool has_cut =
-        std::ranges::any_of(run_.branch_summary().faults(), [&](const narration::Landmark& one) {
-          return one.kind.starts_with("cut") && one.position <= now_;
-        });
-    return has_cut ? "heartbeats and messages lost at a cut are hidden" : "heartbeats hidden";
-  }
 
   std::vector<SequenceRow> rows_in_flight(std::size_t max_rows) const {
     std::vector<SequenceRow> out;
@@ -119,6 +110,7 @@ class SequencePainter {
         const SequenceEvent& event =
             reader_.read(run_.timeline(), all[static_cast<std::size_t>(i)]);
         add_rows(event);
+        for (const SequenceEvent& lost : event.lost_at_cuts) add_rows(lost);
       }
       if (rows_.size() + in_flight_rows.size() >= max_rows) break;
     }

@@ -20,6 +20,13 @@
 namespace orrery::explain {
 namespace {
 
+// A command that is too long for a label loses its last words, since the first ones say what it does.
+std::string command_label(std::string line) {
+  while (narration::cut(line) != line && line.find(' ') != std::string::npos)
+    line.resize(line.rfind(' '));
+  return narration::cut(line);
+}
+
 // Which links stay when there are too many, in increasing order.
 enum class LinkWeight : std::uint8_t {
   Background,
@@ -194,7 +201,7 @@ class ChainBuilder {
       link.sentence = text("c{} runs {}.", link.about.client, what.name);
     }
     if (!what.is_fault && what.steps.size() == 1)
-      link.label = narration::cut(what.name.substr(1, what.name.size() - 2));
+      link.label = command_label(what.name.substr(1, what.name.size() - 2));
     if (interrupts_compaction(link.step)) link.sentence += " Its compaction is unfinished.";
     link.role = role;
     link.test = trigger.test;

@@ -64,6 +64,8 @@ void add_key_symptoms(Symptoms& out, const sim::World& world, const Blob& key, c
       world, [&](const client::Call& call) { return writes_into(call.request, key, end); });
   if (!write) return;
   add_error_symptoms(out, *write.call);
+  // A retry would repeat the request in the question, which is not the one that failed.
+  out.remove(SymptomKind::PassingError);
   add_lease_symptom(out, world, lease_needed_by(write.call->request));
   const client::Program* program =
       sim::find_client(world, write.client)->programs().find(write.call->program);

@@ -43,6 +43,7 @@ struct Symptoms {
 
   bool has(SymptomKind one) const { return ((all >> static_cast<unsigned>(one)) & 1U) != 0; }
   void add(SymptomKind one) { all |= 1U << static_cast<unsigned>(one); }
+  void remove(SymptomKind one) { all &= ~(1U << static_cast<unsigned>(one)); }
 };
 
 // `world` is the one at the question's position.

@@ -376,7 +376,7 @@ Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic) 
     }
   }
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
-                   text("n{} is still the leader.", leader), {"cluster", no});
+                   text("n{} is still the leader.", leader), {"cluster", leader});
   return {};
 }
 

@@ -300,6 +300,11 @@ Result<void> ask_about_lock(Inquiry& inquiry, const LockTopic& topic) {
                 text("there is no lock or contender{} up to this step; start one, as in `lock job`",
                      topic.name.empty() ? "" : " named " + excerpt(topic.name)));
   }
+  if (are_stores_behind(inquiry.world(), contenders_for(inquiry.world(), named->hold->name))) {
+    return fail(Errc::NotFound,
+                text("no running member has applied this lock's keys yet; `why n{}` says why",
+                     furthest_member(inquiry.world())));
+  }
   LockInquiry lock(inquiry, named->hold->name);
   if (topic.is_about_holders) {
     lock.answer_holders();

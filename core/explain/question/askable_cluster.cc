@@ -322,7 +322,9 @@ void add_lock_questions(Askables& out, const sim::World& world, const Names& nam
   std::map<Blob, Contenders> locks;
   for (const Contender& one : contenders_for(world)) locks[one.hold->name].push_back(one);
   Askables all;
-  for (const auto& [name, contenders] : locks) add_questions_of_lock(all, contenders);
+  for (const auto& [name, contenders] : locks) {
+    if (!are_stores_behind(world, contenders)) add_questions_of_lock(all, contenders);
+  }
   add_unlike(out, std::move(all), names);
 }
 

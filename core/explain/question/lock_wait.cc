@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "explain/question/world_facts.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -79,6 +80,14 @@ std::optional<Contender> owner_of(const sim::World& world, const Blob& key) {
     if (one.hold->key == key && (!out || out->program->over)) out = one;
   }
   return out;
+}
+
+bool are_stores_behind(const sim::World& world, const Contenders& contenders) {
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (memory == nullptr) return true;
+  return !has_lost_data(world) && std::ranges::any_of(contenders, [&](const Contender& one) {
+    return one.hold->revision > memory->store.current_revision();
+  });
 }
 
 }  // namespace orrery::explain

@@ -241,7 +241,7 @@ OutcomeCheck look_for(const LockWaitOutcome& outcome, const WhyTopic& /*topic*/,
   const std::string name = text("c{}'s program {}", outcome.client, outcome.program);
   if (!wait->acquired) return {OutcomeCheck::Kind::Same, name + " still waits"};
   const Nanos waited = wait->length(world.now());
-  const std::string clause = text("{} gets the lock after {}", name, narration::time_text(waited));
+  const std::string clause = text("{} gets its turn after {}", name, narration::time_text(waited));
   return same_if(10 * waited.value() > 9 * outcome.waited.value(), clause, clause);
 }
 

@@ -22,10 +22,6 @@ bool watch_wants(const client::Watch& watch, const mvccpb::Event& event) {
          std::ranges::find(watch.request.filters, filter) == watch.request.filters.end();
 }
 
-bool has_lost_data(const sim::World& world) {
-  return world.has_damaged_data() || world.recovery().has_value();
-}
-
 using EventIdentity = std::pair<std::int64_t, Digest>;
 
 EventIdentity identity_of(const mvccpb::Event& event) {
@@ -99,6 +95,10 @@ std::uint32_t steady_leader(const sim::World& world) {
   const auto count = std::ranges::count_if(
       voters, [&](NodeId id) { return follows(world, world.number_of(id), raft); });
   return static_cast<std::size_t>(count) >= raft::majority_of(voters.size()) ? leader : 0;
+}
+
+bool has_lost_data(const sim::World& world) {
+  return world.has_damaged_data() || world.recovery().has_value();
 }
 
 std::uint32_t furthest_member(const sim::World& world) {

@@ -108,4 +108,7 @@ std::string event_summary(const mvccpb::Event& event);
 std::int64_t count_received(const client::Watch& watch, const Blob& key,
                             const std::string& summary);
 
+// Whether a disk was damaged or the cluster restored, so that a store may never get back what clients have seen.
+bool has_lost_data(const sim::World& world);
+
 }  // namespace orrery::explain

@@ -126,12 +126,13 @@ Obstacle forwarded_text(const RpcAttempt& attempt, const sim::World& world, std:
   const auto leader = static_cast<std::uint32_t>(proposed.number);
   if (leader == 0)
     return {text("n{} has forwarded the proposal to a leader in another process.", attempt.member)};
-  Obstacle obstacle = lane_obstacle(world, attempt.member, {.kind = server::LaneKind::Raft});
   const server::VolatileState* memory = sim::find_running(world, attempt.member);
   if (memory != nullptr && has_yet_to_forward(*memory, proposed.detail)) {
     return with_obstacle(text("n{} has yet to send the proposal to n{}", attempt.member, leader),
-                         obstacle);
+                         lane_obstacle(world, attempt.member, {.kind = server::LaneKind::Raft}));
   }
+  // Once the message has left, the sender's Raft loop no longer matters.
+  Obstacle obstacle = memory == nullptr ? process_obstacle(world, attempt.member) : Obstacle();
   if (obstacle.empty()) obstacle = peer_obstacle(world, attempt.member, leader);
   if (obstacle.empty() && is_proposal_in_message(world, proposed.detail, true)) {
     obstacle.text = "it is still in flight";

@@ -103,7 +103,7 @@ TEST(BranchSummary, APartitionOfSeveralLinksIsOneFaultAndOneSteppingStop) {
   ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
 
   EXPECT_EQ(labels(branch_summary.faults()),
-            (std::vector<std::string>{"partition n1", "n2 x n3", "network healed"}));
+            (std::vector<std::string>{"partition n1", "n2 x n3", "heal network"}));
   EXPECT_EQ(branch_summary.faults().front().text, "n1 is partitioned from the other members.");
   EXPECT_EQ(branch_summary.stop_before(partitioned), whole);
   EXPECT_EQ(branch_summary.stop_after(whole), partitioned);

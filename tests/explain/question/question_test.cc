@@ -36,6 +36,13 @@ TEST(Question, AWaitIsFollowedToTheLockHolderAndToWhatHoldsThat) {
   EXPECT_THAT(question.found.sentence, StartsWith(run.trace("put k").cause));
 }
 
+TEST(Question, AKeyThatARestartedMemberHasYetToApplyIsNotCalledLost) {
+  const AskedRun run("as c2: lock d --name p\nsettle\ncrash n1\ncrash n2\ncrash n3\nrestart n1");
+  const auto question = run.try_ask("lock p");
+  ASSERT_FALSE(question) << question->found.sentence;
+  EXPECT_THAT(question.error().detail, HasSubstr("no running member has applied"));
+}
+
 TEST(Question, AProposalThatWasLostInAHealedPartitionStillLeadsToIt) {
   const AskedRun run("partition n3\nput k v --via n3 &\nrun 200ms\nheal\nrun 6s");
   EXPECT_THAT(chain_of(run.ask("request")), HasSubstr("Trigger: n3 is partitioned"));

@@ -13,7 +13,19 @@ def is_sent(s: Said) -> bool:
     if s["q"].startswith("authenticate"):
         login = f"--user={s['q'].removeprefix('authenticate').strip()}"
         return login in s.action or (s.action.startswith("wake c1 watch") and bool(s.steps(f"c1 .*watch .*{login}")))
-    return any(one.step == s.at and (not s.match.groupdict().get("n") or one.via == s.n) for one in s.calls(s["q"]))
+    return any(one.step == s.at and (not s.n or first_endpoint(s, one) == s.n) for one in s.calls(s["q"]))
+
+
+def first_endpoint(s: Said, call: Call) -> str:
+    """A call without --endpoints may move on to another member."""
+    found = re.search(rf"^c1 call +{call.number} .* by (n\d)$", s.run.shown(call.step, "clients"), re.MULTILINE)
+    return found[1] if found else call.via
+
+
+def ends_login_of_watch(s: Said) -> bool:
+    """Whether this step answers one with OK. The record has no call for it."""
+    answer = re.fullmatch(r"deliver n.->c1 .*answer to call (\d+)\)", s.action)
+    return answer is not None and s["result"] == "OK" and s.shows("clients", rf"^c1 call +{answer[1]} .*watch .*: answered by")
 
 
 def was_typed(s: Said, text: str) -> bool:
@@ -122,6 +134,8 @@ def is_in_a_log(s: Said, call: Call) -> bool:
     """A put's value is unique. Any other entry counts only if it is newer than the call."""
     if gist(call.line)[0] == "revoke":
         raise NoSubject  # the log does not show the lease
+    if gist(call.line)[0] != "put" and len(s.calls(call.line)) > 1:
+        raise NoSubject  # nor which of two equal requests an entry is
     known = 0 if gist(call.line)[0] == "put" else max(one.last for one in s.run.members(call.step).values())
     entries = (entry for name in s.up for index, entry in s.log(name).items() if index > known)
     return any(gist(call.line)[: len(gist(one.text))] == gist(one.text) for one in entries)
@@ -158,11 +172,14 @@ REQUESTS = [
     state("c1 has no response yet", lambda s: waits(s, s.call)),
     state(
         'Why did "{q}" answer "(?P<result>[^"]+)"',
-        lambda s: any(one.ended == s.at and has_result(s, one, s["result"]) for one in s.calls(s["q"])),
+        lambda s: (
+            any(one.ended == s.at and has_result(s, one, s["result"]) for one in s.calls(s["q"]))
+            or (s["q"].startswith("authenticate") and ends_login_of_watch(s))
+        ),
     ),
     event(
         r"c1 receives: (?P<result>.*)\.$",
-        lambda s: any(one.ended == s.at and has_result(s, one, s["result"]) for one in s.run.calls),
+        lambda s: any(one.ended == s.at and has_result(s, one, s["result"]) for one in s.run.calls) or ends_login_of_watch(s),
     ),
     state('Why did "{q}" fail with "(?P<reason>[^"]+)"', lambda s: any(s["reason"] in one for one in errors(s))),
     event(
@@ -422,6 +439,7 @@ LEASES = [
     past("Lease {lease} was revoked by c1", lambda s: s.calls(f"lease revoke {s.lease}")),
     state("Lease {lease} has {time} left of its {i} s", has_time_left),
     state("{lease} has expired|Lease (?P<old>L\\d) expired under", lambda s: not s["lease"] or has_expired(s)),
+    state("{n} treats lease {lease} as expired", lambda s: s.steps(f"run {s.n} lease") and s.n in holders(s)),
     past(
         "{n} saw no keep-alive for {lease} within its TTL of {i} s",
         lambda s: s.now().role == "leader" and ttl_of(s, s.lease) == s.i and has_expired(s),

@@ -41,7 +41,9 @@ def delay(s: Said, revision: int) -> float:
 
 
 def watcher_is(s: Said, pool: str) -> bool:
-    return bool(s.value(f"{watch(s).name}.pool") == pool)
+    """The watch's name has no pool until its client has learned the watcher's ID."""
+    known = s.value(f"{watch(s).name}.pool")
+    return known == pool if known else s.shows(f"{watch(s).via} watch", rf'"{re.escape(watch(s).key)}".* {pool}:')
 
 
 def is_unread(s: Said) -> bool:

@@ -253,7 +253,7 @@ REPLAYS = [
     replayed("he watch stays open|does not cancel the watch", lambda s: not is_canceled(s)),
     replayed("he lease (?:lives on|lives until its client renews it|exists|still exists(?:, and its TTL ends)?)", has_lease),
     replayed("he lease (?:ends|still ends|has ended|is gone)", lambda s: not has_lease(s)),
-    replayed("{p} gets the lock after", lambda s: believers(s) == 1),
+    replayed("{p} gets its turn after", lambda s: believers(s) == 1),
     replayed("{p} still waits", lambda s: believers(s) == 0),
     replayed("hey do not both hold the lock", lambda s: believers(s) < 2),
     replayed("oth believe that they hold the lock", lambda s: believers(s) == 2),

@@ -53,7 +53,7 @@ TEST_F(DebuggerHistory, TheTimelineFoldsAWorkloadAndLabelsTheFaults) {
   std::string written;
   for (const Shape& shape : picture.shapes) written += shape.text + "|";
   for (const char* label :
-       {"40 requests, 30 watchers|", "w1 paused|", "compacted 20|", "n2 crashes|", "/web-7|"}) {
+       {"40 requests, 30 watchers|", "w1 paused|", "compact 20|", "n2 crashes|", "/web-7|"}) {
     EXPECT_TRUE(script::has(written, label)) << label << " is not in " << written;
   }
   EXPECT_LT(picture.shapes.size(), 50U);

@@ -279,7 +279,8 @@ constexpr auto kOtherWorkRows = std::to_array<SentenceTemplate>({
     {"lease find", kDetail, kNeutral, kAlways, "{n} checks for expired leases.",
      "Only the leader expires leases, and it checks every 500 ms."},
     {"lease revoke", kStory, kNeutral, proposes_lease_end, "{n} proposes to revoke lease {lease}.",
-     "Lease {lease} has expired. Every member must revoke it at the same position in the log.",
+     "{n} treats lease {lease} as expired. Every member must revoke it at the same position in the "
+     "log.",
      "Expiry goes through the log, so every member deletes the same keys."},
     {"lease revoke", kDetail, kNeutral, kAlways, "{n} does not revoke a lease: it was renewed.",
      "A keep-alive renewed the lease just before it would have been revoked."},

@@ -286,7 +286,7 @@ constexpr auto kStoreOutcomeRows = std::to_array<SentenceTemplate>({
               "{n} compacts its store: revisions before {rev} are no longer readable.",
               "A compaction at revision {rev} was committed, and {n} has applied it.",
               "Compaction discards the history before a revision. Current values stay.",
-              "compacted {rev}"}),
+              "compact {rev}"}),
     later_as("users-on-too",
              {"users-on", kMark, kNeutral, users_on, "{n} enables authentication.",
               "A client ran auth enable, and {n} has applied that log entry.",

@@ -178,7 +178,7 @@ constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
     {"mended-all", kMark, kSafe, heals_last,
      "The link between {a} and {b} is healed: no partition remains.",
      "The last cut link was healed. Senders retry the messages that were lost.", "",
-     "network healed"},
+     "heal network"},
     {"mended", kMark, kSafe, healed, "The link between {a} and {b} is healed.",
      "The link was healed. Senders retry the messages that were lost.", "", "{a} - {b}"},
     {"mended-one-way", kMark, kSafe, on_link<sim::HealLink>, "The link from {a} to {b} is healed.",

@@ -32,7 +32,9 @@ std::string several(const StepScene& s, const std::vector<NodeId>& ids) {
 }
 
 bool gathers_answer_to_beat(const StepScene& s, SentenceValues& /*v*/) {
-  return only_beats(*s.is->raft_lane.ready) && s.is->apply.jobs_taken == s.was->apply.jobs_taken;
+  const raft::Ready& ready = *s.is->raft_lane.ready;
+  return !ready.messages.empty() && only_beats(ready) &&
+         s.is->apply.jobs_taken == s.was->apply.jobs_taken;
 }
 
 bool gathers_beats(const StepScene& s, SentenceValues& v) {

@@ -115,6 +115,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   const std::string played = is_script ? start_own_cluster(lesson->course) : "";
   lesson->record.begin(0, lesson->course.worlds(), lesson->course.edition());
   lab->reading = lesson->course.parts().front().reading;
+  lab->layout = lesson->course.parts().front().layout;
   lab->has_points = lesson->stepping == Stepping::Reader;
   lab->done = course::parts_done(lesson->course, lesson->record);
   RunOrigin origin{

@@ -54,6 +54,12 @@ class LabPlayer {
   std::vector<std::size_t> parts_worth_retrying() const;
   // Whether the student has worked on the part's task without completing it.
   bool has_unfinished_attempt(std::size_t part) const;
+  // The part's last question, with the answer that counts. It comes from the record, so it survives a restart.
+  struct Prediction {
+    script::Ask ask;
+    std::string answer;
+  };
+  std::optional<Prediction> prediction() const;
   // The view and the item that the current part of the lab is about.
   std::optional<course::LabInitialView> focus() const;
   // Whether the part's question about commitIndex is still to be answered.

@@ -106,6 +106,15 @@ void LabPlayer::note_answer(const std::string& description) {
   host_.notify(Controller::Change::Lab);
 }
 
+std::optional<LabPlayer::Prediction> LabPlayer::prediction() const {
+  if (!is_open() || lesson().questions.empty()) return std::nullopt;
+  course::PartRecord record = lesson().attempts_at(lesson().course.part());
+  if (!lesson().course.keeps_first_answers()) std::ranges::reverse(record.attempts);
+  const auto answer = course::first_answer(lesson().questions, record);
+  if (!answer || *answer == course::kNoAnswer) return std::nullopt;
+  return Prediction{lesson().questions.back(), *answer};
+}
+
 // -- hints
 
 // Those that the student asked for in earlier attempts stay open.

@@ -50,17 +50,13 @@ Json question_json(const PageSession& session) {
   return out;
 }
 
-// The answer that counts for the part's last question. It comes from the record, so it survives a reload.
-Json prediction_json(const gui::Lesson& lesson) {
-  if (lesson.questions.empty()) return nullptr;
-  course::PartRecord record = lesson.attempts_at(lesson.course.part());
-  if (!lesson.course.keeps_first_answers()) std::ranges::reverse(record.attempts);
-  const auto answer = course::first_answer(lesson.questions, record);
-  if (!answer || *answer == course::kNoAnswer) return nullptr;
-  const script::Ask& ask = lesson.questions.back();
-  const std::uint32_t choice = script::choice_of(ask, *answer);
-  Json out{{"guess", choice == 0 ? *answer : ask.choices[choice - 1]}, {"choices", ask.choices}};
-  add_verdict(ask, *answer, out);
+Json prediction_json(const PageSession& session) {
+  const auto prediction = session.lab_player().prediction();
+  if (!prediction) return nullptr;
+  const auto& [ask, answer] = *prediction;
+  const std::uint32_t choice = script::choice_of(ask, answer);
+  Json out{{"guess", choice == 0 ? answer : ask.choices[choice - 1]}, {"choices", ask.choices}};
+  add_verdict(ask, answer, out);
   return out;
 }
 
@@ -134,7 +130,7 @@ Json lab_state_json(PageSession& session) {
           {"kept", task.is_kept},
           {"why_open", is_open ? task.closing : ""},
           {"held_at", task.done_at.position},
-          {"prediction", prediction_json(lesson)},
+          {"prediction", prediction_json(session)},
           {"position", text("Lab {}", lab.number)},
           {"commands", command_names_json()},
           {"topic", lab.name},

@@ -74,7 +74,9 @@ bool AnswerReveal::is_done() const {
 void AnswerReveal::follow_lab() {
   if (goes_on_) return;
   const OpenLab& lab = session_->lab();
-  if (lab.waits_for_answer()) {
+  // A question that an earlier attempt has answered does not wait.
+  const bool is_new = std::exchange(question_count_, lab.question_count) != lab.question_count;
+  if (lab.waits_for_answer() || (lab.question && is_new)) {
     question_position_ = session_->position();
     question_part_ = lab.part();
   }
@@ -92,6 +94,21 @@ void AnswerReveal::follow_lab() {
     waits_for_operation_ = false;
     finish();
   }
+  if (!answered_ && lab.task && !lab.question) resume_prediction();
+}
+
+// A part that is resumed does not ask its question again.
+void AnswerReveal::resume_prediction() {
+  const auto prediction = session_->lab_player().prediction();
+  if (!prediction) return;
+  const auto& [ask, answer] = *prediction;
+  const bool is_typed = ask.choices.empty();
+  answered_ = AnsweredQuestion{.ask = ask,
+                               .answer = is_typed ? 1 : script::choice_of(ask, answer),
+                               .typed = is_typed ? answer : ""};
+  question_part_ = session_->lab().part();
+  text_counter_ = session_->lab().text_counter;
+  waits_for_operation_ = !is_shown();
 }
 
 // The outcome is visible once the student has finished or skipped the task, or has seen its solution.

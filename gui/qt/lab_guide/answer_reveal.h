@@ -61,6 +61,7 @@ class AnswerReveal : public QObject {
 
  private:
   void follow_lab();
+  void resume_prediction();
   void begin();
   void show_way_from(std::size_t from, std::size_t max_stops);
   void turn();
@@ -75,6 +76,7 @@ class AnswerReveal : public QObject {
   std::size_t question_position_ = 0;  // position
   std::size_t question_part_ = 0;      // part
   std::size_t text_counter_ = 0;       // the lab's text counter at the reveal
+  std::uint32_t question_count_ = 0;
   bool waits_for_operation_ = false;
   QString previous_narration_;
   std::vector<std::size_t> stops_;

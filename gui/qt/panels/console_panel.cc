@@ -314,6 +314,9 @@ void ConsolePanel::follow_console() {
   const std::size_t count = session_->console().size();
   const RunId run = session_->current_run().id;
   if (std::exchange(current_run_, run) != run) first_of_run_ = known_;
+  // What a lab prints when it moves on is not the result of the student's last command.
+  const std::size_t page = session_->lab().has_points ? session_->lab().text_counter : 0;
+  if (std::exchange(lab_page_, page) != page) first_of_run_ = known_;
   if (std::exchange(known_, count) > count) {
     shown_ = 0;
     first_of_run_ = 0;

@@ -104,6 +104,7 @@ class ConsolePanel : public BackgroundWidget {
   std::size_t shown_ = 0;    // lines of the session's console that are in log_
   std::size_t known_ = 0;    // its length at its last change
   RunId current_run_ = 0;
+  std::size_t lab_page_ = 0;
   std::size_t first_of_run_ = 0;  // earlier lines are about another run
 };
 

@@ -210,7 +210,9 @@ std::string Controller::headline_source_label(const scene::SourceLink& link) con
   const bool is_wanted = detail_ == scene::StepGranularity::Engineer || interpreter().break_met() ||
                          explainer_->headline_link() != nullptr ||
                          !world().config().program.empty();
-  return is_wanted || link.text.empty() ? link.text : "Code";
+  // After a line step, Source stands at another line of this step.
+  const bool differs = interpreter().lines().has_stepped() && !interpreter().break_met();
+  return (is_wanted && !differs) || link.text.empty() ? link.text : "Code";
 }
 
 // A program's handler runs in a minor step of its own.

@@ -80,7 +80,7 @@ async function breakOnTheCommitRule() {
   await page.click('#back');
   await page.click('#resume');
   assert.equal(await step(), stop);
-  assert.match(await namesIn('source'), /own term: no/);
+  assert.match(await namesIn('source'), /own term: no[^]*returns false/);
   await screenshot('breakpoint');
 }
 

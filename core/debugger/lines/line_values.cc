@@ -78,6 +78,20 @@ std::vector<const ValueCopy*> values_declared(const LineTrace& trace, const Line
   return declared;
 }
 
+bool names_argument(std::string_view code, std::string_view name) {
+  return code.find(name, code.find('(')) != std::string_view::npos;
+}
+
+// A callee's `answer.term` must not be taken for a field of something that the line names.
+std::string_view label_in_caller(const LineTrace& trace, const LineStop& stop,
+                                 std::string_view path) {
+  const SourceFile* file = trace.calls()[stop.call].file;
+  const bool has_other_owner =
+      std::ranges::count(path, '.') == 1 && file != nullptr && stop.line <= file->line_count() &&
+      !names_argument(file->line(stop.line), path.substr(0, path.find('.')));
+  return has_other_owner ? path : field_of_path(path);
+}
+
 // A field that a callee changes is the reason for many lines, as in `move(watcher, Place::Synced)`.
 std::vector<LineNote> change_notes(const LineTrace& trace, const LineStop& stop,
                                    ValueNamer& names) {
@@ -97,7 +111,9 @@ std::vector<LineNote> change_notes(const LineTrace& trace, const LineStop& stop,
     if (after.empty() || (!is_own && (before.empty() || before == after))) continue;
     if (std::ranges::count(seen, change.after->address) > 0) continue;
     seen.push_back(change.after->address);
-    out.push_back(change_note(field_of_path(change.after->name), before, after));
+    const std::string_view path = change.after->name;
+    out.push_back(change_note(is_own ? field_of_path(path) : label_in_caller(trace, stop, path),
+                              before, after));
   }
   std::ranges::reverse(out);
   return out;

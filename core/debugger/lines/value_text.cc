@@ -265,8 +265,11 @@ std::string ValueNamer::number_text(const ValueCopy& value) {
 std::string ValueNamer::name_of_struct(const ValueCopy& value) {
   const std::string type = qualified_name(value.type);
   const std::span<const ValueCopy> all(&value, value.extent);
-  if (type == "orrery::Error")
-    return all.size() > 1 ? "error " + recorded_bytes_text(all.back()) : "error";
+  if (type == "orrery::Error") {
+    // An error that was moved elsewhere has no text left.
+    const std::string detail = all.size() > 1 ? recorded_bytes_text(all.back()) : "";
+    return detail.size() > 2 ? "error " + detail : "error without text";
+  }
   const bool is_tag = value.address == nullptr && type.starts_with("orrery");
   if (all.size() == 1) return is_tag ? std::string(last_name(type)) : "";
   if (type == "orrery::watch::Watcher") return is_in_map_ ? "" : name_of_watcher(all.subspan(1));

@@ -186,6 +186,7 @@ class CodePainter {
     add_code_rows(parts, row);
     row.indent = parts.front().code.find_first_not_of(' ') + 2;
     std::vector<CodeNote> notes = has_run ? notes_of(ran->second) : std::vector<CodeNote>();
+    if (has_run) add_joined_notes(notes, ran->first, last);
     const PlainLine& end = parts.back();
     add_notes(row, std::move(notes),
               end.markers.empty() ? column_x(end.code.size() + 1) : canvas_.width());
@@ -229,6 +230,16 @@ class CodePainter {
                        is_of_condition ? std::exchange(conditions, {}) : ""});
     }
     return notes;
+  }
+
+  // Folding may have joined an `if` with its `return`.
+  void add_joined_notes(std::vector<CodeNote>& notes, unsigned first, unsigned last) const {
+    for (const auto& [line, shown] :
+         std::ranges::subrange(marks_.ran.upper_bound(first), marks_.ran.upper_bound(last))) {
+      if (!trimmed(file_.line(line)).starts_with("return")) continue;
+      for (debugger::LineNote& note : model_.debugger.notes_at(shown.stop))
+        notes.push_back({std::move(note.text), note.kind == debugger::LineNote::Kind::Change});
+    }
   }
 
   double note_width(const CodeNote& note) const {

@@ -5,6 +5,7 @@
 #include <QMenuBar>
 #include <QScrollBar>
 
+#include "compat/bug_lookup.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/lab_guide/lab_panel.h"
@@ -134,10 +135,13 @@ void MainWindow::connect_tools() {
   connect(runs_, &QAbstractButton::clicked, this, &MainWindow::show_open_runs);
   const auto to_main_part = [this] { main_part()->setFocus(); };
   connect(tools_->search(), &SearchBox::chosen, this, to_main_part);
-  connect(tools_->search(), &SearchBox::bug_chosen, this, [this](const QString& name) {
-    show_view(WindowView::Source);
-    shell().show_source(name);
-  });
+  connect(
+      tools_->search(), &SearchBox::bug_chosen, this, [this](const QString& name, bool is_replay) {
+        if (is_replay)
+          return open_bug(bug_catalog::entry_of(*server::find_bugs(name.toStdString())->front()));
+        show_view(WindowView::Source);
+        shell().show_source(name);
+      });
   connect(tools_->search(), &SearchBox::left, this, to_main_part);
   connect(player_, &Player::changed, this, [this] { tools_->show_playing(player_->is_playing()); });
   const auto show_speed = [this] {

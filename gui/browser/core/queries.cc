@@ -79,9 +79,10 @@ Json find(PageSession& session, const Json& question) {
     out.push_back({{"words", one.label}, {"ref", json_of(one.ref)}});
   }
   Json bugs = Json::array();
+  Json replays = Json::array();
   for (const scene::BugMatch& one : scene::find_bug_lines(words))
-    bugs.push_back({{"words", one.label}, {"bug", one.name}});
-  return {{"found", std::move(out)}, {"bugs", std::move(bugs)}};
+    (one.is_replay ? replays : bugs).push_back({{"words", one.label}, {"bug", one.name}});
+  return {{"found", std::move(out)}, {"bugs", std::move(bugs)}, {"replays", std::move(replays)}};
 }
 
 Json goals(PageSession& session, const Json& question) {

@@ -15,8 +15,8 @@ class Find {
 
   async look() {
     const words = at('find').value.trim();
-    const answer = words ? await this.run.core.ask('find', { words, member: this.run.member }) : { found: [], bugs: [] };
-    const found = [...answer.bugs, ...answer.found];
+    const answer = words ? await this.run.core.ask('find', { words, member: this.run.member }) : { found: [], bugs: [], replays: [] };
+    const found = [...answer.bugs, ...answer.replays.map((one) => ({ ...one, isReplay: true })), ...answer.found];
     if (at('find').value.trim() !== words) return;
     const none = words ? [make('p', {}, `Nothing matches "${words}".`)] : [];
     at('found').replaceChildren(...(found.length ? found.map((one) => this.row(one)) : none));
@@ -38,13 +38,14 @@ class Find {
       ...answer.matches.map(({ step, text }) => make('button', { type: 'button', onclick: () => go(step) }, make('small', {}, String(step)), text)));
   }
 
-  row({ words, ref, bug }) {
-    return make('button', { type: 'button', onclick: () => (bug ? this.showBug(bug) : this.take(ref)) }, words);
+  row({ words, ref, bug, isReplay }) {
+    return make('button', { type: 'button', onclick: () => (bug ? this.showBug(bug, isReplay) : this.take(ref)) }, words);
   }
 
-  async showBug(name) {
+  async showBug(name, isReplay) {
     const { toolbar, host } = this.itemMenu.page;
     at('found').hidden = true;
+    if (isReplay) return this.itemMenu.page.showStart('story', name);
     await toolbar.switchTo('source');
     await host.panels.get('source').draw(`open ${name}`);
   }

@@ -177,7 +177,8 @@ void SearchBox::take(int row) {
   const Ref ref = found_[static_cast<std::size_t>(row)].ref;
   fold();
   if (row < std::ssize(bugs_)) {
-    Q_EMIT bug_chosen(q(bugs_[static_cast<std::size_t>(row)].name));
+    const BugMatch bug = bugs_[static_cast<std::size_t>(row)];
+    Q_EMIT bug_chosen(q(bug.name), bug.is_replay);
   } else if (ref.kind == Ref::Kind::Step) {
     session_->jump(ref.number);
   } else {

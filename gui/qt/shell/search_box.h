@@ -31,8 +31,7 @@ class SearchBox : public QWidget {
 
  Q_SIGNALS:
   void chosen();
-  // The Source panel should show the line of the bug with this name.
-  void bug_chosen(const QString& name);
+  void bug_chosen(const QString& name, bool is_replay);
   void left();
   // A collapsed box needs space until a result is chosen or it loses the focus.
   void expansion_requested(bool wants);

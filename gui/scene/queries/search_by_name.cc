@@ -153,6 +153,7 @@ std::vector<BugMatch> find_bug_lines(const std::string& query) {
     out.push_back({text("etcd {}: the bug is at {}:{}", bug->issue,
                         debugger::short_file_name(place->file->path()), place->line),
                    std::string(bug->name)});
+    out.push_back({text("etcd {}: replay the bug", bug->issue), std::string(bug->name), true});
   }
   return out;
 }

@@ -20,8 +20,9 @@ std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member
                                    const std::string& query, std::size_t max_results);
 
 struct BugMatch {
-  std::string label;  // "etcd #19179: the bug is at store_restore.cc:40"
-  std::string name;   // the Source panel's action `open NAME` shows the line
+  std::string label;       // "etcd #19179: the bug is at store_restore.cc:40"
+  std::string name;        // the Source panel's action `open NAME` shows the line
+  bool is_replay = false;  // it leads to the bug's own run instead
 };
 
 // The bugs of an etcd issue or of the pull request that fixed it, given by its number or URL.

@@ -2,6 +2,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "gui/qt/shell/search_box.h"
 #include "gui/qt/start_page/start_figure.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/journeys/journey.h"
@@ -112,6 +113,18 @@ TEST_F(BugJourney, TheFaultyLineItsValuesTheHarmAndTheFixAreOnOneScreen) {
   choose(u"File"_s, u"Start page"_s);
   go_to_faulty_line("The corruption that hid", "k2");
   EXPECT_THAT(words("source"), HasSubstr("the bug entry = 12"));
+}
+
+TEST_F(Journey, SearchingForAnIssueOffersItsReplay) {
+  press("Explore a cluster");
+  auto* search = window().findChild<SearchBox*>();
+  search->begin();
+  QTest::keyClicks(search->line(), u"11651"_s);
+  wait();
+  user_.press(Qt::Key_Down);
+  user_.press(Qt::Key_Return);
+  wait();
+  EXPECT_EQ(window().view(), WindowView::BugStory);
 }
 
 class RequestJourney : public Journey {

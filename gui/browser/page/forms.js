@@ -61,7 +61,12 @@ class FormDialog {
 
   /** @param {FormAnswer} form */
   show({ fields, commands, invalid }) {
-    for (const { name, applies } of fields) this.rows.get(name)?.toggleAttribute('hidden', !applies);
+    for (const { name, kind, applies } of fields) {
+      const row = this.rows.get(name);
+      // A check box keeps its place, so that the buttons below it stay under the pointer.
+      if (kind === 'toggle') row?.querySelector('input')?.toggleAttribute('disabled', !applies);
+      else row?.toggleAttribute('hidden', !applies);
+    }
     this.preview.textContent = invalid || commands.map((line) => `> ${line}`).join('\n');
     this.preview.className = invalid ? 'invalid' : '';
     this.button.disabled = Boolean(invalid);

@@ -200,8 +200,11 @@ void FormDialog::set_value(const std::string& name, const QString& value) {
 void FormDialog::refresh() {
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     const bool applies = field_applies(form_, form_.fields[i], values_);
-    rows_[i].label->setVisible(applies);
-    rows_[i].editor->setVisible(applies);
+    // A check box keeps its place, so that the buttons below it stay under the pointer.
+    const bool is_shown = applies || form_.fields[i].kind == FormField::Kind::Toggle;
+    rows_[i].label->setVisible(is_shown);
+    rows_[i].editor->setVisible(is_shown);
+    rows_[i].editor->setEnabled(applies);
   }
   const auto commands = form_commands(form_, values_);
   QStringList lines;

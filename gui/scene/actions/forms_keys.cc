@@ -286,7 +286,8 @@ void compact_fields(const FormContext& context, Form& form) {
                  {.name = "batch",
                   .label = "Batch size",
                   .kind = FieldKind::Number,
-                  .placeholder = std::to_string(context.world.config().settings.compaction.batch),
+                  .placeholder = text("{}, or 1 if the crash needs it",
+                                      context.world.config().settings.compaction.batch),
                   .hint = "The number of records that a compaction visits per backend transaction. "
                           "It can be changed only before the first compaction."}};
   // A partitioned member would never apply the compaction, so being selected does not propose it.

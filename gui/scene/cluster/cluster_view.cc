@@ -91,7 +91,10 @@ void draw_fault_row(Canvas& canvas, Rect line, const std::vector<FaultLine>& fau
   }
   if (shown < faults.size()) {
     const std::string more = counted(faults.size() - shown, "more fault");
-    canvas.link(line, canvas.fitting({more, text("+{}", faults.size() - shown)}, line.width() / 4),
+    canvas.link(line,
+                canvas.fitting({more, text("{} more", faults.size() - shown),
+                                text("+{}", faults.size() - shown)},
+                               line.width() / 4),
                 {.name = more, .view_action = "toggle faults"});
   }
   for (std::size_t i = 0; i < shown; ++i) {

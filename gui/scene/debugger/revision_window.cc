@@ -25,8 +25,9 @@ namespace {
 using RecordState = KeyRecord::State;
 using RecentKeys = std::vector<std::pair<mvcc::Revision, const Blob*>>;
 
-constexpr std::size_t kCheckedCalls = 16;   // of each client, the newest
-constexpr std::size_t kCheckedWrites = 16;  // of all those, the newest
+constexpr std::size_t kCheckedCalls = 16;        // of each client, the newest
+constexpr std::size_t kCheckedWrites = 16;       // of all those, the newest
+constexpr std::int64_t kScannedPending = 1'000;  // revisions
 constexpr std::int64_t kScannedPerKey = 4;  // revisions, before sorting the whole index is cheaper
 
 // The key's last record at or before a revision, as far as the index knows it.
@@ -286,6 +287,19 @@ void RevisionWindow::scan_window(std::size_t per_revision) {
   }
 }
 
+// After its index pass, only the bucket has the records that a compaction has yet to delete.
+void RevisionWindow::scan_pending(std::size_t per_revision) {
+  if (job() == nullptr || !job()->index_done) return;
+  const std::int64_t last = std::min(first_ - 1, job()->revision);
+  for (std::int64_t at = last; at > std::max<std::int64_t>(1, last - kScannedPending); --at) {
+    for (const mvccpb::KeyValue& change : changes_of(*backend_, at, per_revision)) {
+      if (pending_.contains(change.key)) continue;
+      pending_.emplace(change.key, record_of(change, state_of(change.key, at)));
+      offer(change.key);
+    }
+  }
+}
+
 // The bucket is ordered by revision, so the keys that changed just before the window are cheap to
 // find. Only a filter or a few very busy keys make it necessary to go through the index.
 void RevisionWindow::offer_recent_keys(std::size_t max_rows) {
@@ -356,6 +370,7 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   for (const auto& [key, records] : missing_) offer(key);
   offer_keys_of_change(rows);
   scan_window(max_rows);
+  scan_pending(max_rows);
   offer_recent_keys(max_rows);
   first_row_ = std::min(scrolled, order_.size() - std::min(order_.size(), rows));
   const std::size_t end = std::min(order_.size(), first_row_ + rows);
@@ -428,6 +443,9 @@ KeyLine RevisionWindow::make_row(const Blob& key) const {
   if (on_disk_ != nullptr && on_disk_->by_key.contains(key)) {
     add_stored_records(row, on_disk_->by_key.at(key), first_, last_);
   }
+  const auto pending = pending_.find(key);
+  const bool has_indexed = row.index != nullptr && indexed_record(*row.index, first_ - 1);
+  if (pending != pending_.end() && !has_indexed && !row.earlier) row.earlier = pending->second;
   if (row.index == nullptr) return row;
   const mvcc::KeyIndex* old = before_ == nullptr ? row.index : before_->store.index().find_key(key);
   row.touched = row.touched || old == nullptr || old->modified() != row.index->modified();

@@ -102,6 +102,7 @@ class RevisionWindow {
   void choose_matching_columns(std::size_t count);
   void reveal_keys(std::size_t rows);
   void scan_window(std::size_t per_revision);
+  void scan_pending(std::size_t per_revision);
   const backend::Backend* backend_before_compaction() const;
   void offer(const Blob& key);
   void offer_keys_of_change(std::size_t max_rows);
@@ -129,7 +130,8 @@ class RevisionWindow {
   std::vector<std::int64_t> columns_;
   RecordsByKey scanned_;
   RecordsByKey missing_;
-  std::vector<Blob> order_;  // the keys of the rows, from the first on
+  std::map<Blob, KeyRecord> pending_;  // each key's last record before the window
+  std::vector<Blob> order_;            // the keys of the rows, from the first on
   std::set<Blob> offered_;
   std::vector<KeyLine> rows_;
   Blob main_key_;

@@ -447,9 +447,14 @@ class RevisionPainter {
          .ref = revision_ref(scene_.member, record.revision, std::string(row.key.view()))});
   }
 
-  std::string disk_notice() const {
+  bool is_compaction_interrupted() const {
+    if (window_.running() != nullptr) return false;
     const auto finished = mvcc::read_meta_revision(*window_.backend(), mvcc::kFinishedCompactRev);
-    if (window_.compacted() == 0 || (finished && finished->value_or(0) >= window_.compacted())) {
+    return window_.compacted() > (finished ? finished->value_or(0) : 0);
+  }
+
+  std::string disk_notice() const {
+    if (!is_compaction_interrupted()) {
       return text("n{} is down: these are the records in its database file", scene_.member);
     }
     return text("n{} is down: the compaction at {} is scheduled on disk, not finished",
@@ -623,7 +628,9 @@ class RevisionPainter {
     return text("{}: revision {}{}", window_.running() == nullptr ? "on disk" : "MVCC store",
                 window_.running() == nullptr ? window_.newest()
                                              : window_.running()->store.current_revision(),
-                window_.compacted() == 0 ? "" : text(", compacted at {}", window_.compacted()));
+                window_.compacted() == 0 || is_compaction_interrupted()
+                    ? ""
+                    : text(", compacted at {}", window_.compacted()));
   }
 
   const Scene& scene_;

@@ -111,6 +111,12 @@ std::uint32_t member_for(MemberTopic topic, const Evidence& evidence, const sim:
   if (evidence.names(NamedItem::Kind::Key) && evidence.names(NamedItem::Kind::Client) &&
       sim::find_running(world, evidence.subject) == nullptr)
     return default_member(world);
+  // A partitioned member asks for pre-votes again and again, which changes nothing that it stores.
+  const server::VolatileState* subject = sim::find_running(world, evidence.subject);
+  if (subject != nullptr && subject->raft.role() == raft::RoleName::PreCandidate &&
+      !evidence.names(NamedItem::Kind::Key) && !evidence.names(NamedItem::Kind::Revision)) {
+    return default_member(world);
+  }
   return exists(evidence.subject) ? evidence.subject : default_member(world);
 }
 

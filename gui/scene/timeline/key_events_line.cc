@@ -1,6 +1,7 @@
 #include "gui/scene/timeline/key_events_line.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <functional>
 #include <map>
@@ -570,7 +571,11 @@ class LandmarkPainter {
       const std::string label = text("{} {}", i + 1, link_label(links[i]));
       const double width = measurer_.width(label, Face::Label) + 2;
       if (!has_labels_ || link_label(links[i]).empty()) continue;
-      for (const double left : {x + radius - width, x - radius}) {
+      // A label above a neighbor's number would seem to belong to that.
+      std::array lefts{x + radius - width, x - radius};
+      const bool is_right_clear = i + 1 == links.size() || places[i + 1] > lefts[1] + width;
+      if (i > 0 && places[i - 1] > lefts[0] && is_right_clear) std::ranges::reverse(lefts);
+      for (const double left : lefts) {
         const bool fits = left >= 0 && left + width <= scene_.viewport_size.width();
         if (!fits || !above_.is_free(left - 6, left + width)) continue;
         above_.take(left, left + width);

@@ -52,6 +52,14 @@ TEST(TruePictures, TheCompactionLineIsDrawnOnlyAtItsRevision) {
   EXPECT_FALSE(names(run.draw("revisions", {550, 230}), "Compaction line"));
 }
 
+TEST(TruePictures, ARecordStaysInThePictureUntilTheCompactionDeletesIt) {
+  ShownRun run;
+  run.run("put old 1\ndel old");
+  for (int i = 0; i < 60; ++i) run.run("put busy 1");
+  run.run("compact 60 &\nhold n3 compact at compactAfterAcquiredBatchTxLock\nput busy 2 --via n3");
+  EXPECT_TRUE(names(run.draw("revisions", {550, 230}), "old at revision 3, deleted; pending"));
+}
+
 TEST(TruePictures, WatcherGroupsAreColumnsForAnyNumberOfWatchersAndBesideWhy) {
   ShownRun run(1);
   for (const char* lines : {"put a 1", "watch a", "repeat 40 watch k% &\nsettle"}) {
@@ -66,6 +74,16 @@ TEST(TruePictures, WatcherGroupsAreColumnsForAnyNumberOfWatchersAndBesideWhy) {
   EXPECT_TRUE(shows(run.draw("watchers", {550, 230}), "|34 more|"));
 }
 
+TEST(TruePictures, AMessageThatIsSentIntoACutIsDrawnAsLost) {
+  ShownRun run;
+  run.run("partition n1\nrun 200ms");
+  EXPECT_FALSE(names(run.draw("messages"), "lost at step"));
+  run.run("get a --via n1 &\nrun 5ms");
+  const Picture picture = run.draw("messages");
+  ASSERT_TRUE(names(picture, "lost at step"));
+  EXPECT_TRUE(item_named(picture, "lost at step")->name.starts_with("n1 to n3: ReadIndex"));
+}
+
 TEST(TruePictures, AnEntryIsSentOnlyOnceItsMessageHasLeftAndThenWaitsBeforeACut) {
   ShownRun run;
   run.run("put a 1 --via n3 &\nuntil leader.last > leader.commit within 1s");
@@ -73,7 +91,6 @@ TEST(TruePictures, AnEntryIsSentOnlyOnceItsMessageHasLeftAndThenWaitsBeforeACut)
   run.run("hold n3->n1\nrun 5ms\npartition n1\nrelease");
   EXPECT_TRUE(shows(run.draw("raft-logs"), "|sent|"));
   EXPECT_TRUE(shows(run.draw("messages"), "|AppendEntries 5, held by the cut|"));
-  EXPECT_TRUE(script::has(run.draw("messages").subtitle, "lost at a cut"));
   const Picture cluster = run.draw("cluster");
   ASSERT_TRUE(names(cluster, "waits until the link heals"));
   // n1 is at the top.

@@ -1,6 +1,7 @@
 #include "script/console/commands/run_to_point.h"
 
 #include "base/text.h"
+#include "explain/trace/blocker.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
 #include "server/failpoints.h"
@@ -29,8 +30,10 @@ Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
     const auto phase = point->is_after_phase ? on.world().next() : std::nullopt;
     return phase ? on.perform(*phase).map([] { return true; }) : Result<bool>(true);
   }
-  return fail(Errc::Budget,
-              text("{} did not reach the crash point (failpoint) {} within 30s", name, point_name));
+  trace::Obstacle obstacle = trace::process_obstacle(on.world(), *member);
+  if (obstacle.empty()) obstacle = trace::leader_obstacle(on.world(), *member);
+  return fail(Errc::Budget, text("{} did not reach the crash point (failpoint) {} within 30s{}{}",
+                                 name, point_name, obstacle.empty() ? "" : ": ", obstacle.text));
 }
 
 }  // namespace orrery::script

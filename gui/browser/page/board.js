@@ -9,7 +9,8 @@ const sameNumbers = (a, b) => a?.length === b?.length && (!a || a.every((one, i)
 
 class Board {
   // `onPress(item, button, event)`: one was clicked, or chosen by a key.
-  constructor(place, onPress) {
+  constructor(place, onPress, smallest = kSmallest) {
+    this.smallest = smallest;
     this.place = place;
     this.onPress = onPress;
     this.canvas = make('canvas', { 'aria-hidden': 'true' });
@@ -35,7 +36,7 @@ class Board {
   // `paints`: false = somebody else does, who shows how it came to be.
   showPicture(painter, picture, width, paints) {
     if (paints) painter.show(this.canvas, picture);
-    const scale = Math.max(Math.min(1, width / picture.size[0]), kSmallest / Math.max(painter.percent, 100));
+    const scale = Math.max(Math.min(1, width / picture.size[0]), this.smallest / Math.max(painter.percent, 100));
     this.sheet.style.transform = scale < 1 ? `scale(${scale})` : '';
     this.least = kLeastTarget / scale;
     // A shrunk sheet still takes its whole width, where there is nothing to scroll to.

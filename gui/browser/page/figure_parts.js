@@ -33,7 +33,8 @@ class FigurePane {
     const place = make('div', { className: 'board', tabIndex: 0, role: 'group' });
     this.heading = make('p', {}, this.title, this.subtitle);
     this.element = make('div', { className: 'pane' }, this.heading, place);
-    this.board = new Board(place, (item) => figure.act({ do: 'click', pane, item: this.items.indexOf(item) }));
+    // A figure does not scroll, so it shrinks as far as it must.
+    this.board = new Board(place, (item) => figure.act({ do: 'click', pane, item: this.items.indexOf(item) }), 0);
     this.controls = new ViewControls(this.board, (action) => figure.act({ do: 'view', pane, action }));
   }
 

@@ -155,7 +155,7 @@ interface PageApi {
 }
 
 declare function arrangeChildren(parent: HTMLElement, children: HTMLElement[]): void;
-declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown) => BoardApi;
+declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown, smallest?: number) => BoardApi;
 declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
 declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
   savePicture(name: string, painter: PainterApi, picture: Picture | null): void };

@@ -99,8 +99,11 @@ class Page {
     this.run.pin(0);
     await this.host.showLayout(layout, '');
     await this.crank.followLayout();
+    // Until the panels are drawn again, they would show the previous run under the new one's name.
+    const reveal = () => at('run').classList.remove('opening');
+    at('run').classList.add('opening');
     this.showRun(true);
-    const went = await begin();
+    const went = await Promise.resolve().then(begin).finally(() => (this.run.pending ? this.run.addEventListener('busy', reveal, { once: true }) : reveal()));
     // Beside a text the focus stays with what was pressed there.
     if (!Shared.isThere() && !Beside.isThere()) {
       Console.offerFocus(at(this.guide.isOpen ? 'continue' : 'step'));

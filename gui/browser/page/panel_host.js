@@ -22,8 +22,8 @@ class Panel {
     this.name = name;
     this.title = title;
     this.help = help;
-    this.subtitle = make('span', { className: 'subtitle' });
-    this.tools = make('div', { className: 'tools' }, this.subtitle);
+    this.subtitle = make('span');
+    this.tools = make('div', { className: 'tools' }, make('span', { className: 'subtitle' }, this.subtitle));
     this.body = make('div', { className: 'body', id: `panel-${name}`, tabIndex: content ? -1 : 0, role: 'group', 'aria-label': title }, content ?? '');
     /** @type {(() => unknown) | null} Replaces what the Close button does. */
     this.onClose = null;

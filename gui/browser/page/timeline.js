@@ -56,7 +56,8 @@ class Timeline {
 
   // A landmark is gone to by a click, any other place too; and the line is dragged wherever it is taken.
   take(event) {
-    if (!event.button) Object.assign(this, { taken: event, isDragged: false });
+    // A command that is still running may give the line another scale.
+    if (!event.button && at('busy').hidden) Object.assign(this, { taken: event, isDragged: false });
   }
 
   move(event) {

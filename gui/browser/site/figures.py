@@ -10,6 +10,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 INCLUDE = re.compile(r"^\s*(?:left:|right:)?\s*(?:quietly )?include (\S+)", re.MULTILINE)
 LISTING_LINE = re.compile(r"^ +(?:left: |right: )?(code|bug|line) .*\n", re.MULTILINE)
+PANE_TITLE_HEIGHT = 28
 STILL_HEAD = re.compile(
     r'width="(\d+)" height="([\d.]+)".*data-views-top="(\d+)" '
     r'data-tallest="(\d+)" data-views-height="(\d+)">\s*<title>(.*?)</title>'
@@ -64,6 +65,8 @@ def figure_html(path: str, alt: str, up: str | None, has_listings: bool = True) 
     if not head:
         raise SystemExit(f"{still_path} is not a figure's still; ORRERY_REWRITE=1 build/bin/figure_test writes it")
     width, height, top, tallest, bottom, caption = head.groups()
+    if up is None:
+        top = str(int(top) + PANE_TITLE_HEIGHT)  # the start page's figure has no title
     views_height = int(bottom) - int(top)
     if not has_listings:
         text = LISTING_LINE.sub("", text)

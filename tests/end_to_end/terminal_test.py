@@ -39,7 +39,12 @@ def test_a_wrong_function_earns_less_than_the_solution(orrery, labs, tmp_path):
     earned, possible = points_in(orrery("grade", 13, key / "survivors.cc"))
     assert earned == possible
     shutil.copy(key / "wrong/survivors-all.cc", tmp_path / "survivors.cc")
-    assert points_in(orrery("grade", 13, "survivors.cc", status=1))[0] < earned
+    report = orrery("grade", 13, "survivors.cc", status=1)
+    assert points_in(report)[0] < earned
+    # The printed command leads to the student's own line. tests/projects/solve.py checks the same for the projects.
+    seen = orrery(*re.search(r"To see a run.*: orrery (.*)", report)[1].split())
+    assert re.search(r"\|.*kept\.push_back\(r\);  \[yes\]", seen)
+    assert "kept is [2, 3], but should be [3]" in seen
 
 
 def test_a_saved_run_opens_in_the_state_that_it_had(orrery):

@@ -154,9 +154,8 @@ std::string describe_grade(const GradeOptions& options, const LostRuns& runs,
     }
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;
-    out += text("   To see the failure ({}): {}\n",
-                lost.presses == 1 ? "one step" : text("{} steps", lost.presses),
-                how_to_see(options, lost, i + 1));
+    // A check that calls the function directly has no run, so the run may have other values than the sentence.
+    out += text("   To see a run with such a mistake: {}\n", how_to_see(options, lost, i + 1));
     const std::string open = how_to_open(runs, lost, i + 1);
     if (!open.empty()) out += text("   To open it in the window: {}\n", open);
   }

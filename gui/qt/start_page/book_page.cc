@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <QApplication>
+#include <QCoreApplication>
 #include <QDesktopServices>
 #include <QDir>
 #include <QRegularExpression>
@@ -90,6 +91,11 @@ Result<void> BookPage::show_place(const QString& place) {
     headings_.clear();
     for (const BookBlock& block : *blocks) add_block(block);
     fit();
+    // Otherwise the first frame has the whole chapter squeezed into the previous one's height.
+    for (QWidget* part : parts_) {
+      if (!part->testAttribute(Qt::WA_WState_ExplicitShowHide)) part->show();
+    }
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
   }
   verticalScrollBar()->setValue(0);
   if (!place.contains(u'#')) return {};

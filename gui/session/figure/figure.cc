@@ -134,6 +134,9 @@ Result<void> Figure::use(std::size_t control, std::size_t value) {
   if (block.kind == Step) {
     done = next.take_step(control);
   } else if (block.kind == Switch) {
+    // The start looks the same without the rule, so the figure goes on to where it matters.
+    const bool has_steps = control > 0 && definition_->controls[control - 1].kind == Step;
+    if (!state_.step && has_steps && definition_->is_rule_on) next.state_.step = control - 1;
     done = next.flip_switch();
   } else if (block.kind == Slider) {
     done = next.move_slider(control, value);

@@ -140,6 +140,7 @@ std::vector<std::string> problems_of(const Figure& opening) {
   Figure without_rule = opening;
   if (const auto flipped = without_rule.use(opening.definition().controls.size() - 1); !flipped)
     return {"the switch fails: " + flipped.error().detail};
+  without_rule.reset();
   const FigureChecker checker(without_rule);
   for (const std::string& one : checker.problems()) out.push_back("without the rule, " + one);
   return out;

@@ -94,7 +94,7 @@ std::vector<StillStep> steps_of_still(Figure figure) {
   if (std::ranges::none_of(out, &StillStep::is_drawn))
     out[cause].is_drawn = out.back().is_drawn = true;
   if (!definition.rule.empty() && figure.use(definition.controls.size() - 1))
-    out.push_back({"With the rule switched off", figure.frame(), true});
+    out.push_back({"Switched off: " + definition.controls.back().label, figure.frame(), true});
   return out;
 }
 

@@ -59,6 +59,15 @@ TEST_F(Journey, ASwitchStrikesALineOutAndTheDebuggerReturnsToTheSameParagraph) {
   EXPECT_EQ(book.verticalScrollBar()->value(), place);
 }
 
+TEST_F(Journey, ASwitchThatIsFlippedBeforeAnyStepShowsWhatItChanges) {
+  press("Read the book");
+  press("Contents");
+  press_link(u"02-elections.md"_s, window().book());
+  scroll_to(*window().book().figures().at(1), window().book());
+  press("One vote per term");
+  EXPECT_THAT(labels(), HasSubstr("two leaders"));
+}
+
 // A URL handler needs a slot that takes a QUrl, and QTextBrowser has one.
 class UrlRecorder : public QTextBrowser {
  public:
@@ -127,6 +136,26 @@ TEST_F(LabJourney, TheFirstPartLinksToItsChapter) {
   EXPECT_EQ(window().view(), WindowView::Book);
 }
 
+TEST_F(LabJourney, TheFirstPartOpensInItsLayout) {
+  user_.press(Qt::Key_6);
+  wait();
+  EXPECT_EQ(window().view(), WindowView::Storage);
+}
+
+TEST_F(LabJourney, AQuestionThatWasAnsweredBeforeReplaysNoSetup) {
+  press("Start the first lab");
+  predict("revision 2");
+  const std::size_t start = session().position();
+  ASSERT_TRUE(window().close());
+  quit_program();
+  user_ = testing::WindowDriver(kLaptop);
+  start_program();
+  press("Continue: Writes and watches");
+  go_on();
+  EXPECT_EQ(session().position(), start);
+  EXPECT_FALSE(guide().verdict().isVisible());
+}
+
 TEST_F(LabJourney, ClicksOnContinueNeverSkipATask) {
   press("Start the first lab");
   predict("revision 2");
@@ -144,6 +173,7 @@ TEST_F(LabJourney, Lab1SurvivesAWrongAnswerAWrongAttemptAndClosingTheProgram) {
   type("put hello world");
   expect_done();
   go_on();
+  EXPECT_THAT(labels(), ::testing::Not(HasSubstr("put hello world \u2192")));
 
   predict("two: a majority");
   type("run 1s");
@@ -157,7 +187,7 @@ TEST_F(LabJourney, Lab1SurvivesAWrongAnswerAWrongAttemptAndClosingTheProgram) {
   press("Continue: Writes and watches, part 2");
   EXPECT_EQ(user_.world().digest(), digest);
   type("run 50ms");
-  EXPECT_THAT(labels(), HasSubstr("Done: "));
+  expect_done();
   go_on();
 
   predict("nothing, until");

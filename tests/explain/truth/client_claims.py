@@ -426,6 +426,13 @@ def has_expired(s: Said) -> bool:
     return s.run.times[s.at] - s.run.times[min(max(starts), s.at)] >= ttl or len(s.run.leaders) > 1 and s.run.times[s.at] >= ttl
 
 
+def is_past_deadline(s: Said) -> bool:
+    """A student's wrong countdown sets another deadline than the TTL does."""
+    if not s.run.console.function.startswith("countdown"):
+        return has_expired(s)
+    return any(s.shows(f"{name} leases", rf"^lease {s.lease}: .*, 0 s left") for name in s.up)
+
+
 LEASES = [
     event(
         "c1 asks for lease {lease}, with a TTL of {i} s",
@@ -438,7 +445,7 @@ LEASES = [
     event("Lease {lease} is revoked", is_revoked),
     past("Lease {lease} was revoked by c1", lambda s: s.calls(f"lease revoke {s.lease}")),
     state("Lease {lease} has {time} left of its {i} s", has_time_left),
-    state("{lease} has expired|Lease (?P<old>L\\d) expired under", lambda s: not s["lease"] or has_expired(s)),
+    state("{lease} has expired|Lease (?P<old>L\\d) expired under", lambda s: not s["lease"] or is_past_deadline(s)),
     state("{n} treats lease {lease} as expired", lambda s: s.steps(f"run {s.n} lease") and s.n in holders(s)),
     past(
         "{n} saw no keep-alive for {lease} within its TTL of {i} s",

@@ -204,7 +204,7 @@ STORE = [
         APPLY,
         applies_revocation,
     ),
-    event("[Nn]o keep-alive arrived within the TTL", lambda s: s.steps(r"run n. lease \((revoke|find)")),
+    event("[Nn]o keep-alive arrived in time", lambda s: s.steps(r"run n. lease \((revoke|find)")),
     step("{n} proposes to revoke lease {lease}", r"run <n> lease \(revoke", lambda s: s.lease in s.value(f"{s.n}.leases")),
     step("Lease {lease} is granted with a TTL of {i} s", APPLY, lambda s: s.shows(f"{s.actor} leases", f"{s.lease}: {s.i} s")),
     step("Lease {lease} is renewed for {i} s", "run n. handler", lambda s: s.shows(f"{s.actor} leases", f"{s.lease}: {s.i} s")),

@@ -279,7 +279,7 @@ constexpr auto kStoreOutcomeRows = std::to_array<SentenceTemplate>({
      "A keep-alive arrived before the lease expired.",
      "The leader handles keep-alives in memory, without writing them to the Raft log."},
     {"lease-run-out", kStory, kNeutral, lease_run_out, "{lease} expired.",
-     "No keep-alive arrived within the TTL.",
+     "No keep-alive arrived in time.",
      "Only the leader tracks lease expiry. It proposes a revocation when a lease expires."},
     later_as("compacted",
              {"compacted-first", kMark, kNeutral, compacted,

@@ -56,7 +56,7 @@ TEST(TruePictures, ARecordStaysInThePictureUntilTheCompactionDeletesIt) {
   ShownRun run;
   run.run("put old 1\ndel old");
   for (int i = 0; i < 60; ++i) run.run("put busy 1");
-  run.run("compact 60 &\nhold n3 compact at compactAfterAcquiredBatchTxLock\nput busy 2 --via n3");
+  run.run("compact 60 &\nhold n1 compact at compactAfterAcquiredBatchTxLock\nput busy 2 --via n1");
   EXPECT_TRUE(names(run.draw("revisions", {550, 230}), "old at revision 3, deleted; pending"));
 }
 

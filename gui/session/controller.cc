@@ -303,11 +303,9 @@ void Controller::forget_derived() {
 
 // Acting in the past keeps the old future on its branch, and the user needs to know how to get back to it.
 void Controller::announce_branch() {
-  const sim::Branch& now = branch();
-  say(LineKind::Note, text("You acted at an earlier step, which started a new branch of the run. "
-                           "The later steps are kept on the old branch: Ctrl+Z returns to them. "
-                           "(Branch {} starts at step {} of {}.)",
-                           now.name, now.fork, timeline().branches()[now.parent].name));
+  say(LineKind::Note, text("You acted at an earlier step, which started the branch {}. Ctrl+Z "
+                           "returns to the old one.",
+                           branch().name));
 }
 
 void Controller::select(const scene::Ref& ref) {

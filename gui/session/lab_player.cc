@@ -27,8 +27,7 @@ void explain_open_goal(course::LabProgress& course, const std::string& branch, T
   if (goal.held_at != 0) task.done_at = {.branch = branch, .position = goal.held_at};
   if (task.done_at.branch.empty()) {
     task.state = TaskState::State::Open;
-    task.closing =
-        goal.is_pending ? "The result is on its way: press Continue in the toolbar." : "";
+    task.closing = goal.is_pending ? "The result is on its way: press Step until it arrives." : "";
     return;
   }
   task.state = TaskState::State::Undone;

@@ -80,7 +80,9 @@ void find_latest_write(const Scene& scene, TreeLookup& out) {
   if (stored.empty()) return;
   out.key = stored.front().key;
   out.is_of_last_step = before != nullptr && before->store.current_revision() < out.revision;
-  const bool is_named = scene.evidence.names(narration::NamedItem::Kind::Revision,
+  // A sentence about a compaction names a revision too, but not its write.
+  const bool is_named = out.revision > memory.store.compact_revision() &&
+                        scene.evidence.names(narration::NamedItem::Kind::Revision,
                                              static_cast<std::uint64_t>(out.revision));
   // A range that has just joined or left is the news, unless the headline is about the write.
   const bool is_news =

@@ -254,7 +254,9 @@ class LandmarkPainter {
     if (!is_apart(scale_.x_of(bar.from), last_call_)) return;
     const Rect area = draw_bar(bar, middle_, 5, 6);
     labels_.push_back({area.left() - 3, bar.label, end_of(bar)});
-    item(area, text("c{}: {}", bar.client, bar.label), end_of(bar));
+    // A click on the rest of a long bar goes to the step under the pointer.
+    item(area.adjusted(std::max(0.0, area.width() - 24), 0, 0, 0),
+         text("c{}: {}", bar.client, bar.label), end_of(bar));
   }
 
   void draw_concurrent(const ConcurrentCalls& group) {

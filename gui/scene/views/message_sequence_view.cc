@@ -56,6 +56,7 @@ class SequencePainter {
       draw_row(rows_[i], Rect(px(5), top_ + pitch_ * static_cast<double>(i),
                               canvas_.width() - px(10), pitch_));
     }
+    draw_present();
     draw_footer();
     return canvas_.finish("heartbeats hidden");
   }
@@ -284,6 +285,15 @@ class SequencePainter {
                             .name = event.description + when + link + highlight.suffix(),
                             .ref = ref,
                             .command = flies ? "" : text("jump {}", event.position)});
+  }
+
+  // If the cursor's step has no row, a line parts what has happened from what is to come.
+  void draw_present() {
+    const auto next = std::ranges::find_if(
+        rows_, [&](const SequenceRow& row) { return row.event.position >= now_; });
+    if (next == rows_.end() || next->event.position == now_) return;
+    const double y = top_ + pitch_ * static_cast<double>(next - rows_.begin()) - px(1);
+    canvas_.picture().line({px(5), y}, {canvas_.width() - px(5), y}, Color::Accent);
   }
 
   void draw_footer() {

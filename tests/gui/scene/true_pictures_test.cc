@@ -60,6 +60,19 @@ TEST(TruePictures, ARecordStaysInThePictureUntilTheCompactionDeletesIt) {
   EXPECT_TRUE(names(run.draw("revisions", {550, 230}), "old at revision 3, deleted; pending"));
 }
 
+TEST(TruePictures, ACompactionAtTheNewestRevisionLooksUpNoKey) {
+  ShownRun run;
+  run.run("watch a --prefix --via n1\nput ab 1\nsettle");
+  const auto looks_up = [&] {
+    Scene scene = run.scene();
+    scene.evidence.items.push_back({.kind = narration::NamedItem::Kind::Revision, .number = 2});
+    return script::has(picture_row("interval-tree").draw(run, scene).subtitle, "lookup");
+  };
+  EXPECT_TRUE(looks_up());
+  run.run("compact 2 --via n1");
+  EXPECT_FALSE(looks_up());
+}
+
 TEST(TruePictures, WatcherGroupsAreColumnsForAnyNumberOfWatchersAndBesideWhy) {
   ShownRun run(1);
   for (const char* lines : {"put a 1", "watch a", "repeat 40 watch k% &\nsettle"}) {

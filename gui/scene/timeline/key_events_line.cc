@@ -556,6 +556,16 @@ class LandmarkPainter {
     return std::min(x, scene_.viewport_size.width() - 10);
   }
 
+  // Where a link's label may start, best first. Above a neighbor's number, it would seem to belong to that.
+  std::array<double, 2> label_lefts(const std::vector<double>& places, std::size_t i,
+                                    double width) const {
+    const double radius = 9 * factor_;
+    std::array lefts{places[i] + radius - width, places[i] - radius};
+    const bool is_right_clear = i + 1 == places.size() || places[i + 1] > lefts[1] + width;
+    if (i > 0 && places[i - 1] > lefts[0] && is_right_clear) std::ranges::reverse(lefts);
+    return lefts;
+  }
+
   // The links of Why? are numbered as in its list, and take the row of labels.
   void draw_links(const WhyModel& why) {
     const std::vector<explain::WhyLink>& links = why.answer.links;
@@ -573,11 +583,7 @@ class LandmarkPainter {
       const std::string label = text("{} {}", i + 1, link_label(links[i]));
       const double width = measurer_.width(label, Face::Label) + 2;
       if (!has_labels_ || link_label(links[i]).empty()) continue;
-      // A label above a neighbor's number would seem to belong to that.
-      std::array lefts{x + radius - width, x - radius};
-      const bool is_right_clear = i + 1 == links.size() || places[i + 1] > lefts[1] + width;
-      if (i > 0 && places[i - 1] > lefts[0] && is_right_clear) std::ranges::reverse(lefts);
-      for (const double left : lefts) {
+      for (const double left : label_lefts(places, i, width)) {
         const bool fits = left >= 0 && left + width <= scene_.viewport_size.width();
         if (!fits || !above_.is_free(left - 6, left + width)) continue;
         above_.take(left, left + width);

@@ -2,6 +2,7 @@
 
 #include <csignal>
 #include <unistd.h>
+#include <utility>
 
 #include <QDir>
 #include <QFile>
@@ -33,6 +34,7 @@ Autosave::Autosave(Session* session, QString folder, QObject* parent)
     : QObject(parent), session_(session), folder_(std::move(folder)) {
   timer_.setSingleShot(true);
   connect(&timer_, &QTimer::timeout, this, &Autosave::follow);
+  connect(session, &Session::history_changed, this, [this] { is_record_due_ = true; });
   // Marks, pins and breakpoints change no world, so only the console signals them.
   for (const auto change :
        {&Session::history_changed, &Session::console_changed, &Session::runs_changed}) {
@@ -71,6 +73,8 @@ void Autosave::follow() {
   if (has_ended_) return;
   // Wait until the running command has finished.
   if (session_->is_busy()) return timer_.start(kPause);
+  // An error goes to the console, which must not cause another try.
+  if (std::exchange(is_record_due_, false)) session_->lab_player().keep_record();
   std::set<RunId> edited;
   for (const OpenRun& run : session_->open_runs()) {
     if (run.is_edited) edited.insert(run.id);

@@ -1,4 +1,4 @@
-// Keeps a copy of each edited run on disk, so that a crash of the debugger loses nothing.
+// Keeps the lab record and a copy of each edited run on disk, in case the debugger crashes or is killed.
 //
 // The runs are recorded in slices while the application is idle. Each process has its own files and removes them on a
 // clean exit, so a file whose process no longer exists was left by a crash.
@@ -37,6 +37,7 @@ class Autosave : public QObject {
   QTimer timer_;
   std::set<RunId> written_;  // the runs that have a file
   std::set<RunId> due_;      // the runs that changed since then
+  bool is_record_due_ = false;
   bool has_ended_ = false;
 };
 

@@ -8,7 +8,9 @@
 #include <QTemporaryDir>
 #include <QTextBrowser>
 
+#include "course/lab_record.h"
 #include "gui/qt/start_page/book_page.h"
+#include "platform/files.h"
 #include "tests/gui/journeys/journey.h"
 
 namespace orrery::gui {
@@ -154,6 +156,18 @@ TEST_F(LabJourney, AQuestionThatWasAnsweredBeforeReplaysNoSetup) {
   go_on();
   EXPECT_EQ(session().position(), start);
   EXPECT_FALSE(guide().verdict().isVisible());
+}
+
+TEST_F(LabJourney, AnUnfinishedAttemptIsOnDiskWhileTheProgramStillRuns) {
+  window().keep_run(home_.filePath(u"open"_s));
+  press("Start the first lab");
+  predict("revision 2");
+  type("put unfinished attempt");
+  const auto is_saved = [] {
+    return platform::read_file(course::default_record_path()).value_or("").find("unfinished") !=
+           std::string::npos;
+  };
+  EXPECT_TRUE(QTest::qWaitFor(is_saved, 60'000));
 }
 
 TEST_F(LabJourney, ClicksOnContinueNeverSkipATask) {

@@ -50,7 +50,7 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
       why_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Why?"), this)),
       section_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Book"), this)) {
   sentence_->setAccessibleName(phrase("last step"));
-  // Both lines fit beside the buttons, so the panels move only for a sentence that wraps.
+  // Two lines fit beside the buttons, so the panels stay where they are.
   auto* row = new_row(this, 12, {18, 0, 12, 1});
   auto* lines = new_column(nullptr);
   add_all(lines, {sentence_, reason_});
@@ -74,7 +74,7 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   moment_->setToolTip(phrase("The panels show a later step. Go back to this one."));
   connect(moment_, &QAbstractButton::clicked, this,
           [this] { session_->jump(session_->cursor_narration().position); });
-  on_events(this, {QEvent::Resize}, [this] { fit(); });
+  on_events(sentence_, {QEvent::Resize}, [this] { fit(); });
 
   connect(source_, &QAbstractButton::clicked, this, &Headline::source_requested);
   section_->setToolTip(phrase("Read the section of the book that explains this step"));
@@ -126,10 +126,12 @@ void Headline::offer_evidence(const QString& label) {
   evidence_->setVisible(!label.isEmpty());
 }
 
-// In a narrow window, the sentence needs all the room. Its tooltip has the reason.
+// In a narrow window, or if it wraps, the sentence needs all the room. Its tooltip has the reason.
 void Headline::fit() {
   const bool is_wide = width() >= whole(*theme_, 760);
-  reason_->setVisible(is_wide && !reason_->text().isEmpty());
+  const int line = sentence_->fontMetrics().height();
+  const bool wraps = sentence_->heightForWidth(sentence_->width()) > line * 3 / 2;
+  reason_->setVisible(is_wide && !wraps && !reason_->text().isEmpty());
 }
 
 void Headline::paintEvent(QPaintEvent*) {

@@ -50,6 +50,7 @@ AnswerColumn::AnswerColumn(const WhyModel& model, const Scene& scene, const Canv
   paragraph(model_.problem, Color::Muted, Face::Label);
   add_readings();
   paragraph(answer_.question.text, Color::Text, Face::BodyStrong);
+  question_bottom_ = y_;
   paragraph(answer_.sentence, Color::Text, Face::Label);
   add_setting();
   for (std::size_t i = 0; i < answer_.links.size(); ++i) add_link(i);

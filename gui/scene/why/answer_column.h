@@ -28,6 +28,7 @@ class AnswerColumn {
 
   Picture& picture() { return picture_; }
   double height() const { return y_ + px(4); }
+  double question_bottom() const { return question_bottom_; }
   // Where the last link ends, or the last remedy that helps.
   double essential_bottom() const { return essential_bottom_; }
   // Where the chosen link ends; 0 if none is chosen.
@@ -60,6 +61,7 @@ class AnswerColumn {
   Picture picture_;
   double right_;
   double y_;
+  double question_bottom_ = 0;
   double essential_bottom_ = 0;
   double chosen_bottom_ = 0;
 };

@@ -35,10 +35,19 @@ void show_window(Canvas& canvas, const Scene& scene, AnswerColumn& column, const
   const std::size_t first = scroll_list(canvas, window, scene.view.row.value_or(following), visible,
                                         static_cast<std::size_t>(rows(column.height())));
   const double offset = window.top() - pitch * static_cast<double>(first);
+  // The question stays above what scrolls, unless it would take too much of the room.
+  const double fixed =
+      column.question_bottom() < window.height() / 4 ? column.question_bottom() : 0;
+  // Moves the area into place, and returns the part of the window in which it may show.
+  const auto place = [&](Rect& area) {
+    const bool stays = area.top() < fixed;
+    area.translate(0, stays ? window.top() : offset);
+    return stays ? window : window.adjusted(0, fixed, 0, 0);
+  };
   for (Shape& shape : column.picture().shapes) {
-    shape.at.translate(0, offset);
-    const double top = std::max(shape.at.top(), window.top());
-    const double bottom = std::min(shape.at.bottom(), window.bottom());
+    const Rect room = place(shape.at);
+    const double top = std::max(shape.at.top(), room.top());
+    const double bottom = std::min(shape.at.bottom(), room.bottom());
     const bool is_whole = top == shape.at.top() && bottom == shape.at.bottom();
     const bool may_be_cut = shape.kind == Shape::Kind::Round || shape.kind == Shape::Kind::Line;
     if (top >= bottom || !(is_whole || may_be_cut)) continue;
@@ -46,7 +55,8 @@ void show_window(Canvas& canvas, const Scene& scene, AnswerColumn& column, const
     canvas.picture().add(std::move(shape));
   }
   for (Item& item : column.picture().items) {
-    item.area = item.area.translated(0, offset).intersected(window);
+    const Rect room = place(item.area);
+    item.area = item.area.intersected(room);
     if (!item.area.empty()) canvas.picture().item(std::move(item));
   }
 }

@@ -97,7 +97,7 @@ class BugJourney : public Journey {
     press("Why?");
     EXPECT_TRUE(shell().headline()->why()->isChecked());
     press_in("why", "Faulty line");
-    EXPECT_THAT(words("why"), HasSubstr(harm));
+    EXPECT_THAT(words("why"), AllOf(HasSubstr("Why "), HasSubstr(harm)));
     const QString code = q(items("source"));
     EXPECT_GE(code.count(QRegularExpression(u"\n\\d+: "_s)), 10) << items("source");
     const QString line = QRegularExpression(u"\n(\\d+): .*; shown"_s).match(code).captured(1);
@@ -113,6 +113,16 @@ TEST_F(BugJourney, TheFaultyLineItsValuesTheHarmAndTheFixAreOnOneScreen) {
   choose(u"File"_s, u"Start page"_s);
   go_to_faulty_line("The corruption that hid", "k2");
   EXPECT_THAT(words("source"), HasSubstr("the bug entry = 12"));
+}
+
+TEST_F(BugJourney, ALongHeadlineMovesNoPanel) {
+  go_to_faulty_line("The corruption that hid", "k2");
+  const int height = shell().headline()->height();
+  for (std::size_t link = 1; link <= session().explainer().model().answer.links.size(); ++link) {
+    (void)session().explainer().apply(text("why link {}", link));
+    wait();
+    EXPECT_EQ(shell().headline()->height(), height) << headline();
+  }
 }
 
 TEST_F(Journey, SearchingForAnIssueOffersItsReplay) {

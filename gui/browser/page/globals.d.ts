@@ -101,6 +101,7 @@ interface RunApi extends EventTarget {
   goToViolation(step: number): Promise<void>;
   tell(event: string): void;
   complain(words: string): void;
+  together<T>(answer: Promise<T>): Promise<T | null>;
   wait<T>(answer: Promise<T>): Promise<T | null>;
 }
 

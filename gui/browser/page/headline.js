@@ -28,7 +28,7 @@ class Headline {
   async show() {
     const { run, run: { stand: { told } } } = this.page;
     const request = ++this.requests;
-    const answers = await run.wait(Promise.all([run.core.ask('source_link'), run.core.ask('claims')]));
+    const answers = await run.together(Promise.all([run.core.ask('source_link'), run.core.ask('claims')]));
     if (request !== this.requests || !answers?.[1].claims) return;
     // The sentence waits for its link and the banner, so that they never describe different steps.
     const [link, { claims, summary, violated }] = answers;

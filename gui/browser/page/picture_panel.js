@@ -61,7 +61,7 @@ class PicturePanel extends Panel {
     this.wasAtRest = this.isAtRest;
     const { clientWidth: width, clientHeight: height } = body;
     /** @type {Picture | null} */
-    const picture = await run.wait(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
+    const picture = await run.together(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
       pinned: run.pinned, chosen: run.chosen, view_action: viewAction, at_rest: this.wasAtRest, moves: kMovingViews.includes(this.name) }));
     if (request !== this.requests || !picture?.shapes) return;
     const [was, now] = [this.drawnStand, run.stand];

@@ -73,6 +73,14 @@ class Run extends EventTarget {
     this.dispatchEvent(new CustomEvent(name, { detail }));
   }
 
+  // Answers that are asked for at one time arrive at one time, so the headline and the pictures never show different steps.
+  together(answer) {
+    if (!this.batch) queueMicrotask(() => { this.batch = null; });
+    const batch = this.batch ??= [];
+    batch.push(answer);
+    return this.wait(answer.finally(() => Promise.allSettled(batch)));
+  }
+
   async wait(answer) {
     if (++this.pending === 1) this.tell('busy', true);
     try {

@@ -276,9 +276,9 @@ void add_poll(const client::Client& client, ClientCard& out) {
   const client::Poll& poll = row->second;
   const bool waits = poll.state == client::Poll::State::Waiting;
   out.lines.push_back({.text = request_line(poll.line), .is_strong = true});
-  out.lines.push_back(
-      {.icon = waits ? Icon::Clock : Icon::Cross,
-       .text = text("received {}; {}", poll.events, waits ? "waits" : "has ended")});
+  out.lines.push_back({.icon = waits ? Icon::Clock : Icon::Cross,
+                       .text = text("received {}; {}", counted(poll.events, "event"),
+                                    waits ? "waits" : "has ended")});
 }
 
 // For an external client, only the open calls are known.
@@ -350,7 +350,8 @@ std::string describe_received_events(const client::Watch& watch, std::vector<std
   const bool is_all = static_cast<std::uint64_t>(revisions.size()) >= watch.events;
   if (!revisions.empty() && !is_all) revisions.emplace_back("\u2026");
   std::ranges::reverse(revisions);  // into the order in which the client received them
-  return revisions.empty() ? awaited : text("received {}; {}", joined(revisions, ", "), awaited);
+  return revisions.empty() ? awaited
+                           : text("received rev {}; {}", joined(revisions, ", "), awaited);
 }
 
 void summarize(const client::Client& client, const client::Call* call, ClientCard& card) {

@@ -121,7 +121,9 @@ class FlightPainter {
 
   bool draw_pill(const ShownMessage& message, const Line& way, double share) {
     const Face face = painter_.strong_face();
-    const double text_width = canvas_.text_width(message.carries.text, face) + 1;
+    // Its sender may have moved on long ago.
+    const std::string label = (is_behind_cut(message) ? "held: " : "") + message.carries.text;
+    const double text_width = canvas_.text_width(label, face) + 1;
     const auto at = painter_.take_place(way, share, Size(text_width + height() + px(10), height()));
     if (!at) return false;
     const Color fill = pill_fill(message);
@@ -131,8 +133,8 @@ class FlightPainter {
     canvas_.picture().round(*at, fill, color_of(message), is_selected(message) ? 2.2 : 1.3,
                             height() / 2);
     draw_heading(message, way, {head, at->centre().y()}, height() * 0.28);
-    canvas_.write(from_x(*at, at->left() + (leads_left ? height() : px(10))), message.carries.text,
-                  Color::Text, face);
+    canvas_.write(from_x(*at, at->left() + (leads_left ? height() : px(10))), label, Color::Text,
+                  face);
     add_item(message, *at);
     return true;
   }

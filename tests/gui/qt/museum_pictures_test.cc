@@ -174,7 +174,7 @@ const Stand kA1Mended{
                         "a restart would find: revisions {3,4,5,6,7 (tombstone)}, compaction "
                         "scheduled at 7 and finished at 7"},
                        {"watchers", "(late), watches "},
-                       {"watchers", ": received 7; awaits new events"},
+                       {"watchers", ": received rev 7; awaits new events"},
                        {"auth", "No user and no role yet"}}};
 
 const Stand kA2{

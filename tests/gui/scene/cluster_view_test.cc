@@ -243,7 +243,7 @@ TEST(ClusterView, AWatchingClientsCardListsTheRevisionsItReceived) {
   ShownRun run;
   run.run("put hello 1\nwatch hello --rev=1 --client c2 &\nput hello 2\nsettle");
   EXPECT_TRUE(names(run.draw("cluster"),
-                    "c2, client of n1, watches hello, received 2, 3; awaits new events"));
+                    "c2, client of n1, watches hello, received rev 2, 3; awaits new events"));
 }
 
 TEST(ClusterView, NumberedCauseMarkersOnTheSameMemberDoNotOverlap) {

@@ -107,7 +107,7 @@ TEST_F(DebuggerHistory, AWatcherThatCaughtUpShowsItsEarlierGroupAndItsEventsInOr
       {.now = world(), .before = before, .viewport_size = {900, 400}, .view = {.zoom = 1}});
   std::string written;
   for (const Shape& shape : picture.shapes) written += shape.text + "|";
-  for (const char* expected : {"was in victims|", "received \u2026, 197, 198, 199, 200, 201;",
+  for (const char* expected : {"was in victims|", "received rev \u2026, 197, 198, 199, 200, 201;",
                                "gets events as writes are applied|"}) {
     EXPECT_TRUE(script::has(written, expected)) << expected << " is not in " << written;
   }

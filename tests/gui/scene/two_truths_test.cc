@@ -129,7 +129,7 @@ TEST(ViewsMatchState, AWatcherOnAPartitionedMemberIsShownAsStarvedOnceItMissesAW
   EXPECT_TRUE(shows_text(groups(console, 3), "starved: n3 is at revision 1 of 2"))
       << groups(console, 3).text_twin();
   console.run("heal\nrun 1s");
-  EXPECT_TRUE(shows_text(groups(console, 3), "received 2; awaits new events"));
+  EXPECT_TRUE(shows_text(groups(console, 3), "received rev 2; awaits new events"));
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
@@ -230,7 +230,7 @@ TEST(ViewsMatchState, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
   }
   EXPECT_TRUE(was_under_way);
   EXPECT_TRUE(shows_text(draw_cluster(whole_scene(console.interpreter.world())),
-                         "received 2; awaits new events"));
+                         "received rev 2; awaits new events"));
 }
 
 TEST(ViewsMatchState, ACanceledWatchIsShownAsEndedOnItsClientsCard) {

@@ -21,10 +21,21 @@ const Kept = {
   // False = there is no room for it; what was kept before stays.
   set(name, value) {
     try {
-      localStorage.setItem(kKept, JSON.stringify({ ...Kept.all(), [name]: value }));
+      const all = Kept.all();
+      const serial = Math.max(Date.now(), (all.serial ?? 0) + 1);
+      localStorage.setItem(kKept, JSON.stringify({ ...all, [name]: value, serial }));
+      Kept.journal?.add({ name, value, serial });
       return true;
     } catch {
       return false;
     }
+  },
+
+  // Takes over the changes that a killed browser had not written yet.
+  async recover() {
+    Kept.journal = new KeptJournal();
+    const changes = await Kept.journal.read();
+    const last = Kept.get('serial', Infinity);
+    for (const { name, value, serial } of changes) if (serial > last) Kept.set(name, value);
   },
 };

@@ -151,7 +151,7 @@ class Page {
 
   static async begin(core) {
     at('loading').hidden = !at('start').hidden && !document.body.dataset.class;
-    await core.ready;
+    await Promise.all([core.ready, Kept.recover()]);
     Icons.look = await core.ask('look');
     Icons.fill();
     const page = new Page(core, Icons.look);

@@ -137,7 +137,7 @@ void MainWindow::explore() {
   player_->stop();
   session_->explore();
   show_view(WindowView::Debugger);
-  if (motion_ == Motion::Moves) play_opening_replay(session_, player_);
+  if (motion_ == Motion::Moves) play_opening_replay(session_, player_, tools_->play());
   notices_->show_notice(
       {.message = phrase("Follow one put through the Raft logs, into a new revision, and out to "
                          "the watchers whose ranges contain its key."),

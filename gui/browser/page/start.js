@@ -118,7 +118,11 @@ class Start {
       run.execute(`jump ${first}`);
       run.execute(`continue within 0s steps ${last - first}`);
     };
-    for (const name of ['pointerdown', 'keydown']) addEventListener(name, finish, { capture: true, signal });
+    // If the replay ended before a click on Pause, that click would play.
+    const skip = ({ target, key }) => (key ? key === ' ' : at('play').contains(target)) || finish();
+    for (const name of ['pointerdown', 'keydown']) addEventListener(name, skip, { capture: true, signal });
+    addEventListener('click', ({ target }) => at('play').contains(target) || finish(), { capture: true, signal });
+    at('play').addEventListener('click', finish, { signal });
     for (const name of ['popstate', 'drop']) addEventListener(name, stop, { capture: true, signal });
     run.addEventListener('stand', () => run.stand.step >= last && finish(), { signal });
     await run.act('granularity', { size: 'event' });

@@ -11,10 +11,11 @@ namespace {
 // Lives as long as the replay plays, which it does event by event.
 class OpeningReplay : public QObject {
  public:
-  OpeningReplay(Session* session, Player* player)
+  OpeningReplay(Session* session, Player* player, const QObject* pause)
       : QObject(player),
         session_(session),
         player_(player),
+        pause_(pause),
         run_(session->runs()),
         detail_(session->detail()) {
     session->set_detail(scene::StepGranularity::Student);
@@ -25,10 +26,10 @@ class OpeningReplay : public QObject {
   }
 
  protected:
-  bool eventFilter(QObject* /*watched*/, QEvent* event) override {
-    if (event->type() == QEvent::KeyPress || event->type() == QEvent::MouseButtonPress) {
-      player_->stop();
-    }
+  bool eventFilter(QObject* watched, QEvent* event) override {
+    const bool is_click =
+        event->type() == QEvent::MouseButtonPress && watched->isWidgetType() && watched != pause_;
+    if (is_click || event->type() == QEvent::KeyPress) player_->stop();
     return false;
   }
 
@@ -47,14 +48,15 @@ class OpeningReplay : public QObject {
 
   Session* session_;
   Player* player_;
+  const QObject* pause_;
   std::uint64_t run_;
   scene::StepGranularity detail_;  // the user's
 };
 
 }  // namespace
 
-void play_opening_replay(Session* session, Player* player) {
-  new OpeningReplay(session, player);
+void play_opening_replay(Session* session, Player* player, const QObject* pause) {
+  new OpeningReplay(session, player, pause);
 }
 
 }  // namespace orrery::gui

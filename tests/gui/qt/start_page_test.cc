@@ -163,6 +163,16 @@ TEST(StartPage, ExploreOpensInMotionAndTheFirstCommandFollowsTheWholeExample) {
   EXPECT_TRUE(driver.session().execute(u"expect leader.exists(\"a\")"_s));
 }
 
+TEST(StartPage, PauseStopsTheOpeningReplayAndDoesNotPlayOn) {
+  WindowDriver driver;
+  driver.window().set_motion(Motion::Moves);
+  driver.click(start_button(driver, u"Explore a cluster"_s));
+  ASSERT_TRUE(driver.window().player().is_playing());
+  driver.click(driver.window().tools().play());
+  EXPECT_FALSE(driver.window().player().is_playing());
+  EXPECT_FALSE(driver.session().has_unsaved());
+}
+
 TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
   WindowDriver driver;
   StartPage& page = driver.window().start();

@@ -57,6 +57,15 @@ scene::WhyModel::Tests tests_after(std::string_view verb, scene::WhyModel::Tests
   return verb == "test" ? scene::WhyModel::Tests::Running : before;
 }
 
+// Returns the command that goes to the step which the other side has shown.
+std::string switch_to(const SideBySide* other, Controller& host) {
+  if (other == nullptr) return {};
+  // The switch replaces `other`.
+  const std::size_t step = other->timeline().position();
+  if (!host.execute(std::string(other->switch_command()))) return {};
+  return text("jump {}", std::min(step, host.branch().length()));
+}
+
 }  // namespace
 
 std::string Explainer::apply(std::string_view action) {
@@ -71,6 +80,7 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "play") return show_link(0);
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "without") return what_if(leading_number<std::size_t>(argument));
+  if (verb == "switch") return switch_to(other_.get(), host_);
   if (verb == "failure") return open_failure();
   if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));

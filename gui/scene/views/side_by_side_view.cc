@@ -373,7 +373,10 @@ class SideBySidePainter {
     if (!switch_command.empty()) {
       const std::string label =
           canvas_.fitting({"Switch to this run", "Switch"}, line.width() / 3, Face::DenseStrong);
-      canvas_.link(line, label, {.name = "Switch to this run", .command = switch_command});
+      canvas_.link(line, label,
+                   {.name = "Switch to this run",
+                    .command = position ? "" : switch_command,
+                    .view_action = position ? "why switch" : ""});
     }
     const double end = canvas_.write(line, title, Color::Text, Face::LabelStrong);
     canvas_.write(from_x(line, std::min(line.right(), end + px(8))), step, Color::Muted);

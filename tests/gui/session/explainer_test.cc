@@ -99,6 +99,16 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
   EXPECT_EQ(on_.branches().size(), 1U);
 }
 
+TEST_F(WhyInTheWindow, SwitchingToTheFixedRunStaysAtTheStepThatItsSideShowed) {
+  open_bug("19179");
+  ask();
+  click("why", "Faulty line");
+  const std::string sides = shown("compare");
+  click("compare", "Switch to this run");
+  EXPECT_THAT(on_.branch().name, HasSubstr("fixed"));
+  EXPECT_THAT(sides, HasSubstr(text("With the fix, step {}", on_.position())));
+}
+
 TEST_F(WhyInTheWindow, NoLinkIsCutInAWindowOf1440By900AndTheHarmIsAtMostOnePageAway) {
   for (const char* issue : {"19179", "11651"}) {
     open_bug(issue);

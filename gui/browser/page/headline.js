@@ -75,7 +75,9 @@ class Headline {
   async showSource() {
     const { run, host, toolbar } = this.page;
     if (this.sourceStep !== run.stand.step) await run.execute(`jump ${this.sourceStep}`);
+    if (!run.stand.why.open) await run.wait(run.core.ask('source_action', { panel: 'source', action: 'home' }));
     await (host.featured.includes('source') ? host.reveal('source') : toolbar.switchTo('source'));
+    await host.refresh();
   }
 
   /**

@@ -80,7 +80,9 @@ void WindowShell::connect_parts() {
   connect(headline_, &Headline::source_requested, this, [this] {
     const std::size_t step = session_->headline_source_step();
     if (step != session_->position()) session_->jump(step);
-    if (featured_.empty() || featured_.back() != "source") Q_EMIT source_requested();
+    if (!featured_.empty() && featured_.back() == "source") return;
+    Q_EMIT source_requested();
+    if (session_->explainer().headline_link() == nullptr) act_in_source(u"home"_s);
   });
   connect(headline_, &Headline::why_requested, this,
           [this] { why_->isVisible() ? toggle_why() : ask_why(u"why headline"_s); });

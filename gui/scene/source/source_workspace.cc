@@ -75,7 +75,12 @@ SourceLink link_to_trace(const script::Interpreter& run, const debugger::StepTra
       trigger == nullptr ? std::nullopt : debugger::line_matching(trigger->line(), trace);
   const std::optional<debugger::TracedLine> line = stopped ? stopped : debugger::work_line(trace);
   if (!line) return {};
-  SourceLink out = link_to(place_of_line(run, line->file, line->line));
+  debugger::SourcePlace place = place_of_line(run, line->file, line->line);
+  // A folded statement has only the number of its first line.
+  const auto* statement = place.file == nullptr ? nullptr : place.file->statement_at(place.line);
+  if (!stopped && line->guard != nullptr && statement != nullptr)
+    place.line = statement->first_line;
+  SourceLink out = link_to(place);
   if (out.text.empty()) return out;
   if (line->guard != nullptr) out.tooltip += ": " + describe_guard(*line->guard);
   if (!stopped) return out;
@@ -383,6 +388,7 @@ std::string SourceWorkspace::State::navigate(std::span<const std::string_view> w
   if (verb == "define")
     lines_.go_to_definition(run, leading_number<unsigned>(object), words.back());
   if (verb == "return") lines_.go_back();
+  while (verb == "home" && has_way_back()) lines_.go_back();
   if (verb == "changed") lines_.go_to_change(run, words.subspan(1));
   if (verb == "execution") return lines_.go_to_execution(run, object, words.back());
   return verb == "origin" ? lines_.go_to_origin(run, object) : "";

@@ -122,6 +122,9 @@ class ListingCutter {
     label_edits(Edit::Removed, "switched off");
     label_edits(Edit::Added, "instead");
     add_rows(Look::Struck, Look::Faulty, all_[lit].first_line);
+    // With a rule switched off, its line is the one that decides.
+    const auto struck = std::ranges::find(all_, Edit::Removed, &plain_code::Statement::edit);
+    if (struck != all_.end() && struck->first_line != 0) out_.place.line = struck->first_line;
     return out_;
   }
 

@@ -55,7 +55,7 @@ TEST_F(Journey, ASwitchStrikesALineOutAndTheDebuggerReturnsToTheSameParagraph) {
   const int place = book.verticalScrollBar()->value();
   press("Open in the debugger", &board);
   EXPECT_EQ(session().position(), board.figure().debugged_step());
-  EXPECT_THAT(items("source"), HasSubstr("; shown"));
+  EXPECT_THAT(items("source"), ::testing::ContainsRegex("can_vote =[^\n]*; shown"));
   press("Book");
   EXPECT_EQ(labels(), page);
   EXPECT_EQ(book.verticalScrollBar()->value(), place);

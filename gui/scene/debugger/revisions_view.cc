@@ -623,14 +623,15 @@ class RevisionPainter {
   }
 
   std::string subtitle() const {
+    // The footer describes a compaction that is not finished.
+    const bool is_compacted =
+        window_.compacted() != 0 && window_.job() == nullptr && !is_compaction_interrupted();
     if (canvas_.is_at_rest() && window_.running() != nullptr)
-      return window_.compacted() == 0 ? "" : text("compacted at {}", window_.compacted());
+      return is_compacted ? text("compacted at {}", window_.compacted()) : "";
     return text("{}: revision {}{}", window_.running() == nullptr ? "on disk" : "MVCC store",
                 window_.running() == nullptr ? window_.newest()
                                              : window_.running()->store.current_revision(),
-                window_.compacted() == 0 || is_compaction_interrupted()
-                    ? ""
-                    : text(", compacted at {}", window_.compacted()));
+                is_compacted ? text(", compacted at {}", window_.compacted()) : "");
   }
 
   const Scene& scene_;

@@ -92,6 +92,21 @@ std::uint32_t member_with_watchers(const Evidence& evidence, const sim::World& w
   });
 }
 
+// A partitioned member's store has nothing to show while it asks for pre-votes again and again, or while it
+// misses a compaction that is under way.
+bool is_beside_the_point(const Evidence& evidence, const sim::World& world) {
+  const server::VolatileState* subject = sim::find_running(world, evidence.subject);
+  if (subject == nullptr || evidence.names(NamedItem::Kind::Key) ||
+      evidence.names(NamedItem::Kind::Revision)) {
+    return false;
+  }
+  if (subject->raft.role() == raft::RoleName::PreCandidate) return true;
+  const std::uint32_t other = default_member(world);
+  return subject->compact.jobs.empty() && !world.member(other).running().compact.jobs.empty() &&
+         world.network().is_cut(server::member_address(other),
+                                server::member_address(evidence.subject));
+}
+
 }  // namespace
 
 std::uint32_t member_for(MemberTopic topic, const Evidence& evidence, const sim::World& world,
@@ -111,12 +126,7 @@ std::uint32_t member_for(MemberTopic topic, const Evidence& evidence, const sim:
   if (evidence.names(NamedItem::Kind::Key) && evidence.names(NamedItem::Kind::Client) &&
       sim::find_running(world, evidence.subject) == nullptr)
     return default_member(world);
-  // A partitioned member asks for pre-votes again and again, which changes nothing that it stores.
-  const server::VolatileState* subject = sim::find_running(world, evidence.subject);
-  if (subject != nullptr && subject->raft.role() == raft::RoleName::PreCandidate &&
-      !evidence.names(NamedItem::Kind::Key) && !evidence.names(NamedItem::Kind::Revision)) {
-    return default_member(world);
-  }
+  if (is_beside_the_point(evidence, world)) return default_member(world);
   return exists(evidence.subject) ? evidence.subject : default_member(world);
 }
 

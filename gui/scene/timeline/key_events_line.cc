@@ -183,7 +183,20 @@ class LandmarkPainter {
     }
     if (place_label(one, after, one.is_mark) || place_label(one, after, !one.is_mark)) return true;
     const bool may_end_there = one.is_mark || after + width > scene_.viewport_size.width();
-    return may_end_there && (place_label(one, before, false) || place_label(one, before, true));
+    if (may_end_there && (place_label(one, before, false) || place_label(one, before, true)))
+      return true;
+    return one.priority < 0 && place_below(one, width);
+  }
+
+  // A change within a workload finds the room above taken.
+  bool place_below(const LandmarkLabel& one, double width) {
+    if (!take_below(one.x, one.x + width + 4)) return false;
+    const double height = measurer_.height(Face::Label);
+    const Rect at(one.x + 4, fault_row() - height / 2, width, height);
+    picture_.text(at, one.text, Color::Muted, Face::Label);
+    picture_.line({one.x, middle_ + 6}, {one.x, at.bottom() - 3}, Color::Wire);
+    item(at, text("Go to step {}", one.position), one.position);
+    return true;
   }
 
   // A label hangs on a pole that rises from its mark, since it may also reach over other marks.
@@ -253,7 +266,7 @@ class LandmarkPainter {
   void draw_call(const narration::Bar& bar) {
     if (!is_apart(scale_.x_of(bar.from), last_call_)) return;
     const Rect area = draw_bar(bar, middle_, 5, 6);
-    labels_.push_back({area.left() - 3, bar.label, end_of(bar)});
+    labels_.push_back({area.left() - 3, bar.label, bar.from});
     // A click on the rest of a long bar goes to the step under the pointer.
     item(area.adjusted(std::max(0.0, area.width() - 24), 0, 0, 0),
          text("c{}: {}", bar.client, bar.label), end_of(bar));

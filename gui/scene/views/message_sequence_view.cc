@@ -58,7 +58,7 @@ class SequencePainter {
     }
     draw_present();
     draw_footer();
-    return canvas_.finish("heartbeats hidden");
+    return canvas_.finish("by arrival; heartbeats hidden");
   }
 
  private:

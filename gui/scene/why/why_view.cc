@@ -30,14 +30,16 @@ LinkDetail fitting_detail(const WhyModel& model, const Scene& scene, const Canva
 void show_window(Canvas& canvas, const Scene& scene, AnswerColumn& column, const Rect& window) {
   const double pitch = canvas.px(kWhyLine / 2);
   const auto rows = [&](double height) { return std::ceil(std::max(0.0, height) / pitch); };
-  const auto visible = static_cast<std::size_t>(std::max(1.0, window.height() / pitch));
-  const auto following = static_cast<std::int64_t>(rows(column.chosen_bottom() - window.height()));
-  const std::size_t first = scroll_list(canvas, window, scene.view.row.value_or(following), visible,
-                                        static_cast<std::size_t>(rows(column.height())));
-  const double offset = window.top() - pitch * static_cast<double>(first);
   // The question stays above what scrolls, unless it would take too much of the room.
   const double fixed =
       column.question_bottom() < window.height() / 4 ? column.question_bottom() : 0;
+  const auto visible =
+      static_cast<std::size_t>(std::max(1.0, window.height() / pitch - rows(fixed)));
+  const auto following = static_cast<std::int64_t>(rows(column.chosen_bottom() - window.height()));
+  const std::size_t first =
+      scroll_list(canvas, window, scene.view.row.value_or(following), visible,
+                  static_cast<std::size_t>(rows(column.height()) - rows(fixed)));
+  const double offset = window.top() - pitch * static_cast<double>(first);
   // Moves the area into place, and returns the part of the window in which it may show.
   const auto place = [&](Rect& area) {
     const bool stays = area.top() < fixed;

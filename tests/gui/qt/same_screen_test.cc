@@ -310,6 +310,9 @@ TEST_F(Workspace, TheHeadlineWrapsALongSentenceAndOtherwiseKeepsItsHeight) {
         label->fontMetrics().boundingRect(label->rect(), Qt::TextWordWrap, label->text());
     EXPECT_TRUE(label->wordWrap());
     EXPECT_GE(label->visibleRegion().boundingRect().height(), needed.height());
+    // The reason gives way to a sentence that wraps.
+    label->setText(u"Short."_s);
+    user_.settle();
   }
   EXPECT_EQ(window().size(), QSize(1280, 800));
 }

@@ -266,9 +266,9 @@ std::string ValueNamer::name_of_struct(const ValueCopy& value) {
   const std::string type = qualified_name(value.type);
   const std::span<const ValueCopy> all(&value, value.extent);
   if (type == "orrery::Error") {
-    // An error that was moved elsewhere has no text left.
+    // An error that was moved elsewhere has only its code left.
     const std::string detail = all.size() > 1 ? recorded_bytes_text(all.back()) : "";
-    return detail.size() > 2 ? "error " + detail : "error without text";
+    return detail.size() > 2 ? "error " + detail : "";
   }
   const bool is_tag = value.address == nullptr && type.starts_with("orrery");
   if (all.size() == 1) return is_tag ? std::string(last_name(type)) : "";

@@ -117,7 +117,7 @@ def rows_of(call: Call, folded: set[str], length: int | None, depth: int = 0) ->
     if call.result:
         yield f"{indent}        returns {shortened(call.result, length)}"
     elif call.has_ended and statement_at(call.file, call.lines[-1].number).startswith("return "):
-        yield f"{indent}        returns a value that probes cannot copy safely; to see it, return a variable"
+        yield f"{indent}        returns a value of a type that the debugger cannot show"
 
 
 def print_call(number: int, call: Call, rows: list[str]) -> None:

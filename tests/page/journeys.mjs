@@ -102,7 +102,19 @@ async function findFaultyLine(title, code, harm) {
   assert.equal(await visibleText(page, '#told'), await page.text('#told'));
 }
 
-const lostDelete = () => findFaultyLine('A watch that lost a delete', [/has_bug/, /revision = 4/], /never receives DELETE/);
+async function lostDelete() {
+  await findFaultyLine('A watch that lost a delete', [/has_bug/, /revision = 4/], /never receives DELETE/);
+  const [, fixedStep] = await see('#panel-compare', /With the fix step (\d+)/);
+  await clickIn('compare', 'Switch to this run');
+  assert.equal(await step(), Number(fixedStep));
+  await screenshot('fixed');
+  await page.click('#find');
+  await page.driver.insert('11651');
+  await see('#found', /replay the bug/);
+  await leaveBy('#found button', 'replay the bug');
+  await see('h1', /corruption/);
+}
+
 const corruption = () => findFaultyLine('The corruption that hid', [/has_bug/, /entry = 12/], /returns nothing/);
 
 async function follow(request, stops) {
@@ -124,6 +136,8 @@ async function requests() {
   for (const line of ['partition n1', 'get a --endpoints n1']) await page.type(line);
   await follow('get', [[/lost/], [/waits for the read index/]]);
   assert.equal(await visibleText(page, '#said'), '', 'Output gives way to the code');
+  await page.click('#why');
+  await see('#panels', /Safety rules/, /Breakpoints/);
 }
 
 async function book() {
@@ -189,6 +203,7 @@ async function firstLab() {
   await page.click('#to-guide');
   await page.click('#continue');
   assert(!await page.ask(has('#tab-why')), 'Why? closes with its run');
+  const written = await page.ask('localStorage.orrery');
   await predict('all three');
   await page.type('run 1s');
   await see('#continue', /not complete/);
@@ -196,6 +211,8 @@ async function firstLab() {
   await page.clickUntil(has('#goal'), '#continue');
   await page.type('cut n1<->n3');
   const left = await step();
+  // A killed browser has not written its latest changes of localStorage.
+  await page.ask(`localStorage.orrery = ${JSON.stringify(written)}`);
   await openStartPage();
   await page.click('#ways button', 'part 2');
   assert.equal(await step(), left);

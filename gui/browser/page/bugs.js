@@ -39,7 +39,7 @@ class BugGallery {
     // Only the site has the text pages. orrery.html and a classroom have the app alone.
     const read = hit.kind === 'question' && at('texts') ? make('a', { href: `questions.html#${hit.name}`, 'aria-label': `Read about: ${hit.title}` }, 'Read about it') : '';
     return make('li', {}, make('button', { type: 'button', onclick: () => (hit.story ? this.openStory(hit.name) : this.play(hit)) },
-      make('b', {}, hit.title), make('small', {}, hit.label), make('span', {}, hit.summary), hit.note ? make('strong', {}, hit.note) : ''), read);
+      make('b', {}, hit.title), make('small', {}, hit.label), make('span', {}, hit.summary.replaceAll('`', '')), hit.note ? make('strong', {}, hit.note) : ''), read);
   }
 
   /**
@@ -57,8 +57,12 @@ class BugGallery {
    * On the site, a bug has one page, to which the book and the museum link too. The app alone shows the story itself.
    * @param {string} name
    */
-  openStory(name) {
-    return at('texts') ? location.assign(`bugs/${name}.html`) : this.page.showStart('story', name);
+  async openStory(name) {
+    const { page } = this;
+    if (!at('texts')) return page.showStart('story', name);
+    await page.router?.update();
+    await page.documents.keep();
+    return location.assign(`bugs/${name}.html`);
   }
 
   /** @param {string} name */

@@ -45,7 +45,7 @@ class Find {
   async showBug(name, isReplay) {
     const { toolbar, host } = this.itemMenu.page;
     at('found').hidden = true;
-    if (isReplay) return this.itemMenu.page.showStart('story', name);
+    if (isReplay) return this.itemMenu.page.start.gallery.openStory(name);
     await toolbar.switchTo('source');
     await host.panels.get('source').draw(`open ${name}`);
   }

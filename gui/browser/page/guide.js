@@ -299,7 +299,7 @@ class Guide {
     if (!this.hasGoal) return [];
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
       make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
-    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), ' ', states[task] ?? make('b', {}, whyOpen)), back,
+    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), states[task] || whyOpen ? '. ' : '', states[task] ?? make('b', {}, whyOpen)), back,
       ...Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
   }
 

@@ -111,7 +111,9 @@ async function lostDelete() {
   await page.click('#find');
   await page.driver.insert('11651');
   await see('#found', /replay the bug/);
+  const { questions } = page.driver;
   await leaveBy('#found button', 'replay the bug');
+  assert.equal(page.driver.questions, questions, 'the run is kept, so the browser does not ask');
   await see('h1', /corruption/);
 }
 

@@ -38,7 +38,7 @@ class BugGallery {
   card(hit) {
     // Only the site has the text pages. orrery.html and a classroom have the app alone.
     const read = hit.kind === 'question' && at('texts') ? make('a', { href: `questions.html#${hit.name}`, 'aria-label': `Read about: ${hit.title}` }, 'Read about it') : '';
-    return make('li', {}, make('button', { type: 'button', onclick: () => (hit.story ? this.openStory(hit.name) : this.play(hit)) },
+    return make('li', {}, make('button', { type: 'button', onclick: () => this.open(hit) },
       make('b', {}, hit.title), make('small', {}, hit.label), make('span', {}, hit.summary.replaceAll('`', '')), hit.note ? make('strong', {}, hit.note) : ''), read);
   }
 
@@ -51,6 +51,11 @@ class BugGallery {
     const { heading, hits } = await this.page.run.core.ask('bugs', { query: name });
     if (hits.length === 0) throw new Error(heading);
     return hits.find((hit) => hit.name === name) ?? hits[0];
+  }
+
+  /** @param {BugHit} hit */
+  open(hit) {
+    return hit.story ? this.openStory(hit.name) : this.play(hit);
   }
 
   /**

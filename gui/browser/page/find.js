@@ -43,9 +43,9 @@ class Find {
   }
 
   async showBug(name, isReplay) {
-    const { toolbar, host } = this.itemMenu.page;
+    const { toolbar, host, start: { gallery } } = this.itemMenu.page;
     at('found').hidden = true;
-    if (isReplay) return this.itemMenu.page.start.gallery.openStory(name);
+    if (isReplay) return gallery.open(await gallery.find(name));
     await toolbar.switchTo('source');
     await host.panels.get('source').draw(`open ${name}`);
   }

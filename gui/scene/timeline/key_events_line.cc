@@ -185,14 +185,14 @@ class LandmarkPainter {
     const bool may_end_there = one.is_mark || after + width > scene_.viewport_size.width();
     if (may_end_there && (place_label(one, before, false) || place_label(one, before, true)))
       return true;
-    return one.priority < 0 && place_below(one, width);
+    return one.priority < 0 && (place_below(one, after, width) || place_below(one, before, width));
   }
 
   // A change within a workload finds the room above taken.
-  bool place_below(const LandmarkLabel& one, double width) {
-    if (!take_below(one.x, one.x + width + 4)) return false;
+  bool place_below(const LandmarkLabel& one, double left, double width) {
+    if (!take_below(left - 4, left + width + 2)) return false;
     const double height = measurer_.height(Face::Label);
-    const Rect at(one.x + 4, fault_row() - height / 2, width, height);
+    const Rect at(left, fault_row() - height / 2, width, height);
     picture_.text(at, one.text, Color::Muted, Face::Label);
     picture_.line({one.x, middle_ + 6}, {one.x, at.bottom() - 3}, Color::Wire);
     item(at, text("Go to step {}", one.position), one.position);

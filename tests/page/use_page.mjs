@@ -51,9 +51,11 @@ async function askWhy(page) {
   await page.click('#panel-why .things button', 'c1 sends n3');
   assert.match(await page.text('#told'), /c1 sends n3/);
   await page.click('#panel-why .things button', "hadn't crashed");
+  const sides = await page.ask(`[...document.querySelectorAll('#panel-compare .things > *')].map((one) => one.getAttribute('aria-label') ?? one.textContent).join('\\n')`);
+  const [, shownStep] = sides.match(/^Without.*, step (\d+)$/m) ?? assert.fail(sides);
   await page.click('#panel-compare .things button', 'Switch to this run');
   assert.equal(await page.text('#refused'), '');
-  assert.match(await page.text('#where'), /^(\d+) of \1$/);
+  assert.match(await page.text('#where'), new RegExp(`^${shownStep} of `));
   assert.doesNotMatch(await page.text('#told'), /crashes/);
   await page.click('.tabs button', 'Close Why?');
 }

@@ -57,6 +57,12 @@ scene::WhyModel::Tests tests_after(std::string_view verb, scene::WhyModel::Tests
   return verb == "test" ? scene::WhyModel::Tests::Running : before;
 }
 
+void choose_view(SideBySide& other, std::string_view verb, std::string_view argument) {
+  other.list_views(verb == "views" && !other.lists_views());
+  if (verb == "view" && !comparable_view(argument).empty())
+    other.show_view(comparable_view(argument));
+}
+
 // Returns the command that goes to the step which the other side has shown.
 std::string switch_to(const SideBySide* other, Controller& host) {
   if (other == nullptr) return {};
@@ -75,7 +81,7 @@ std::string Explainer::apply(std::string_view action) {
   const std::string_view argument = fields.size() > 2 ? fields[2] : std::string_view();
   if (verb == "tick") return model_.is_playing ? play_next_link() : "";
   saved_.reset();
-  if (other_) other_->list_views(verb == "views" && !other_->lists_views());
+  if (other_) choose_view(*other_, verb, argument);
   model_.is_playing = verb == "play" && model_.answer.links.size() > 1;
   if (verb == "play") return show_link(0);
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
@@ -87,8 +93,6 @@ std::string Explainer::apply(std::string_view action) {
   if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
-  if (verb == "view" && other_ && !comparable_view(argument).empty())
-    other_->show_view(comparable_view(argument));
   changed();
   return {};
 }

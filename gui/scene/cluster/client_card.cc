@@ -277,7 +277,7 @@ void add_poll(const client::Client& client, ClientCard& out) {
   const bool waits = poll.state == client::Poll::State::Waiting;
   out.lines.push_back({.text = request_line(poll.line), .is_strong = true});
   out.lines.push_back({.icon = waits ? Icon::Clock : Icon::Cross,
-                       .text = text("received {}; {}", counted(poll.events, "event"),
+                       .text = text("received {}; {}", count_text(poll.events, "event"),
                                     waits ? "waits" : "has ended")});
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "base/field_reflection.h"
 #include "base/strong_types.h"
 
 namespace orrery::lease {
@@ -16,12 +17,16 @@ struct LeaseTimes {
   // Unset if the countdown must start: the lease was granted or renewed, or this member has become the primary.
   std::optional<Nanos> expiry = {};
   Nanos next_check = {};  // its time in the expiry queue, if it has an expiry
+
+  ORRERY_FIELDS(ttl, remaining, expiry, next_check);
 };
 
 struct Countdown {
   Nanos expiry;
   Nanos next_check;
   bool revoke = false;
+
+  ORRERY_FIELDS(expiry, next_check, revoke);
 
   friend bool operator==(const Countdown&, const Countdown&) = default;
 };

@@ -41,6 +41,8 @@ struct CompactionBatch {
   bool done = false;        // finishedCompactRev is written
   std::size_t scanned = 0;  // units: records
   std::size_t deleted = 0;
+
+  ORRERY_FIELDS(done, scanned, deleted);
 };
 
 }  // namespace orrery::mvcc

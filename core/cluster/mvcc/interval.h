@@ -7,6 +7,7 @@
 #include <cstdint>
 
 #include "base/blob.h"
+#include "base/field_reflection.h"
 
 namespace orrery::mvcc {
 
@@ -33,6 +34,8 @@ struct KeyInterval {
     if (kind == Kind::Single) return candidate > key;
     return kind == Kind::Bounded && candidate >= end;
   }
+
+  ORRERY_FIELDS(kind, key, end);
 };
 
 }  // namespace orrery::mvcc

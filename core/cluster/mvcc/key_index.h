@@ -51,6 +51,8 @@ class KeyIndex {
     Revision created;
     std::int64_t version = 0;
 
+    ORRERY_FIELDS(modified, created, version);
+
     friend bool operator==(const Found&, const Found&) = default;
   };
 

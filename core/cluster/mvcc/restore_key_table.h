@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/blob.h"
+#include "base/field_reflection.h"
 #include "base/strong_types.h"
 #include "mvcc/key_index.h"
 
@@ -20,6 +21,8 @@ struct RestoredKey {
   Blob key;
   KeyIndex index;
   LeaseId lease{};  // the lease in the key's newest record
+
+  ORRERY_FIELDS(key, index, lease);
 };
 
 class RestoredKeys {

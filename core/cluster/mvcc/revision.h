@@ -43,6 +43,8 @@ struct BucketKey {
   Revision revision;
   bool tombstone = false;
 
+  ORRERY_FIELDS(revision, tombstone);
+
   friend bool operator==(const BucketKey&, const BucketKey&) = default;
 };
 

@@ -118,6 +118,8 @@ class Store {
     bool done = false;  // no operation is left; finish() next
     // The record that was written, if any. The caller must update the key's lease from it.
     std::optional<mvccpb::KeyValue> change;
+
+    ORRERY_FIELDS(done, change);
   };
 
   // Performs one put, one tombstone or one range. An error is the text of a member panic, and the transaction must
@@ -128,6 +130,8 @@ class Store {
     rpc::Response response;     // its header has only the revision
     std::int64_t revision = 0;  // the store's revision afterward
     bool changed = false;
+
+    ORRERY_FIELDS(response, revision, changed);
   };
 
   // Publishes the transaction's revision if it changed anything.
@@ -169,6 +173,8 @@ class Store {
     std::vector<std::pair<Blob, LeaseId>> leases;  // every key that has one, in key order
     std::optional<CompactionJob> resume;           // an interrupted compaction to run again
     std::string warning;                           // etcd's log line when resuming is not possible
+
+    ORRERY_FIELDS(leases, resume, warning);
   };
 
   // Rebuilds all state from the backend, keeping the compaction hashes. Fails with Corrupt, naming the record.

@@ -28,11 +28,15 @@ class TreeIndex {
   struct Hit {
     Blob key;
     Revision modified;
+
+    ORRERY_FIELDS(key, modified);
   };
 
   struct Hits {
     std::vector<Hit> hits;   // in key order, at most the limit
     std::int64_t total = 0;  // all that match, whatever the limit
+
+    ORRERY_FIELDS(hits, total);
   };
 
   void put(const Blob& key, Revision revision);

@@ -39,6 +39,8 @@ struct Sent {
   WatcherKey watcher_key{};
   SendKind kind = SendKind::Gone;
 
+  ORRERY_FIELDS(watcher_key, kind);
+
   friend bool operator==(const Sent&, const Sent&) = default;
 };
 

@@ -120,6 +120,24 @@ TEST_F(SourceViews, VariablesOpensAMapByItsKeysAndTakesExpressions) {
   }
 }
 
+TEST_F(SourceViews, VariablesShowsWhatTheKeyIndexFound) {
+  console_.run("put a 1\nsettle\nbreak function Store::put\nput a 2 &\ncontinue");
+  for (int i = 0; i < 3; ++i) apply("source", "line over");
+  apply("variables", "filter before.version");
+  const std::string shown = picture("variables").text_twin();
+  EXPECT_TRUE(has(shown, "before.version = 1")) << shown;
+}
+
+TEST_F(SourceViews, HomeReturnsFromEveryVisit) {
+  console_.run("break change leader.commit\nput a 1 &\ncontinue");
+  const std::string start = picture("source").subtitle;
+  apply("source", "open on_vote_request");
+  apply("source", "open count_down");
+  EXPECT_NE(picture("source").subtitle, start);
+  apply("source", "home");
+  EXPECT_EQ(picture("source").subtitle, start);
+}
+
 TEST_F(SourceViews, ThePanelsOnSafetyRulesAreAskedForWhenARuleIsChosen) {
   const rule_catalog::RuleLocation line =
       rule_catalog::source_lines_of(SafetyRule::OneVotePerTerm).front();

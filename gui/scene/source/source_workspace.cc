@@ -115,6 +115,14 @@ class SourceWorkspace::State {
   std::vector<std::string> take_needed_panels() { return std::exchange(needed_panels_, {}); }
 
  private:
+  // The line that Why? last showed as faulty.
+  struct BlamedLine {
+    std::string file;
+    unsigned line = 0;
+    sim::BranchId branch = 0;
+    std::optional<std::size_t> fixed_step = {};
+  };
+
   void follow_step(const script::Interpreter& run, std::uint64_t run_number);
   void begin_run(const script::Interpreter& run);
   void follow_switches(const script::Interpreter& run);
@@ -122,6 +130,7 @@ class SourceWorkspace::State {
   void look_up(const script::Interpreter& run, std::string_view name);
   void look_up_typed(const script::Interpreter& run, std::string_view name);
   void follow_link(const script::Interpreter& run, const WhyModel* why);
+  void show_fixed_line(const script::Interpreter& run, std::size_t step);
   void choose(SafetyRule rule);
   void open_rule(const script::Interpreter& run, std::string_view name);
   const Result<script::CounterexampleRun>& counterexample(RuleState state);
@@ -152,6 +161,7 @@ class SourceWorkspace::State {
   std::vector<std::string> needed_panels_;
   FaultyLineMark found_bug_;              // the last one that the user looked up
   std::optional<explain::WhyLink> link_;  // of Why?, once its line has been shown
+  std::optional<BlamedLine> blamed_;
   std::map<std::string, ViewState> views_;
 
   SafetyRule rule_ = SafetyRule::CommitOwnTerm;
@@ -185,6 +195,7 @@ void SourceWorkspace::State::follow_step(const script::Interpreter& run, std::ui
   follow_switches(run);
   link_.reset();
   lines_.open_step(run, step);
+  show_fixed_line(run, step);
   const std::vector<sim::FunctionCall>& calls = lines_.debugger().trace().step().calls;
   const auto wrong = std::ranges::find_if(calls, &sim::FunctionCall::is_wrong);
   call_ = wrong == calls.end() ? 0 : static_cast<std::size_t>(wrong - calls.begin());
@@ -197,6 +208,7 @@ void SourceWorkspace::State::follow_step(const script::Interpreter& run, std::ui
 }
 
 void SourceWorkspace::State::begin_run(const script::Interpreter& run) {
+  blamed_.reset();
   counts_ = {};
   is_counting_ = false;
   program_ = {};
@@ -260,7 +272,20 @@ void SourceWorkspace::State::follow_link(const script::Interpreter& run, const W
   link_ = *link;
   const debugger::SourcePlace place = place_of_line(run, link->file, link->line);
   if (place.file == nullptr) return;
-  link->role == explain::LinkRole::FaultyLine ? lines_.show_faulty(place) : lines_.show(place);
+  blamed_.reset();
+  if (link->role != explain::LinkRole::FaultyLine) return lines_.show(place);
+  lines_.show_faulty(place);
+  blamed_ = {link->file, link->line, run.timeline().branch()};
+}
+
+// A user who switches branches at the faulty line wants to see what that code does in the other run.
+void SourceWorkspace::State::show_fixed_line(const script::Interpreter& run, std::size_t step) {
+  if (!blamed_ || blamed_->branch == run.timeline().branch()) return;
+  if (blamed_->fixed_step.value_or(step) != step || script::stopping_line(run) != nullptr) return;
+  const debugger::SourcePlace place = place_of_line(run, blamed_->file, blamed_->line);
+  if (place.file == nullptr || !lines_.debugger().stop_near(place)) return;
+  blamed_->fixed_step = step;
+  lines_.show(place);
 }
 
 void SourceWorkspace::State::choose(SafetyRule rule) {

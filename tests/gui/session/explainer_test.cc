@@ -109,6 +109,20 @@ TEST_F(WhyInTheWindow, SwitchingToTheFixedRunStaysAtTheStepThatItsSideShowed) {
   EXPECT_THAT(sides, HasSubstr(text("With the fix, step {}", on_.position())));
 }
 
+TEST_F(WhyInTheWindow, SwitchingToTheFixedRunKeepsTheBlamedCodeInSource) {
+  for (const char* issue : {"19179", "11651"}) {
+    open_bug(issue);
+    ask();
+    click("why", "Faulty line");
+    const std::string& path = why().model().chosen_link()->file;
+    const std::string file = path.substr(path.rfind('/') + 1);
+    ASSERT_THAT(shown("source"), HasSubstr(file));
+    click("compare", "Switch to this run");
+    finish();
+    EXPECT_THAT(shown("source"), HasSubstr(file)) << issue;
+  }
+}
+
 TEST_F(WhyInTheWindow, NoLinkIsCutInAWindowOf1440By900AndTheHarmIsAtMostOnePageAway) {
   for (const char* issue : {"19179", "11651"}) {
     open_bug(issue);

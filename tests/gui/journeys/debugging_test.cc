@@ -1,6 +1,8 @@
 // Walks a newcomer's first ways through the debugger, and asserts that what they are after is in sight.
 #include <string>
 
+#include <QLabel>
+
 #include "base/text.h"
 #include "gui/qt/shell/search_box.h"
 #include "gui/qt/start_page/start_figure.h"
@@ -118,11 +120,15 @@ TEST_F(BugJourney, TheFaultyLineItsValuesTheHarmAndTheFixAreOnOneScreen) {
 TEST_F(BugJourney, ALongHeadlineMovesNoPanel) {
   go_to_faulty_line("The corruption that hid", "k2");
   const int height = shell().headline()->height();
+  const auto* sentence = shell().headline()->findChild<QLabel*>();
+  bool has_wrapped = false;
   for (std::size_t link = 1; link <= session().explainer().model().answer.links.size(); ++link) {
     (void)session().explainer().apply(text("why link {}", link));
     wait();
     EXPECT_EQ(shell().headline()->height(), height) << headline();
+    has_wrapped |= sentence->fontMetrics().horizontalAdvance(sentence->text()) > sentence->width();
   }
+  EXPECT_TRUE(has_wrapped);
 }
 
 TEST_F(Journey, SearchingForAnIssueOffersItsReplay) {

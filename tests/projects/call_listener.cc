@@ -68,7 +68,7 @@ std::string bytes_text(const ValueCopy& value) {
   return out + (value.number > std::ssize(value.bytes) ? "...\"" : "\"");
 }
 
-// Empty if nothing of it was recorded. A large struct leaves out its fields that are zero or empty.
+// Empty if nothing of it was recorded. A large struct leaves out its empty fields, but no zero: that may be the mistake.
 std::string value_text(const ValueCopy& value) {
   constexpr std::size_t kSmall = 4;
   if (value.shape == Shape::Bool) return value.number != 0 ? "true" : "false";
@@ -78,7 +78,7 @@ std::string value_text(const ValueCopy& value) {
   if (value.shape == Shape::Enum) return enumerator(value);
   if (value.shape == Shape::Bytes) return bytes_text(value);
   if (value.shape == Shape::None) return "none";
-  static const std::set<std::string> unset{"0", "false", "none", "[]", "{}", "\"\""};
+  static const std::set<std::string> unset{"none", "[]", "{}", "\"\""};
   const std::span<const ValueCopy> all(&value, value.extent);
   std::vector<std::string> parts;
   for (std::size_t at = 1; at < all.size(); at += all[at].extent) {

@@ -129,6 +129,8 @@ class Checker:
         return self.build_failures[program]
 
     def run(self, case: Case) -> Result:
+        if self.has_looped and case.program == CLUSTER:
+            return Result(case.name, "It runs once no test hangs.")
         if failure := self.build(case.program):
             return Result(case.name, failure)
         return {"play": self.play, "fuzz": self.fuzz}.get(case.check[0], self.test)(case)
@@ -179,7 +181,8 @@ class Checker:
         return Result(case.name, f"{output}\n" + re.sub(r"\n +pin .*", "", violations), f"./labs/start {run}")
 
     def fuzz(self, case: Case) -> Result:
-        command = [f"build/bin/{CLUSTER}", *case.check, "--save", RUNS]
+        # The limit is for each process, and the fuzzer would replace a worker that reaches it.
+        command = [f"build/bin/{CLUSTER}", *case.check, "--workers", "1", "--save", RUNS]
         succeeded, output = run_limited(command, FUZZ_SECONDS)
         saved = re.search(r"^saved (.*)$", output, re.MULTILINE)
         return Result(case.name, "" if succeeded else output, f"./labs/start {saved[1]}" if saved else under_gdb(command))

@@ -14,7 +14,7 @@ sys.path.insert(0, str(ROOT / "labs/projects"))
 from call_trace import read_calls, rows_of  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
 from project import project_names, read_project  # noqa: E402
-from stage_checks import cases_of, run_limited  # noqa: E402
+from stage_checks import Case, Checker, cases_of, run_limited  # noqa: E402
 from tutorial import blocks, edited  # noqa: E402
 from working_copy import emptied_files, functions_by_file  # noqa: E402
 
@@ -72,6 +72,12 @@ class Stages(unittest.TestCase):
 class Failures(unittest.TestCase):
     def test_an_endless_loop_ends_at_its_limit_of_cpu_time(self):
         self.assertIn("within 1 s of CPU time", run_limited(["sh", "-c", "while :; do :; done"], 1)[1])
+
+    def test_no_cluster_is_built_after_a_test_has_hung(self):
+        checker = Checker(PROJECTS[0])
+        checker.has_looped = True
+        checker.build = self.fail
+        self.assertIn("hangs", checker.run(Case("fuzz", ["fuzz"])).failure)
 
     def test_a_trace_has_lines_and_values_and_folds_the_calls_of_earlier_stages(self):
         events = "call 7 0|enter f labs/start 1|value n 2|if 3|enter g labs/start 1|line 2|result  true|leave|taken"

@@ -120,6 +120,7 @@ class SourceWorkspace::State {
     std::string file;
     unsigned line = 0;
     sim::BranchId branch = 0;
+    debugger::StopIndex stop = 0;
     std::optional<std::size_t> fixed_step = {};
   };
 
@@ -275,7 +276,8 @@ void SourceWorkspace::State::follow_link(const script::Interpreter& run, const W
   blamed_.reset();
   if (link->role != explain::LinkRole::FaultyLine) return lines_.show(place);
   lines_.show_faulty(place);
-  blamed_ = {link->file, link->line, run.timeline().branch()};
+  blamed_ = {link->file, link->line, run.timeline().branch(),
+             lines_.debugger().cursor().value_or(0)};
 }
 
 // A user who switches branches at the faulty line wants to see what that code does in the other run.
@@ -285,6 +287,8 @@ void SourceWorkspace::State::show_fixed_line(const script::Interpreter& run, std
   const debugger::SourcePlace place = place_of_line(run, blamed_->file, blamed_->line);
   if (place.file == nullptr || !lines_.debugger().stop_near(place)) return;
   blamed_->fixed_step = step;
+  // The runs are equal up to that stop, so the execution nearest to it is the same one.
+  lines_.go_to_stop(run, blamed_->stop);
   lines_.show(place);
 }
 

@@ -104,7 +104,9 @@ TEST_F(WhyInTheWindow, SwitchingToTheFixedRunStaysAtTheStepThatItsSideShowed) {
   ask();
   click("why", "Faulty line");
   const std::string sides = shown("compare");
+  ASSERT_THAT(shown("source"), HasSubstr("row 7"));
   click("compare", "Switch to this run");
+  EXPECT_THAT(shown("source"), HasSubstr("row 7")) << "the line also runs for other rows";
   EXPECT_THAT(on_.branch().name, HasSubstr("fixed"));
   EXPECT_THAT(sides, HasSubstr(text("With the fix, step {}", on_.position())));
 }

@@ -269,7 +269,9 @@ Picture draw_cluster(const Scene& scene) {
   }
   if (has_legend) draw_cluster_legend(painter, line.translated(0, pitch));
   if (!scene.now.config().program.empty()) return canvas.finish("your program");
-  const bool names_term = scene.is_at_rest && releases_in(scene.now).size() == 1;
+  // If every member is down, no term is known.
+  const bool names_term =
+      scene.is_at_rest && painter.newest_term() != 0 && releases_in(scene.now).size() == 1;
   return canvas.finish(names_term ? text("term {}", painter.newest_term()) : version);
 }
 

@@ -70,6 +70,14 @@ TEST(ClusterView, RandomClustersAreLegibleAndSelectableItemsExceptEntriesHaveAct
   }
 }
 
+TEST(ClusterView, NamesNoTermWhileEveryMemberIsDown) {
+  ShownRun run(1);
+  run.run("crash n1");
+  Scene scene = run.scene();
+  scene.is_at_rest = true;
+  EXPECT_TRUE(picture_row("cluster").draw(run, scene).subtitle.starts_with("etcd"));
+}
+
 TEST(ClusterView, AccessibleNamesListMembersEntriesClientsAndLinksInOrder) {
   ShownRun run;
   run.run("put hello world1\nsettle\nput hello world2 &");

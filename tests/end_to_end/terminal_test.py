@@ -41,10 +41,15 @@ def test_a_wrong_function_earns_less_than_the_solution(orrery, labs, tmp_path):
     shutil.copy(key / "wrong/survivors-all.cc", tmp_path / "survivors.cc")
     report = orrery("grade", 13, "survivors.cc", status=1)
     assert points_in(report)[0] < earned
+    assert "a separate test" not in report
     # The printed command leads to the student's own line. tests/projects/solve.py checks the same for the projects.
     seen = orrery(*re.search(r"To see a run.*: orrery (.*)", report)[1].split())
     assert re.search(r"\|.*kept\.push_back\(r\);  \[yes\]", seen)
     assert "kept is [2, 3], but should be [3]" in seen
+
+
+def test_a_failed_unit_case_says_that_its_run_is_another_test(orrery, labs):
+    assert "a separate test" in orrery("grade", 3, labs / "03-voting/key/wrong/vote-no-logs.cc", status=1)
 
 
 def test_a_saved_run_opens_in_the_state_that_it_had(orrery):

@@ -68,7 +68,7 @@ std::string bytes_text(const ValueCopy& value) {
   return out + (value.number > std::ssize(value.bytes) ? "...\"" : "\"");
 }
 
-// Empty if nothing of it was recorded. A large struct leaves out its empty fields, but no zero: that may be the mistake.
+// Empty if nothing of it was recorded. A large struct leaves out its empty fields, but no zero, which may be wrong.
 std::string value_text(const ValueCopy& value) {
   constexpr std::size_t kSmall = 4;
   if (value.shape == Shape::Bool) return value.number != 0 ? "true" : "false";

@@ -19,11 +19,19 @@ int client_relevance(const Scene& scene, std::uint32_t no) {
   return now->open_calls().empty() ? 0 : 1;
 }
 
+bool has_message_in_flight(const sim::World& world, const server::Address& client) {
+  for (const auto& [channel, state] : world.network().channels()) {
+    if ((channel.from == client || channel.to == client) && !state.queue.empty()) return true;
+  }
+  return false;
+}
+
 // A client with a watch is common in a large run, and needs no card to tell.
 bool is_idle_client(const Scene& scene, std::uint32_t no) {
   const auto* watch = sim::find_client(scene.now, no)->watches().last();
   if (watch != nullptr && watch->second.state != client::Watch::State::Canceled) return false;
-  return client_relevance(scene, no) != 3 && card_of_client(scene, no).lines.empty();
+  return client_relevance(scene, no) != 3 && card_of_client(scene, no).lines.empty() &&
+         !has_message_in_flight(scene.now, server::client_address(no));
 }
 
 void draw_card_line(ClusterPainter& painter, const ClientCard& card, const CardLine& card_line,

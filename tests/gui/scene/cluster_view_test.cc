@@ -78,6 +78,17 @@ TEST(ClusterView, NamesNoTermWhileEveryMemberIsDown) {
   EXPECT_TRUE(picture_row("cluster").draw(run, scene).subtitle.starts_with("etcd"));
 }
 
+TEST(ClusterView, AnIdleClientIsShownWhileAMessageGoesToIt) {
+  ShownRun run(1);
+  run.run("put a 1");
+  run.run("run 1s");
+  ASSERT_EQ(count_items(run.draw("cluster"), Ref::Kind::Client), 0U);
+  run.run("crash n1");
+  const Picture picture = run.draw("cluster");
+  ASSERT_EQ(count_items(picture, Ref::Kind::Message), 1U);
+  EXPECT_EQ(count_items(picture, Ref::Kind::Client), 1U);
+}
+
 TEST(ClusterView, AccessibleNamesListMembersEntriesClientsAndLinksInOrder) {
   ShownRun run;
   run.run("put hello world1\nsettle\nput hello world2 &");

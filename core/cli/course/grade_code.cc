@@ -154,9 +154,9 @@ std::string describe_grade(const GradeOptions& options, const LostRuns& runs,
     }
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;
-    // A check that calls the function directly has no run, and borrows its scenario's.
+    // A unit case or a check that crashed has no run, and borrows a scenario's.
     if (lost.name.empty() && lost.why != lost.harm)
-      out += "   The run below is a separate test, so its members and values can differ.\n";
+      out += "   The run below may be a separate test, with other members and values.\n";
     out += text("   To see a run with such a mistake: {}\n", how_to_see(options, lost, i + 1));
     const std::string open = how_to_open(runs, lost, i + 1);
     if (!open.empty()) out += text("   To open it in the window: {}\n", open);

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Turns Ninja's count of steps into an estimate of the time left. Sourced by tests/setup.sh.
+# Turns Ninja's count of steps into the share of the code that is compiled. Sourced by tests/setup.sh.
 # A step takes anything from milliseconds to two minutes, so each counts by the size of the sources that it compiles.
-: "${root:?}" "${jobs:?}"
+: "${root:?}"
 
 # weight_of DIR OBJECT: in bytes of source. The constant stands for the headers.
 weight_of() {
@@ -9,19 +9,6 @@ weight_of() {
   sources[0]=${sources[0]%.*}
   if [[ $2 == */Unity/* ]]; then mapfile -t sources < <(sed -n 's/^#include "\(.*\)"/\1/p' "$1/${2%.*}"); fi
   echo $((10000 + $(cat "${sources[@]}" </dev/null 2>/dev/null | wc -c)))
-}
-
-# describe_time_left SECONDS: nothing stands for an unknown time.
-describe_time_left() {
-  if [ -z "$1" ]; then
-    echo "estimating the time"
-  elif [ "$1" -lt -10 ]; then
-    echo "slower than estimated"
-  elif [ "$1" -lt 50 ]; then
-    echo "less than a minute left"
-  else
-    echo "about $((($1 + 30) / 60)) min left"
-  fi
 }
 
 # dry_run DIR [TARGET...]: under its own name, the manifest would end the dry run by checking for new sources.
@@ -32,16 +19,14 @@ dry_run() {
 
 objects_to_build() { dry_run "$@" | sed -n 's/^.* Building CXX object //p'; }
 
-# show_time_left DIR OBJECT...: filters the output of a build of these objects. Everything but its steps passes through.
-show_time_left() {
-  local dir=$1 start=$SECONDS all=0 squares=0 finished=0 shown=$SECONDS end='' line='' part object status clear=''
+# show_progress DIR OBJECT...: filters the output of a build of these objects. Everything but its steps passes through.
+show_progress() {
+  local dir=$1 start=$SECONDS all=0 finished=0 shown=$SECONDS line='' part object status clear=''
   local -A weights=()
   for object in "${@:2}"; do
     weights[$object]=$(weight_of "$dir" "$object")
-    all=$((all + weights[$object])) squares=$((squares + weights[$object] ** 2))
+    all=$((all + weights[$object]))
   done
-  # When a step ends, each other job is on average halfway through a unit, and more likely through a large one.
-  local begun=$(((jobs - 1) * squares / (2 * all + 1)))
   if [ -t 1 ]; then clear=$'\r\033[K'; fi
   while true; do
     if IFS= read -r -t 1 part; then
@@ -50,7 +35,6 @@ show_time_left() {
         printf '%s%s\n' "$clear" "$line"
       elif [[ $line == *' Building CXX object '* ]]; then
         finished=$((finished + ${weights[${line##* }]:-0}))
-        if [ $((finished * 8)) -gt "$all" ]; then end=$((start + (SECONDS - start) * all / (finished + begun))); fi
       fi
       line=''
     elif [ $? -gt 128 ]; then
@@ -58,7 +42,8 @@ show_time_left() {
     else
       break
     fi
-    status="building: $((SECONDS - start)) s so far, $(describe_time_left "${end:+$((${end:-0} - SECONDS))}")"
+    status="building: $((SECONDS - start)) s so far"
+    if [ "$all" -gt 0 ]; then status+=", $((100 * finished / all)) % compiled"; fi
     if [ -n "$clear" ]; then
       printf '%s%s' "$clear" "$status"
     elif [ $((SECONDS - shown)) -ge 20 ]; then

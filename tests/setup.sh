@@ -198,7 +198,7 @@ configure() {
 # The build whose speed is measured, and which is shipped.
 fast_settings=(-DORRERY_FAST=ON -DORRERY_EDITED=)
 
-# build DIR [TARGET...], with an estimate of the time left. One at a time in a folder.
+# build DIR [TARGET...], with its progress. One at a time in a folder.
 build() {
   local dir=$1
   shift
@@ -212,7 +212,7 @@ build() {
     ninja -C "$dir" build.ninja orrery_probes 9>&- | sed '/^ninja: \(Entering\|no work\)/d; /^\[[0-9]*\/[0-9]*\] /d' || exit
     if [ "$dir" = "$root/build" ]; then remove_stale_programs; fi
     mapfile -t objects < <(objects_to_build "$dir" "$@")
-    cmake --build "$dir" --parallel "$jobs" ${1:+--target "$@"} 9>&- | show_time_left "$dir" "${objects[@]}"
+    cmake --build "$dir" --parallel "$jobs" ${1:+--target "$@"} 9>&- | show_progress "$dir" "${objects[@]}"
   ) 9>"$dir/.lock"
 }
 

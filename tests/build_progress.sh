@@ -19,8 +19,8 @@ dry_run() {
 
 objects_to_build() { dry_run "$@" | sed -n 's/^.* Building CXX object //p'; }
 
-# show_progress DIR OBJECT...: filters the output of a build of these objects. Everything but its steps passes through.
-show_progress() {
+# show_share_compiled DIR OBJECT...: filters the output of a build of these objects. Everything but its steps passes through.
+show_share_compiled() {
   local dir=$1 start=$SECONDS all=0 finished=0 shown=$SECONDS line='' part object status clear=''
   local -A weights=()
   for object in "${@:2}"; do

@@ -212,7 +212,7 @@ build() {
     ninja -C "$dir" build.ninja orrery_probes 9>&- | sed '/^ninja: \(Entering\|no work\)/d; /^\[[0-9]*\/[0-9]*\] /d' || exit
     if [ "$dir" = "$root/build" ]; then remove_stale_programs; fi
     mapfile -t objects < <(objects_to_build "$dir" "$@")
-    cmake --build "$dir" --parallel "$jobs" ${1:+--target "$@"} 9>&- | show_progress "$dir" "${objects[@]}"
+    cmake --build "$dir" --parallel "$jobs" ${1:+--target "$@"} 9>&- | show_share_compiled "$dir" "${objects[@]}"
   ) 9>"$dir/.lock"
 }
 

@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -61,6 +62,12 @@ class Start(unittest.TestCase):
         self.edit("undeclared")
         self.call("labs/start", succeeds=False)
         self.assertEqual(self.numbers(), {})
+
+    def test_a_terminal_shows_the_share_compiled_and_the_compilers_errors(self):
+        self.edit("2")
+        self.assertIn("100 % compiled", self.call(sys.executable, "-c", "import pty; pty.spawn('labs/start')").stdout)
+        self.edit("undeclared")
+        self.assertIn("undeclared", self.call("labs/start", succeeds=False).stderr)
 
     def test_only_the_user_turns_on_the_fast_build_and_a_preset_forgets_the_conveniences(self):
         self.call("cmake", "-B", "build", "-DORRERY_MERGE=ON")

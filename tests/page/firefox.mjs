@@ -33,6 +33,8 @@ export class Firefox {
     const port = await freePort();
     const settings = { 'marionette.port': port, 'browser.download.dir': folder, 'browser.download.folderList': 2,
       'browser.download.always_ask_before_handling_new_types': false, 'browser.shell.checkDefaultBrowser': false,
+      // The panel of downloads would take the keyboard from the page.
+      'browser.download.alwaysOpenPanel': false, 'browser.download.panel.shown': true,
       'network.captive-portal-service.enabled': false, 'network.connectivity-service.enabled': false,
       'app.update.enabled': false, 'browser.safebrowsing.update.enabled': false, 'datareporting.policy.dataSubmissionEnabled': false,
       'services.settings.server': 'data:,', 'dom.w3c_touch_events.enabled': 1, 'accessibility.tabfocus': 7 };

@@ -30,8 +30,7 @@ bool has_message_in_flight(const sim::World& world, const server::Address& clien
 bool is_idle_client(const Scene& scene, std::uint32_t no) {
   const auto* watch = sim::find_client(scene.now, no)->watches().last();
   if (watch != nullptr && watch->second.state != client::Watch::State::Canceled) return false;
-  return client_relevance(scene, no) != 3 && card_of_client(scene, no).lines.empty() &&
-         !has_message_in_flight(scene.now, server::client_address(no));
+  return client_relevance(scene, no) != 3 && card_of_client(scene, no).lines.empty();
 }
 
 void draw_card_line(ClusterPainter& painter, const ClientCard& card, const CardLine& card_line,
@@ -114,8 +113,11 @@ void assign_client_cards(ClusterPainter& painter) {
   std::vector<std::pair<int, std::uint32_t>> clients;
   for (const auto& [no, client] : painter.scene.now.clients()) {
     const bool is_named = painter.scene.evidence.names(narration::NamedItem::Kind::Client, no);
-    if (!is_named && is_idle_client(painter.scene, no)) continue;
-    clients.emplace_back(-2 * client_relevance(painter.scene, no) - (is_named ? 5 : 0), no);
+    if (is_named || !is_idle_client(painter.scene, no)) {
+      clients.emplace_back(-2 * client_relevance(painter.scene, no) - (is_named ? 5 : 0), no);
+    } else if (has_message_in_flight(painter.scene.now, server::client_address(no))) {
+      clients.emplace_back(1, no);  // after all others
+    }
   }
   if (clients.empty()) return;
   std::ranges::sort(clients);

@@ -89,6 +89,14 @@ TEST(ClusterView, AnIdleClientIsShownWhileAMessageGoesToIt) {
   EXPECT_EQ(count_items(picture, Ref::Kind::Client), 1U);
 }
 
+TEST(ClusterView, IdleClientsDoNotTakeAWatchingClientsCard) {
+  ShownRun run(1);
+  for (int no = 1; no <= 30; ++no) run.run(text("put a 1 --client=c{}", no));
+  run.run("watch a --client=c31\nrun 1s");
+  run.run("crash n1");
+  EXPECT_TRUE(names(run.draw("cluster"), "c31, client of n1"));
+}
+
 TEST(ClusterView, AccessibleNamesListMembersEntriesClientsAndLinksInOrder) {
   ShownRun run;
   run.run("put hello world1\nsettle\nput hello world2 &");

@@ -42,7 +42,7 @@ class Start(unittest.TestCase):
 
     def call(self, *command, succeeds=True):
         environment = os.environ | {"ORRERY_DEPENDENCIES": "system", "DISPLAY": "unused"}
-        done = subprocess.run(command, cwd=self.root, env=environment, capture_output=True, text=True, check=False)
+        done = subprocess.run(command, cwd=self.root, env=environment, input="", capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode == 0, succeeds, done.stderr)
         return done
 

@@ -115,7 +115,6 @@ void DockArea::set_placement(const PanelPlacement& placement) {
   const PanelPlacement old = std::exchange(placement_, placement);
   if (old.absent == placement.absent && old.guest == placement.guest && old.room == placement.room)
     return show_frame();
-  dragged_.reset();
   follow_plan();
 }
 
@@ -154,10 +153,11 @@ void DockArea::apply_placement(Area& area) const {
   area.front = guest;
 }
 
+// If every panel is absent, all are shown.
 std::vector<Area*> DockArea::shown_parts(Area& area) const {
   std::vector<Area*> out;
   for (Area& part : area.parts) {
-    if (!is_hidden(part)) out.push_back(&part);
+    if (!is_hidden(part) || is_hidden(plan_.root)) out.push_back(&part);
   }
   return out;
 }
@@ -211,6 +211,8 @@ DockLayout DockArea::plan() const {
 // -- showing the layout
 
 void DockArea::follow_plan() {
+  // A splitter's path is valid only in the layout in which its drag began.
+  dragged_.reset();
   const QPointer<QWidget> focus = QApplication::focusWidget();
   setUpdatesEnabled(false);
   put_away();
@@ -475,6 +477,8 @@ void DockArea::mousePressEvent(QMouseEvent* event) {
 }
 
 void DockArea::mouseMoveEvent(QMouseEvent* event) {
+  // A dialog or a menu may have taken the release.
+  if (!event->buttons().testFlag(Qt::LeftButton)) mouseReleaseEvent(event);
   if (!dragged_) {
     const Splitter* seam = seam_at(event->pos());
     if (seam == nullptr) return unsetCursor();

@@ -59,6 +59,8 @@ void LandmarksPanel::mousePressEvent(QMouseEvent* event) {
 }
 
 void LandmarksPanel::mouseMoveEvent(QMouseEvent* event) {
+  // A dialog or a menu may have taken the release.
+  if (!event->buttons().testFlag(Qt::LeftButton)) dragging_ = false;
   if (dragging_) session().scrub(position_under(event));
 }
 

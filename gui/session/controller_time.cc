@@ -11,6 +11,7 @@
 #include "gui/session/explainer.h"
 #include "gui/session/main_event.h"
 #include "gui/session/waiting.h"
+#include "script/console/debugger/line_session.h"
 
 namespace orrery::gui {
 

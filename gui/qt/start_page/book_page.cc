@@ -15,6 +15,7 @@
 
 #include "base/strings/split.h"
 #include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/base/token_color.h"
 #include "gui/session/figure/story.h"

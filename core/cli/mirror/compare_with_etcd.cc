@@ -1,5 +1,6 @@
 #include "cli/mirror/compare_with_etcd.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <limits>
@@ -15,6 +16,7 @@
 #include "cli/print.h"
 #include "course/file_session.h"
 #include "host/mirror/mirrorable_commands.h"
+#include "host/mirror/nested_message.h"
 #include "host/mirror/real_cluster_client.h"
 #include "net/etcd/serving/release_flag.h"
 #include "proto/codec.h"
@@ -45,6 +47,11 @@ script::Command in_foreground(script::Command command) {
     plain->arguments.leave_out("--background");
   }
   return command;
+}
+
+bool starts_countdown(const rpc::Request& request) {
+  return nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request) != nullptr ||
+         nested_message<rpc::LeaseRequest, rpc::LeaseKeepAliveRequest>(&request) != nullptr;
 }
 
 // A watch that exists both in the simulator and on the real cluster.
@@ -182,6 +189,14 @@ class Mirror {
     std::this_thread::sleep_for(std::chrono::nanoseconds(left));
   }
 
+  // A wait makes up for the time that slow calls have lost. Time lost before a grant or renewal must stay lost, or the
+  // real lease would be younger than the simulated one.
+  void align_clocks_after(const client::Call& call) {
+    if (!starts_countdown(call.request)) return;
+    const std::chrono::nanoseconds passed(call.returned->value() - model_base_.value());
+    base_ = std::max(base_, Clock::now() - passed);
+  }
+
   // -- programs
 
   void run_program(const script::Command& command) {
@@ -204,6 +219,7 @@ class Mirror {
                                        is_good ? &call.answer->response : nullptr);
       compare(line_, text("{}: {}", recorded.program, method->path),
               model_lines(call.request, call.answer), there);
+      align_clocks_after(call);
     }
   }
 
@@ -235,6 +251,7 @@ class Mirror {
     }
     follow_programs(*done->returned);
     compare_call(command, *begin, *done);
+    align_clocks_after(*done);
   }
 
   void compare_call(const script::Command& command, const client::BeginCall& begin,

@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "cli/mirror/compare_with_etcd.h"
 #include "host/mirror/mirrorable_commands.h"
 #include "platform/files.h"
@@ -221,6 +222,18 @@ TEST_F(MirrorCommand, EventsAreComparedInTheirOrderWhenAWatchEnds) {
   EXPECT_NE(result.output.find("(6 line(s) received)"), std::string::npos) << result.output;
   EXPECT_NE(result.output.find("--name=w3 (1 line(s) received)"), std::string::npos)
       << result.output;
+}
+
+// Each `cancel` waits 200 ms for surplus events, so the real cluster falls behind the simulated time.
+TEST_F(MirrorCommand, SlowCommandsBeforeAGrantDoNotShortenTheWaitForTheLeaseToExpire) {
+  const Serving serving("--listen-client-port 0");
+  std::string slow;
+  for (int i = 0; i < 30; ++i) slow += text("watch k --name w{0}\ncancel w{0}\n", i);
+
+  const Output result =
+      mirror(script(slow + "lease grant 2\nrun 4s\nlease list\n"), serving.endpoints(), "--quiet");
+
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(MirrorCommand, AMismatchIsReportedWithTheScriptLineAndBothResponses) {

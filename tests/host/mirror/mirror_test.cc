@@ -225,13 +225,27 @@ TEST_F(MirrorCommand, EventsAreComparedInTheirOrderWhenAWatchEnds) {
 }
 
 // Each `cancel` waits 200 ms for surplus events, so the real cluster falls behind the simulated time.
+std::string slow_commands(int count) {
+  std::string out;
+  for (int i = 0; i < count; ++i) out += text("watch k --name w{0}\ncancel w{0}\n", i);
+  return out;
+}
+
 TEST_F(MirrorCommand, SlowCommandsBeforeAGrantDoNotShortenTheWaitForTheLeaseToExpire) {
   const Serving serving("--listen-client-port 0");
-  std::string slow;
-  for (int i = 0; i < 30; ++i) slow += text("watch k --name w{0}\ncancel w{0}\n", i);
+  const std::string lines = slow_commands(30) + "lease grant 2\nrun 4s\nlease list\n";
 
-  const Output result =
-      mirror(script(slow + "lease grant 2\nrun 4s\nlease list\n"), serving.endpoints(), "--quiet");
+  const Output result = mirror(script(lines), serving.endpoints(), "--quiet");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+}
+
+TEST_F(MirrorCommand, SlowCommandsBeforeARenewalDoNotShortenTheWaitForTheLeaseToExpire) {
+  const Serving serving("--listen-client-port 0");
+  const std::string lines =
+      "lease grant 12\n" + slow_commands(20) + "lease keep-alive L1 --once\nrun 14s\nlease list\n";
+
+  const Output result = mirror(script(lines), serving.endpoints(), "--quiet");
 
   EXPECT_EQ(result.status, 0) << result.output;
 }

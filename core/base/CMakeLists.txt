@@ -5,7 +5,7 @@ orrery_library(base
     digest.cc condition_trace.cc json.cc json_string.cc allocator.cc orrery_version.cc result.cc hashes/crc32c.cc hashes/sha.cc
     probes/live_variables.cc probes/value_walk.cc
     probes/probe.cc probes/recording.cc switches/bug_recorder.cc text.cc strings/excerpt.cc strings/go_duration.cc strings/markup.cc strings/plural.cc
-    strings/search_terms.cc strings/shell_quote.cc strings/split.cc
+    strings/search_terms.cc strings/shell_quote.cc strings/split.cc strings/wide_text.cc
   LINKS fmt::fmt tl::expected nlohmann_json::nlohmann_json)
 # Large: in a unit with the others it would change what g++ inlines in the B-tree.
 set_source_files_properties(json.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -14,8 +14,10 @@
 #include "base/text.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
+#include "platform/key_decoder.h"
 #include "platform/terminal.h"
 #include "platform/user_directories.h"
+#include "platform/utf8_locale.h"
 
 namespace orrery::platform {
 
@@ -30,6 +32,7 @@ struct Session {
   Candidates found;
   std::size_t next = 0;
   EventSource events;
+  KeyDecoder keys;
 };
 
 Session& session() {
@@ -83,6 +86,8 @@ char* read_with_editor(const std::string& prompt) {
 
 // Ctrl-C discards the line instead of ending the program. libedit then returns as if the input had ended.
 std::optional<std::string> edited_line(const std::string& prompt) {
+  const Utf8Locale locale;
+  if (!locale.is_set()) return read_shown(prompt);
   const Interrupt interrupt(Waiting::Ends);
   char* read = read_with_editor(prompt);
   if (read == nullptr && Interrupt::came()) {
@@ -90,29 +95,49 @@ std::optional<std::string> edited_line(const std::string& prompt) {
     return std::string();
   }
   if (read == nullptr) return std::nullopt;
-  std::string line(read);
+  const std::string line(read);
   std::free(read);
   const bool is_blank = line.find_first_not_of(" \t") == std::string::npos;
   const KeepLine& keep = session().keep;
   if (!is_blank && (!keep || keep(line))) ::add_history(line.c_str());
-  return line;
+  return typed_bytes(line);
 }
 
-// Waits for a key or an event, for a while. libedit asks again until there is a key.
-int wait_for_key() {
+// Waits for a key or an event, for a while. Returns whether standard input can be read.
+bool wait_for_key() {
   constexpr int kTimeout = 200;  // units: milliseconds
   const EventSource& events = session().events;
   (void)std::fflush(stdout);
   std::array<pollfd, 2> waits{pollfd{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0},
                               pollfd{.fd = events.descriptor, .events = POLLIN, .revents = 0}};
   (void)::poll(waits.data(), waits.size(), kTimeout);
-  if ((waits[0].revents & POLLIN) != 0) return 0;
-  const std::string output = events.poll();
-  if (output.empty()) return 0;
+  if (waits[0].revents != 0) return true;
+  const std::string output = events.poll ? events.poll() : "";
+  if (output.empty()) return false;
   const std::string lines = "\r\033[K" + output;
   (void)!::write(STDOUT_FILENO, lines.data(), lines.size());
   rl_forced_update_display();
-  return 0;
+  return false;
+}
+
+// Gives libedit its next character, or EOF.
+int read_key(std::FILE* /*input*/) {
+  KeyDecoder& keys = session().keys;
+  (void)std::fflush(stdout);
+  while (!Interrupt::came()) {
+    if (const auto code = keys.take()) return static_cast<int>(*code);
+    if (session().events.poll && !wait_for_key()) continue;
+    char byte = 0;
+    const ssize_t got = ::read(STDIN_FILENO, &byte, 1);
+    if (got == 1) {
+      keys.add(byte);
+    } else if (got < 0 && errno == EAGAIN) {
+      wait_for_key();
+    } else if (got == 0 || errno != EINTR) {
+      break;
+    }
+  }
+  return EOF;
 }
 
 }  // namespace
@@ -126,6 +151,8 @@ LineEditor::LineEditor(std::string history, CompleteLine complete, KeepLine keep
   // The bundle's curses library cannot read the system's terminal descriptions, so it brings its own.
   const std::string terminals = share_folder() + "/terminfo";
   if (folder_exists(terminals)) ::setenv("TERMINFO_DIRS", terminals.c_str(), /*overwrite=*/1);
+  const Utf8Locale locale;
+  rl_getc_function = read_key;
   rl_readline_name = "orrery";
   rl_attempted_completion_function = completions;
   rl_initialize();
@@ -136,16 +163,15 @@ LineEditor::LineEditor(std::string history, CompleteLine complete, KeepLine keep
 
 LineEditor::~LineEditor() {
   if (!interactive_) return;
+  const Utf8Locale locale;
   if (!history_.empty()) write_history(history_.c_str());
   session() = Session{};
-  rl_event_hook = nullptr;
 }
 
 void LineEditor::watch(std::optional<EventSource> events) {
   events_ = std::move(events);
   if (!interactive_) return;
   session().events = events_.value_or(EventSource{});
-  rl_event_hook = events_ ? wait_for_key : nullptr;
 }
 
 // False = the input is over.

@@ -14,7 +14,7 @@
 
 #include "base/strings/split.h"
 #include "platform/archive/name_encoding.h"
-#include "platform/archive/utf8_locale.h"
+#include "platform/utf8_locale.h"
 
 namespace orrery::platform {
 namespace {

@@ -1,5 +1,5 @@
-// Utf8Locale puts the calling thread in a UTF-8 locale while it lives. libarchive converts file names to and from the
-// current locale, and in the "C" locale it would lose every name that is not ASCII.
+// Utf8Locale puts the calling thread in a UTF-8 locale while it lives. libarchive and libedit convert text to and from
+// the current locale, and in the "C" locale they would lose whatever is not ASCII.
 #pragma once
 
 #include <clocale>
@@ -21,6 +21,9 @@ class Utf8Locale {
     ::uselocale(before_);
     if (utf8_ != nullptr) ::freelocale(utf8_);
   }
+
+  // False on a system that has no such locale.
+  bool is_set() const { return utf8_ != nullptr; }
 
  private:
   locale_t utf8_ = nullptr;

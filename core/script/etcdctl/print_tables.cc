@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "base/strings/wide_text.h"
 #include "base/text.h"
-#include "base/utf8.h"
 #include "script/etcdctl/text_table.h"
 
 namespace orrery::script {
@@ -16,36 +16,14 @@ std::string upper(std::string word) {
   return word;
 }
 
-// The width of a word in terminal columns.
-std::size_t width_of(std::string_view word) {
-  struct Span {
-    std::uint32_t first, last;
-  };
-  constexpr std::array kNone{Span{0x300, 0x36f}, Span{0x200b, 0x200f}, Span{0xfe00, 0xfe0f}};
-  constexpr std::array kTwo{Span{0x1100, 0x115f},   Span{0x2e80, 0xa4cf},  Span{0xac00, 0xd7a3},
-                            Span{0xf900, 0xfaff},   Span{0xff00, 0xff60},  Span{0x1f300, 0x1f64f},
-                            Span{0x1f900, 0x1f9ff}, Span{0x20000, 0x3fffd}};
-  const auto is_in = [](const auto& spans, std::uint32_t code) {
-    return std::ranges::any_of(
-        spans, [&](const Span& one) { return code >= one.first && code <= one.last; });
-  };
-  std::size_t out = 0;
-  while (!word.empty()) {
-    const Rune rune = first_rune(word);
-    if (!is_in(kNone, rune.code)) out += is_in(kTwo, rune.code) ? 2U : 1U;
-    word.remove_prefix(std::max<std::size_t>(rune.length, 1));
-  }
-  return out;
-}
-
 std::string centred(const std::string& word, std::size_t width) {
-  const std::size_t gap = width - width_of(word);
+  const std::size_t gap = width - terminal_columns(word);
   const std::size_t left = gap / 2;
   return std::string(left, ' ') + word + std::string(gap - left, ' ');
 }
 
 std::string right(const std::string& word, std::size_t width) {
-  return std::string(width - width_of(word), ' ') + word;
+  return std::string(width - terminal_columns(word), ' ') + word;
 }
 
 template <class Place>
@@ -62,9 +40,9 @@ std::string row_text(const TableRow& row, const std::vector<std::size_t>& widths
 std::string table_text(const TableRow& headings, const std::vector<TableRow>& rows) {
   std::vector<std::size_t> widths;
   for (std::size_t i = 0; i < headings.size(); ++i) {
-    std::size_t width = width_of(headings[i]);
+    std::size_t width = terminal_columns(headings[i]);
     for (const TableRow& row : rows) {
-      if (i < row.size()) width = std::max(width, width_of(row[i]));
+      if (i < row.size()) width = std::max(width, terminal_columns(row[i]));
     }
     widths.push_back(width);
   }

@@ -26,6 +26,7 @@
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
+#include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::browser {
@@ -114,7 +115,8 @@ Json stand_json(PageSession& session) {
 }
 
 Json execute(PageSession& session, const Json& question) {
-  session.execute(question.at("line").get<std::string>());
+  const auto line = question.at("line").get<std::string>();
+  session.execute(question.value("typed", false) ? script::as_meant(line) : line);
   return stand_json(session);
 }
 

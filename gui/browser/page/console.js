@@ -62,7 +62,7 @@ class Console {
     at('line').value = '';
     at('offers').hidden = true;
     this.completion = null;
-    await this.run.execute(line);
+    await this.run.act('execute', /[^ -~]/.test(line) ? { line, typed: true } : { line });
     this.run.tell('typed');
     this.revealOutput();
   }

@@ -143,15 +143,14 @@ Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
   may_restart_ = empty_run == etcd_lines_.clusters();
   ShellLine out;
   SourceLine line = typed;
-  NormalizedLine looks = as_it_looks(joined_lines(line.text));
-  line.text = std::move(looks.text);
+  const NormalizedLine looks = as_it_looks(joined_lines(line.text));
+  line.text = looks.text;
   if (!looks.hidden.empty()) {
     out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));
   }
   if (is_empty_line(line)) return out;
   if (!is_for_shell(line) && !uses_variable(line)) {
-    // A value may legitimately contain a Unicode space.
-    if (!parse_command(line) && parse_command(typed)) line = typed;
+    if (is_meant_literally(typed, looks)) line = typed;
     take_own(std::move(line), out);
     return out;
   }

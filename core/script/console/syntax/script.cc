@@ -87,7 +87,8 @@ class ScriptReader {
   Result<Command> read_command(ScriptBlock& block) {
     const SourceLine& line = take();
     block.source.push_back(line.text);
-    const Block kind = block_of(line);
+    const Block kind =
+        block_of({.file = line.file, .number = line.number, .text = as_it_looks(line.text).text});
     BlockParser own(kind);
     while (!at_end() && !is_divider(here()) && !own.is_whole()) {
       // The blank line that ends `ask` or `expect output` also ends the script's block, so do not consume it.
@@ -100,9 +101,12 @@ class ScriptReader {
   }
 
   // Parses a line pasted from a web page or PDF, with Unicode lookalikes for spaces and quotes.
-  static Result<Command> as_pasted(SourceLine line, const std::vector<SourceLine>& own,
+  static Result<Command> as_pasted(SourceLine line, std::vector<SourceLine> own,
                                    const Result<Command>& otherwise) {
     line.text = as_it_looks(line.text).text;
+    if (block_of(line) == Block::Txn) {
+      for (SourceLine& one : own) one.text = as_it_looks(one.text).text;
+    }
     auto command = parse_command(line, own);
     return command ? command : otherwise;
   }

@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "base/strings/ascii.h"
+#include "base/strings/wide_text.h"
 #include "base/utf8.h"
 #include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -43,19 +45,25 @@ Look look_of(std::uint32_t code) {
     case 0x201c:
     case 0x201d:
     case 0x201e:
-    case 0x201f: return Look::Quote;
+    case 0x201f:
+    case 0xff02: return Look::Quote;
     case 0x2018:
     case 0x2019:
     case 0x201a:
-    case 0x201b: return Look::Apostrophe;
+    case 0x201b:
+    case 0xff07: return Look::Apostrophe;
     case '-':
     case 0x2010:
     case 0x2011:
-    case 0x2212: return Look::Hyphen;
+    case 0x2212:
+    case 0x30fc:  // what a Japanese input method writes for the key
+    case 0xfe63:
+    case 0xff0d: return Look::Hyphen;
     case 0x2012:
     case 0x2013:
     case 0x2014:
-    case 0x2015: return Look::Dash;
+    case 0x2015:
+    case 0xfe58: return Look::Dash;
     default: break;
   }
   if (code >= 0x2000 && code <= 0x200a) return Look::Blank;
@@ -77,14 +85,14 @@ Letter letter_at(std::string_view line, std::size_t at) {
   return {.look = look_of(rune.code), .size = rune.length};
 }
 
-// Replaces Unicode dashes with ASCII hyphens and removes invisible characters.
+// Replaces Unicode dashes and full-width forms with ASCII, and removes invisible characters.
 std::string plain_letters(std::string_view word) {
   std::string out;
   for (std::size_t at = 0; at < word.size(); at += letter_at(word, at).size) {
     const Letter letter = letter_at(word, at);
     if (letter.look != Look::Hidden) out += letter.is_dash() ? "-" : word.substr(at, letter.size);
   }
-  return out;
+  return half_width(out);
 }
 
 // Commands whose arguments are prose.
@@ -140,6 +148,10 @@ class LineNormalizer {
     if (!is_quoted_) end_plain_word();
   }
 
+  char plain_at(std::size_t at) const {
+    return half_width(line_.substr(at, letter_at(line_, at).size)).front();
+  }
+
   void skip() { at_ += letter_at(line_, at_).size; }
 
   void copy() {
@@ -159,14 +171,19 @@ class LineNormalizer {
       ++dashes;
       is_long = is_long || look == Look::Dash;
     }
-    if (dashes == 0 || at == line_.size() || !is_letter(line_[at])) return;
+    if (dashes == 0 || at == line_.size() || !is_letter(plain_at(at))) return;
     const std::size_t dashes_end = at;
-    while (!at_word_end(at) && line_[at] != '=') at += letter_at(line_, at).size;
+    while (!at_word_end(at) && plain_at(at) != '=') at += letter_at(line_, at).size;
     const std::string name = plain_letters(line_.substr(dashes_end, at - dashes_end));
-    if (at - at_ == dashes + name.size() && dashes_end - at_ == dashes) return;
+    const bool has_wide_sign = !at_word_end(at) && line_[at] != '=';
+    if (at - at_ == dashes + name.size() && dashes_end - at_ == dashes && !has_wide_sign) return;
     const bool is_short = dashes == 1 && (!is_long || begins_with_letter_flag(name));
     out_.text += (is_short ? "-" : "--") + name;
+    out_.has_new_flag = true;
     at_ = at;
+    if (!has_wide_sign) return;
+    out_.text += '=';
+    skip();
   }
 
   // A long dash may have been "-" or "--", so look for a one-letter flag, as in "w json" or "wtable".
@@ -285,6 +302,29 @@ NormalizedLine as_it_looks(std::string_view line) {
       std::ranges::all_of(line, [](char c) { return (c >= ' ' && c < '\x7f') || c == '\t'; });
   return is_plain ? NormalizedLine{.text = std::string(line), .hidden = {}}
                   : LineNormalizer(line).read();
+}
+
+bool is_meant_literally(const SourceLine& typed, const NormalizedLine& looks) {
+  SourceLine normalized = typed;
+  normalized.text = looks.text;
+  if (typed.text == looks.text || parse_command(normalized)) return false;
+  const auto literal = parse_command(typed);
+  if (!literal) return false;
+  // As the end of a range, a misspelled flag would read or delete nearly every key.
+  const auto* plain = get_if<PlainCommand>(&literal->body);
+  return !looks.has_new_flag || plain == nullptr || !plain->arguments.has("RANGE_END");
+}
+
+std::string as_meant(std::string_view command) {
+  std::vector<SourceLine> lines = lines_of("", command);
+  if (lines.empty()) return {};
+  const NormalizedLine looks = as_it_looks(lines.front().text);
+  if (!is_meant_literally(lines.front(), looks)) lines.front().text = looks.text;
+  const bool is_txn = block_of(lines.front()) == Block::Txn;
+  std::string out = lines.front().text;
+  for (const SourceLine& line : std::span(lines).subspan(1))
+    out += "\n" + (is_txn ? as_it_looks(line.text).text : line.text);
+  return out;
 }
 
 bool has_joined_dashes(std::string_view line) {

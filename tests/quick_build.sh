@@ -4,7 +4,6 @@
 : "${root:?}" "${jobs:?}"
 
 # Merged units leave few, long jobs, each of which can need 3 GB.
-memory_kb=$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo 2>/dev/null || true)
 if [ "$jobs" -le 4 ] && [ "${memory_kb:-0}" -ge $((jobs * 3000 * 1024)) ]; then first_settings+=(-DORRERY_MERGE=ON); fi
 
 # As old as the last build's start.

@@ -13,7 +13,7 @@ build_packages=(
 )
 # For `tests/run --core` alone.
 core_packages=(g++ cmake ninja-build python3 libfmt-dev libexpected-dev nlohmann-json3-dev libgtest-dev libgmock-dev)
-gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter)
+gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter ${WAYLAND_DISPLAY:+qt6-wayland})
 # For `orrery classroom` alone, and for windows in it.
 class_packages=(python3-aiohttp)
 window_packages=(tigervnc-standalone-server novnc)
@@ -36,7 +36,12 @@ lint_packages=(clang-19 clang-tidy-22 shellcheck python3-venv)
 command -v npm >/dev/null || lint_packages+=(npm) page_packages+=(npm)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
+# A compiler job takes up to 2 GB. A container may have less memory than its machine.
+memory_kb=$({ awk '/^MemTotal/ { print $2 }' /proc/meminfo; awk '/^[0-9]/ { printf "%.0f\n", $1 / 1024 }' /sys/fs/cgroup/memory.max; } 2>/dev/null |
+  sort -n | sed -n 1p || true)
 jobs=$(nproc 2>/dev/null || echo 2)
+while [ "$jobs" -gt 1 ] && [ $((jobs * 1800000)) -gt "${memory_kb:-1000000000}" ]; do jobs=$((jobs - 1)); done
+if [[ ${CMAKE_BUILD_PARALLEL_LEVEL:-} =~ ^[1-9][0-9]*$ ]]; then jobs=$CMAKE_BUILD_PARALLEL_LEVEL; fi
 
 say() { printf '%s\n' "orrery: $*" >&2; }
 
@@ -183,9 +188,9 @@ configure() {
   if [ -f "$cache" ]; then
     # The preset would reset them.
     mapfile -t kept < <(sed -nE 's/^ORRERY_[A-Z_]+:(BOOL|STRING)=/-D&/p' "$cache")
-    if [ "$(cached "$dir" CMAKE_HOME_DIRECTORY)" != "$root" ]; then
-      say "the checkout has moved: configuring $dir again"
-      rm -rf "$cache" "$dir/CMakeFiles"
+    if [ "$(cached "$dir" CMAKE_HOME_DIRECTORY)" != "$root" ] || [ -f "$dir/Makefile" ]; then
+      say "$dir was configured for make, or the checkout has moved: configuring it again"
+      rm -rf "$cache" "$dir/CMakeFiles" "$dir/Makefile"
     elif [ -f "$dir/build.ninja" ] && has_settings "$dir" "$@"; then
       return 0
     fi

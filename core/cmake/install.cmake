@@ -67,8 +67,8 @@ set(recommends
   clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32)
 if(ORRERY_GUI)
   list(APPEND depends fonts-inter fonts-dejavu-core libqt6svg6)
-  # `orrery classroom --desktop` and `--alone`.
-  list(APPEND recommends tigervnc-standalone-server novnc)
+  # `orrery classroom --desktop` and `--alone`, and a window without XWayland.
+  list(APPEND recommends tigervnc-standalone-server novnc qt6-wayland)
 endif()
 list(JOIN depends ", " CPACK_DEBIAN_PACKAGE_DEPENDS)
 list(JOIN recommends ", " CPACK_DEBIAN_PACKAGE_RECOMMENDS)

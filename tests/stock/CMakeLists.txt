@@ -13,4 +13,5 @@ add_test(NAME Upstream.auth_scripts
   COMMAND ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/model_oracle.py $<TARGET_FILE:orrery>
           --debian ${PROJECT_BINARY_DIR}/stock --count 4 --jobs 2)
 set_tests_properties(Upstream.responses_and_files Upstream.auth_scripts
-  PROPERTIES LABELS "upstream;sweep" TIMEOUT 900 SKIP_RETURN_CODE 3 SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
+  PROPERTIES LABELS "upstream;sweep" TIMEOUT 900 SKIP_RETURN_CODE 3 SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]"
+  DISABLED $<NOT:$<BOOL:${ORRERY_SWEEPS}>>)

@@ -1,5 +1,13 @@
 # Defines sweep() for sweeps.cmake. CTest reads this file after it has read the lists of tests.
 
+# A plain `ctest` takes minutes without these.
+function(only_with_sweeps)
+  if(ARGN AND NOT ORRERY_SWEEPS)
+    set_tests_properties(${ARGN} PROPERTIES DISABLED ON)
+  endif()
+endfunction()
+only_with_sweeps(${stock_test_TESTS})
+
 # sweep(PROGRAM CASES KEEP KEPT): gives the labels `sweep` and PROGRAM_sweep to the tests of PROGRAM_test whose names match
 # the regular expression CASES, except for those that also match KEPT.
 # If either expression matches nothing, which a rename can cause, a failing test names the row.
@@ -14,6 +22,7 @@ function(sweep program cases keep_keyword kept_cases)
   list(FILTER swept EXCLUDE REGEX "${kept_cases}")
   if(swept AND kept)
     set_tests_properties(${swept} PROPERTIES LABELS "sweep;${program}_sweep")
+    only_with_sweeps(${swept})
   else()
     add_test("Sweeps.StaleRow/${program}/${cases}" sh -c
       "echo 'tests/sweeps/sweeps.cmake: this row must move at least one test and keep at least one' && false")

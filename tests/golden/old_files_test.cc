@@ -70,7 +70,7 @@ void expect_runs_to_keep_model(const std::string& release, const std::string& mo
     EXPECT_NE(script::to_text(script::record(*old)).find("\nset " + model + "\n"),
               std::string::npos)
         << name;
-    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 8"))) << name;
+    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 9"))) << name;
   }
 }
 
@@ -102,18 +102,23 @@ TEST_F(OldRuns, OfOrrery042ReplayAndKeepTheirServerModelWhenSavedAgain) {
   expect_runs_to_keep_model("0.4.2", "model 7");
 }
 
+// Their learners serve watches, their peer URLs are not parsed, and their clients are spared clientv3's hazards.
+TEST_F(OldRuns, OfOrrery043ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.4.3", "model 8");
+}
+
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
-  ASSERT_NE(saved.find("\nset model 8\n"), std::string::npos) << saved;
+  ASSERT_NE(saved.find("\nset model 9\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
   ASSERT_TRUE(same) << same.error().detail;
   EXPECT_FALSE(same->world().config().settings.legacy);
 
-  const auto newer = replay_text(with_replaced(saved, "model 8", "model 9"));
+  const auto newer = replay_text(with_replaced(saved, "model 9", "model 10"));
   ASSERT_FALSE(newer);
-  EXPECT_NE(newer.error().detail.find("version \"9\" of the simulated server"), std::string::npos)
+  EXPECT_NE(newer.error().detail.find("version \"10\" of the simulated server"), std::string::npos)
       << newer.error().detail;
-  EXPECT_FALSE(replay_text(with_replaced(saved, "model 8\n", "model 8\nset stock-details 1\n")));
+  EXPECT_FALSE(replay_text(with_replaced(saved, "model 9\n", "model 9\nset stock-details 1\n")));
 }
 
 TEST(NewRuns, SayIfAChangedCoreMadeThemAndSoDoesAReplayThatDiverges) {

@@ -85,9 +85,18 @@ enum class Change : std::uint16_t {
   ContextErrorsHaveStatus,
   ClientPassesLearners,
   ClientLogsInOnce,
+  // -- These came with model 9.
+  MemberListIsLocal,
+  TxnChecksLeaseFirst,
+  CompactorSkipsIdleRounds,
+  SocketUrlsHavePaths,
+  UpdateAcceptsAnyUrl,
+  TokenNamesEarlierEntry,
+  LearnerRefusalEndsWatch,
+  ClientResumesAfterProgress,
 };
 
-inline constexpr std::size_t kChanges = 62;
+inline constexpr std::size_t kChanges = 70;
 static_assert(kChanges <= kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace orrery::switches

@@ -50,6 +50,10 @@ enum class Correction : std::uint16_t {
   UnproposedCallsGetContextError,
   ValidationPrecedesAuthentication,
   IdleAuthEntriesSaveNoIndex,
+  CompactorRetries,
+  LearnersRefuseWatches,
+  MembershipIgnoresApplyGap,
+  PeerUrlsAreParsed,
 };
 
 }  // namespace orrery::switches

@@ -158,6 +158,19 @@ constexpr std::array kCorrectionRows{
         Correction::IdleAuthEntriesSaveNoIndex, "IdleAuthEntriesSaveNoIndex", 8,
         "3.4 auth/store.go (saveConsistentIndex)",
         "In etcd 3.4, an auth request that changes nothing does not save the consistent index."},
+    CorrectionRow{Correction::CompactorRetries, "CompactorRetries", 9,
+                  "etcdserver/api/v3compactor/periodic.go (Run)",
+                  "An automatic compaction that has failed is tried again at the next sample."},
+    CorrectionRow{Correction::LearnersRefuseWatches, "LearnersRefuseWatches", 9,
+                  "etcdserver/api/v3rpc/interceptor.go (newStreamInterceptor)",
+                  "A learner refuses a watch stream."},
+    CorrectionRow{Correction::MembershipIgnoresApplyGap, "MembershipIgnoresApplyGap", 9,
+                  "etcdserver/server.go (configure)",
+                  "A membership change is proposed however many entries wait to be applied."},
+    CorrectionRow{Correction::PeerUrlsAreParsed, "PeerUrlsAreParsed", 9,
+                  "client/pkg/types/urls.go (NewURLs)",
+                  "A peer URL has a numeric port, an IPv6 address only in brackets, and a scheme "
+                  "in either case."},
 };
 
 }  // namespace

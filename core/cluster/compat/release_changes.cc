@@ -294,6 +294,45 @@ constexpr std::array kChangeRows{
               {28, 0, 0, 0},
               "clientv3 client.go (getToken)",
               "The client does not repeat a failed login at its other endpoints."},
+    ChangeRow{Change::MemberListIsLocal, "MemberListIsLocal", kOnly34,
+              "etcdserver/api/v3rpc/member.go (MemberList)",
+              "A member lists the members from its own state, even if the client asks for a "
+              "linearizable list."},
+    ChangeRow{Change::TxnChecksLeaseFirst, "TxnChecksLeaseFirst", kFrom37,
+              "etcdserver/txn/put.go (checkPut)",
+              "A put in a transaction reports a missing lease before a missing key."},
+    ChangeRow{Change::CompactorSkipsIdleRounds, "CompactorSkipsIdleRounds", kFrom36,
+              "etcdserver/api/v3compactor/periodic.go (Run)",
+              "A round of periodic compaction that has nothing to compact does not restart the "
+              "wait for the next."},
+    ChangeRow{Change::SocketUrlsHavePaths,
+              "SocketUrlsHavePaths",
+              {kNever, 13, 0, 0},
+              "client/pkg/types/urls.go (NewURLs)",
+              "The URL of a Unix socket may have a path, and needs no port."},
+    ChangeRow{Change::UpdateAcceptsAnyUrl,
+              "UpdateAcceptsAnyUrl",
+              {0, 0, 0, 0},
+              "etcdserver/api/v3rpc/member.go (MemberUpdate)",
+              "With --exact, only the client checks the peer URLs of a member update.",
+              false},
+    ChangeRow{Change::TokenNamesEarlierEntry,
+              "TokenNamesEarlierEntry",
+              {kNever, 3, 0, 0},
+              "etcdserver/apply/apply.go (Authenticate)",
+              "With --exact, a simple token has the index of the entry before its login, so a "
+              "member that lags by one entry rejects it.",
+              false},
+    ChangeRow{Change::LearnerRefusalEndsWatch, "LearnerRefusalEndsWatch", kFrom36,
+              "api/v3rpc/rpctypes/error.go (ErrGRPCNotSupportedForLearner)",
+              "The client cancels a watch that a learner has refused, instead of trying again."},
+    ChangeRow{Change::ClientResumesAfterProgress,
+              "ClientResumesAfterProgress",
+              {24, 8, 0, 0},
+              "clientv3 watch.go (serveSubstream)",
+              "A watch resumes after the revision of its last progress notification. With --exact, "
+              "earlier releases repeat that revision's events.",
+              true},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 
@@ -327,6 +366,7 @@ std::span<const ChangeRow> change_table() {
 
 bool release_does(const Release& release, Change change) {
   const ChangeRow& row = kChangeRows.at(static_cast<std::size_t>(change));
+  if (!release.patch && row.unless_exact) return *row.unless_exact;
   return release.patch.value_or(modeled_patch(release.line)) >= patch_of(row.since, release.line);
 }
 

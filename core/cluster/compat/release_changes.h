@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <span>
 #include <string_view>
 
@@ -24,11 +25,13 @@ struct ChangeRow {
   FirstPatches since = {};
   std::string_view source;    // pull requests ("#15814 #15815"), an advisory, or a file and symbol
   std::string_view sentence;  // what a release that has the change does
+  // For a bug without a switch, or for its fix: whether a minor version alone, which has no bugs, has the change.
+  std::optional<bool> unless_exact = std::nullopt;
 };
 
 // The rows are in the order of the enumerators.
 std::span<const ChangeRow> change_table();
-// A release without a patch number is taken as modeled_patch() of its minor version.
+// A release without a patch number is taken as modeled_patch() of its minor version, except for `unless_exact`.
 bool release_does(const Release& release, Change change);
 
 // A flag of `etcd` that was added in a patch release.

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/overloaded.h"
+#include "base/switches/changes.h"
 #include "mvcc/store.h"
 
 namespace orrery::mvcc {
@@ -79,10 +80,8 @@ class Planner {
     return valid;
   }
 
-  // For a put outside a transaction, the lease is checked first.
   Result<void> add_put(const rpc::PutRequest& put) {
-    Result<void> valid = check_lease(put);
-    if (valid) valid = check_ignored(put);
+    Result<void> valid = check_put(put);
     if (valid) plan_.ops.push_back({put});
     return valid;
   }
@@ -123,8 +122,7 @@ class Planner {
     for (const PlannedOp& op : plan_.ops) {
       const auto* put = get_if<rpc::PutRequest>(&op.op);
       if (put == nullptr) continue;
-      Result<void> valid = check_ignored(*put);  // in a transaction, this precedes the lease check
-      if (valid) valid = check_lease(*put);
+      const Result<void> valid = check_put_in_txn(*put);
       if (!valid) return valid;
     }
     for (const PlannedOp& op : plan_.ops) {
@@ -135,6 +133,18 @@ class Planner {
       if (!valid) return valid;
     }
     return {};
+  }
+
+  Result<void> check_put_in_txn(const rpc::PutRequest& put) const {
+    const Rules& rules = store_.rules();
+    if (rules.release_does(Change::TxnChecksLeaseFirst)) return check_put(put);
+    const Result<void> valid = check_ignored(put);
+    return valid ? check_lease(put) : valid;
+  }
+
+  Result<void> check_put(const rpc::PutRequest& put) const {
+    const Result<void> valid = check_lease(put);
+    return valid ? check_ignored(put) : valid;
   }
 
   Result<void> check_range(const rpc::RangeRequest& range, bool at_current) const {

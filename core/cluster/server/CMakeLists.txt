@@ -4,7 +4,7 @@ orrery_library(server
     alarms.cc bootstrap.cc bugs.cc client_disconnect.cc client_port.cc cluster_plan.cc consistent_index.cc
     crash_points.cc dispatch.cc
     failpoint_terms.cc failpoints.cc http2.cc lane.cc locks.cc member.cc membership.cc packet.cc receive.cc recover.cc
-    restart.cc select_choice.cc server_flags.cc shutdown.cc start_checks.cc zombie_members.cc
+    peer_urls.cc restart.cc select_choice.cc server_flags.cc shutdown.cc start_checks.cc zombie_members.cc
     lanes/apply_lane.cc lanes/backend_commit.cc lanes/backend_commit_lane.cc lanes/backend_defrag.cc
     lanes/handler_lane.cc lanes/node_lane.cc lanes/raft_lane.cc lanes/read_lane.cc lanes/snapshot_install.cc
     lanes/apply/apply_auth.cc lanes/apply/apply_checks.cc lanes/apply/apply_compaction.cc
@@ -20,6 +20,7 @@ orrery_library(server
     lanes/snapshots/snapshot_send.cc
     lanes/watch/stream_lanes.cc lanes/watch/sync_lane.cc lanes/watch/transport_lane.cc lanes/watch/v2_watch.cc
     lanes/watch/victim_lane.cc
-    lanes/handler/write_call.cc lanes/handler/call_kind.cc stop_reason.cc
+    lanes/handler/write_call.cc lanes/handler/call_kind.cc lanes/handler/leadership_check.cc
+    lanes/handler/renewal_admission.cc stop_reason.cc
   USES base proto raft disk wal backend mvcc datadir watch lease auth v2watch compat)
 orrery_replaceable(lanes/apply/save_index.cc)

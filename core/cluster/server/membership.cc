@@ -46,29 +46,7 @@ bool shares_url(const rpc::Member& a, const rpc::Member& b) {
   });
 }
 
-bool is_url(std::string_view url) {
-  const std::size_t scheme = url.find("://");
-  if (scheme == std::string_view::npos) return false;
-  const std::string_view name = url.substr(0, scheme);
-  if (name != "http" && name != "https" && name != "unix" && name != "unixs") return false;
-  const std::string_view host = url.substr(scheme + 3);
-  return host.find(':') != std::string_view::npos && host.find('/') == std::string_view::npos;
-}
-
 }  // namespace
-
-bool are_valid_urls(const std::vector<std::string>& urls) {
-  return !urls.empty() && std::ranges::all_of(urls, is_url);
-}
-
-std::vector<std::string> normalized_urls(std::vector<std::string> urls) {
-  for (std::string& url : urls) {
-    url.erase(0, url.find_first_not_of(' '));
-    url.erase(url.find_last_not_of(' ') + 1);
-  }
-  std::ranges::sort(urls);
-  return urls;
-}
 
 std::vector<rpc::Member> Membership::list() const {
   std::vector<rpc::Member> out;

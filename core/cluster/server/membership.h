@@ -96,9 +96,6 @@ std::string client_url_of(std::uint32_t no);
 
 // Writes a member's current record, or records that it was removed.
 void write_member_record(Context& context, NodeId id);
-// Validates peer URLs as etcd does (a port, no path), and normalizes a new member's URLs (trimmed and sorted).
-bool are_valid_urls(const std::vector<std::string>& urls);
-std::vector<std::string> normalized_urls(std::vector<std::string> urls);
 // Returns a member's address number (2 for n2), or 0 if it is unknown. The plan takes precedence over the member list
 // and over the sender's own messages, so connections survive a change of URLs, as etcd's streams do.
 std::uint32_t number_of(const Member& member, NodeId id);

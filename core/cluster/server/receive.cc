@@ -41,13 +41,25 @@ void open_connection(Context& context, std::uint32_t client, const WatchCall& ca
   context.memory.connections.put(client, Http2Connection(settings));
 }
 
+bool refuses_as_learner(const Context& context) {
+  if (!context.has_correction(Correction::LearnersRefuseWatches)) return false;
+  return context.memory.membership.is_learner(context.member.id());
+}
+
+// What etcd's gRPC interceptor checks before it opens a stream.
+std::optional<Errc> stream_refusal(const Context& context, const WatchCall& call) {
+  if (refuses_as_learner(context)) return Errc::NotForLearner;
+  if (call.needs_leader && has_lost_leader(context.memory)) return Errc::NoLeader;
+  return std::nullopt;
+}
+
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
   VolatileState& memory = context.memory;
   const std::pair key{packet.from, call.stream};
   const std::uint64_t* known = memory.stream_numbers.find(key);
-  if (known == nullptr && call.needs_leader && has_lost_leader(memory)) {
-    return send_no_leader(context, packet.from, call.stream);
-  }
+  const std::optional<Errc> refusal =
+      known == nullptr ? stream_refusal(context, call) : std::nullopt;
+  if (refusal) return send_stream_error(context, packet.from, call.stream, *refusal);
   open_connection(context, packet.from.no, call);
   std::uint64_t no = known == nullptr ? 0 : *known;
   if (known == nullptr) {

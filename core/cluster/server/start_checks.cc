@@ -4,6 +4,8 @@
 #include <string>
 
 #include "base/text.h"
+#include "compat/legacy/old_behavior.h"
+#include "server/peer_urls.h"
 
 namespace orrery::server {
 namespace {
@@ -62,23 +64,18 @@ void check_may_restart(const Context& context) {
   check_learners(context, context.memory.membership);
 }
 
-// from: etcd client/pkg/types/urls.go (NewURLs)
 bool can_dial(const std::vector<std::string>& peer_urls) {
-  return !peer_urls.empty() && std::ranges::all_of(normalized_urls(peer_urls), [](std::string url) {
-    for (char& c : url) {
-      if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    }
-    return url.starts_with("unix:") || url.starts_with("unixs:") || are_valid_urls({url});
-  });
+  return parse_peer_urls(peer_urls, true).has_value();
 }
 
-// etcd 3.4 accepts any text in a member update, and then every other member panics at each start (etcd #9173).
-// differs: etcd 3.4 accepts a member update with an invalid peer URL, and Orrery refuses it. If a data directory has
-//          such a URL, `orrery etcd` panics like etcd, but simulated members run, because they dial no URLs.
+// etcd accepts any text in a member update, and then every other member panics at each start (etcd #9173).
+// differs: if a member has an invalid peer URL, `orrery etcd` panics like etcd, but simulated members run, because they
+//          dial no URLs.
 // from: etcd server/etcdserver/api/rafthttp/transport.go (AddPeer, UpdatePeer)
 void check_peer_urls(const Context& context, const rpc::Member& peer) {
   if (!context.settings().members.others_outside || peer.id == context.member.id()) return;
-  if (can_dial(peer.peer_urls)) return;
+  // An earlier Orrery may have stored a URL that etcd refuses, and its data directory must still open.
+  if (can_dial(peer.peer_urls) || old_peer_urls(peer.peer_urls)) return;
   context.panic(
       text("failed NewURLs: member {:x} has the peer URL {}, which is not of the form "
            "http://HOST:PORT",

@@ -81,7 +81,11 @@ TEST(Behavior, AMinorVersionWithoutAPatchNumberBehavesLikeOneSpecificPatchReleas
                                     {"v3.5", "v3.5.33"},
                                     {"v3.6", "v3.6.14"},
                                     {"v3.7", "v3.7.1"}}) {
-    EXPECT_EQ(resolve_behavior(named(line), {}), resolve_behavior(named(patch), {})) << line;
+    Behavior without_bugs = resolve_behavior(named(patch), {});
+    without_bugs.changes.remove(Change::UpdateAcceptsAnyUrl);
+    without_bugs.changes.remove(Change::TokenNamesEarlierEntry);
+    without_bugs.changes.add(Change::ClientResumesAfterProgress);
+    EXPECT_EQ(resolve_behavior(named(line), {}), without_bugs) << line;
   }
   EXPECT_NE(resolve_behavior(named("v3.6"), {}), resolve_behavior(named("v3.6.4"), {}));
 }
@@ -134,6 +138,7 @@ TEST(Behavior, AnOrreryReleaseMapsToItsServerModel) {
   EXPECT_EQ(server_model_of("0.4.0"), 5U);
   EXPECT_EQ(server_model_of("0.4.1"), 6U);
   EXPECT_EQ(server_model_of("0.4.2"), 7U);
+  EXPECT_EQ(server_model_of("0.4.3"), 8U);
   EXPECT_EQ(server_model_of("0.10.0"), kServerModel);
   EXPECT_EQ(server_model_of(orrery::release()), kServerModel);
 }
@@ -206,7 +211,8 @@ TEST(Switches, ANewRunHasEveryCorrectionAndAnOldRunLacksThoseOfLaterModels) {
 }
 
 TEST(Switches, WhatEveryReleaseDoesIsACorrectionAndNotAChange) {
-  for (const ChangeRow& row : change_table()) EXPECT_NE(row.since, FirstPatches{}) << row.name;
+  for (const ChangeRow& row : change_table())
+    EXPECT_TRUE(row.since != FirstPatches{} || row.unless_exact == false) << row.name;
 }
 
 TEST(Switches, AnUnknownNameIsNotFound) {

@@ -108,6 +108,7 @@ void undo_from(Change first, ChangeSet& changes) {
 }  // namespace
 
 std::uint32_t server_model_of(std::string_view orrery_release) {
+  if (orrery_release == "0.4.3") return 8;
   if (orrery_release == "0.4.2") return 7;
   if (orrery_release == "0.4.1") return 6;
   if (orrery_release == "0.4.0") return 5;
@@ -135,6 +136,7 @@ Behavior as_recorded(Behavior behavior, const Release& release,
                      std::uint32_t model) {
   ChangeSet& changes = behavior.changes;
   if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
+  if (model < 9) undo_from(Change::MemberListIsLocal, changes);
   if (model < 8) undo_from(Change::BackendValidatesMembership, changes);
   if (model < 5) undo_from(Change::FastLeaseKeepAlive, changes);
   if (model < 4) undo_from(Change::UnknownMemberPanics, changes);

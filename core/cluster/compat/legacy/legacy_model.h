@@ -34,8 +34,8 @@ struct LegacyModel {
 };
 
 // The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0, 4 in 0.3.1, 5 in 0.4.0, 6 in
-// 0.4.1, 7 in 0.4.2. Saved runs carry it from 2 on.
-inline constexpr std::uint32_t kServerModel = 8;
+// 0.4.1, 7 in 0.4.2, 8 in 0.4.3. Saved runs carry it from 2 on.
+inline constexpr std::uint32_t kServerModel = 9;
 
 // Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
 std::uint32_t server_model_of(std::string_view orrery_release);
@@ -63,6 +63,17 @@ constexpr bool clients_retry_by_old_rules(std::uint32_t model) {
 // Whether a simulated client repeats a login and a downgrade request, and passes over a learner from 3.5.0 on.
 constexpr bool clients_retry_too_much(std::uint32_t model) {
   return model < 8;
+}
+
+// Whether a simulated client without --endpoints stays at a member that is down once it has tried each member.
+constexpr bool clients_try_each_member_once(std::uint32_t model) {
+  return model < 9;
+}
+
+// Whether a simulated client is spared two hazards of clientv3. All reads of its software transactions are then
+// linearizable, and no release repeats an event after a progress notification.
+constexpr bool clients_are_too_careful(std::uint32_t model) {
+  return model < 9;
 }
 
 // Whether digests cover the text of errors, of panics and of what client programs print. Digests are cached and cannot

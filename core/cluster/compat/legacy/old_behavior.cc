@@ -1,5 +1,7 @@
 #include "compat/legacy/old_behavior.h"
 
+#include <algorithm>
+
 namespace orrery::server {
 
 Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user,
@@ -27,6 +29,23 @@ std::optional<Errc> old_refusal(const rpc::Member* promoted) {
   if (promoted == nullptr) return Errc::MemberNotFound;
   if (!promoted->is_learner) return Errc::MemberNotLearner;
   return std::nullopt;
+}
+
+std::optional<std::vector<std::string>> old_peer_urls(std::vector<std::string> urls) {
+  if (urls.empty()) return std::nullopt;
+  for (std::string& url : urls) {
+    url.erase(0, url.find_first_not_of(' '));
+    url.erase(url.find_last_not_of(' ') + 1);
+    const std::size_t end = url.find("://");
+    if (end == std::string::npos) return std::nullopt;
+    const std::string scheme = url.substr(0, end);
+    if (scheme != "http" && scheme != "https" && scheme != "unix" && scheme != "unixs")
+      return std::nullopt;
+    if (url.find(':', end + 3) == std::string::npos || url.find('/', end + 3) != std::string::npos)
+      return std::nullopt;
+  }
+  std::ranges::sort(urls);
+  return urls;
 }
 
 }  // namespace orrery::server

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "auth/auth_store.h"
 #include "backend/backend.h"
@@ -28,5 +30,8 @@ Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& ba
 // Before PromotionIsValidatedWhenApplied, the leader refused to propose the promotion of anything but a learner.
 // `promoted` is null if there is no such member.
 std::optional<Errc> old_refusal(const rpc::Member* promoted);
+
+// Before PeerUrlsAreParsed, any host with a colon was valid, and only a scheme in lower case.
+std::optional<std::vector<std::string>> old_peer_urls(std::vector<std::string> urls);
 
 }  // namespace orrery::server

@@ -52,7 +52,7 @@ ReadPhase read_loop(Context& context, ReadLane& lane) {
       return ReadPhase::WaitIndex;
     }
 
-    case ReadPhase::WaitApplied:  // waits until the applied index has reached lane.index
+    case ReadPhase::WaitApplied:  // waits until memory.applied >= lane.index
       return ReadPhase::Release;
 
     // Each reader goes on in read_call, with this member's store or with the error of a failed round.

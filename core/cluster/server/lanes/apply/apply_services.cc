@@ -71,10 +71,17 @@ Outcome apply_auth(Context& context, const rpc::AuthUserChangePasswordRequest& r
       memory.auth.change_password(memory.backend, request.name, *hash));
 }
 
+// A member that is shown a simple token first waits until it has applied this entry.
+Index index_in_token(const Context& context) {
+  // etcd #18437: the consistent index has not moved to the login's entry yet.
+  if (context.release_does(Change::TokenNamesEarlierEntry)) return context.memory.applying - 1;
+  return context.memory.applying;
+}
+
 Outcome apply_auth(Context& context, const rpc::InternalAuthenticateRequest& request) {
   VolatileState& memory = context.memory;
-  auto token = memory.auth.assign_token(request.name, request.simple_token, memory.applying.value(),
-                                        context.token_clock());
+  auto token = memory.auth.assign_token(request.name, request.simple_token,
+                                        index_in_token(context).value(), context.token_clock());
   if (!token) return fail(token.error());
   return rpc::Response(rpc::AuthResponse(rpc::AuthenticateResponse{{}, std::move(*token)}));
 }

@@ -9,6 +9,7 @@
 #include "base/overloaded.h"
 #include "compat/legacy/old_behavior.h"
 #include "server/lanes/handler/handler_parts.h"
+#include "server/peer_urls.h"
 
 namespace orrery::server {
 
@@ -43,6 +44,20 @@ namespace {
 
 using raftpb::ConfChangeType;
 
+// Unlike a write, a change is proposed however many committed entries wait to be applied.
+HandlerPhase propose_change(const Context& context, HandlerLane& handler) {
+  if (!context.has_correction(Correction::MembershipIgnoresApplyGap))
+    return propose_unless_overloaded(context, handler);
+  return HandlerPhase::Propose;
+}
+
+std::optional<std::vector<std::string>> checked_urls(const Context& context,
+                                                     const std::vector<std::string>& urls) {
+  if (!context.has_correction(Correction::PeerUrlsAreParsed)) return old_peer_urls(urls);
+  if (context.release_does(Change::SocketUrlsHavePaths)) return parse_peer_urls(urls, true);
+  return parse_peer_urls(urls, false);
+}
+
 HandlerPhase propose(const Context& context, HandlerLane& handler, ConfChangeType type,
                      const rpc::Member& member, bool is_promote = false) {
   raftpb::ConfChange change;
@@ -53,7 +68,7 @@ HandlerPhase propose(const Context& context, HandlerLane& handler, ConfChangeTyp
   }
   handler.change = change;
   handler.after_apply = HandlerPhase::Serve;
-  return propose_unless_overloaded(context, handler);
+  return propose_change(context, handler);
 }
 
 // Returns the stream to a simulated member. It is not open if the member has never started.
@@ -140,10 +155,11 @@ bool may_remove(const Context& context, NodeId id) {
 }
 
 HandlerPhase add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& request) {
+  const auto urls = checked_urls(context, request.peer_urls);
+  if (!urls) return refuse(handler, Errc::MemberUrlsInvalid);
   rpc::Member member;
-  member.peer_urls = normalized_urls(request.peer_urls);
+  member.peer_urls = *urls;
   member.is_learner = request.is_learner;
-  if (!are_valid_urls(member.peer_urls)) return refuse(handler, Errc::MemberUrlsInvalid);
   // The time is at least one second, so that the ID differs from that of an initial member with the same URLs.
   member.id = member_id(member.peer_urls, context.wall_clock().value() / 1'000'000'000 + 1,
                         context.member.plan().token);
@@ -179,7 +195,8 @@ HandlerPhase remove(Context& context, HandlerLane& handler,
 
 HandlerPhase update(Context& context, HandlerLane& handler,
                     const rpc::MemberUpdateRequest& request) {
-  if (!are_valid_urls(normalized_urls(request.peer_urls))) {
+  if (!context.release_does(Change::UpdateAcceptsAnyUrl) &&
+      !checked_urls(context, request.peer_urls)) {
     return refuse(handler, Errc::MemberUrlsInvalid);
   }
   rpc::Member member;
@@ -242,6 +259,7 @@ HandlerPhase admit_cluster(Context& context, std::uint64_t no, HandlerLane& hand
           [&](const rpc::MemberUpdateRequest& r) { return update(context, handler, r); },
           [&](const rpc::MemberPromoteRequest& r) { return promote(context, no, handler, r); },
           [&](const rpc::MemberListRequest& r) {
+            if (context.release_does(Change::MemberListIsLocal)) return HandlerPhase::Serve;
             if (!r.linearizable) return HandlerPhase::Serve;
             join_next_read_round(context, no);
             return HandlerPhase::WaitRead;

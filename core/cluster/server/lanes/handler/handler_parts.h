@@ -58,13 +58,26 @@ Error error_for_client(const Context& context, const rpc::Request& request, Erro
 // Returns the request as it goes into the log, where a grant always has a lease ID.
 rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request);
 
-// -- lease_renewal.cc
+// -- leadership_check.cc
+bool must_confirm_leadership(const Context& context, const HandlerLane& handler);
+HandlerPhase after_leadership_check(HandlerLane& handler);
+// Returns the error of a renewal whose deadline has passed, or whose leader has been replaced.
+std::optional<Error> why_too_late(const Context& context, const HandlerLane& handler);
+
+// -- renewal_admission.cc
+LeaseId renewed(const HandlerLane& handler);
+void begin_response_on_arrival(const Context& context, HandlerLane& handler);
+bool must_apply_first(const Context& context, const HandlerLane& handler);
 // Reports whether this member leads, and must first apply the entries that its Raft loop has handed over.
 bool waits_for_apply(const Context& context, const HandlerLane& handler);
 // requires: waits_for_apply()
 Index last_handed_over(const VolatileState& memory);
 void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler);
 Readiness renew_readiness(const ConstContext& context, const HandlerLane& handler);
+
+// -- lease_renewal.cc
+// Reports whether the call has proposed an entry on the way, whose response is not the client's.
+bool has_own_response(const HandlerLane& handler);
 Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane& handler);
 
 // -- auth_calls.cc

@@ -32,6 +32,9 @@ void end_own_call(Context& context, const HandlerLane& handler) {
     const bool publishes = holds_alternative<rpc::ClusterMemberAttrSetRequest>(*cluster);
     (publishes ? context.memory.node.publishing : context.memory.versions.proposing) = false;
   }
+  const bool has_failed = handler.error && handler.error->code != Errc::Compacted;
+  if (has_failed && holds_alternative<rpc::CompactionRequest>(handler.request))
+    retry_compaction(context);
   if (handler.wakes != 0) wake_handler(context, handler.wakes, fail(Errc::NoSpace).value(), {});
 }
 

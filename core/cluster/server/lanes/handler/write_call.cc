@@ -57,16 +57,15 @@ NextPhase write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
 // The entry has been applied, so it is committed and its outcome is known. For a write, `after_apply` is Answer.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response) {
-  const std::uint64_t* no = context.memory.waiters.find(request_id);
-  if (no == nullptr) return;
-  HandlerLane* handler = context.memory.handlers.edit(*no);
+  const std::uint64_t* waiter = context.memory.waiters.find(request_id);
+  if (waiter == nullptr) return;
+  HandlerLane* handler = context.memory.handlers.edit(*waiter);
   check(handler != nullptr, "a waiter's handler is there");
   handler->woken = true;
   handler->error = error;
-  // A renewal has proposed a checkpoint, whose response is not the client's.
-  if (handler->after_apply != HandlerPhase::Refresh) handler->response = response;
+  if (!has_own_response(*handler)) handler->response = response;
   if (!error) fill_header(context, handler->response);
-  resume_handler(context.member, *no, error ? HandlerPhase::Answer : handler->after_apply);
+  resume_handler(context.member, *waiter, error ? HandlerPhase::Answer : handler->after_apply);
   context.memory.waiters.erase(request_id);
 }
 

@@ -39,6 +39,9 @@ void periodic(Context& context) {
                                 "and the next compaction is due")) {
     return;
   }
+  if (context.release_does(Change::CompactorSkipsIdleRounds) &&
+      lane.revisions.front() == lane.compacted)
+    return;
   lane.last = now;
   ask(context, lane.revisions.front());
 }
@@ -61,6 +64,12 @@ Readiness compactor_readiness(const ConstContext& context) {
 void run_compactor(Context& context) {
   if (context.settings().compaction.every != Nanos(0)) return periodic(context);
   by_revision(context);
+}
+
+void retry_compaction(Context& context) {
+  if (!context.has_correction(Correction::CompactorRetries)) return;
+  context.memory.compactor.last = Nanos(0);
+  context.memory.compactor.compacted = 0;
 }
 
 }  // namespace orrery::server

@@ -26,5 +26,7 @@ struct CompactorLane {
 
 Readiness compactor_readiness(const ConstContext& context);
 void run_compactor(Context& context);
+// Makes the next sample propose a compaction again, after the last one has failed.
+void retry_compaction(Context& context);
 
 }  // namespace orrery::server

@@ -213,12 +213,14 @@ bool has_lost_leader(const VolatileState& memory) {
 }
 
 // gRPC sends a stream's status in its trailers, which flow control does not hold back.
-void send_no_leader(Context& context, const Address& client, std::uint64_t client_stream) {
+void send_stream_error(Context& context, const Address& client, std::uint64_t client_stream,
+                       Errc why) {
   rpc::WatchResponse response;
   response.watch_id = -1;
   response.canceled = true;
-  response.cancel_reason = wire_text(Errc::NoLeader);
-  context.note("ends stream {} of {}, which requires a leader", client_stream, to_text(client));
+  response.cancel_reason = wire_text(why);
+  context.note("ends stream {} of {}, which requires a {}", client_stream, to_text(client),
+               why == Errc::NoLeader ? "leader" : "voter");
   context.send(client, Channel::Calls,
                WatchAnswer{.stream = client_stream, .response = std::move(response), .bytes = 0});
 }
@@ -232,7 +234,7 @@ void end_leaderless_streams(Context& context) {
     if (++lane.leaderless_ticks < limit) continue;
     const Address client = lane.client;
     const CallReset reset{.number = lane.client_stream, .is_watch = true};
-    send_no_leader(context, client, reset.number);
+    send_stream_error(context, client, reset.number, Errc::NoLeader);
     receive_reset(context, client, reset);
   }
 }

@@ -61,8 +61,9 @@ void run_stream_send(Context& context, std::uint64_t no, SendCase choice);
 void open_progress_ticker(const Context& context, StreamLane& lane);
 // Whether the member had a leader and has none now. Before its first leader, etcd does not serve clients at all.
 bool has_lost_leader(const VolatileState& memory);
-// Tells the client that its stream ends with "etcdserver: no leader".
-void send_no_leader(Context& context, const Address& client, std::uint64_t client_stream);
+// Tells the client that its stream ends with this error.
+void send_stream_error(Context& context, const Address& client, std::uint64_t client_stream,
+                       Errc why);
 // Called at every tick. Ends the streams that need a leader once there has been none for three election timeouts.
 // from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
 void end_leaderless_streams(Context& context);

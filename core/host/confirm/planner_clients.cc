@@ -26,10 +26,10 @@ bool has_only_member_urls(const rpc::Request& request) {
          (update == nullptr || std::ranges::all_of(update->peer_urls, is_member));
 }
 
-bool borrows_lease(const client::ClientCommand& command) {
+bool has_unusual_session(const client::ClientCommand& command) {
   const auto* program = get_if<client::BeginProgram>(&command);
   const auto* lock = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
-  return lock != nullptr && lock->borrows_lease;
+  return lock != nullptr && (lock->borrows_lease || lock->ignores_expiry);
 }
 
 }  // namespace
@@ -42,8 +42,10 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
   if (const auto* begin = get_if<client::BeginCall>(&command)) {
     return call(*begin, submission->client, is_background);
   }
-  if (arguments.is_on("--kill") || borrows_lease(command)) {
-    return unmapped("`cancel --kill` and `lock --lease` are supported only in the simulator");
+  if (arguments.is_on("--kill") || has_unusual_session(command)) {
+    return unmapped(
+        "`cancel --kill`, `lock --lease` and `elect --ignore-expiry` are supported only in the "
+        "simulator");
   }
   const auto* program = get_if<client::BeginProgram>(&command);
   if (program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||

@@ -9,6 +9,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/go_duration.h"
 #include "base/strings/split.h"
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "script/console/etcdctl_plan.h"
 #include "script/console/member_references.h"
@@ -17,6 +18,7 @@
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/parser.h"
 #include "server/membership.h"
+#include "server/peer_urls.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -203,12 +205,26 @@ Result<void> choose_timeout(client::CallPlan& plan, const Arguments& arguments) 
   return {};
 }
 
+// clientv3 checks the URLs of an update itself, because etcd does not.
+Result<void> check_updated_urls(const rpc::Request& request, const sim::World& world) {
+  const auto* update = get_if<rpc::MemberUpdateRequest>(get_if<rpc::ClusterRequest>(&request));
+  if (update == nullptr) return {};
+  const server::ChangeSet& changes = world.member(1).behavior().changes;
+  if (!changes.has(server::Change::UpdateAcceptsAnyUrl) ||
+      server::parse_peer_urls(update->peer_urls, changes.has(server::Change::SocketUrlsHavePaths)))
+    return {};
+  return fail(Errc::InvalidArgument, text("expected peer URLs such as http://HOST:PORT, found {}",
+                                          excerpt(joined(update->peer_urls, ","))));
+}
+
 // -- These fill in a request's endpoint, user and name, and return the client that owns it.
 
 Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
                                const sim::World& world) {
   const auto whom = whom_of(typed.arguments, world);
   if (!whom) return fail(whom.error());
+  if (const auto valid = check_updated_urls(call.request, world); !valid)
+    return fail(valid.error());
   const Endpoints& endpoints = whom->endpoints;
   call.login = login_of(typed.arguments);
   call.style = style_in(typed, world);

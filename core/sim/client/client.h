@@ -194,6 +194,7 @@ class Client {
   void send_cancel(server::Effects& effects, const Watch& watch);
   void leave(server::Effects& effects, Watch& watch, const rpc::WatchResponse& response);
   void watches_lost(server::Effects& effects, std::uint32_t from, bool refused);
+  void resume_stream(server::Effects& effects, std::uint64_t stream, bool refused);
   void resume_watches(server::Effects& effects, std::vector<std::uint64_t> lost, bool refused);
   void close_silent_connection(server::Effects& effects, std::uint64_t number);
   bool watches_again(server::Effects& effects, std::uint64_t number);

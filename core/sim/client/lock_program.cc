@@ -110,7 +110,7 @@ void held(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
   }
   api.say(std::string(work.key.view()), own_key(work, header));
   api.say(std::string(work.value.view()));
-  if (api.program().has_lost_session) lose_session(api, work);
+  if (api.program().has_lost_session && !work.ignores_expiry) lose_session(api, work);
 }
 
 // The contender's turn has come, but its key has expired while it waited.
@@ -142,6 +142,8 @@ void tried(ProgramApi& api, LockHold& work, const rpc::TxnResponse& txn) {
 
 void found_owner(ProgramApi& api, LockHold& work, const rpc::RangeResponse& found) {
   if (found.kvs.empty()) {
+    // Its own key may have expired too, so several candidates can win at once (etcd #11007).
+    if (work.ignores_expiry) return held(api, work, found.header);
     work.phase = HoldPhase::Confirm;
     api.ask(range_of(work.key));
     return;
@@ -163,7 +165,8 @@ void renewed(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) 
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
   if (!api.step().guards()(alive.ttl > 0, "the lease still exists", {{"lease", work.lease}})) {
-    return api.program().style.as_etcdctl ? session_ended(api, work) : lose_session(api, work);
+    const bool goes_on = api.program().style.as_etcdctl || work.ignores_expiry;
+    return goes_on ? session_ended(api, work) : lose_session(api, work);
   }
   api.extend_session(alive.ttl);
   work.renew_at = api.now() + seconds(alive.ttl).value() / 3;
@@ -259,8 +262,8 @@ void woken(ProgramApi& api, LockHold& work) {
 void session_ended(ProgramApi& api, LockHold& work) {
   const bool is_ending = work.phase == HoldPhase::Resign || work.phase == HoldPhase::Revoke;
   Program& program = api.program();
-  if (work.phase == HoldPhase::Held || (!program.style.as_etcdctl && !is_ending))
-    return lose_session(api, work);
+  const bool notices = work.phase == HoldPhase::Held || (!program.style.as_etcdctl && !is_ending);
+  if (notices && !work.ignores_expiry) return lose_session(api, work);
   program.has_lost_session = true;
   program.session_ends.reset();
   work.renew_at.reset();

@@ -57,6 +57,8 @@ struct LockHold {
   std::uint64_t renewal = 0;  // the pending lease renewal call; 0 = none
   // It was given `lease`, and so neither grants nor revokes one. It follows from the command and is not in digests.
   bool borrows_lease = false;
+  // Like a bare call of clientv3's Campaign, it never looks at its session. This follows from the command too.
+  bool ignores_expiry = false;
 
   ORRERY_FIELDS(kind, phase, name, value, command, ttl, lease, key, revision, awaited, renew_at,
                 renewal);

@@ -12,6 +12,7 @@
 #include "sim/client/retry.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "base/assert.h"
 #include "base/switches/changes.h"
@@ -41,6 +42,16 @@ bool refuses_all(const server::EndpointStates& states, const std::vector<std::ui
   return std::ranges::any_of(among, is_down) && !has_running_endpoint(states, among);
 }
 
+// A call without --endpoints knows every member.
+std::vector<std::uint32_t> known_endpoints(const server::Effects& effects, const Call& call,
+                                           std::uint32_t members) {
+  if (!call.among.empty() || server::clients_try_each_member_once(effects.settings().model()))
+    return call.among;
+  std::vector<std::uint32_t> all(members);
+  std::iota(all.begin(), all.end(), 1U);
+  return all;
+}
+
 // clientv3 renews a lease on a stream, and does not retry an error that the member has sent there.
 bool is_single_renewal(const Call& call) {
   return call.style.as_etcdctl &&
@@ -57,10 +68,6 @@ bool has_old_rules(const server::Effects& effects) {
 
 bool retries_too_much(const server::Effects& effects) {
   return server::clients_retry_too_much(effects.settings().model());
-}
-
-bool client_does(const server::Effects& effects, switches::Change change) {
-  return server::release_does(effects.endpoints().release, change);
 }
 
 bool may_repeat(const server::Effects& effects, const rpc::Request& request) {
@@ -99,6 +106,10 @@ bool retries_unavailable(const server::Effects& effects, const Call& call, const
 }
 
 }  // namespace
+
+bool client_does(const server::Effects& effects, switches::Change change) {
+  return server::release_does(effects.endpoints().release, change);
+}
 
 bool has_ended_unproposed(const server::Effects& effects, const Call& call, const Error& error) {
   if (!retries_too_much(effects)) {
@@ -188,9 +199,9 @@ void Client::reconnect(server::Effects& effects, std::uint64_t number) {
   const Call& call = *calls_.find(number);
   if (!call.fixed_via) {
     const server::EndpointStates& states = effects.endpoints();
-    if (call.among.size() > 1 && refuses_all(states, call.among))
-      return redial_later(effects, number);
-    const bool has_other = call.among.size() > 1 && states.down.has(call.via);
+    const std::vector<std::uint32_t> known = known_endpoints(effects, call, endpoints_);
+    if (known.size() > 1 && refuses_all(states, known)) return redial_later(effects, number);
+    const bool has_other = known.size() > 1 && states.down.has(call.via);
     if (has_other || call.attempts < endpoint_count(call.among)) return try_next(effects, number);
   }
   if (call.plan.has_chosen_timeout) redial_later(effects, number);

@@ -12,6 +12,9 @@ namespace orrery::client {
 // The delay before a client connects again after no endpoint has accepted it.
 inline constexpr Nanos kRedial = millis(500);
 
+// Whether the client, which is of the cluster's release, has this change.
+bool client_does(const server::Effects& effects, switches::Change change);
+
 // Whether the request is safe to send twice. etcd's retry policy calls such requests "repeatable".
 bool is_repeatable(const rpc::Request& request);
 

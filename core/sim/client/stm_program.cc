@@ -54,6 +54,9 @@ void read(ProgramApi& api, Transfer& work, TransferPhase phase) {
   work.phase = phase;
   rpc::RangeRequest range = range_of(phase == TransferPhase::ReadFrom ? work.from : work.to);
   if (is_pinned(work.isolation)) range.revision = work.first_revision;
+  // A read at a given revision needs no quorum. A member that has not reached it refuses the read (etcd #12561).
+  range.serializable =
+      range.revision != 0 && !server::clients_are_too_careful(api.step().settings().model());
   api.ask(range);
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
@@ -36,9 +37,20 @@ bool awaits_creation(const Watch& watch) {
   return false;
 }
 
-// clientv3 does not resume after this error, although it does after other broken streams.
-bool ends_stream(const rpc::WatchResponse& response) {
-  return response.canceled && response.cancel_reason == wire_text(Errc::NoLeader);
+bool has_status(const rpc::WatchResponse& response, Errc status) {
+  return response.canceled && response.cancel_reason == wire_text(status);
+}
+
+// clientv3 does not resume after these errors, although it does after other broken streams.
+bool ends_stream(const Effects& effects, const rpc::WatchResponse& response) {
+  return has_status(response, Errc::NoLeader) ||
+         (has_status(response, Errc::NotForLearner) &&
+          client_does(effects, switches::Change::LearnerRefusalEndsWatch));
+}
+
+bool resumes_after_progress(const Effects& effects) {
+  return server::clients_are_too_careful(effects.settings().model()) ||
+         client_does(effects, switches::Change::ClientResumesAfterProgress);
 }
 
 // Ends the application's pause, and returns what the client library buffered during it.
@@ -329,7 +341,7 @@ std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& a
 }
 
 void Client::on(Effects& effects, std::uint32_t from, const server::WatchAnswer& answer) {
-  if (ends_stream(answer.response)) {
+  if (ends_stream(effects, answer.response)) {
     for (const std::uint64_t number : watches_on(answer.stream)) {
       const Watch& watch = *watches_.find(number);
       if (watch.via != from || watch.state == Watch::State::Canceled) continue;
@@ -341,6 +353,8 @@ void Client::on(Effects& effects, std::uint32_t from, const server::WatchAnswer&
     }
     return;
   }
+  if (has_status(answer.response, Errc::NotForLearner))
+    return resume_stream(effects, answer.stream, true);
   const std::uint64_t number = watch_for(from, answer);
   if (number == 0) return on(effects, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = *watches_.edit(number);
@@ -361,7 +375,7 @@ void Client::on(Effects& effects, std::uint32_t from, const server::WatchAnswer&
 namespace {
 
 // Advances the resume revision past the last event. A watch created without a revision starts at the header's.
-void advance_past(Watch& watch, const rpc::WatchResponse& response) {
+void advance_past(const Effects& effects, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) return;
   if (!response.events.empty()) {
     watch.next_revision = response.events.back().kv.mod_revision + 1;
@@ -369,8 +383,10 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
     if (watch.next_revision != 0) return;
     const std::int64_t requested = watch.request.start_revision;
     watch.next_revision = requested != 0 ? requested : response.header.revision;
-  } else {
+  } else if (resumes_after_progress(effects)) {
     watch.next_revision = std::max(watch.next_revision, response.header.revision + 1);
+  } else {
+    watch.next_revision = response.header.revision;
   }
 }
 
@@ -400,7 +416,7 @@ void Client::read_response(Effects& effects, std::uint64_t number,
     watch.state = Watch::State::Open;
     watch.watch_id = response.watch_id;
   }
-  advance_past(watch, response);
+  advance_past(effects, watch, response);
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (response.compact_revision > 0) {
     new_traffic_.lost += static_cast<std::uint64_t>(response.compact_revision - next_revision);
@@ -451,10 +467,14 @@ void Client::close_silent_connection(Effects& effects, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
                       Channel::Calls, server::CallReset{.number = watch.stream, .is_watch = true}});
-  std::vector<std::uint64_t> lost = watches_on(watch.stream);
+  resume_stream(effects, watch.stream, false);
+}
+
+void Client::resume_stream(Effects& effects, std::uint64_t stream, bool refused) {
+  std::vector<std::uint64_t> lost = watches_on(stream);
   std::erase_if(
       lost, [&](std::uint64_t one) { return watches_.find(one)->state == Watch::State::Canceled; });
-  resume_watches(effects, std::move(lost), false);
+  resume_watches(effects, std::move(lost), refused);
 }
 
 void Client::resume_watches(Effects& effects, std::vector<std::uint64_t> lost, bool refused) {

@@ -103,6 +103,8 @@ Result<client::ClientCommand> begin_elect(const Arguments& arguments) {
   work.kind = client::LockHold::Kind::Election;
   work.name = key;
   work.value = Blob(arguments.text("VALUE"));
+  work.ttl = arguments.integer("--ttl", work.ttl);
+  work.ignores_expiry = arguments.is_on("--ignore-expiry");
   return runs(arguments, work);
 }
 
@@ -185,6 +187,10 @@ constexpr std::array kLockFlags{
 
 constexpr std::array kElectFlags{
     FlagRow{"listen", 'l', "", "", "observe the election instead of campaigning", "", "", -1},
+    FlagRow{"ttl", '\0', "TTL", "", "TTL of the session lease in seconds", "60"},
+    FlagRow{"ignore-expiry", '\0', "", "",
+            "never look at the session, like a bare call of clientv3's Campaign. The candidate can "
+            "then win after its lease has ended"},
     FlagRow{"name", '\0', "NAME", "",
             "name of this election client (default: elect1, elect2, "
             "...)"},

@@ -17,6 +17,23 @@ bool is_load(const script::RecordedCommand& command) {
   return command.text.starts_with("load n") && !command.actions.empty();
 }
 
+// For each command, the `when` lines whose faults fell into it. They performed no step, so the timeline lacks them.
+std::vector<std::string> when_lines_before(const std::vector<script::RecordedCommand>& commands,
+                                           const script::Interpreter& run) {
+  const auto fired = run.conditions().fired(run.timeline(), SIZE_MAX);
+  auto next = fired.begin();
+  std::vector<std::string> out;
+  std::size_t end = 0;
+  for (const script::RecordedCommand& command : commands) {
+    for (const script::RecordedAction& action : command.actions) end += action.times;
+    std::string& lines = out.emplace_back();
+    for (; next != fired.end() && next->at <= end; ++next) {
+      if (!next->armed_by.empty()) lines += next->armed_by + "\n";
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
@@ -30,8 +47,9 @@ std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
   return out;
 }
 
-Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
+Result<void> write_script(const script::Interpreter& run, const std::string& file,
                           const ProgressCallback& progress_callback) {
+  const sim::Timeline& timeline = run.timeline();
   const std::vector<script::RecordedCommand> commands =
       script::record(timeline, progress_callback).commands;
   if (!progress_callback.lasts(0, 0))
@@ -63,7 +81,9 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
   for (std::size_t i = 0; i < opened; ++i) out += " " + script::word_text(folders[i]);
   out = opened == 0 ? script::cluster_line(timeline.config()) + "\n\n" : text("open{}\n\n", out);
   std::size_t next = opened;
+  const std::vector<std::string> armed = when_lines_before(commands, run);
   for (std::size_t i = opened; i < commands.size(); ++i) {
+    out += armed[i];
     const bool is_another = is_load(commands[i]) && next < installs.size();
     out += is_another ? text("load n{} {}", installs[next].member, script::word_text(folders[next]))
                       : script::with_shell_syntax_quoted(commands[i].text);

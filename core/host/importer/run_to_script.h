@@ -7,7 +7,7 @@
 
 #include "base/progress_callback.h"
 #include "base/result.h"
-#include "sim/timeline.h"
+#include "script/console/interpreter.h"
 
 namespace orrery::importer {
 
@@ -15,7 +15,7 @@ namespace orrery::importer {
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 
 // Writes the branch at the cursor. Fails if a file cannot be written, and with Budget if canceled.
-Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
+Result<void> write_script(const script::Interpreter& run, const std::string& file,
                           const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::importer

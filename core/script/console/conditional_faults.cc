@@ -44,7 +44,7 @@ Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
                              quoted(line)));
 }
 
-// A partition is undone by healing everything. Other faults are undone with their own arguments.
+// Most faults are undone with their own arguments.
 std::string undoing(std::string_view name, std::string_view undone_by, const std::string& line) {
   std::string rest = line.substr(std::min(line.size(), line.find(name) + name.size()));
   if (name == "partition") rest.clear();
@@ -53,6 +53,28 @@ std::string undoing(std::string_view name, std::string_view undone_by, const std
   }
   if (name == undone_by) rest += " ok";
   return std::string(undone_by) + rest;
+}
+
+// Lab records of these models replay with a timed partition that heals every link, and an end that ignores the cursor.
+bool has_old_endings(const sim::World& world) {
+  return world.config().settings.model() <= server::server_model_of("0.4.3");
+}
+
+// Whether this position of a branch is on the way to `end` on the current one.
+bool leads_to(const sim::Timeline& timeline, std::size_t branch, std::size_t position,
+              std::size_t end) {
+  for (sim::BranchId id = timeline.branch(); id != branch; id = timeline.branches()[id].parent) {
+    if (id == 0) return false;
+    end = std::min(end, timeline.branches()[id].fork);
+  }
+  return position <= end;
+}
+
+DueFault due_fault(const PlainCommand& written, const sim::World& world) {
+  const auto command = resolved(written, world);
+  return {.line = to_text(command.value_or(written)),
+          .actions =
+              command ? command->row->actions(world, command->arguments) : fail(command.error())};
 }
 
 }  // namespace
@@ -64,6 +86,7 @@ Result<Condition> condition_of(const Arguments& arguments) {
   auto fault = fault_in(written.place, line);
   if (!fault) return fail(fault.error());
   Condition out{.when = arguments.expression("EXPR"), .fault = std::move(*fault)};
+  out.line = to_text(PlainCommand{.row = find_command("when"), .arguments = arguments});
   if (!lasting) return out;
   const std::string_view name = out.fault.row->name;
   const auto undone =
@@ -81,32 +104,94 @@ Result<Condition> condition_of(const Arguments& arguments) {
   return out;
 }
 
+// The links that the fault would cut if no timed fault had cut any.
+std::optional<std::vector<sim::Cut>> Conditions::links_of(const PlainCommand& fault,
+                                                          sim::World world) const {
+  if (has_old_endings(world) || (fault.row->name != "cut" && fault.row->name != "partition"))
+    return std::nullopt;
+  for (const Ending& ending : ending_) {
+    for (const sim::Cut& link : ending.links.value_or(std::vector<sim::Cut>()))
+      (void)world.perform(sim::HealLink{link.from, link.to});
+  }
+  std::vector<sim::Cut> out;
+  const Actions cuts = due_fault(fault, world).actions.value_or(Actions());
+  out.reserve(cuts.all.size());
+  for (const sim::Action& action : cuts.all) out.push_back(get<sim::Cut>(action));
+  return out;
+}
+
+// A link that two timed faults have cut heals with the later one.
+Actions Conditions::healing(const std::vector<sim::Cut>& links, const sim::World& world) const {
+  Actions out;
+  for (const sim::Cut& link : links) {
+    const auto keeps_it = [&](const Ending& other) {
+      return other.links && std::ranges::count(*other.links, link) > 0;
+    };
+    if (world.network().is_cut(link.from, link.to) && std::ranges::none_of(ending_, keeps_it))
+      out.all.emplace_back(sim::HealLink{link.from, link.to});
+  }
+  return out;
+}
+
+void Conditions::make_lasting(const PlainCommand& fault, const sim::World& world) {
+  if (ending_.empty()) return;
+  for (const sim::Cut& link : links_of(fault, world).value_or(std::vector<sim::Cut>())) {
+    for (Ending& ending : ending_) {
+      if (ending.links) std::erase(*ending.links, link);
+    }
+  }
+}
+
 std::vector<DueFault> Conditions::due(const sim::World& world) {
   std::vector<DueFault> out;
-  const auto take = [&](const PlainCommand& written) {
-    const auto command = resolved(written, world);
-    out.push_back({.line = to_text(command.value_or(written)),
-                   .actions = command ? command->row->actions(world, command->arguments)
-                                      : fail(command.error())});
-  };
-  std::erase_if(ending_, [&](const Ending& one) {
-    if (world.now() < one.at) return false;
-    take(one.command);
-    return true;
-  });
+  for (auto next = ending_.begin(); next != ending_.end();) {
+    if (world.now() < next->at) {
+      ++next;
+      continue;
+    }
+    const Ending ended = std::move(*next);
+    next = ending_.erase(next);
+    out.push_back(due_fault(ended.command, world));
+    if (ended.links) out.back().actions = healing(*ended.links, world);
+  }
   std::erase_if(waiting_, [&](const Condition& one) {
     // A condition that cannot be evaluated yet counts as false.
-    const auto is_so = holds(one.when, WorldTerms(world));
-    if (!is_so || !*is_so) return false;
-    take(one.fault);
+    if (!holds(one.when, WorldTerms(world)).value_or(false)) return false;
+    out.emplace_back(due_fault(one.fault, world)).armed_by = one.line;
     if (one.undone_by) {
       // `crash leader for 3s` restarts the member that leads now, not the one that leads by then.
       ending_.push_back({.at = world.now() + one.lasting.value(),
-                         .command = resolved(*one.undone_by, world).value_or(*one.undone_by)});
+                         .command = resolved(*one.undone_by, world).value_or(*one.undone_by),
+                         .links = links_of(one.fault, world)});
+    } else {
+      make_lasting(one.fault, world);
     }
     return true;
   });
   return out;
+}
+
+std::vector<FiredFault> Conditions::fired(const sim::Timeline& timeline,
+                                          std::size_t position) const {
+  std::vector<FiredFault> out = fired_;
+  std::erase_if(out, [&](const FiredFault& one) {
+    return !leads_to(timeline, one.branch, one.at + 1, position);
+  });
+  return out;
+}
+
+void Conditions::checkpoint(const sim::Timeline& timeline) {
+  if (!fired_.empty()) checkpoints_.push_back({timeline.branch(), timeline.position(), ending_});
+}
+
+void Conditions::follow_cursor(const sim::Timeline& timeline) {
+  if (checkpoints_.empty() || has_old_endings(timeline.world())) return;
+  const EndingsAt* last = nullptr;
+  for (const EndingsAt& one : checkpoints_) {
+    const bool is_later = last == nullptr || one.position >= last->position;
+    if (is_later && leads_to(timeline, one.branch, one.position, timeline.position())) last = &one;
+  }
+  ending_ = last == nullptr ? std::vector<Ending>() : last->endings;
 }
 
 }  // namespace orrery::script

@@ -164,9 +164,11 @@ Result<void> Interpreter::carry_out_conditions(Result<void> before) {
   for (const DueFault& one : conditions_.due(world())) {
     if (!one.actions) return fail(one.actions.error());
     note(text("now: {}", one.line));
+    conditions_.note_fired({timeline_.branch(), timeline_.position(), one.line, one.armed_by});
     for (const sim::Action& action : one.actions->all) {
       if (const auto done = perform(action); !done) return done;
     }
+    conditions_.checkpoint(timeline_);
   }
   return {};
 }
@@ -276,7 +278,10 @@ Result<void> Interpreter::act(const PlainCommand& command) {
   }
   if (row.begin != nullptr) return begin(command);
   check(row.actions != nullptr, "a row of the table has a function");
-  return perform_aloud(row.actions(world(), command.arguments));
+  conditions_.make_lasting(command, world());
+  auto done = perform_aloud(row.actions(world(), command.arguments));
+  conditions_.checkpoint(timeline_);
+  return done;
 }
 
 // Executes a command line that is nested in another.

@@ -215,6 +215,7 @@ class Interpreter {
   // Registers a conditional fault, which fires whichever command advances the world.
   void await(Condition condition) { conditions_.add(std::move(condition)); }
   Conditions& conditions() { return conditions_; }
+  const Conditions& conditions() const { return conditions_; }
 
   // -- timeline_positions.cc
   Result<void> go_to(std::size_t position);

@@ -81,6 +81,7 @@ void Interpreter::extend(sim::Timeline with_more_branches) {
 }
 
 void Interpreter::on_cursor_moved() {
+  conditions_.follow_cursor(timeline_);
   resample_breakpoints(*this);
   if (!invariants().empty()) monitor_.reevaluate(timeline_, tracer());
 }

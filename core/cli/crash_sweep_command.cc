@@ -1,4 +1,6 @@
 // Implements `orrery sweep`, which simulates a crash after each step of a script's run.
+#include <algorithm>
+
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/json/json_output.h"
@@ -6,7 +8,9 @@
 #include "cli/trust.h"
 #include "course/crash_sweep.h"
 #include "course/lab_catalog.h"
+#include "course/quiet_command.h"
 #include "course/script_player.h"
+#include "platform/interrupt.h"
 #include "platform/terminal.h"
 
 namespace orrery::cli {
@@ -35,13 +39,24 @@ int sweep(const SweepCommand& options) {
   const auto played = play->to_end();
   report_diverted_files(play->session());
   if (!played) return stopped(played.error());
-  course::SweepProgress progress;
-  if (platform::is_terminal(platform::StandardStream::Err)) {
-    progress = [](std::size_t step, std::size_t steps) { err(text("\r{} of {}", step, steps)); };
-  }
+  const auto runs =
+      std::ranges::count_if(course::commands_of(play->script()), [](const script::Command* one) {
+        return holds_alternative<script::Cluster>(course::without_quietly(one->body));
+      });
+  if (runs > 1)
+    err(
+        text("The script starts {} clusters, and only the last is checked. Give each a script of "
+             "its own.\n",
+             runs));
+  const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
+  const platform::Interrupt interrupt;
+  const auto progress = [&](std::size_t step, std::size_t steps) {
+    if (is_watched) err(text("\r{} of {}", step, steps));
+    return !platform::Interrupt::came();
+  };
   const auto report = course::sweep(play->session().interpreter().timeline(),
                                     {.from = options.from, .every = options.every}, progress);
-  if (progress) err("\r");
+  if (is_watched) err("\r");
   if (!report) return stopped(report.error());
   for (const course::SweepFinding& finding : report->findings) show(finding, options.json);
   if (options.json) {
@@ -51,6 +66,12 @@ int sweep(const SweepCommand& options) {
   } else {
     out(text("{} steps, {} crashes, {} without full recovery\n", report->steps, report->crashes,
              report->findings.size()));
+  }
+  if (report->stopped_at != 0) {
+    const int status =
+        stopped({Errc::Budget, text("stopped after step {}; --from {} goes on", report->stopped_at,
+                                    report->stopped_at + options.every)});
+    return report->findings.empty() ? status : kDoesNotHold;
   }
   if (report->crashes == 0) {
     return stopped({Errc::Budget, text("{}: nothing was checked, because the run has no step at "

@@ -127,7 +127,9 @@ Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& opt
       finding.member = member;
       crash_with_every_policy(run, finding, options, report);
     }
-    if (progress) progress(step, length);
+    if (!progress || progress(step, length) || step == length) continue;
+    report.stopped_at = step;
+    break;
   }
   return report;
 }

@@ -39,10 +39,12 @@ struct SweepReport {
   std::size_t steps = 0;    // the steps after which a crash was tried
   std::size_t crashes = 0;  // the crashes simulated, over all steps and policies
   std::vector<SweepFinding> findings;
+  std::size_t stopped_at =
+      0;  // the last step tried, if the caller stopped the sweep before the end
 };
 
-// Progress callback, called after each step that was tried. Passed down, never a member.
-using SweepProgress = std::function<void(std::size_t step, std::size_t steps)>;
+// Called after each step that was tried, and returns whether to go on. Passed down, never a member.
+using SweepProgress = std::function<bool(std::size_t step, std::size_t steps)>;
 
 // Sweeps the timeline's current branch. Errors: an action cannot be replayed.
 Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& options,

@@ -18,8 +18,8 @@ bool is_watch_term(std::string_view name) {
 }
 
 bool is_client_term(std::string_view name) {
-  return course::is_one_of(name,
-                           {"calls", "answers", "error", "latency", "wrote", "read_back", "told"});
+  return course::is_one_of(
+      name, {"calls", "answers", "error", "latency", "wrote", "read_back", "swapped", "told"});
 }
 
 bool is_lock_term(std::string_view name) {

@@ -7,6 +7,7 @@
 
 #include "base/seeded_random.h"
 #include "base/strings/ascii.h"
+#include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/language/expression/evaluate.h"
@@ -39,11 +40,11 @@ void shuffle(Ask& ask, std::uint64_t seed) {
   }
 }
 
-// Normalizes a typed answer: case, quotes, separators and the order of list items do not matter.
+// Normalizes a typed answer: case, width, quotes, separators and the order of list items do not matter.
 std::set<std::string> items_of(std::string_view text) {
   std::set<std::string> out;
   std::string item;
-  for (const char c : std::string(text) + " ") {
+  for (const char c : half_width(text) + " ") {
     const bool is_between = c == ' ' || c == ',' || c == '"' || c == '\'';
     if (!is_between) item += lower_case(c);
     if (is_between && !item.empty()) out.insert(std::exchange(item, {}));
@@ -114,6 +115,8 @@ Result<void> reveal_choice(const Interpreter& on, Ask& ask) {
 // Accepts "2" or "2) n1 leads". The text wins over the number, because a student copy orders the choices differently.
 std::uint32_t choice_of(const Ask& ask, std::string_view answer) {
   constexpr std::string_view kBetween = ") ";
+  const std::string narrow = half_width(answer);
+  if (std::ranges::all_of(narrow, is_digit)) answer = narrow;
   std::uint32_t choice = 0;
   const auto read = std::from_chars(answer.data(), answer.data() + answer.size(), choice);
   if (read.ec != std::errc{}) return 0;

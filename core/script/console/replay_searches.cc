@@ -8,6 +8,7 @@
 #include "explain/recovery.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/state_exploration.h"
 #include "script/language/expression/evaluate.h"
 
 namespace orrery::script {
@@ -15,8 +16,8 @@ namespace orrery::script {
 namespace {
 
 // Whether the condition holds after all faults are healed and the world has settled.
-bool ends_so(sim::World world, const Expression& condition, std::uint64_t future = 0) {
-  const sim::World end = explain::recovered_future(std::move(world), future);
+bool ends_so(sim::World world, const Expression& condition) {
+  const sim::World end = explain::recovered_future(std::move(world), 0);
   return holds(condition, WorldTerms(end)).value_or(false);
 }
 
@@ -128,6 +129,7 @@ Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expr
                                               std::size_t places, std::uint64_t count,
                                               const ProgressCallback& progress_callback) {
   std::vector<FaultOutcome> out;
+  bool had_value = false;
   const std::size_t last = timeline.position();
   const std::size_t between =
       std::max<std::size_t>(1, (last + places - 1) / std::max<std::size_t>(places, 1));
@@ -136,9 +138,13 @@ Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expr
     FaultOutcome outcome{.step = step, .ends_so = 0};
     for (std::uint64_t future = 1; future <= count; ++future) {
       if (!progress_callback.lasts(step, last)) return not_awaited();
-      outcome.ends_so += ends_so(world, bad, future) ? 1U : 0U;
+      const sim::World end = explain::recovered_future(world, future);
+      const auto value = holds(bad, WorldTerms(end));
+      had_value = had_value || value.has_value();
+      outcome.ends_so += value.value_or(false) ? 1U : 0U;
     }
     out.push_back(outcome);
+    if (step == last && !had_value) return never_had_value(bad, world);
     if (step == last) return out;
   }
 }

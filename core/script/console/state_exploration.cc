@@ -17,6 +17,10 @@
 namespace orrery::script {
 namespace {
 
+// A world takes about 20 KB. Further states wait as numbers, and are replayed when their turn comes.
+constexpr std::size_t kMaxKeptWorlds = 10'000;
+constexpr Nanos kLongestWait = seconds(65);  // beyond a session's default TTL
+
 // The parent state and the action that led to a state.
 struct Origin {
   std::size_t from = 0;
@@ -43,27 +47,36 @@ class Explorer {
 
   Result<Explored> from(const sim::World& world) {
     origins_.emplace_back();
-    Frontier first{.no = 0,
-                   .world = world,
-                   .content = sim::content_of(world),
-                   .checks = {},
-                   .broken = {},
-                   .crashes = 0};
+    const Frontier first{.no = 0,
+                         .world = world,
+                         .content = sim::content_of(world),
+                         .checks = {},
+                         .broken = {},
+                         .crashes = 0};
     seen_.insert(first.content.digest());
     if (is_target(first)) return found(0);
-    frontier_.push_back(std::move(first));
-    while (!frontier_.empty() && seen_.size() < reach_.states) {
+    std::size_t next = 0;
+    for (; next < origins_.size() && seen_.size() < reach_.states; ++next) {
       if (!progress_callback_.lasts(seen_.size(), reach_.states)) {
         return fail(Errc::Budget, text("the search was stopped after {} states", seen_.size()));
       }
-      const Frontier here = std::move(frontier_.front());
-      frontier_.pop_front();
+      const Frontier here = take(next, first);
       for (const sim::Action& action : choices(here)) {
         if (const auto at = follow(here, action)) return found(*at);
       }
     }
-    return Explored{
-        .is_found = false, .is_whole = frontier_.empty(), .states = seen_.size(), .actions = {}};
+    return Explored{.is_found = false,
+                    .is_whole = next == origins_.size(),
+                    .states = seen_.size(),
+                    .actions = {},
+                    .had_value = had_value_};
+  }
+
+  Explored wait_from(const sim::World& world) {
+    std::vector<sim::Action> path =
+        wait({.no = 0, .world = world, .content = {}, .checks = {}, .broken = {}, .crashes = 0});
+    const bool is_found = !path.empty();
+    return {.is_found = is_found, .actions = std::move(path), .had_value = had_value_};
   }
 
  private:
@@ -83,8 +96,46 @@ class Explorer {
     return out;
   }
 
-  bool is_target(const Frontier& here) const {
-    return holds(condition_, WorldTerms(here.world, here.broken)).value_or(false);
+  bool is_target(const Frontier& here) {
+    const auto value = holds(condition_, WorldTerms(here.world, here.broken));
+    had_value_ = had_value_ || value.has_value();
+    return value.value_or(false);
+  }
+
+  // Leaves `content` as it was.
+  bool advance(Frontier& here, const sim::Action& action) const {
+    const std::optional<Frontier> before =
+        looks_at_invariants_ ? std::optional(here) : std::nullopt;
+    if (!here.world.perform(action)) return false;
+    if (holds_alternative<sim::Crash>(action)) ++here.crashes;
+    if (before) look_at_invariants(*before, here);
+    return true;
+  }
+
+  Frontier take(std::size_t no, const Frontier& first) {
+    if (!frontier_.empty() && frontier_.front().no == no) {
+      Frontier kept = std::move(frontier_.front());
+      frontier_.pop_front();
+      return kept;
+    }
+    Frontier out = first;
+    out.no = no;
+    for (const sim::Action& action : found(no).actions) advance(out, action);
+    out.content = sim::content_of(out.world, first.world, first.content);
+    return out;
+  }
+
+  // The steps of the default order up to the condition, or none.
+  std::vector<sim::Action> wait(Frontier here) {
+    const Nanos end = here.world.now() + kLongestWait.value();
+    std::vector<sim::Action> out;
+    while (here.world.now() < end && out.size() < reach_.states && progress_callback_.lasts(0, 0)) {
+      const auto next = here.world.next();
+      if (!next || !advance(here, *next)) break;
+      out.push_back(*next);
+      if (is_target(here)) return out;
+    }
+    return {};
   }
 
   // Returns the new state's number if it satisfies the condition.
@@ -103,7 +154,7 @@ class Explorer {
     origins_.push_back({.from = here.no, .action = action});
     if (looks_at_invariants_) look_at_invariants(here, next);
     if (is_target(next)) return next.no;
-    frontier_.push_back(std::move(next));
+    if (frontier_.size() < kMaxKeptWorlds) frontier_.push_back(std::move(next));
     return std::nullopt;
   }
 
@@ -130,8 +181,10 @@ class Explorer {
   const ProgressCallback& progress_callback_;
   bool looks_at_invariants_;
   std::set<Digest> seen_;
-  std::vector<Origin> origins_;  // indexed by state; 0 is the initial state
-  std::deque<Frontier> frontier_;
+  std::deque<Origin> origins_;  // indexed by state; 0 is the initial state
+  std::deque<Frontier>
+      frontier_;  // of the states that wait for their turn, those whose world is kept
+  bool had_value_ = false;
 };
 
 }  // namespace
@@ -139,6 +192,17 @@ class Explorer {
 Result<Explored> explore(const sim::World& from, const Expression& condition, const Reach& reach,
                          const ProgressCallback& progress_callback) {
   return Explorer(condition, reach, progress_callback).from(from);
+}
+
+Explored explore_by_waiting(const sim::World& from, const Expression& condition, const Reach& reach,
+                            const ProgressCallback& progress_callback) {
+  return Explorer(condition, reach, progress_callback).wait_from(from);
+}
+
+tl::unexpected<Error> never_had_value(const Expression& condition, const sim::World& world) {
+  const auto value = holds(condition, WorldTerms(world));
+  return fail(Errc::Budget, text("{} never had a value{}", to_text(condition),
+                                 value ? "" : ": " + value.error().detail));
 }
 
 }  // namespace orrery::script

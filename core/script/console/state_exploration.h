@@ -27,10 +27,18 @@ struct Explored {
   bool is_whole = false;             // the search space was exhausted
   std::uint64_t states = 0;          // the number of distinct states visited
   std::vector<sim::Action> actions;  // the path to the state; requires is_found
+  bool had_value = false;            // the condition could be evaluated in some state
 };
 
 // The term `violations` refers to the invariants violated on each path. Errors: Budget, if the caller cancels.
 Result<Explored> explore(const sim::World& from, const Expression& condition, const Reach& reach,
                          const ProgressCallback& progress_callback = {});
+// Follows the default order for about a minute. explore() cannot wait, since it takes states that differ only in time
+// for equal.
+Explored explore_by_waiting(const sim::World& from, const Expression& condition, const Reach& reach,
+                            const ProgressCallback& progress_callback);
+
+// The verdict of a search whose condition names something that never existed, which is not the same as false.
+tl::unexpected<Error> never_had_value(const Expression& condition, const sim::World& world);
 
 }  // namespace orrery::script

@@ -42,6 +42,7 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& condition,
     const auto one = explore(world, condition, reach, on.progress_callback());
     if (!one) return one;
     all->states += one->states;
+    all->had_value = all->had_value || one->had_value;
     all->is_whole = all->is_whole && one->is_whole;
     if (!one->is_found) continue;
     on.note("the search had to change which member's election timeout fires first");
@@ -49,6 +50,16 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& condition,
     return Explored{.is_found = true, .is_whole = false, .states = all->states, .actions = path};
   }
   return all;
+}
+
+// Such a path has many heartbeats, so its steps are not printed.
+Result<void> take_default_order(Interpreter& on, const std::vector<sim::Action>& path) {
+  on.note(text(
+      "the condition becomes true after {} steps of the default order, which may not be the fewest",
+      path.size()));
+  Result<void> done = on.start_branch({});
+  for (std::size_t i = 0; done && i < path.size(); ++i) done = on.perform(path[i]);
+  return done;
 }
 
 // The result goes on a new branch, so the current run is unchanged.
@@ -61,6 +72,10 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
   if (!explored) return fail(explored.error());
   const Explored& found = *explored;
   if (!found.is_found) {
+    const Explored waited =
+        explore_by_waiting(on.world(), condition, reach, on.progress_callback());
+    if (waited.is_found) return take_default_order(on, waited.actions);
+    if (!found.had_value && !waited.had_value) return never_had_value(condition, on.world());
     return found.is_whole
                ? fail(
                      Errc::Expectation,

@@ -161,7 +161,38 @@ Value latency_of_call(const client::Call* call) {
   return call == nullptr ? counted(0) : Value(call->returned->value() - call->invoked.value());
 }
 
+// Whether another client's write to the key would have sent the transaction into its other branch.
+bool guards_key(const rpc::Compare& compare, std::string_view key, bool succeeded) {
+  using enum rpc::CompareResult;
+  const bool is_create = compare.target == rpc::CompareTarget::Create;
+  if (compare.key.view() != key || compare.target == rpc::CompareTarget::Lease ||
+      (is_create && compare.number != 0))
+    return false;
+  const bool grows = compare.target != rpc::CompareTarget::Value;
+  return compare.result == (succeeded ? Equal : NotEqual) ||
+         (grows && compare.result == (succeeded ? Less : Greater));
+}
+
+std::string last_swapped(const CallHistory& calls, std::string_view key) {
+  std::string out;
+  for (const auto& [number, call] : calls) {
+    const auto* txn = get_if<rpc::TxnRequest>(&call.request);
+    if (txn == nullptr || !call.returned || call.answer->error) continue;
+    const bool succeeded = get<rpc::TxnResponse>(call.answer->response).succeeded;
+    const auto is_guard = [&](const rpc::Compare& one) { return guards_key(one, key, succeeded); };
+    if (succeeded ? std::ranges::none_of(txn->compare, is_guard)
+                  : !std::ranges::all_of(txn->compare, is_guard))
+      continue;
+    for (const rpc::RequestOp& op : succeeded ? txn->success : txn->failure) {
+      const auto* put = get_if<rpc::PutRequest>(&op.request);
+      if (put != nullptr && put->key.view() == key) out = put->value.view();
+    }
+  }
+  return out;
+}
+
 std::string client_key_term(const CallHistory& calls, std::string_view name, std::string_view key) {
+  if (name == "swapped") return last_swapped(calls, key);
   if (name == "told") return latest_value_received(calls, key, Nanos(0));
   const client::Call* put = last_put_of(calls, key);
   if (put == nullptr) return {};

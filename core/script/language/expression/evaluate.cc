@@ -69,7 +69,10 @@ Result<Value> apply_binary(BinaryOp op, const Value& left, const Value& right) {
     case BinaryOp::GreaterEqual: return Value(integer(left) >= integer(right));
     case BinaryOp::Add: return sum(integer(left), integer(right), true);
     case BinaryOp::Subtract: return sum(integer(left), integer(right), false);
-    case BinaryOp::In: return Value(std::ranges::count(items(right), left) > 0);
+    case BinaryOp::In:
+      if (const auto* whole = get_if<std::string>(&right.held))
+        return Value(whole->find(get<std::string>(left.held)) != std::string::npos);
+      return Value(std::ranges::count(items(right), left) > 0);
     case BinaryOp::Or:
     case BinaryOp::And: break;
   }

@@ -309,8 +309,9 @@ class Checker {
 
   Result<Type> membership(const Binary& binary) {
     const auto list = check(binary.right, Type{Kind::List});
-    if (!list) return list;
-    const auto item = check(binary.left, Type{list->element});
+    // A text is searched for a part of it.
+    if (!list && !check(binary.right, Type{Kind::Text})) return list;
+    const auto item = check(binary.left, Type{list ? list->element : Kind::Text});
     if (!item) return item;
     return kBoolean;
   }

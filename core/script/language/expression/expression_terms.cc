@@ -236,6 +236,10 @@ constexpr std::array kTerms{
             "the value that a client read for a key after its last acknowledged put of that key, "
             "or \"\"",
             R"(c1.read_back("hello") == "world1")"},
+    TermRow{"swapped", kOfClientKey, 2, kText,
+            "the value that a client last wrote to a key with a compare-and-swap on that key, or "
+            "\"\" if it wrote none",
+            R"(c1.swapped("hello") == "")"},
     TermRow{"told", kOfClientKey, 2, kText,
             "a key's value in a client's last response about that key, or \"\" if there was no "
             "such response",

@@ -26,6 +26,17 @@ std::size_t max_points(const std::vector<CohortRow>& rows) {
   return out;
 }
 
+// A platform has one maximum for all students, but a lab's editions have their own.
+void warn_of_other_totals(const std::vector<CohortRow>& rows, Gradebook& book) {
+  const std::size_t most = max_points(rows);
+  for (const CohortRow& row : rows) {
+    if (row.points() == 0 || row.max_points() == most) continue;
+    book.warnings.push_back(
+        text("{}: {} of {} in another edition of the lab, but the file's maximum is {}", row.name,
+             row.points(), row.max_points(), most));
+  }
+}
+
 // Moodle treats a quote after a backslash as escaped, and then rejects the whole file.
 std::string without_backslashes(std::string_view text, std::string_view instead) {
   std::string out;
@@ -80,7 +91,10 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
 }
 
 // For the gradebook's import, which finds students by one column.
-Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
+Gradebook moodle_by_student(std::vector<CohortRow> rows, const std::vector<Owner>& owners) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (!owners[i].listed.mail.empty()) rows[i].student = owners[i].listed.mail;
+  }
   const auto count_of = [&](const auto& is_so) {
     return std::ranges::count_if(rows, is_so, &CohortRow::student);
   };
@@ -108,10 +122,25 @@ Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
 
 }  // namespace
 
+std::vector<CohortRow> with_roster_ids(std::vector<CohortRow> rows,
+                                       const std::vector<Owner>& owners) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const RosterIds& ids = owners[i].listed;
+    if (!ids.number.empty() || !ids.mail.empty()) {
+      rows[i].student = ids.number.empty() ? ids.mail : ids.number;
+    } else if (rows[i].student.empty()) {
+      rows[i].student = ids.login;
+    }
+  }
+  return rows;
+}
+
 Gradebook moodle_gradebook(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners) {
   const bool is_from_moodle = std::ranges::any_of(
       owners, [](const Owner& one) { return one.platform == Platform::Moodle; });
-  return is_from_moodle ? moodle_worksheet(rows, owners) : moodle_by_student(rows);
+  Gradebook out = is_from_moodle ? moodle_worksheet(rows, owners) : moodle_by_student(rows, owners);
+  warn_of_other_totals(rows, out);
+  return out;
 }
 
 Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow>& rows,
@@ -137,10 +166,14 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
       out.warnings.push_back(
           row.name + ": the row has no Canvas ID, student number or e-mail address, only a name");
     }
-    out.csv += exporter::csv_line(
-        {exporter::csv_cell(row.name), id, is_number(student) ? exporter::csv_cell(student) : "",
-         is_mail(student) ? exporter::csv_cell(student) : "", "", std::to_string(row.points())});
+    RosterIds ids = owners[i].listed;
+    if (ids == RosterIds())
+      ids = {.mail = is_mail(student) ? student : "", .number = is_number(student) ? student : ""};
+    out.csv += exporter::csv_line({exporter::csv_cell(row.name), id, exporter::csv_cell(ids.number),
+                                   exporter::csv_cell(ids.login.empty() ? ids.mail : ids.login), "",
+                                   std::to_string(row.points())});
   }
+  warn_of_other_totals(rows, out);
   return out;
 }
 

@@ -92,6 +92,49 @@ Candidate as_moodle(const std::vector<Pieces>& paths) {
   return out;
 }
 
+// -- Blackboard
+
+// Parses "Lab 1_asmith_attempt_2026-10-01-10-00-00_course.json". The word before the time is in the teacher's language.
+// Returns the position of the time, or 0.
+std::size_t blackboard_time_in(const Pieces& name_parts) {
+  constexpr std::string_view kForm = "0000-00-00-00-00-00";
+  const auto fits = [](char c, char form) { return form == '-' ? c == '-' : is_digit(c); };
+  for (std::size_t at = 3; at < name_parts.size(); ++at) {
+    if (std::ranges::equal(name_parts[at].substr(0, name_parts[at].find('.')), kForm, fits))
+      return at;
+  }
+  return 0;
+}
+
+Candidate as_blackboard(const std::vector<Pieces>& paths) {
+  Candidate out{.reading = {.platform = Platform::Blackboard, .is_certain = true}};
+  const auto segment_of = [](const Pieces& path) {
+    return std::ranges::find_if(
+        path, [](std::string_view one) { return blackboard_time_in(pieces_of(one, '_')) != 0; });
+  };
+  // The assignment's name and a user's can both have underscores. The shortest name shows where the first ends.
+  std::size_t user = SIZE_MAX;
+  for (const Pieces& path : paths) {
+    if (const auto found = segment_of(path); found != path.end())
+      user = std::min(user, blackboard_time_in(pieces_of(*found, '_')) - 2);
+  }
+  for (const Pieces& path : paths) {
+    auto& file = out.reading.files.emplace_back();
+    const auto found = segment_of(path);
+    if (found == path.end()) continue;
+    out.depth = static_cast<std::size_t>(found - path.begin());
+    const Pieces name_parts = pieces_of(*found, '_');
+    const std::size_t time = blackboard_time_in(name_parts);
+    const std::string name = in_a_row(name_parts, user, time - 1, '_');
+    const std::string own =
+        in_a_row(name_parts, std::min(time + 1, name_parts.size() - 1), name_parts.size(), '_');
+    file =
+        Attribution{.owner = {.platform = Platform::Blackboard, .name = name, .place = name + "_"},
+                    .own_path = own_path_of(own, path, out.depth)};
+  }
+  return out;
+}
+
 // -- Canvas
 
 // One way to read "smithanna_LATE_12_345_vote.cc", "smithanna_12_text.html" or "anon_x1y2z_345_vote.cc".
@@ -345,7 +388,7 @@ PlatformReading read_platform(const std::vector<std::string>& paths) {
   for (const std::string& path : paths) {
     deepest = std::max(deepest, split.emplace_back(pieces_of(path, '/')).size());
   }
-  std::vector<Candidate> all{as_moodle(split), as_canvas(split)};
+  std::vector<Candidate> all{as_moodle(split), as_blackboard(split), as_canvas(split)};
   for (std::size_t depth = 0; depth + 1 < deepest; ++depth)
     all.push_back(as_ilias_at(split, depth));
   std::erase_if(all, [&](const Candidate& one) { return !is_plausible(one, paths.size()); });
@@ -360,7 +403,7 @@ PlatformReading read_platform(const std::vector<std::string>& paths) {
 }
 
 std::string_view platform_name(Platform platform) {
-  constexpr std::array<std::string_view, 4> kNames{"", "Moodle", "Canvas", "ILIAS"};
+  constexpr std::array<std::string_view, 5> kNames{"", "Moodle", "Canvas", "ILIAS", "Blackboard"};
   return kNames.at(static_cast<std::size_t>(platform));
 }
 

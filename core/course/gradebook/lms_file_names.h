@@ -15,7 +15,16 @@
 
 namespace orrery::course {
 
-enum class Platform : std::uint8_t { None, Moodle, Canvas, Ilias };
+enum class Platform : std::uint8_t { None, Moodle, Canvas, Ilias, Blackboard };
+
+// What a roster says about a student. The exports prefer it to the ID that the student typed.
+struct RosterIds {
+  std::string mail = {};
+  std::string number = {};
+  std::string login = {};
+
+  friend bool operator==(const RosterIds&, const RosterIds&) = default;
+};
 
 struct Owner {
   Platform platform = Platform::None;
@@ -23,6 +32,7 @@ struct Owner {
   std::string id = {};    // the student's number on the platform
   // The prefix of a feedback file's path, such as "Anna Smith_12_assignsubmission_file/".
   std::string place = {};
+  RosterIds listed = {};
 
   friend bool operator==(const Owner&, const Owner&) = default;
 };

@@ -89,6 +89,8 @@ void keep_only_platform_ids(std::vector<RosterEntry>& roster, const Download& do
   };
   const bool keeps = std::ranges::any_of(roster, has_platform_id);
   for (RosterEntry& entry : roster) {
+    // Files that were collected by hand have no IDs, but the roster may be a platform's export.
+    if (download.platform == Platform::None && entry.owner.platform != Platform::None) continue;
     entry.owner.platform = download.platform;
     if (!keeps) entry.owner.id.clear();
   }
@@ -132,7 +134,8 @@ int strength_of_match(const RosterPerson& listed, const RosterPerson& sender) {
     return listed.platform_id == sender.platform_id ? 16 : 0;
   const StudentName::Likeness names = listed.name.likeness(sender.name);
   return (names != Different ? 8 : 0) + (listed.is_called(sender.aliases.front()) ? 4 : 0) +
-         (names == Equal ? 2 : 0) + (listed.is_called(sender.name) ? 1 : 0);
+         (names == Equal ? 2 : 0) +
+         (listed.is_called(sender.name) || listed.name.overlaps(sender.name) ? 1 : 0);
 }
 
 // The positions of the students whom the submission fits best.
@@ -168,7 +171,14 @@ void assign_submission(StudentSubmission& one, std::vector<std::size_t> matches,
         text("another submission also fits the roster's {}", described(first)));
   }
   has_submitted[matches.front()] = true;
-  if (matches.size() == 1) return;
+  if (matches.size() == 1) {
+    const Owner& listed = roster[matches.front()].owner;
+    one.owner.listed = listed.listed;
+    if (one.owner.platform != Platform::None || listed.platform == Platform::None) return;
+    one.owner.platform = listed.platform;
+    one.owner.id = listed.id;
+    return;
+  }
   one.unread.push_back(text("this submission was counted for the roster's {}, but also fits {}",
                             described(matches[0]), described(matches[1])));
 }
@@ -182,11 +192,16 @@ Result<std::vector<std::string>> add_roster(Download& download, const std::strin
   keep_only_platform_ids(roster, download);
   std::vector<RosterPerson> listed;
   std::ranges::transform(roster, std::back_inserter(listed), listed_person);
-  // A submission that fits only one student goes first, which may settle whose another one is.
-  std::multimap<std::size_t, std::pair<StudentSubmission*, std::vector<std::size_t>>> by_doubt;
+  // A submission that fits only one student goes first, which may settle whose another one is. Among those, a whole
+  // name goes before one that only overlaps.
+  std::multimap<std::pair<std::size_t, bool>,
+                std::pair<StudentSubmission*, std::vector<std::size_t>>>
+      by_doubt;
   for (StudentSubmission& one : download.students) {
     const std::vector<std::size_t> matches = best_matches(listed, one);
-    by_doubt.emplace(matches.size(), std::pair(&one, matches));
+    const bool is_loose =
+        matches.empty() || !listed[matches.front()].is_called(StudentName(one.owner.name));
+    by_doubt.emplace(std::pair(matches.size(), is_loose), std::pair(&one, matches));
   }
   std::vector<bool> has_submitted(roster.size());
   for (const auto& [count, one] : by_doubt)

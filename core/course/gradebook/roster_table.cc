@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -23,7 +24,8 @@ enum class RosterColumn : std::uint8_t {
   FirstName,
   LastName,
   Id,
-  Identifier
+  Identifier,
+  Login
 };
 using RosterColumns = std::vector<RosterColumn>;
 
@@ -43,12 +45,14 @@ constexpr auto kRosterHeadings = std::to_array<std::pair<RosterColumn, std::stri
     {RosterColumn::LastName,
      "lastname last surname familyname nachname familienname nomdefamille apellido apellidos "
      "cognome "
+     "apelido apelidos efternamn etternavn efternavn sukunimi prijmeni soyadi "
      "sobrenome achternaam nazwisko \u0444\u0430\u043c\u0438\u043b\u0438\u044f"},
     {RosterColumn::Id, "id identifier identifiant identificador identificativo"},
     {RosterColumn::Identifier,
-     "email mail emailaddress emailadresse courriel adressedecourriel correo username login userid "
-     "netid sid benutzername idnumber studentid studentnumber studentno sisuserid sisloginid "
-     "orgdefinedid matriculationnumber matrikelnummer matrikelnr \u5b66\u53f7"},
+     "email mail emailaddress emailadresse courriel adressedecourriel correo "
+     "sid idnumber studentid studentnumber studentno sisuserid "
+     "orgdefinedid matriculationnumber matrikelnummer matrikelnr \u5b66\u53f7 \u90ae\u7bb1"},
+    {RosterColumn::Login, "username login userid netid benutzername sisloginid"},
 });
 
 // What spreadsheets and Canvas put in the column of names.
@@ -118,12 +122,14 @@ class RosterReader {
 
   Result<RosterTable> read() {
     take_headings();
+    find_other_half_of_names();
     std::vector<RosterEntry> entries;
     for (const CsvRow& row : rows_) {
       if (row.cells == headings_) continue;
       if (const std::string_view doubt = doubt_about(row); !doubt.empty())
         return fail(Errc::InvalidArgument, about(row, doubt));
       entries.push_back(columns_.size() > 1 ? entry_by_headings(row) : entry_by_content(row));
+      entries.back().owner.listed = ids_of(entries.back());
     }
     // In some classes, every name has a number.
     const bool has_remarks =
@@ -153,6 +159,58 @@ class RosterReader {
     const auto above = static_cast<std::size_t>(found - top.begin());
     for (const CsvRow& row : top.first(above)) note(row, "is above the headings, and was left out");
     rows_ = rows_.subspan(above + 1);
+  }
+
+  // If the only known column of names has single words, the rest is in a neighbor whose heading is unknown.
+  void find_other_half_of_names() {
+    const auto is_name = [](RosterColumn one) {
+      return one >= RosterColumn::FullName && one <= RosterColumn::LastName;
+    };
+    if (rows_.empty() || std::ranges::count_if(columns_, is_name) != 1) return;
+    const auto at =
+        static_cast<std::size_t>(std::ranges::find_if(columns_, is_name) - columns_.begin());
+    const auto is_one_word = [&](const CsvRow& row) {
+      return folded_words(row.cell(at)).size() == 1;
+    };
+    if (columns_[at] == RosterColumn::FullName ||
+        2 * std::ranges::count_if(rows_, is_one_word) <= std::ssize(rows_))
+      return;
+    for (const std::size_t other : {at + 1, at - 1}) {
+      if (other >= columns_.size() || columns_[other] != RosterColumn::Other || !has_names(other))
+        continue;
+      columns_[other] =
+          columns_[at] == RosterColumn::LastName ? RosterColumn::FirstName : RosterColumn::LastName;
+      out_.notes.push_back(text("{}: the column {} was read as a part of the students' names",
+                                file_, excerpt(headings_[other])));
+      return;
+    }
+  }
+
+  // Groups and roles repeat, and names seldom do.
+  bool has_names(std::size_t column) const {
+    std::set<std::string> names;
+    for (const CsvRow& row : rows_) {
+      const std::string cell = row.cell(column);
+      if (cell.size() > 1 && cell.find_first_of("@0123456789") == std::string::npos)
+        names.insert(cell);
+    }
+    return 2 * names.size() > rows_.size();
+  }
+
+  // A column that is headed only "ID" may have the platform's own numbers, so the others go first.
+  RosterIds ids_of(const RosterEntry& entry) const {
+    const std::string bare_id = cell_under(RosterColumn::Id, entry.row);
+    RosterIds out{.login = cell_under(RosterColumn::Login, entry.row)};
+    for (const std::string& one : entry.identifiers) {
+      if (one.find('@') != std::string::npos) {
+        if (out.mail.empty()) out.mail = one;
+      } else if (out.number.empty() && one != bare_id && one != out.login) {
+        out.number = one;
+      }
+    }
+    if (out.number.empty() && entry.owner.platform == Platform::None && bare_id != out.mail)
+      out.number = bare_id;
+    return out;
   }
 
   std::string_view doubt_about(const CsvRow& row) const {
@@ -196,8 +254,9 @@ class RosterReader {
   RosterEntry entry_by_headings(const CsvRow& row) const {
     RosterEntry out{.row = row, .owner = {.name = name_by_headings(row)}};
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const bool identifies =
-          columns_[i] == RosterColumn::Id || columns_[i] == RosterColumn::Identifier;
+      const bool identifies = columns_[i] == RosterColumn::Id ||
+                              columns_[i] == RosterColumn::Identifier ||
+                              columns_[i] == RosterColumn::Login;
       if (identifies && !row.cell(i).empty()) out.identifiers.push_back(row.cell(i));
     }
     if (out.owner.name.empty() && !out.identifiers.empty())

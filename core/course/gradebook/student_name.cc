@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "platform/archive/name_encoding.h"
-#include "platform/archive/utf8_locale.h"
+#include "platform/utf8_locale.h"
 
 namespace orrery::course {
 
@@ -78,7 +78,8 @@ std::vector<std::string> folded_words(std::string_view name) {
 }
 
 // "Smith, Anna" is "Anna Smith" in Moodle's file names and "smithanna" in those of Canvas.
-StudentName::StudentName(std::string_view name) : written_(name) {
+StudentName::StudentName(std::string_view name) : words_(folded_words(name)), written_(name) {
+  std::ranges::sort(words_);
   constexpr std::size_t kMaxRotations = 8;
   for (const std::string_view umlaut : {"", "e"}) {
     std::vector<std::string> words = words_of_name(name, umlaut);
@@ -90,6 +91,12 @@ StudentName::StudentName(std::string_view name) : written_(name) {
     std::ranges::sort(words);
     spellings_.push_back(joined(words, " "));
   }
+}
+
+bool StudentName::overlaps(const StudentName& other) const {
+  return std::min(words_.size(), other.words_.size()) > 1 &&
+         (std::ranges::includes(words_, other.words_) ||
+          std::ranges::includes(other.words_, words_));
 }
 
 StudentName::Likeness StudentName::likeness(const StudentName& other) const {

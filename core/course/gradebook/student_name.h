@@ -21,7 +21,11 @@ class StudentName {
   // An empty name is like no other.
   Likeness likeness(const StudentName& other) const;
 
+  // Whether one name is the other with more words, such as a middle name. The shorter must have at least two.
+  bool overlaps(const StudentName& other) const;
+
  private:
+  std::vector<std::string> words_;  // folded and sorted
   std::string written_;
   std::vector<std::string> spellings_;
 };

@@ -351,7 +351,7 @@ Result<void> FileSession::save(const std::string& file, bool is_private) const {
 
 Result<void> FileSession::save_branch(const std::string& file) const {
   if (file.ends_with(".crank"))
-    return importer::write_script(interpreter_.timeline(), file, progress_callback_);
+    return importer::write_script(interpreter_, file, progress_callback_);
   const script::SavedRun run = script::record(interpreter_.timeline(), progress_callback_);
   if (!progress_callback_.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving was canceled", file));

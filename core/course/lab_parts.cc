@@ -1,11 +1,11 @@
 #include "course/lab_parts.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/strings/split.h"
 #include "course/file_session.h"
+#include "course/lab_heading.h"
 #include "platform/files.h"
 #include "script/console/syntax/command_table.h"
 #include "script/language/text/encoding.h"
@@ -14,38 +14,14 @@ namespace orrery::course {
 
 namespace {
 
-// "Part 3", "Part 3: a name": 3 and the name.
-struct Heading {
-  std::size_t number = 0;
-  std::string name;
-};
-
-std::optional<Heading> heading_in(std::string_view line, std::string_view mark) {
-  if (!line.starts_with(mark)) return std::nullopt;
-  const std::string_view rest = line.substr(mark.size());
-  Heading out;
-  const auto read = std::from_chars(rest.data(), rest.data() + rest.size(), out.number);
-  if (read.ec != std::errc{} || out.number == 0) return std::nullopt;
-  const std::string_view name = rest.substr(static_cast<std::size_t>(read.ptr - rest.data()));
-  if (name.starts_with(": ")) out.name = name.substr(2);
-  return out;
-}
-
-// "## Part 3: a name", in the page's own language: "## Teil 3: ein Name".
-std::optional<Heading> heading_in_page(std::string_view line) {
-  constexpr std::string_view kMark = "## ";
-  const std::size_t word = line.find(' ', kMark.size());
-  if (!line.starts_with(kMark) || word == std::string_view::npos) return std::nullopt;
-  return heading_in(line, line.substr(0, word + 1));
-}
-
 // Where each part begins, from the marks above the script's blocks.
 std::vector<Part> marked_parts(const script::Script& script) {
   std::vector<Part> out(1);
   std::size_t position = 0;
   for (const script::ScriptBlock& block : script.blocks) {
     for (const std::string& comment : block.comments) {
-      const auto heading = heading_in(comment, "# Part ");
+      const auto heading =
+          comment.starts_with("# Part ") ? lab_heading(comment, "# ") : std::nullopt;
       if (heading && heading->number == out.size() + 1) out.emplace_back().first = position;
     }
     position += block.commands.size();
@@ -96,12 +72,12 @@ void find_turn(Part& part, const std::vector<const script::Command*>& commands) 
     const bool is_task = is_command(body, {"task"});
     if (is_task || is_shown) part.turn = at + 1;
     has_task = has_task || is_task;
-    if (is_command(body, {"goal"})) part.end = at + 1;
+    if (is_command(body, {"goal", "aim"})) part.end = at + 1;
   }
   part.has_task = has_task;
   part.has_way = std::any_of(
       commands.begin() + static_cast<std::ptrdiff_t>(part.turn),
-      commands.begin() + static_cast<std::ptrdiff_t>(part.behind),
+      commands.begin() + static_cast<std::ptrdiff_t>(part.end),
       [](const script::Command* one) { return !is_command(one->body, {"aim", "faulty-line"}); });
 }
 
@@ -193,8 +169,10 @@ std::string read_page(const std::string& folder, const Variation& variation,
       if (part != nullptr) add_text(line.text, part->paragraphs);
       continue;
     }
-    const auto heading = heading_in_page(line.text);
+    const auto heading = lab_heading(line.text, "## ");
     part = heading && heading->number <= parts.size() ? &parts[heading->number - 1] : nullptr;
+    if (part != nullptr && !part->name.empty())
+      part = nullptr;  // a later section with the same number
     if (part != nullptr) part->name = heading->name;
   }
   for (Part& one : parts) std::erase(one.paragraphs, "");

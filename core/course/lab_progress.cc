@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/orrery_version.h"
 #include "base/text.h"
+#include "course/fair_play.h"
 #include "course/lab_catalog.h"
 #include "course/lab_editions.h"
 #include "course/quiet_command.h"
@@ -82,6 +83,7 @@ Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::strin
   const std::uint32_t edition = edition_of(play->script());
   LabProgress out(std::move(*play), std::move(title), std::move(*parts));
   out.edition_ = edition;
+  if (model <= server::server_model_of("0.4.3")) out.rule_ = TaskRule::TypedLines;
   out.variation_ = variation;
   out.file_ = *file;
   out.worlds_ = student_in(*file).value_or(std::string(student));
@@ -232,7 +234,7 @@ std::vector<std::string> LabProgress::over_limits() const {
   const std::size_t from = stage_.session().interpreter().timeline().position();
   std::vector<std::string> out;
   for (const Limit& limit : parts_[part_].limits) {
-    std::string over = over_limit(limit, student_.interpreter().timeline(), from);
+    std::string over = over_limit(limit, student_.interpreter(), from, rule_);
     if (!over.empty()) out.push_back(std::move(over));
   }
   return out;
@@ -277,8 +279,7 @@ std::vector<GoalCondition> LabProgress::checklist() {
   if (!part.trials.empty() && verdicts()) out.push_back({score_of(*verdicts()), is_reached()});
   const std::size_t from = stage_.session().interpreter().timeline().position();
   for (const Limit& limit : part.limits) {
-    out.push_back(
-        {to_text(limit), over_limit(limit, student_.interpreter().timeline(), from).empty()});
+    out.push_back({to_text(limit), over_limit(limit, student_.interpreter(), from, rule_).empty()});
   }
   if (has_left_setup(*this)) {
     out.push_back({"The run continues from the task's start: restart the part", false});
@@ -296,7 +297,11 @@ Result<void> LabProgress::allows(const script::Command& command) const {
   const auto& posed = student_.interpreter().question().posed();
   if (keeps_first_answers() && posed && !posed->answer && !check_allowed(command.body, {"reveal"}))
     return fail(Errc::InvalidState, "type `answer` and your prediction first; it shows the result");
-  return check_allowed(command.body, parts_[part_].forbidden);
+  const Part& part = parts_[part_];
+  auto allowed = check_allowed(command.body, part.forbidden);
+  if (!allowed || rule_ == TaskRule::TypedLines || !part.has_task) return allowed;
+  allowed = refuse_search(*this, command.body);
+  return allowed ? check_effects_allowed(command.body, part.forbidden) : allowed;
 }
 
 bool LabProgress::has_hints() const {

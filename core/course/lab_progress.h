@@ -162,6 +162,7 @@ class LabProgress {
   std::vector<Part> parts_;
   std::size_t part_ = 0;
   std::uint32_t edition_ = 1;
+  TaskRule rule_ = TaskRule::AllEffects;
   std::string tried_;  // the invariants that were last tried, as text
   Result<std::vector<TrialResult>> verdicts_;
 };

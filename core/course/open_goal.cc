@@ -33,7 +33,9 @@ std::size_t step_run_past(script::Interpreter run, std::size_t task_start,
   return step != 0 && run.go_to(step) && meets_all(run, conditions) ? step : 0;
 }
 
-bool is_met_by_waiting(script::Interpreter run, const std::vector<TaskCondition>& conditions) {
+// 0 = waiting is not enough.
+std::size_t step_met_by_waiting(script::Interpreter run,
+                                const std::vector<TaskCondition>& conditions) {
   std::vector<std::string> goals;
   goals.reserve(conditions.size());
   for (const TaskCondition& one : conditions)
@@ -46,7 +48,7 @@ bool is_met_by_waiting(script::Interpreter run, const std::vector<TaskCondition>
   const auto wait =
       script::parse_command_text("", text("until {} within 10s", joined(goals, " and ")));
   if (wait) run.execute(*wait);
-  return meets_all(run, conditions);
+  return meets_all(run, conditions) ? run.timeline().position() : 0;
 }
 
 // What the term `violations` counts at an earlier position of the branch. An `always` that holds again still counts.
@@ -94,7 +96,8 @@ OpenGoal examine_open_goal(LabProgress& course) {
   const std::vector<TaskCondition> conditions = course.conditions();
   if (meets_all(run, conditions)) return {};
   const std::size_t held_at = step_run_past(run, task_start, conditions);
-  return {.held_at = held_at, .is_pending = held_at == 0 && is_met_by_waiting(run, conditions)};
+  const std::size_t due_at = held_at == 0 ? step_met_by_waiting(run, conditions) : 0;
+  return {.held_at = held_at, .is_pending = due_at != 0, .due_at = due_at};
 }
 
 }  // namespace orrery::course

@@ -12,6 +12,7 @@ namespace orrery::course {
 struct OpenGoal {
   std::size_t held_at = 0;  // a step of the last command; 0 = none
   bool is_pending = false;  // it will hold within ten seconds, if the student only lets time pass
+  std::size_t due_at = 0;   // the step at which it will
 
   friend bool operator==(const OpenGoal&, const OpenGoal&) = default;
 };

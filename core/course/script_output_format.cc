@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/json_string.h"
+#include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "course/lab_parts.h"
 #include "script/language/text/source_location.h"
@@ -21,7 +22,7 @@ std::string painted(const OutputFormat& style, std::string_view code, std::strin
   return style.colour ? text("\x1b[{}m{}\x1b[0m", code, input) : std::string(input);
 }
 
-// Cut at blanks to the width, every line indented.
+// Cut to the width, every line indented.
 std::string wrapped(std::string_view text, std::size_t indent, const OutputFormat& style) {
   const std::size_t available_width =
       std::max<std::size_t>(std::min<std::size_t>(style.width, 100), 40) - indent;
@@ -29,11 +30,9 @@ std::string wrapped(std::string_view text, std::size_t indent, const OutputForma
   for (const script::SourceLine& line : script::lines_of("", text)) {
     std::string_view left = line.text;
     do {
-      std::size_t cut =
-          left.size() <= available_width ? left.size() : left.rfind(' ', available_width);
-      if (cut == std::string_view::npos || cut == 0) cut = std::min(left.find(' '), left.size());
+      const std::size_t cut = first_line_size(left, available_width);
       out += std::string(indent, ' ') + std::string(left.substr(0, cut)) + "\n";
-      left.remove_prefix(std::min(left.size(), cut + 1));
+      left.remove_prefix(left.substr(cut).starts_with(' ') ? cut + 1 : cut);
     } while (!left.empty());
   }
   return out;
@@ -84,11 +83,11 @@ std::string fitted(std::string_view lines, const OutputFormat& style) {
   for (const script::SourceLine& line : script::lines_of("", lines)) {
     std::string left = line.text;
     const std::size_t column = text_column(left, available_width);
-    while (left.size() > available_width) {
-      std::size_t cut = left.rfind(' ', available_width);
-      if (cut == std::string::npos || cut < column) cut = left.find(' ', column);
+    while (terminal_columns(left) > available_width) {
+      const std::size_t cut =
+          column + first_line_size(std::string_view(left).substr(column), available_width - column);
       const std::size_t rest = left.find_first_not_of(' ', cut);
-      if (cut == std::string::npos || rest == std::string::npos) break;
+      if (rest == std::string::npos) break;
       out += left.substr(0, cut) + "\n";
       left.replace(0, rest, column, ' ');
     }

@@ -75,11 +75,16 @@ LabScene ScriptPlayer::next() {
   return scene;
 }
 
-Result<void> ScriptPlayer::skip_to(std::size_t position) {
+LabScene ScriptPlayer::next_unseen() {
   const bool was_unseen = std::exchange(is_unseen_, true);
-  std::optional<Error> error;
-  while (!done() && position_ < position) error = next().outcome.error;
+  LabScene scene = next();
   is_unseen_ = was_unseen;
+  return scene;
+}
+
+Result<void> ScriptPlayer::skip_to(std::size_t position) {
+  std::optional<Error> error;
+  while (!done() && position_ < position) error = next_unseen().outcome.error;
   return error ? fail(*error) : Result<void>();
 }
 

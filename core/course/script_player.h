@@ -41,6 +41,8 @@ class ScriptPlayer {
   // answer, even though the simulation shows it only at `reveal`.
   // requires: !done()
   LabScene next();
+  // The same, without playing ahead for an answer.
+  LabScene next_unseen();
 
   // Plays scenes without showing them, up to this position or to the end. Errors: the first one.
   Result<void> skip_to(std::size_t position);

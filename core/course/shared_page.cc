@@ -292,18 +292,20 @@ std::string run_html(const sim::Timeline& timeline, int level) {
   return describe_run(script::record(timeline), timeline, level);
 }
 
-std::string shared_page(const std::string& title, const sim::Timeline& timeline) {
+std::string shared_page(const std::string& title, const sim::Timeline& timeline,
+                        const std::string& narration) {
   const script::SavedRun run = script::record(timeline);
-  return whole_page(title, describe_run(run, timeline, 2, why_section(timeline)) +
+  return whole_page(title, narration + describe_run(run, timeline, 2, why_section(timeline)) +
                                std::string(kGoOn) + script::embed_run(script::to_text(run)));
 }
 
 Result<std::string> living_page(std::string_view shell, const std::string& title,
-                                const sim::Timeline& timeline, std::size_t at) {
+                                const sim::Timeline& timeline, std::size_t at,
+                                const std::string& narration) {
   const script::SavedRun run = script::record(timeline);
   const std::string shared = text(
       "<section id=\"shared\" data-at=\"{}\">\n<h1>{}</h1>\n{}</section>\n", at, html_text(title),
-      describe_run(run, timeline, 2, why_section(timeline)) + std::string(kGoOn));
+      narration + describe_run(run, timeline, 2, why_section(timeline)) + std::string(kGoOn));
   std::string page(shell);
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&

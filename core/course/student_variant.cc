@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "course/script_player.h"
 #include "platform/files.h"
+#include "script/language/text/encoding.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::course {
@@ -125,16 +126,24 @@ void choose_replacements(const std::vector<script::SourceLine>& lines, Rng& rng,
   }
 }
 
+// Variants are made line by line, which UTF-16 and lone carriage returns would defeat.
+std::string with_plain_lines(std::string_view bytes) {
+  const bool is_plain =
+      bytes.find('\0') == std::string_view::npos && bytes.find('\n') != std::string_view::npos;
+  return is_plain ? std::string(bytes) : script::utf8_text(bytes);
+}
+
 // Follows includes, because worlds may be defined in separate files.
 std::vector<script::SourceLine> all_lines(const std::string& file, std::string_view bytes) {
-  std::vector<script::SourceLine> out = script::lines_of(file, bytes);
+  std::vector<script::SourceLine> out = script::lines_of(file, with_plain_lines(bytes));
   const std::vector<script::SourceLine> own = out;
   for (const script::SourceLine& line : own) {
     const std::vector<std::string_view> words = split_fields(line.text, kBlanks);
     if (words.size() < 2 || words[words.size() - 2] != "include") continue;
     const auto more = platform::read_file(platform::folder_of(file) + std::string(words.back()));
     if (!more) continue;
-    for (script::SourceLine& one : script::lines_of(file, *more)) out.push_back(std::move(one));
+    for (script::SourceLine& one : script::lines_of(file, with_plain_lines(*more)))
+      out.push_back(std::move(one));
   }
   return out;
 }
@@ -144,7 +153,8 @@ std::vector<script::SourceLine> all_lines(const std::string& file, std::string_v
 std::string varied(std::string_view text, const Variation& variation) {
   if (variation == Variation()) return std::string(text);
   std::vector<std::string> lines;
-  for (const std::string_view written : lines_in(text)) {
+  const std::string plain = with_plain_lines(text);
+  for (const std::string_view written : lines_in(plain)) {
     std::string line = with_replacements(written, variation);
     if (variation.seed != 0 && cluster_in(line)) line = with_seed(std::move(line), variation.seed);
     lines.push_back(std::move(line));
@@ -162,13 +172,13 @@ std::string mark_of(std::string_view student, std::string_view lab) {
 }
 
 std::optional<std::string> student_in(const std::string& file) {
-  const auto bytes = platform::read_file(file);
+  const auto bytes = platform::read_file(file).map(script::utf8_text);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
-  return bytes->substr(kHandedTo.size(), bytes->find('\n') - kHandedTo.size());
+  return bytes->substr(kHandedTo.size(), bytes->find_first_of("\r\n") - kHandedTo.size());
 }
 
 std::optional<std::string> lab_named_in(const std::string& file) {
-  const auto bytes = platform::read_file(file);
+  const auto bytes = platform::read_file(file).map(script::utf8_text);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
   const std::vector<script::SourceLine> lines = script::lines_of(file, *bytes);
   if (lines.size() < 2 || !lines[1].text.starts_with(kOfLab)) return std::nullopt;
@@ -179,6 +189,9 @@ Variation variation_for(const std::string& file, std::string_view student, std::
                         std::string* why) {
   const auto bytes = platform::read_file(file);
   if (student.empty() || !bytes || student_in(file)) return {};
+  // Up to 0.4.3, a lab in UTF-16 had no variants, and its records must replay without one.
+  if (model <= server::server_model_of("0.4.3") && bytes->find('\0') != std::string::npos)
+    return {};
   const std::vector<script::SourceLine> lines = all_lines(file, *bytes);
   for (std::uint64_t attempt = 0; attempt < kMaxTries; ++attempt) {
     Variation out{.seed = combine(digest_bytes(student), attempt), .replacements = {}};

@@ -56,21 +56,12 @@ bool limits_all(const std::string& what) {
   return what == "operations" || what == "deeds";
 }
 
-std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
-                               const std::string& what) {
-  std::uint64_t out = 0;
-  std::size_t end = timeline.position();
-  for (sim::BranchId at = timeline.branch();; at = timeline.branches()[at].parent) {
-    const sim::Branch& branch = timeline.branches()[at];
-    for (const sim::CommandMark& mark : branch.commands) {
-      if (mark.at < from || mark.at >= end) continue;
-      const script::CommandRow* row = command_in(mark.line);
-      if (row == nullptr) continue;
-      out += limits_all(what) ? is_operation(*row, mark.line) : row->name == what;
-    }
-    if (branch.parent == at || branch.fork <= from) return out;
-    end = std::min(end, branch.fork);
-  }
+bool counts_toward(const std::string& what, const std::string& line, TaskRule rule) {
+  const script::CommandRow* row = command_in(line);
+  if (row == nullptr) return false;
+  if (limits_all(what)) return is_operation(*row, line);
+  return row->name == what ||
+         (rule == TaskRule::AllEffects && line.find(text(" --{}=", what)) != std::string::npos);
 }
 
 // `words` is a line. In a command that carries another, such as `repeat 3 crash n1`, any word may be a command.
@@ -117,8 +108,49 @@ Result<void> check_allowed(const script::CommandBody& body,
   return {};
 }
 
-std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
-  const std::uint64_t count = count_operations(timeline, from, limit.what);
+Result<void> check_effects_allowed(const script::CommandBody& body,
+                                   const std::vector<std::string>& forbidden) {
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  if (plain == nullptr || forbidden.empty()) return {};
+  const script::Arguments& arguments = plain->arguments;
+  if (is_one_of(plain->row->name, {"quietly", "repeat", "some"})) {
+    const auto inner = script::parse_command_text("", arguments.text("TEXT"));
+    return inner ? check_effects_allowed(inner->body, forbidden) : Result<void>();
+  }
+  if (plain->row->name == "find" && arguments.count("N", 0) > 0)
+    return check_allowed(script::parse_command_text("", "crash n1")->body, forbidden);
+  if (plain->row->name != "when") return {};
+  const auto condition = script::condition_of(arguments);
+  return condition && condition->undone_by ? check_allowed(*condition->undone_by, forbidden)
+                                           : Result<void>();
+}
+
+std::vector<sim::CommandMark> lines_since(const script::Interpreter& run, std::size_t from,
+                                          TaskRule rule) {
+  const sim::Timeline& timeline = run.timeline();
+  std::vector<sim::CommandMark> out;
+  std::size_t end = timeline.position();
+  const auto take = [&](std::size_t at, const std::string& line) {
+    if (at >= from && at < end) out.push_back({at, line});
+  };
+  for (const script::FiredFault& fault : run.conditions().fired(timeline, end)) {
+    if (rule == TaskRule::AllEffects) take(fault.at, fault.line);
+  }
+  for (sim::BranchId id = timeline.branch();; id = timeline.branches()[id].parent) {
+    const sim::Branch& branch = timeline.branches()[id];
+    for (const sim::CommandMark& mark : branch.commands) take(mark.at, mark.line);
+    if (branch.parent == id || branch.fork <= from) break;
+    end = std::min(end, branch.fork);
+  }
+  std::ranges::sort(out, {}, &sim::CommandMark::at);
+  return out;
+}
+
+std::string over_limit(const Limit& limit, const script::Interpreter& run, std::size_t from,
+                       TaskRule rule) {
+  const auto count = static_cast<std::uint64_t>(std::ranges::count_if(
+      lines_since(run, from, rule),
+      [&](const sim::CommandMark& one) { return counts_toward(limit.what, one.line, rule); }));
   if (count <= limit.maximum) return {};
   const std::string what = limits_all(limit.what) ? text("{} operations", count)
                                                   : text("`{}` {} times", limit.what, count);

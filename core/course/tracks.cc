@@ -8,6 +8,7 @@
 #include "base/strings/search_terms.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/lab_heading.h"
 #include "explain/narration/list_format.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
@@ -92,8 +93,8 @@ std::string topic_of(const Lab& lab) {
   const std::string page = script::utf8_text(platform::read_file(lab.text()).value_or(""));
   for (const std::string_view line : lines_in(page)) {
     if (!line.starts_with("# ")) continue;
-    const std::size_t colon = line.find(": ");
-    return std::string(trimmed(line.substr(colon == std::string_view::npos ? 2 : colon + 2)));
+    const auto heading = lab_heading(line, "# ");
+    return heading && !heading->name.empty() ? heading->name : std::string(trimmed(line.substr(2)));
   }
   return lab.name;
 }

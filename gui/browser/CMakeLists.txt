@@ -10,7 +10,7 @@ add_library(orrery_page_lab STATIC
   ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
   ${lab}/faq.cc ${catalog}
   ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
-  ${lab}/scoring/goal_facts.cc ${lab}/source_text.cc)
+  ${lab}/scoring/goal_facts.cc ${lab}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc)
 target_link_libraries(orrery_page_lab PUBLIC orrery_console orrery_fuzz PRIVATE orrery_warnings)
 orrery_unity(orrery_page_lab)
 

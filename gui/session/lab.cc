@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "course/lab_heading.h"
 #include "course/tracks.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
@@ -33,23 +34,6 @@ std::string title_of_script(const std::string& path) {
   return title.empty() || characters > kLongestTitle ? base_name(path) : std::string(title);
 }
 
-struct NumberedHeading {
-  int number = 0;
-  std::string name;
-};
-
-// Parses "## Part 2: name". The word before the number is free, because labs can be translated.
-std::optional<NumberedHeading> numbered_heading(std::string_view line, std::string_view marker) {
-  if (!line.starts_with(marker)) return std::nullopt;
-  line.remove_prefix(marker.size());
-  const std::size_t blank = line.find(' ');
-  const std::size_t colon = line.find(": ", blank);
-  if (colon == std::string_view::npos) return std::nullopt;
-  const auto number = whole_number<int>(line.substr(blank + 1, colon - blank - 1));
-  if (!number) return std::nullopt;
-  return NumberedHeading{*number, std::string(trimmed(line.substr(colon + 2)))};
-}
-
 }  // namespace
 
 std::string LabState::record_name() const {
@@ -68,10 +52,11 @@ LabState parse_lab_headings(std::string title, std::string_view markdown) {
   lab.title = std::move(title);
   lab.text = markdown;
   for (const std::string_view line : lines_in(markdown)) {
-    if (const auto part = numbered_heading(line, "## ")) lab.parts.push_back(part->name);
-    const auto head = numbered_heading(line, "# ");
+    if (const auto part = course::lab_heading(line, "## "); part && !part->name.empty())
+      lab.parts.push_back(part->name);
+    const auto head = course::lab_heading(line, "# ");
     if (!head || !lab.name.empty()) continue;
-    lab.number = head->number;
+    lab.number = static_cast<int>(head->number);
     lab.name = head->name;
   }
   if (lab.parts.empty()) lab.parts.push_back(lab.name);

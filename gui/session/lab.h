@@ -34,6 +34,10 @@ struct TaskState {
   bool is_kept = false;   // an earlier attempt already earned the points
   std::vector<course::GoalCondition> conditions = {};
   std::string faulty_line = {};  // FILE:LINE, while the goal holds; empty if the part names none
+  // A button that does what `closing` advises. Its label is empty if there is none.
+  std::string advice_label = {};
+  std::string advice_command = {};
+  std::optional<CursorPosition> dead_end = {};  // set by a hint, until the cursor leaves this place
 
   bool is_settled() const { return is_left || state == State::Free || state == State::Done; }
   bool may_be_left() const { return is_settled() || is_kept; }

@@ -27,10 +27,15 @@ void explain_open_goal(course::LabProgress& course, const std::string& branch, T
   if (goal.held_at != 0) task.done_at = {.branch = branch, .position = goal.held_at};
   if (task.done_at.branch.empty()) {
     task.state = TaskState::State::Open;
-    task.closing = goal.is_pending ? "The result is on its way: press Step until it arrives." : "";
+    task.closing = goal.is_pending ? "The result is on its way." : "";
+    if (!goal.is_pending) return;
+    task.advice_label = "Run until it arrives";
+    task.advice_command = text("continue steps {}",
+                               goal.due_at - course.session().interpreter().timeline().position());
     return;
   }
   task.state = TaskState::State::Undone;
+  task.advice_label = text("Back to step {}", task.done_at.position);
   task.closing =
       text("The goal held at step {}. {}", task.done_at.position,
            task.is_kept ? "You keep its points." : "Go back there to complete the task.");
@@ -274,7 +279,9 @@ bool LabPlayer::show_way() {
   return play_lab_until({});
 }
 
-bool LabPlayer::return_to_done() {
+bool LabPlayer::follow_advice() {
+  if (lab().task && !lab().task->advice_command.empty())
+    return host_.execute(std::string(lab().task->advice_command));
   if (!lab().task || lab().task->state != TaskState::State::Undone) return false;
   const CursorPosition there = lab().task->done_at;
   if (there.branch != host_.stand().branch && !host_.execute("switch " + there.branch))
@@ -306,8 +313,11 @@ void LabPlayer::check_task_later() {
 }
 
 void LabPlayer::check_task() {
-  if (!lab().task) return;
+  if (!lab().task || lab().task->dead_end == host_.stand()) return;
   TaskState now = *lab().task;
+  now.dead_end.reset();
+  now.advice_label.clear();
+  now.advice_command.clear();
   course::LabProgress& course = lesson().course;
   const course::Part& part = course.parts()[lab().at];
   if (part.goals.empty() && part.trials.empty() && !part.asks) {

@@ -28,15 +28,15 @@ class LabPlayer {
   void answer_lab(std::uint32_t choice);
   // Answers a question that has no choices.
   void answer_lab_with_text(std::string_view answer);
-  // Shows the task's next hint. Fails if there is none.
+  // Shows the task's next hint, and whether the hints still lead to the goal. Fails if the task has none.
   bool show_hint();
   // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only
   // those parts.
   bool begin_part(std::size_t part, std::vector<std::size_t> missing = {});
   // Returns to the start of the student's turn.
   bool begin_task_again();
-  // Goes back to the step at which the task's goal held. Fails if it never did, or holds here.
-  bool return_to_done();
+  // Does what TaskState::advice_label says. Fails if there is no advice.
+  bool follow_advice();
   // Plays the reference solution, which forfeits the part's points.
   bool show_way();
   // From now on, labs are recorded in the file that `orrery grade` reads by default.
@@ -54,6 +54,8 @@ class LabPlayer {
   std::vector<std::size_t> parts_worth_retrying() const;
   // Whether the student has worked on the part's task without completing it.
   bool has_unfinished_attempt(std::size_t part) const;
+  // Why the student may need the teacher in this task, in a few words. Empty if nothing suggests it.
+  std::string struggle() const;
   // The part's last question, with the answer that counts. It comes from the record, so it survives a restart.
   struct Prediction {
     script::Ask ask;
@@ -103,6 +105,7 @@ class LabPlayer {
   void set_answer(const std::string& description);
   void note_answer(const std::string& description);
   void offer_hints();
+  void check_hints();
 
   // -- lab_player_record.cc
   void note_pending();

@@ -4,7 +4,10 @@
 
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
+#include "base/strings/wide_text.h"
 #include "base/text.h"
+#include "course/dead_end.h"
+#include "course/fair_play.h"
 #include "course/hint_requests.h"
 #include "course/question_scores.h"
 #include "course/scoring/answer_form.h"
@@ -31,7 +34,9 @@ std::optional<bool> LabPlayer::take_input(const script::Command& command) {
               text("Hint {} of {}: {}", lab().hints.size(), lab().hint_count, lab().hints.back()));
     return true;
   }
-  const auto allowed = lab().task ? lesson().course.allows(command) : Result<void>();
+  auto allowed = lab().task ? lesson().course.allows(command) : Result<void>();
+  const bool is_asked = lab().has_points && (lab().waits_for_answer() || hides_commit());
+  if (allowed && is_asked) allowed = course::refuse_spoiler(lesson().course, command.body);
   if (allowed) return std::nullopt;
   host_.complain(allowed.error());
   return false;
@@ -71,6 +76,8 @@ void LabPlayer::set_answer(const std::string& description) {
 
 // A malformed answer leaves the question open.
 bool LabPlayer::take_answer(std::string description) {
+  if (lab().question->query.empty() && half_width(description).size() == 1)
+    description = half_width(description);
   // The Qt application labels the choices with letters.
   if (lab().question->query.empty() && description.size() == 1 && is_letter(description.front())) {
     description = std::to_string(lower_case(description.front()) - 'a' + 1);
@@ -125,9 +132,45 @@ void LabPlayer::offer_hints() {
   lab().hints.resize(std::min(requested, lab().hint_count));
 }
 
+void LabPlayer::check_hints() {
+  check_task();
+  if (!lab().task || lab().task->state != TaskState::State::Open ||
+      !lab().task->advice_label.empty())
+    return;
+  TaskState& task = *lab().task;
+  if (const auto found = course::find_dead_end(lesson().course)) {
+    task.dead_end = host_.stand();
+    task.closing = found->sentence();
+    task.advice_label =
+        found->way_back ? text("Back to step {}", *found->way_back) : "Restart this part";
+    task.advice_command = found->command();
+  }
+  host_.notify(Controller::Change::Lab);
+}
+
+std::string LabPlayer::struggle() const {
+  constexpr std::size_t kManyRestarts = 2;
+  constexpr std::size_t kManyLines = 3;
+  if (!is_open() || !lab().task || lab().task->may_be_left()) return {};
+  if (lab().task->dead_end) return "in a dead end";
+  const course::PartRecord record = lesson().attempts_at(lab().at);
+  std::size_t restarts = 0;
+  std::size_t since_hint = 0;
+  for (const script::Command& line :
+       record.attempts.empty() ? std::vector<script::Command>() : record.attempts.back().commands) {
+    if (course::is_command(line.body, {"again"})) ++restarts;
+    if (!course::is_command(line.body, {"step", "jump", "back", "forward"})) ++since_hint;
+    if (course::is_command(line.body, {"hint"})) since_hint = 0;
+  }
+  if (restarts >= kManyRestarts) return text("restarted {} times", restarts);
+  const bool has_all_hints = lab().hint_count > 0 && lab().hints.size() == lab().hint_count;
+  return has_all_hints && since_hint >= kManyLines ? "stuck after every hint" : "";
+}
+
 bool LabPlayer::show_hint() {
   if (host_.is_busy() || !is_open()) return false;
   if (lab().hint_count == 0) return host_.refuse("There is no hint at this point of the lab.");
+  check_hints();
   if (lab().hints.size() == lab().hint_count) return true;
   lab().hints.push_back(lesson().course.hints()[lab().hints.size()]);
   note_pending();

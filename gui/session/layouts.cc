@@ -171,6 +171,9 @@ std::string_view host_of(const LayoutSpec& layout, bool has_program) {
 LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const LayoutNeeds& needs) {
   LayoutNode root = needs.has_program ? program_tree(layout, needs.has_goroutines) : layout.root;
   if (!needs.focus.empty() && has_panel(needs.focus)) {
+    // A lecture has only the cluster, which the audience must not lose.
+    if (layout.name == "lecture" && needs.focus != "cluster")
+      root = across(root.share, {tabs(1, {"cluster"}), tabs(1, {std::string(needs.focus)})});
     put_in_front(root, needs.focus, host_of(layout, needs.has_program));
   }
   if (needs.has_guide) {

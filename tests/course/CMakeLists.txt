@@ -3,7 +3,7 @@ orrery_test(course SOURCES authoring/author_test.cc authoring/starter_test.cc co
   ../analysis/robustness/report_test.cc lab_text_test.cc missing_rule_test.cc tracks_test.cc gradebook/class_report_test.cc
   lab_goals_test.cc old_records_test.cc teaching_test.cc raft_grader/traffic_budget_test.cc trials_test.cc goal_text_test.cc
   student_function_test.cc goal_facts_test.cc source_text_test.cc lab_rules_test.cc gradebook/roster_test.cc
-  authoring/lazy_attempts_test.cc
+  authoring/lazy_attempts_test.cc dead_end_test.cc
   USES anonymize course function_grader raft_grader gradebook authoring)
 orrery_test(bug_catalog SOURCES ../host/bug_catalog/bug_page.cc ../host/bug_catalog/bug_pages_test.cc
   ../host/bug_catalog/museum_test.cc ../host/bug_catalog/search_test.cc ../host/bug_catalog/symptoms_test.cc
@@ -39,7 +39,7 @@ if(ORRERY_PYTHON3)
   lab_program_test(lab_independent_programs_sweep independent.py)
   lab_program_test(teaching_examples_sweep teaching_examples.py Slow)
   set_tests_properties(teaching_examples_sweep lab_hand_outs lab_ladder_sweep lab_idle_programs_sweep lab_programs_not_yet_sweep
-    lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep)
+    lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep DISABLED $<NOT:$<BOOL:${ORRERY_SWEEPS}>>)
   set_tests_properties(lab_ladder PROPERTIES LABELS short)
   set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
   # It takes two minutes in a release build, and several times as long under the sanitizers.

@@ -69,8 +69,8 @@ INSTANTIATE_TEST_SUITE_P(Labs, RulesOfLab, testing::ValuesIn(labs_in(ORRERY_SOUR
 
 bool counts_as_operation(const char* line) {
   const sim::Timeline setup = played({"cluster 1", "settle", "lease grant 60"});
-  const sim::Timeline run = played({"cluster 1", "settle", "lease grant 60", line, "run 10ms"});
-  return !over_limit({"operations", 0}, run, setup.position()).empty();
+  const auto run = played_run({"cluster 1", "settle", "lease grant 60", line, "run 10ms"});
+  return !over_limit({"operations", 0}, run, setup.position(), TaskRule::AllEffects).empty();
 }
 
 TEST(OperationLimit, CountsWritesAndFaultsButNoRead) {

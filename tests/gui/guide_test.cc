@@ -163,6 +163,22 @@ TEST_F(SmallScreen, AVerdictAndThenEachNewHintAreInView) {
   save_picture(u"hint"_s);
 }
 
+TEST_F(SmallScreen, AHintInADeadEndOffersTheWayBackAndStaysInViewWithRestart) {
+  ASSERT_NO_FATAL_FAILURE(go_to_task_of(15));
+  const std::size_t start = student_.session().position();
+  student_.enter(u"run 1s"_s);
+  for (int i = 0; i < 4; ++i) student_.click(student_.guide().hints()->next());
+  save_picture(u"dead-end"_s);
+  for (const Button* one : {student_.guide().hints()->next(), student_.guide().task()->again()})
+    EXPECT_EQ(seen_of(one), one->rect());
+  EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
+
+  student_.click(student_.guide().task()->to_done());
+
+  EXPECT_EQ(student_.session().position(), start);
+  EXPECT_EQ(student_.session().lab_player().struggle(), "");
+}
+
 TEST_F(SmallScreen, AnOpenConsoleLeavesRoomForTheVerdict) {
   ASSERT_NO_FATAL_FAILURE(go_to_task_of(2));
   student_.enter(u"help reconcile"_s);

@@ -274,9 +274,10 @@ void add_share(ProgramCommands& all) {
   command->add_option("RUN", options.what, "A saved run (*.orrery), script or lab")->required();
   command->add_option("--page", options.page, "Output file (default: the run's name with .html)");
   command->add_option("--title", options.title, "Page title (default: the run's name)");
-  command->add_option("--at", options.at,
-                      "Open the page at this step number (default: the step that violates an "
-                      "invariant, if any; otherwise the last step)");
+  command->add_option(
+      "--at", options.at,
+      "Open the page at this step number or mark (default: the step that violates an "
+      "invariant, if any; otherwise the last step)");
   command->add_flag(
       "--text", options.text,
       "Include only a text description of the run's events, without the interactive simulator");

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <unistd.h>
@@ -9,7 +10,10 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "course/lab_catalog.h"
+#include "course/tracks.h"
 #include "platform/files.h"
+#include "platform/real_path.h"
 #include "platform/sandbox/child_process.h"
 #include "platform/sandbox/interpreter_shims.h"
 #include "platform/system_calls.h"
@@ -51,6 +55,18 @@ bool wants_window(const std::vector<std::string>& args) {
   });
 }
 
+// The folders of the labs that `orrery lab` finds here and the web app was not built with, one on each line.
+std::string own_lab_folders() {
+  const std::string installed = platform::real_path(platform::share_folder() + "/labs") + "/";
+  std::string out;
+  for (const course::Lab& lab : course::all_labs()) {
+    if (course::is_built_in(lab) && platform::real_path(lab.folder).starts_with(installed))
+      continue;
+    out += std::filesystem::absolute(lab.folder).string() + "\n";
+  }
+  return out;
+}
+
 }  // namespace
 
 int classroom(const std::vector<std::string>& args) {
@@ -63,6 +79,7 @@ int classroom(const std::vector<std::string>& args) {
               "Orrery package, or build the web app with `./labs/page`, which needs no debugger",
               window)});
   }
+  ::setenv("ORRERY_OWN_LABS", own_lab_folders().c_str(), /*overwrite=*/1);
   const std::string python = python_for_server();
   // -B keeps Python from writing bytecode next to the program.
   std::vector<std::string> all{python,      "-B",   platform::share_folder() + "/gui/classroom",

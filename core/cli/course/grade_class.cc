@@ -13,6 +13,7 @@
 #include "course/authoring/zip_writer.h"
 #include "course/gradebook/class_report.h"
 #include "course/gradebook/feedback.h"
+#include "course/gradebook/gradebook.h"
 #include "course/gradebook/test_reports.h"
 #include "course/lab_progress.h"
 #include "course/web_app_file.h"
@@ -110,10 +111,11 @@ int grade_class(const GradeOptions& options, const course::Lab& lab) {
   });
   if (const auto written = pages.write(); !written) return stopped(written.error());
   const auto alike = similar_work(lab, rows);
+  const auto listed = course::with_roster_ids(rows, owners);
   return write_class_outputs(
-      options, *download, rows,
+      options, *download, listed,
       {.title = course->title(),
-       .csv = course::csv_of(rows),
+       .csv = course::csv_of(listed),
        .more_html = course::class_report(rows) + course::html_of(alike, rows),
        .summary = grader->total_text() + course::describe_similarities(alike, rows)});
 }

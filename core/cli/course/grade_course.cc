@@ -13,6 +13,7 @@
 #include "cli/print.h"
 #include "course/gradebook/class_report.h"
 #include "course/gradebook/course_gradebook.h"
+#include "course/gradebook/gradebook.h"
 #include "course/tracks.h"
 
 namespace orrery::cli {
@@ -141,10 +142,11 @@ int grade_course(const GradeOptions& options, const std::vector<course::Lab>& la
     if (const auto added = grader.add(lab); !added) return stopped(added.error());
   }
   const std::string title = "Orrery labs";
+  const auto rows = course::with_roster_ids(grader.rows(), owners_of(download->students));
   return write_class_outputs(
-      options, *download, grader.rows(),
+      options, *download, rows,
       {.title = title,
-       .csv = course::course_csv(grader.rows()),
+       .csv = course::course_csv(rows),
        .more_html = grader.html(),
        .summary = "\nThe columns, from left to right:\n" + grader.summary()});
 }

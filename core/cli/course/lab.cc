@@ -12,6 +12,8 @@
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
+#include "course/dead_end.h"
+#include "course/fair_play.h"
 #include "course/faulty_line.h"
 #include "course/grade.h"
 #include "course/hint_requests.h"
@@ -160,9 +162,9 @@ class Lesson {
                      : "  Type `answer` followed by your prediction when you are ready.\n");
       return;
     }
-    const TerminalAnswer input = prompt_for_answer(
-        conversation_.reader(), question,
-        [this](const std::string& line) { return read_only_output(course_.session(), line); });
+    const TerminalAnswer input =
+        prompt_for_answer(conversation_.reader(), question,
+                          [this](const std::string& line) { return output_during_question(line); });
     if (input.quits) return conversation_.leave();
     if (input.answer) {
       keep_line(course::answer_line(question, *input.answer));
@@ -171,6 +173,12 @@ class Lesson {
     // Otherwise the simulation has yet to show the answer.
     if (!input.answer || posed()->ask.is_revealed()) print_answer();
     keep_typed();
+  }
+
+  std::optional<std::string> output_during_question(const std::string& line) const {
+    const auto command = script::parse_command_text("console", line);
+    const auto fair = command ? course::refuse_spoiler(course_, command->body) : Result<void>();
+    return fair ? read_only_output(course_.session(), line) : fair.error().detail + "\n";
   }
 
   const std::optional<script::PosedQuestion>& posed() const {
@@ -199,6 +207,9 @@ class Lesson {
     const script::Arguments* answer = script::arguments_of(command.body, "answer");
     const bool leaves_question_open =
         is_inspection(command.body) || course::is_command(command.body, {"answer", "quit", "hint"});
+    if (is_paused_ && leaves_question_open) {
+      if (const auto fair = course::refuse_spoiler(course_, command.body); !fair) return fair;
+    }
     while (is_paused_ && !leaves_question_open) {
       print_answer();
       if (play_setup() != kHolds) return fail(Errc::InvalidState, "the lab's script has stopped");
@@ -220,6 +231,8 @@ class Lesson {
         return say(
             {"This part has no hints. `show me` shows a solution, which then earns no points."});
       }
+      if (const auto dead_end = course::find_dead_end(course_))
+        say({text("{} `{}` does that.", dead_end->sentence(), dead_end->command())});
       hints_shown_ = std::min(hints_shown_ + 1, hints.size());
       return say({text("Hint {} of {}: {}", hints_shown_, hints.size(), hints[hints_shown_ - 1])});
     }

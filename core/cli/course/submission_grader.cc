@@ -133,6 +133,10 @@ Result<SubmissionGrader> SubmissionGrader::make(const GradeOptions& options, con
   SubmissionGrader out(options, lab);
   if (const auto read = out.read_code_scores(); !read) return fail(read.error());
   out.choose_what_counts(all);
+  for (const course::StudentSubmission& one : all) {
+    for (const std::uint32_t edition : recorded_in(one, lab).record.editions())
+      out.edition_ = std::max(out.edition_, edition);
+  }
   if (!options.program.empty() && out.stage_ == nullptr) {
     return fail(Errc::Unsupported,
                 text("lab {} does not grade a program; only labs 21 to 28 do", lab.name));
@@ -213,7 +217,9 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
   // A student whose record is unreadable has no parts to show.
   if (done.error.empty() || !out.record.file().empty()) {
     const std::string worlds = options_->student.empty() ? out.record.worlds() : options_->student;
-    const auto course = course::LabProgress::open(options_->what, worlds);
+    auto course = course::LabProgress::open(options_->what, worlds);
+    if (course && edition_ != 0 && out.record.editions().empty())
+      course = course->in_edition(edition_).value_or(*course);
     auto graded = course ? course::grade(*course, out.record) : fail(course.error());
     if (graded) {
       out.grade = std::move(*graded);

@@ -52,6 +52,8 @@ class SubmissionGrader {
   const course::Lab* lab_;
   const course::function_grader::Task* task_;  // null = the lab has no function to write
   const course::raft_grader::Stage* stage_;    // null = it is no Raft programming lab
+  std::uint32_t edition_ =
+      0;  // the newest that the class took, which also counts for those who took none
   bool counts_record_ = true;
   bool counts_code_ = false;
   std::map<std::string, course::CohortPart> code_scores_;  // by submission, from --code-scores

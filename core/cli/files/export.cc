@@ -6,6 +6,7 @@
 #include "cli/trust.h"
 #include "course/file_session.h"
 #include "course/lab_catalog.h"
+#include "course/script_narration.h"
 #include "course/script_player.h"
 #include "platform/destination.h"
 #include "platform/files.h"
@@ -27,10 +28,18 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
   auto play = course::ScriptPlayer::open(*file);
   if (!play) return fail(play.error());
   play->session().grant(input_capabilities(trust));
-  const auto played = play->to_end();
+  course::ScriptNarration narration;
+  Result<void> played;
+  while (!play->done()) {
+    const course::LabScene scene = play->next_unseen();
+    narration.add(scene, play->session().interpreter());
+    if (scene.outcome.error) played = fail(*scene.outcome.error);
+  }
   report_diverted_files(play->session());
   if (!played && played.error().code != Errc::Expectation) return fail(played.error());
-  LoadedRun run{.timeline = play->session().interpreter().timeline()};
+  LoadedRun run{.timeline = play->session().interpreter().timeline(),
+                .narration = narration.html(),
+                .marks = play->session().interpreter().marks().all()};
   if (played) return run;
   run.status = stopped(played.error());
   err(text("The script stopped at the failure above, so the output ends at step {}.\n",

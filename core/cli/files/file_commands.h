@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "script/console/debugger/marks.h"
 #include "sim/timeline.h"
 
 namespace orrery::cli {
@@ -32,6 +33,8 @@ int check_history(const CheckHistoryOptions& options);
 struct LoadedRun {
   sim::Timeline timeline;
   int status = 0;  // 1 = the script stopped at a failed expectation, which has been reported
+  std::string narration = {};  // of a script, as HTML
+  std::vector<script::TimelineMark> marks = {};
 };
 
 // Loads a saved run, or plays a script or lab, after checking that `destination` can take the output. A run that ends
@@ -62,11 +65,11 @@ struct ShareOptions {
   std::string what;  // a saved run, a script or a lab
   std::string page =
       {};  // the file to write; empty = in the working directory, named after the run
-  std::string title = {};              // empty = the run's name
-  std::optional<std::size_t> at = {};  // initial step; none = the most relevant one
-  bool text = false;                   // text only, without the web app
-  bool without_values = false;         // anonymize keys, values and names, keeping length and order
-  bool trust = false;                  // a script gets the user's capabilities
+  std::string title = {};       // empty = the run's name
+  std::string at = {};          // the initial step or mark; empty = the most relevant one
+  bool text = false;            // text only, without the web app
+  bool without_values = false;  // anonymize keys, values and names, keeping length and order
+  bool trust = false;           // a script gets the user's capabilities
 };
 
 // Exports a run as a self-contained HTML page.

@@ -1,5 +1,6 @@
 // Implements `orrery share`, which exports a run as a self-contained HTML page.
 #include "base/strings/shell_quote.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
@@ -19,16 +20,27 @@ std::string bare_name(const std::string& file) {
   return name.substr(0, name.rfind('.'));
 }
 
-// Produces a text-only page if that was requested or the web app is unavailable.
-Result<std::string> page_of(const std::string& title, const std::string& shell,
-                            const sim::Timeline& timeline, const ShareOptions& options) {
-  if (!options.text && shell.empty()) {
-    err("The page shows the run as text only. To embed the simulator, run ./labs/page once in "
-        "Orrery's checkout.\n");
+Result<std::optional<std::size_t>> opening_step(const std::string& at, const LoadedRun& run) {
+  if (at.empty()) return std::nullopt;
+  std::optional<std::size_t> step = whole_number<std::size_t>(at);
+  for (const script::TimelineMark& mark : run.marks) {
+    if (!step && mark.name == at) step = mark.position;
   }
-  if (shell.empty()) return course::shared_page(title, timeline);
+  if (!step)
+    return fail(Errc::InvalidArgument,
+                text("--at {}: expected a step number, or the name of a script's mark", at));
+  if (*step <= run.timeline.position()) return step;
+  return fail(Errc::InvalidArgument,
+              text("--at {}: the run has only {} steps", at, run.timeline.position()));
+}
+
+// Without the web app, the page has only text.
+Result<std::string> page_of(const std::string& title, const std::string& shell,
+                            const sim::Timeline& timeline, std::optional<std::size_t> at,
+                            const std::string& narration) {
+  if (shell.empty()) return course::shared_page(title, timeline, narration);
   return course::living_page(shell, title, timeline,
-                             options.at.value_or(course::moment_that_matters(timeline)));
+                             at ? *at : course::moment_that_matters(timeline), narration);
 }
 
 Error not_without_values(const Error& error) {
@@ -43,11 +55,9 @@ int share(const ShareOptions& options) {
   const std::string file = options.page.empty() ? name + ".html" : options.page;
   auto run = run_of(options.what, file, options.trust);
   if (!run) return stopped(run.error());
+  const auto at = opening_step(options.at, *run);
+  if (!at) return stopped(at.error());
   Result<sim::Timeline> timeline = std::move(run->timeline);
-  if (options.at && *options.at > timeline->position()) {
-    return stopped({Errc::InvalidArgument,
-                    text("--at {}: the run has only {} steps", *options.at, timeline->position())});
-  }
   const std::string data = course::data_within(*timeline);
   anonymize::Pseudonyms pseudonyms;
   if (options.without_values) {
@@ -59,7 +69,13 @@ int share(const ShareOptions& options) {
   const std::string title =
       options.title.empty() ? pseudonyms.replace_in_text(name) : options.title;
   const std::string shell = options.text ? "" : course::read_web_app();
-  const auto page = page_of(title, shell, *timeline, options);
+  if (!options.text && shell.empty()) {
+    err("The page shows the run as text only. To embed the simulator, run ./labs/page once in "
+        "Orrery's checkout.\n");
+  }
+  // Free text cannot be anonymized.
+  const auto page =
+      page_of(title, shell, *timeline, *at, options.without_values ? "" : run->narration);
   if (!page) return stopped(page.error());
   if (options.without_values) {
     const auto clean =

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "course/authoring/lazy_attempts.h"
 #include "course/authoring/mistake_checks.h"
@@ -275,7 +276,7 @@ class Checker {
             text("{}: expected a heading \"## Part {}: NAME\"", lab_.text(), i + 1));
       }
       for (const std::string& paragraph : part.paragraphs) {
-        const std::size_t word_count = split_fields(paragraph).size();
+        const std::size_t word_count = count_words(paragraph);
         if (word_count <= kMaxPassageWords || paragraph.starts_with('|')) continue;
         findings_of_style().push_back(
             text("{}: a paragraph of part {} has {} words; the maximum is {}", lab_.text(), i + 1,

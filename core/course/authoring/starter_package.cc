@@ -105,6 +105,12 @@ Result<std::string> part_of(const LabProgress& course, const Part& part, const C
     out += text("aim {}{}\n", script::to_text(goal->expression("CONDITION")),
                 name.empty() ? "" : " as " + name);
   }
+  for (std::size_t at = part.end;
+       at < part.behind && !part.goals.empty() && part.question_points.empty(); ++at) {
+    // The lesson that follows a task is kept, unless it could answer one of the part's questions.
+    if (holds_alternative<script::Say>(commands[at]->body))
+      out += script::to_text(commands[at]->body) + "\n";
+  }
   if (!part.faulty_line.empty()) out += text("faulty-line {}\n", part.faulty_line);
   return out;
 }

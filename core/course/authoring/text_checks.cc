@@ -5,6 +5,7 @@
 
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
+#include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "script/language/text/command_tokens.h"
 
@@ -137,7 +138,7 @@ class TextChecker {
 
   void look_at_text(const std::string& written, std::size_t max_word_count) {
     const std::size_t count =
-        split_fields(without_spans(without_spans(written, '`', '`'), '{', '}'), " \n").size();
+        count_words(without_spans(without_spans(written, '`', '`'), '{', '}'));
     if (count > max_word_count)
       add(text("this text has {} words; the maximum is {}", count, max_word_count));
     const std::vector<std::string> words = prose_tokens(written);

@@ -7,10 +7,10 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "platform/archive/utf8_locale.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "platform/utf8_locale.h"
 
 namespace orrery::course {
 

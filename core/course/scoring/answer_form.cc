@@ -6,8 +6,10 @@
 #include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "script/console/interpreter.h"
+#include "script/language/text/encoding.h"
 
 namespace orrery::course {
 
@@ -44,11 +46,14 @@ Result<void> check_answer_form(const script::Ask& ask, std::string_view answer) 
                 text("expected the number of one of the question's choices, from 1 to {}",
                      ask.choices.size()));
   }
-  const std::vector<std::string_view> given = answer_items(answer);
+  if (script::foreign_byte(answer))
+    return fail(Errc::InvalidArgument, "expected text in UTF-8; the question is still open");
+  const std::string narrow = half_width(answer);
+  const std::vector<std::string_view> given = answer_items(narrow);
   if (given.empty())
     return fail(Errc::InvalidArgument, "expected the value that the question asks for");
   const std::vector<std::string_view> right = answer_items(ask.found);
-  if (right.empty() || answer == "none") return {};
+  if (right.empty() || narrow == "none") return {};
   for (const AnswerShape& kind : kAnswerKinds) {
     if (!std::ranges::all_of(right, kind.fits) || std::ranges::all_of(given, kind.fits)) continue;
     return fail(Errc::InvalidArgument, text("expected {}, found {}; the question is still open",

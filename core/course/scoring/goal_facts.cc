@@ -89,6 +89,7 @@ constexpr std::array kTermWordings{
     TermWording{"latency", "The time that {s} waited for its response"},
     TermWording{"wrote", "The last value of {k} for which {s} got an OK"},
     TermWording{"read_back", "The value of {k} that {s} read after its put"},
+    TermWording{"swapped", "The value of {k} that {s} last wrote with a compare-and-swap"},
     TermWording{"told", "The value of {k} that {s} last saw"},
     TermWording{"events", "The number of events that {s} has received"},
     TermWording{"buffered", "The number of events in the buffer of {s}"},
@@ -231,6 +232,25 @@ std::string violations_sentence(const std::vector<Value>& arguments,
               narration::format_list({names.begin(), names.end()}));
 }
 
+// In `any m: A and B`, an A that is true of every member is not why the condition fails.
+script::Expression without_true_operands(script::Expression condition,
+                                         const script::WorldTerms& terms) {
+  while (auto* each = get_if<script::Quantified>(&condition.nodes[condition.root()].what)) {
+    const auto* both = get_if<script::Binary>(&condition.nodes[each->body].what);
+    if (each->quantity != script::Quantity::Any || both == nullptr ||
+        both->op != script::BinaryOp::And)
+      break;
+    script::Expression first = condition;
+    auto& of_first = get<script::Quantified>(first.nodes[first.root()].what);
+    of_first.body = both->left;
+    const bool is_true_of_some = script::holds(first, terms).value_or(false);
+    of_first.quantity = script::Quantity::All;
+    if (is_true_of_some && !script::holds(first, terms).value_or(false)) break;
+    each->body = is_true_of_some ? both->right : both->left;
+  }
+  return condition;
+}
+
 }  // namespace
 
 std::string facts_behind(const script::Expression& condition, const script::Interpreter& run,
@@ -248,7 +268,7 @@ std::string facts_behind(const script::Expression& condition, const script::Inte
       if (!fact.empty()) facts.push_back(std::move(fact));
       return value;
     };
-    if (script::holds(part, listen).value_or(false)) continue;
+    if (script::holds(without_true_operands(part, terms), listen).value_or(false)) continue;
     // Evaluation stops at the term that decides, so the last ones matter most.
     if (facts.size() > kMaxFacts) facts.erase(facts.begin(), facts.end() - kMaxFacts);
     for (std::string& fact : facts) {

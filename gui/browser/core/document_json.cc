@@ -33,8 +33,9 @@ Json draft_document(PageSession& session, const Json& question) {
   return {{"text", session.draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
 }
 
-Result<std::string> script_of(const sim::Timeline& timeline, std::size_t violation, bool shrinks,
+Result<std::string> script_of(const script::Interpreter& run, std::size_t violation, bool shrinks,
                               const ProgressCallback& progress) {
+  const sim::Timeline& timeline = run.timeline();
   if (violation > 0) {
     const std::size_t until = std::min(violation, gui::branch_of(timeline).length());
     const auto made = gui::violation_script(timeline, until, shrinks, progress);
@@ -42,7 +43,7 @@ Result<std::string> script_of(const sim::Timeline& timeline, std::size_t violati
     return made->text;
   }
   const std::string file = "saved-script.crank";
-  const auto written = importer::write_script(timeline, file, progress);
+  const auto written = importer::write_script(run, file, progress);
   if (!written) return fail(written.error());
   return page_files()[file];
 }
@@ -52,7 +53,7 @@ Json script_document(PageSession& session, const Json& question) {
   const bool shrinks = question.value("shrink", false);
   Result<std::string> made;
   session.work("Writing the script.", [&](const ProgressCallback& progress) {
-    made = script_of(session.timeline(), violation, shrinks, progress);
+    made = script_of(session.interpreter(), violation, shrinks, progress);
   });
   return text_or_error(made);
 }

@@ -129,6 +129,9 @@ Json lab_state_json(PageSession& session) {
           {"worth", task.worth},
           {"kept", task.is_kept},
           {"why_open", is_open ? task.closing : ""},
+          {"advice", task.advice_label},
+          {"struggle", session.lab_player().struggle()},
+          {"folder", lab.source},
           {"held_at", task.done_at.position},
           {"prediction", prediction_json(session)},
           {"position", text("Lab {}", lab.number)},
@@ -200,6 +203,9 @@ Json open(PageSession& session, const Json& question) {
   if (!session.lab_player().begin_part(question.value("part", first_open)))
     session.lab_player().begin_part(0);
   if (question.contains("resume")) resume(session, question.at("resume"));
+  // Only the record is known of an attempt that another release has made, perhaps in another edition.
+  const std::size_t left = question.value("left", done.size());
+  if (session.lab_player().has_unfinished_attempt(left)) session.lab_player().look_back(left, 0);
   return lab_state_json(session);
 }
 
@@ -234,7 +240,7 @@ Json lab_answer(PageSession& session, const Json& question) {
   if (operation == "on") session.lab_player().continue_lab();
   if (operation == "answer") answer_question(session, question.at("words").get<std::string>());
   if (operation == "again") session.lab_player().begin_task_again();
-  if (operation == "back") session.lab_player().return_to_done();
+  if (operation == "back") session.lab_player().follow_advice();
   if (operation == "review") {
     session.lab_player().look_back(question.at("part").get<std::size_t>(),
                                    question.at("step").get<std::size_t>());

@@ -182,6 +182,9 @@ void AnswerReveal::finish() {
 // A key or click ends the animation and does nothing else, unless it is part of a command for the console.
 bool AnswerReveal::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
+  // Otherwise the Ctrl of Ctrl+Enter would end the animation, and its Enter would skip the verdict.
+  const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+  if (key >= Qt::Key_Shift && key <= Qt::Key_Alt) return false;
   // A window reports the second click of a double click as a press. Widgets get a different event for it.
   if (event->type() == QEvent::MouseButtonPress && !watched->isWidgetType()) return false;
   const auto is_in = [watched](const QWidget* window) {

@@ -9,9 +9,11 @@
 #include <QTimer>
 
 #include "course/lab_review.h"
+#include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/lab_guide/double_click_guard.h"
+#include "gui/qt/paint/missing_glyphs.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/cluster/cluster_summary.h"
 #include "gui/scene/queries/lab_focus.h"
@@ -38,6 +40,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       proof_(new AnswerReveal(session, this)),
       place_(new Label(theme, Face::LabelStrong, Color::Muted, this)),
       parts_(new PartsBar(session, theme, this)),
+      no_font_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
       title_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
       text_(new LabText(session, theme, Face::Body, this)),
       way_back_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
@@ -61,6 +64,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
     const auto& task = session_->lab().task;
     if (!task || task->may_be_left()) go_on();
   });
+  connect(hints_->next(), &QAbstractButton::clicked, this, [this] { show_what_to_do(); });
   connect(task_->skip(), &QAbstractButton::clicked, this, &Guide::go_on);
   connect(to_earlier_, &QAbstractButton::clicked, this,
           [this] { earlier_->setVisible(earlier_->isHidden()); });
@@ -109,9 +113,12 @@ void Guide::lay_out() {
   place->addWidget(place_);
   place->addWidget(parts_, 1);
   column->addLayout(place);
-  add_all(column, {title_, goal_});
+  add_all(column, {no_font_, title_, goal_});
   column->addWidget(task_->to_done(), 0, Qt::AlignLeft);
   column->addWidget(scroll_, 1);
+  auto* help = new Flow(nullptr, 4, 2);
+  add_all(help, {hints_->next(), task_->again()});
+  column->addLayout(help);
   column->addWidget(continue_);
   continue_->set_key(QStringLiteral("Ctrl+Enter"));
   continue_->set_compact(true);
@@ -124,7 +131,7 @@ void Guide::lay_out() {
 void Guide::fit() {
   const bool is_short = height() < whole(*theme_, 360);
   title_->setVisible(!place_->isHidden() && !title_->text().isEmpty() && !is_short);
-  int goal_height = std::max(height() / 3, height() - whole(*theme_, 124));
+  int goal_height = std::max(height() / 3, height() - whole(*theme_, 150));
   const bool has_hint = !hints_->isHidden() && !session_->lab().hints.empty();
   if (is_short && (has_hint || !verdict_->isHidden()))
     goal_height = was_done_ ? whole(*theme_, 34) : height() / 3;
@@ -232,10 +239,16 @@ void Guide::refresh() {
   show_background(lab);
   if (proof_->is_playing()) {
     hints_->hide();
+    hints_->next()->hide();
+    task_->again()->hide();
     goal_->hide();
     task_->hide();
   }
   show_review(lab);
+  const QString asked = lab.question ? q(lab.question->question) : QString();
+  no_font_->setText(missing_font_notice(
+      theme_->font(Face::Body), lab.parts.join(u' ') + lab.narration_text + lab.given + asked));
+  no_font_->setVisible(!no_font_->text().isEmpty());
   way_back_->hide();
   if (speaks) show_lab(lab);
   fit();

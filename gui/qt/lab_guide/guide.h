@@ -72,6 +72,7 @@ class Guide : public QWidget {
   AnswerReveal* proof_;
   Label* place_;  // "Lab 1 · Part 2"
   PartsBar* parts_;
+  WrappedLabel* no_font_;
   Label* title_;
   LabText* text_;
   Label* way_back_;  // explains Continue after the cursor has moved away

@@ -1,7 +1,5 @@
 #include "gui/qt/lab_guide/hint_list.h"
 
-#include <array>
-
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/paint/qt_strings.h"
 
@@ -14,8 +12,7 @@ HintList::HintList(Session* session, const Theme* theme, QWidget* parent)
       next_(new Button(theme, Button::Kind::Link, Icon::Forward, {}, this)) {
   auto* column = new_column(this, 4);
   column->addWidget(shown_);
-  column->addWidget(next_, 0, Qt::AlignLeft);
-  next_->setToolTip(phrase("Hints cost no points."));
+  next_->setToolTip(phrase("Hints cost no points. Each also checks whether you must go back."));
   connect(next_, &QAbstractButton::clicked, this, [this] { session_->lab_player().show_hint(); });
   hide();
 }
@@ -30,12 +27,10 @@ void HintList::refresh() {
     lines << phrase("Hint %1: %2").arg(lines.size() + 1).arg(q(one));
   shown_->say(lines.join(u'\n'));
   shown_->setVisible(!lines.isEmpty());
-  const std::array kinds{phrase("Hint 1: where to look"), phrase("Hint 2: what to do"),
-                         phrase("Hint 3: the commands")};
-  const std::size_t next = lab.hints.size();
-  next_->setVisible(next < lab.hint_count);
-  const bool is_named = lab.hint_count == kinds.size() && next < kinds.size();
-  next_->set_label(Icon::Forward, is_named ? kinds[next] : phrase("Hint %1").arg(next + 1));
+  next_->setVisible(!isHidden());
+  next_->set_label(Icon::Forward,
+                   phrase("Hint %1 of %2").arg(lab.hints.size() + 1).arg(lab.hint_count));
+  if (lab.hints.size() == lab.hint_count) next_->set_label(Icon::Forward, phrase("Hint again"));
 }
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-// HintList shows the hints of a lab's task that the student has asked for, and a link to the next one.
+// HintList shows the hints of a lab's task that the student has asked for. The guide places its link to the next.
 #pragma once
 
 #include <QWidget>

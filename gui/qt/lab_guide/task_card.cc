@@ -101,8 +101,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
       to_line_(new Button(theme, Button::Kind::Link, Icon::Forward, phrase("Show the faulty line"),
                           this)),
       to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
-      again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
-                        this)),
+      again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Restart part"), this)),
       show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
                           phrase("Show me (forfeits the points)"), this)),
       skip_(new Button(theme, Button::Kind::Link, Icon::Forward, phrase("Skip this task\u2026"),
@@ -110,25 +109,26 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
   auto* column = new_column(this, 8);
   add_all(column, {action_buttons_, expected_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
-  add_all(ways, {to_line_, again_, show_me_, skip_});
+  add_all(ways, {to_line_, show_me_, skip_});
   column->addLayout(ways);
   show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
   connect(again_, &QAbstractButton::clicked, this,
           [this] { session_->lab_player().begin_task_again(); });
   connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->lab_player().show_way(); });
   connect(to_done_, &QAbstractButton::clicked, this,
-          [this] { session_->lab_player().return_to_done(); });
+          [this] { session_->lab_player().follow_advice(); });
   hide();
 }
 
 void TaskCard::refresh(const QString& expected) {
   const OpenLab& lab = session_->lab();
   setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
-  const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
-  to_done_->setVisible(was_done);
-  if (was_done) {
-    to_done_->set_label(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
-  }
+  const QString advice = lab.task ? q(lab.task->advice_label) : QString();
+  to_done_->setVisible(!advice.isEmpty());
+  const bool goes_back =
+      lab.task && (lab.task->dead_end || lab.task->state == TaskState::State::Undone);
+  to_done_->set_label(goes_back ? Icon::Back : Icon::Forward, advice);
+  again_->setVisible(!isHidden());
   if (!lab.task && !lab.shows_way) return;
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done;

@@ -65,8 +65,8 @@ class TaskCard : public QWidget {
   Label* expected_;
   LabText* closing_;
   Button* to_line_;  // to the faulty line in Source
-  Button* to_done_;  // to the step at which it was done; the guide places it below the goal
-  Button* again_;
+  Button* to_done_;  // follows the goal's advice; the guide places it below the goal
+  Button* again_;    // the guide keeps it in sight
   Button* show_me_;
   Button* skip_;
 };

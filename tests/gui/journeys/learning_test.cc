@@ -191,7 +191,7 @@ TEST_F(LabJourney, Lab1SurvivesAWrongAnswerAWrongAttemptAndClosingTheProgram) {
 
   predict("two: a majority");
   type("run 1s");
-  press("Start this part again");
+  press("Restart part");
   type("cut n1<->n3");
   const auto digest = user_.world().digest();
   ASSERT_TRUE(window().close());

@@ -62,6 +62,17 @@ TEST(LabParts, AnsweringAfterSteppingBackKeepsTheCursorAndEarnsFullPoints) {
   EXPECT_EQ(part.points, part.max_points);
 }
 
+TEST(LabParts, OneButtonRunsToAResultThatIsOnItsWay) {
+  HeadlessController on;
+  go_to_question(on, "4", 0);
+  go_to_task(on);
+  on.type("drop n1->n3 MsgApp");
+  on.run_deferred();
+  ASSERT_TRUE(on.lab_player().follow_advice());
+  on.run_deferred();
+  EXPECT_EQ(on.lab().task->state, TaskState::State::Done);
+}
+
 TEST(LabParts, AnOpenGoalSaysWhyAndLeadsBackToTheStepThatEarnsItsPoints) {
   HeadlessController on;
   go_to_question(on, "4", 0);
@@ -73,7 +84,7 @@ TEST(LabParts, AnOpenGoalSaysWhyAndLeadsBackToTheStepThatEarnsItsPoints) {
   on.type("continue within 10s");
   on.run_deferred();
   EXPECT_THAT(on.lab().task->closing, ::testing::HasSubstr("held at step"));
-  ASSERT_TRUE(on.lab_player().return_to_done());
+  ASSERT_TRUE(on.lab_player().follow_advice());
   on.run_deferred();
   EXPECT_EQ(on.lab().task->state, TaskState::State::Done);
   EXPECT_EQ(on.lab_player().grade_lab().value().parts[0].points, 2U);

@@ -1,0 +1,64 @@
+#include "course/fair_play.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
+
+namespace orrery::course {
+namespace {
+
+constexpr std::array kSearches{"find", "futures", "sweep", "blame"};
+
+script::CommandBody innermost(const script::CommandBody& body) {
+  if (!is_command(body, {"quietly", "repeat", "some"})) return body;
+  std::string line = get<script::PlainCommand>(body).arguments.text("TEXT");
+  std::ranges::replace(line, '%', '1');
+  const auto inner = script::parse_command_text("", line);
+  return inner ? innermost(inner->body) : body;
+}
+
+bool teaches(const LabProgress& course, std::string_view search) {
+  const Part& part = course.parts()[course.part()];
+  const auto commands = commands_of(course.whole_script());
+  for (std::size_t at = part.first; at < part.end; ++at) {
+    const script::CommandBody& body = commands[at]->body;
+    if (at >= part.turn && is_command(innermost(body), {search})) return true;
+    if (script::to_text(body).find(text("`{}", search)) != std::string::npos) return true;
+  }
+  return false;
+}
+
+// The applied and the consistent index follow the commit index, and most tables have one of the three.
+bool shows_commit(const script::CommandBody& body) {
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  if (plain == nullptr || is_command(body, {"answer", "help"})) return false;
+  const std::string line = script::to_text(body);
+  const auto is_named = [&](const char* term) { return line.find(term) != std::string::npos; };
+  return std::ranges::any_of(std::array{"commit", "applied", "consistent"}, is_named) ||
+         is_command(body, {"endpoint"}) ||
+         (plain->row->group == script::Group::Look && !is_command(body, {"print"}));
+}
+
+}  // namespace
+
+Result<void> refuse_search(const LabProgress& course, const script::CommandBody& body) {
+  const script::CommandBody command = innermost(body);
+  for (const std::string_view search : kSearches) {
+    if (!is_command(command, {search}) || teaches(course, search)) continue;
+    return fail(Errc::InvalidState,
+                text("`{}` would do this part for you, so the lab does not allow it", search));
+  }
+  return {};
+}
+
+Result<void> refuse_spoiler(const LabProgress& course, const script::CommandBody& body) {
+  const auto& focus = course.parts()[course.part()].focus;
+  if (focus && focus->hides_commit && shows_commit(innermost(body)))
+    return fail(Errc::InvalidState, "that would show the answer; give your prediction first");
+  return refuse_search(course, body);
+}
+
+}  // namespace orrery::course

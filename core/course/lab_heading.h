@@ -1,0 +1,20 @@
+// Reads the numbered headings of lab.md in any language: "## Part 2: name", "## 2. Teil: Name" or the same in Chinese,
+// where the number stands between two words and the colon has full width.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace orrery::course {
+
+struct LabHeading {
+  std::size_t number = 0;
+  std::string name;  // what follows the colon; empty if there is none
+};
+
+// `marker` is "# " or "## ".
+std::optional<LabHeading> lab_heading(std::string_view line, std::string_view marker);
+
+}  // namespace orrery::course

@@ -4,7 +4,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 add_library(orrery_gui STATIC
   qt/paint/font_measurer.cc qt/paint/glossary.cc qt/paint/icons.cc qt/paint/inline_code.cc
   qt/paint/painter.cc qt/paint/picture_raster.cc qt/paint/sprite_cache.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc
-  qt/paint/theme.cc
+  qt/paint/theme.cc qt/paint/missing_glyphs.cc
   qt/session/autosave.cc qt/session/open_lab.cc qt/session/player.cc qt/session/session.cc qt/session/world_server.cc
   qt/session/input_queue.cc qt/input_during_work.cc qt/panels/checks_progress.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc
@@ -34,8 +34,10 @@ add_library(orrery_gui STATIC
   qt/notices.cc qt/open_dialog.cc qt/open_runs.cc
   qt/saved_settings.cc qt/render.cc qt/run_commands.cc qt/classroom_client.cc)
 file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/figures/start.figure)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/figures/start.figure classroom/page/orrery.svg)
 configure_file(qt/start_page/start_figure_source.h.in ${PROJECT_BINARY_DIR}/generated/start_figure_source.h @ONLY)
+file(READ classroom/page/orrery.svg window_icon)
+configure_file(qt/desktop/window_icon.h.in ${PROJECT_BINARY_DIR}/generated/window_icon.h @ONLY)
 # The headers with Q_OBJECT. AUTOMOC would find them itself, but parses all that they include, and adds a unit.
 qt6_wrap_cpp(meta_objects
   qt/code_editor/code_card.h qt/code_editor/code_editor.h qt/controls/button.h qt/dock/dock_area.h qt/dock/panel_stack.h

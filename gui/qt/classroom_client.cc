@@ -137,6 +137,7 @@ QJsonObject ClassroomClient::shown() const {
   out[u"number"_s] = lab.number;
   out[u"part"_s] = static_cast<int>(lab.part() + 1);
   out[u"done"_s] = flags(lab.done);
+  out[u"stuck"_s] = QString::fromStdString(session_->lab_player().struggle());
   out[u"over"_s] = lab.is_over();
   out[u"wrong"_s] = static_cast<int>(lab.question_count - lab.right - waiting);
   return out;

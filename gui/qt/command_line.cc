@@ -7,9 +7,12 @@
 #include <unistd.h>
 
 #include <QApplication>
+#include <QBuffer>
 #include <QCommandLineParser>
 #include <QDir>
 #include <QFontDatabase>
+#include <QIcon>
+#include <QImageReader>
 #include <QScreen>
 #include <QTextStream>
 
@@ -26,6 +29,7 @@
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/changed_core.h"
+#include "window_icon.h"
 
 namespace orrery::gui {
 namespace {
@@ -276,6 +280,14 @@ bool has_screen() {
   return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY");
 }
 
+QIcon window_icon() {
+  QBuffer svg;
+  svg.setData(kWindowIcon);
+  QImageReader reader(&svg, "svg");
+  reader.setScaledSize({128, 128});
+  return QPixmap::fromImage(reader.read());
+}
+
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
@@ -296,6 +308,9 @@ int run_command_line(int argc, char** argv) {
   QApplication app(argc, argv);
   load_bundled_fonts();
   QCoreApplication::setApplicationName(QStringLiteral("orrery-gui"));
+  // Wayland finds the icon by the desktop file, and X11 takes it from the window.
+  QGuiApplication::setDesktopFileName(QStringLiteral("orrery"));
+  QGuiApplication::setWindowIcon(window_icon());
   QCoreApplication::setApplicationVersion(q(orrery::release()));
   QCommandLineParser parser;
   add_options(parser);

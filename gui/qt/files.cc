@@ -256,7 +256,7 @@ void MainWindow::save_script() {
     if (session_->is_busy()) return;
     Result<void> done;
     session_->work(phrase("Writing the script."), [&](const ProgressCallback& progress_callback) {
-      done = importer::write_script(session_->timeline(), file.toStdString(), progress_callback);
+      done = importer::write_script(session_->interpreter(), file.toStdString(), progress_callback);
     });
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());

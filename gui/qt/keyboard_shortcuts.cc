@@ -207,6 +207,12 @@ bool MainWindow::on_digit(int number) {
 
 // Presentation clickers send Page Up and Page Down, and a period to blank the screen.
 bool MainWindow::on_lecture_key(int key) {
+  const OpenLab& lab = session_->lab();
+  if (key == Qt::Key_PageDown && lab.speaks()) {
+    if (lab.waits_for_answer() && !lab.has_points)
+      return session_->lab_player().answer_lab(0), true;
+    return guide().go_on(), true;
+  }
   if (key == Qt::Key_PageDown) return step(), true;
   if (key == Qt::Key_PageUp) return step_back(), true;
   if (key != Qt::Key_Period) return false;

@@ -7,7 +7,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 orrery_test(gui
   SOURCES views_test.cc service_views_test.cc
           inside_test.cc watch_pictures_test.cc stage_test.cc
-          plan_test.cc dock_test.cc guide_test.cc result_test.cc story_test.cc
+          plan_test.cc dock_test.cc guide_test.cc result_test.cc story_test.cc own_text_test.cc
   USES gui LINKS Qt6::Test)
 # The real window, as people use it.
 orrery_test(window

@@ -5,7 +5,8 @@
     <sub-class-of type="text/plain"/>
     <icon name="orrery"/>
     <magic priority="60">
-      <match type="string" offset="0" value="orrery "/>
+      <match type="string" offset="0" value="orrery 1\n"/>
+      <match type="string" offset="0" value="orrery 2\n"/>
     </magic>
     <glob pattern="*.orrery"/>
   </mime-type>

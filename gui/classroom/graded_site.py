@@ -13,7 +13,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from places import LABS
+from own_labs import lab_folders, name_of, own_folders, read_text, with_own_labs
 from roster import Trouble
 
 TEXTS = "texts.json.gz"
@@ -27,22 +27,36 @@ WITHHELD = ("orrery.html", "search-index.js", "slides.html")
 def student_copy(orrery: list[str], folder: str) -> dict[str, str]:
     """Returns the files of a lab that `orrery lab starter` changes, by their path in the web app."""
     with tempfile.TemporaryDirectory(prefix="orrery-starter-") as made:
-        command = [*orrery, "lab", "starter", str(LABS / folder), made]
+        command = [*orrery, "lab", "starter", str(lab_folders()[name_of(folder)]), made]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         if done.returncode != 0:
             raise Trouble(
                 f"--graded: cannot remove the solutions from {folder}: {done.stderr.strip()}"
             )
         return {
-            f"labs/{folder}/{name}": (Path(made) / name).read_text("utf-8")
+            f"labs/{folder}/{name}": read_text(Path(made) / name)
             for name in ("scenario.crank", "lab.md")
             if (Path(made) / name).is_file()
         }
 
 
+def site_texts(site: Path) -> dict[str, str]:
+    return with_own_labs(json.loads(gzip.decompress((site / TEXTS).read_bytes())))
+
+
+def packed(texts: dict[str, str]) -> bytes:
+    return gzip.compress(json.dumps(texts).encode(), mtime=0)
+
+
+def with_solutions(site: Path) -> dict[str, bytes | None]:
+    """Returns the site's files that a class without grades replaces."""
+    return {TEXTS: packed(site_texts(site))} if own_folders() else {}
+
+
 def without_solutions(site: Path, orrery: list[str]) -> dict[str, bytes | None]:
     """Returns the site's files that must be replaced, by name. None means that the file is not served."""
-    texts = json.loads(gzip.decompress((site / TEXTS).read_bytes()))
+    # An earlier edition often has the same solution as the current one.
+    texts = {path: text for path, text in site_texts(site).items() if "/key/" not in path}
     for folder in [match[1] for path in texts if (match := SCRIPT.fullmatch(path))]:
         texts |= student_copy(orrery, folder)
     out: dict[str, bytes | None] = dict.fromkeys(WITHHELD)
@@ -51,7 +65,7 @@ def without_solutions(site: Path, orrery: list[str]) -> dict[str, bytes | None]:
         out["orrery.html"] = b"".join(CORE.findall((site / "orrery.html").read_bytes())[:1]) or None
     # The book links to source files, among them the functions that students write.
     out |= dict.fromkeys(page.relative_to(site).as_posix() for page in site.glob("source/**/*.html"))
-    out[TEXTS] = gzip.compress(json.dumps(texts).encode())
+    out[TEXTS] = packed(texts)
     for page in site.glob("labs/*.html"):
         out[f"labs/{page.name}"] = FOLDED_ANSWER.sub(b"", page.read_bytes())
     return out

@@ -8,6 +8,7 @@ ideas:   the browsers do the work. This side hands out files, writes down what e
 
 from __future__ import annotations
 
+import hashlib
 import json
 import mimetypes
 import secrets
@@ -59,8 +60,17 @@ class Living(Classroom):
         for one in site.rglob("*"):
             if one.is_file():
                 self._files[str(one.relative_to(site))] = one
+        self._fingerprint = self._fingerprint_of("orrery.wasm.gz", "orrery.html", "texts.json.gz")
         self._notebooks: dict[int, Notebook] = {}
         self._visit = read_json(roster.folder / FOR_EVERYONE)
+
+    def _fingerprint_of(self, *names: str) -> str:
+        """Changes with the core and the labs, which decide what a student's lines do."""
+        out = hashlib.sha256()
+        for name in names:
+            if name in self._files:
+                out.update(self._replaced.get(name) or self._files[name].read_bytes())
+        return out.hexdigest()[:16]
 
     def notebook(self, student: Student) -> Notebook:
         if student.seat not in self._notebooks:
@@ -130,8 +140,9 @@ class Living(Classroom):
         return self._kept(self.owner(request))
 
     def _kept(self, student: Student) -> web.Response:
+        self.notebook(student).carry_over(self._fingerprint, student.record_id())
         kept = self.notebook(student).kept()
-        own = {"title": student.title(), "id": student.record_id()}
+        own = {"title": student.title(), "id": student.record_id(), "site": self._fingerprint}
         return web.json_response({**kept, **own, "visit": self._visit_for(student)})
 
     def _visit_for(self, student: Student) -> str | None:

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from bounded_json import parse_json
+from earlier_release import back_up, open_lab_in, reopening, restore_overwritten
 from journal import Journal
 from kept import RECORD, TOO_LONG, append, encoded, read_json, write_whole
 from roster import Trouble
@@ -31,8 +32,9 @@ MOST_LINES = 8 << 20  # bytes
 MOST_RUN = 1 << 20
 MOST_RECORD = 8 << 20  # a semester of attempts has some hundred kilobytes
 MOST_FACTS = 1 << 16
-FACT = re.compile(r"[\w -]{1,100}")
+FACT = re.compile(r"[\w .-]{1,100}")
 HERE = 15  # seconds since the page has spoken last
+AWAY = 3600  # seconds after which a student begins a new sitting
 
 SHOWN = {
     "lab": str,
@@ -43,6 +45,7 @@ SHOWN = {
     "wrong": int,
     "members": list,
     "told": str,
+    "stuck": str,
     "start": bool,
     "visits": bool,
 }
@@ -102,6 +105,24 @@ class Notebook:
 
     # -- what the page hears
 
+    def carry_over(self, site: str, student: str) -> None:
+        """Makes the chapter safe to replay in the web app with this fingerprint (earlier_release.py)."""
+        lines = self._lines()
+        if lines and lines[0].get("site") == site:
+            return
+        self.settle()
+        restore_overwritten(self.home)
+        self._record = None
+        opened = open_lab_in(lines)
+        record = {**({"student": student} if student else {}), **read_json(self.home / RECORD)}
+        if not opened or not any(key.startswith(f"{opened.get('lab')} ") for key in record):
+            return
+        chapter = f"{self.chapter}~"
+        back_up(self.home / LINES)
+        again = reopening(opened.get("lab"), record, self.shown.get("part", 0))
+        write_whole(self.home / LINES, as_lines([{"chapter": chapter, "site": site}, again]))
+        self.chapter, self.count = chapter, 1
+
     def kept(self) -> dict[str, Any]:
         """All that is needed to go on; also where a window was at work before."""
         self.settle()
@@ -126,6 +147,8 @@ class Notebook:
     def take(self, said: dict[str, Any]) -> int:
         """Gives how many lines of the chapter are here now; -1 = another page of the same student is at work."""
         now = time.time()
+        if now - max(self.heard_at, self.acted_at) > AWAY:
+            self.part_since = self.acted_at = now
         self.heard_at = now
         have = self._take_lines(said, now)
         if have < 0:
@@ -147,7 +170,8 @@ class Notebook:
         if chapter != self.chapter:
             if begin != 0:
                 return -1
-            text = as_lines([{"chapter": chapter}, *lines])
+            site = {"site": said["site"]} if isinstance(said.get("site"), str) else {}
+            text = as_lines([{"chapter": chapter, **site}, *lines])
             if len(encoded(text)) > MOST_LINES:
                 raise Trouble(TOO_LONG)
             write_whole(self.home / LINES, text)

@@ -23,11 +23,11 @@ from typing import Any
 from checks import LOST, best_of, function_of, written_in
 from journal import JOURNAL, Journal
 from kept import FUNCTIONS, RECORD, read_json
-from places import LABS
+from own_labs import lab_folders, read_text
 from roster import Student, Trouble
 
 LIKE_A_FORMULA = ("=", "+", "-", "@", "\t", "\r")
-OF_LAB = re.compile(r'"([a-z0-9-]+) \d+ lines"')
+OF_LAB = re.compile(r'"([\w.-]+) \d+ lines"')
 
 # What the grader writes, and the file's name.
 BACK = {
@@ -45,16 +45,16 @@ def as_text(cell: str) -> str:
 
 
 def all_labs() -> list[str]:
-    folders = sorted(one.name for one in LABS.glob("[0-9]*-*") if one.is_dir())
-    return [one.partition("-")[2] for one in folders]
+    return list(lab_folders())
 
 
 @functools.cache
 def lab_titles() -> dict[str, str]:
     """Each lab's heading, such as "Lab 2: Crashes and partitions", by its name."""
     return {
-        page.parent.name.partition("-")[2]: page.read_text("utf-8").partition("\n")[0].removeprefix("# ")
-        for page in LABS.glob("[0-9]*-*/lab.md")
+        name: read_text(folder / "lab.md").partition("\n")[0].removeprefix("# ")
+        for name, folder in lab_folders().items()
+        if (folder / "lab.md").is_file()
     }
 
 
@@ -77,7 +77,7 @@ class Work:
         if student.id and "format" in record:
             # It may have been given after the work. In records of old it says whose worlds they are.
             self.record = json.dumps({**record, "student": student.id}).encode()
-        self.recorded = set(OF_LAB.findall(self.record.decode("utf-8", "replace")))
+        self.recorded = set(OF_LAB.findall(self.record.decode("utf-8", "replace") + json.dumps([*record], ensure_ascii=False)))
         self.scores: dict[str, dict[str, int]] = (
             read_json(home / FUNCTIONS) if has_checks else {}
         )
@@ -92,6 +92,11 @@ class Work:
             return None
         found = (best_of(self.home, lab), self.home / name)
         return next((one for one in found if one.exists()), None)
+
+    def edition(self, lab: str) -> int:
+        """The newest in which the student has worked; 0 = none."""
+        named = re.findall(rf'"{re.escape(lab)} \d+ edition[^"]*": *(\d{{1,6}})', self.record.decode("utf-8", "replace"))
+        return max(map(int, named), default=int(lab in self.recorded))
 
     def score(self, lab: str) -> dict[str, Any] | None:
         if lab not in self.scores:
@@ -185,7 +190,8 @@ class Results:
             most = max((int(row[1]) for row in rows.values()), default=0)
             out[0].append(f"{lab} (of {most})")
             for row, one in zip(out[1:], works, strict=True):
-                row.append(rows.get(one.student.seat, [""])[0])
+                points, total, *_ = rows.get(one.student.seat, ["", "0"])
+                row.append(points if int(total) in (0, most) else f"{points} of {total}")
         return out
 
     async def _rows(
@@ -199,6 +205,10 @@ class Results:
             if self._graded.get((lab, one.student.seat), (b"",))[0]
             != digests[one.student.seat]
         }
+        if new and any(lab not in one.labs for one in works):
+            # Those who have not begun get the total of the newest edition that the others took.
+            newest = max(works, key=lambda one: one.edition(lab))
+            new |= {f"{one.student.seat:03}": one for one in works if one is newest or lab not in one.labs}
         if new:
             with tempfile.TemporaryDirectory(prefix="orrery-results-") as made:
                 table = Path(made) / "table"

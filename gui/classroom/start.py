@@ -21,9 +21,10 @@ from aiohttp import web
 from checks import Checks
 from classroom import Classroom
 from desk import Programs
-from graded_site import without_solutions
+from graded_site import with_solutions, without_solutions
 from limits import Limits
 from living import Living
+from own_labs import own_folders
 from places import usable_page_build
 from results import Results
 from roster import Roster, Student, Trouble
@@ -100,6 +101,8 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             print(
                 "Anyone on this network can read the traffic: --cert FILE enables HTTPS."
             )
+        if own_folders() and not given.desktop:
+            print("Your own labs:    " + ", ".join(one.name for one in own_folders()))
         if classroom.roster.is_graded:
             print("This class is graded: the labs are served without solutions.")
         elif not given.desktop:
@@ -146,7 +149,7 @@ def classroom_for(
     if not given.desktop:
         checks = Checks([given.orrery], usable_page_build())
         replaced = (
-            without_solutions(given.site, [given.orrery]) if roster.is_graded else None
+            without_solutions(given.site, [given.orrery]) if roster.is_graded else with_solutions(given.site)
         )
         return Living(roster, given.site, results, checks, replaced)
     return Windows(roster, Programs([given.window], limits), results)

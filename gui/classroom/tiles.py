@@ -40,6 +40,8 @@ def call_for_help(work: Work, now: float) -> str:
         return "crashed"
     if not shown.get("lab") or shown.get("over") or not work.is_here(now):
         return ""
+    if shown.get("stuck"):
+        return str(shown["stuck"])
     wrong = int(shown.get("wrong", 0)) - work.wrong_before
     if wrong >= WRONG:
         return "wrong twice" if wrong == WRONG else f"wrong {wrong} times"
@@ -60,6 +62,8 @@ def state_words(work: Work, now: float) -> str:
         return "no lab" if shown.get("members") else "start page"
     if shown.get("over"):
         return "done"
+    if not work.is_here(now):
+        return f"left at part {shown['part']}"
     return f"part {shown['part']}, {minutes(work.part_since, now)} min"
 
 

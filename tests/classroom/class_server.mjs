@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
 // Returns the process, the students' link and the teacher's link.
-export async function startClass(orrery, folder, port) {
-  const server = spawn(orrery, ['classroom', '--listen', `127.0.0.1:${port}`, '--folder', folder], { stdio: ['ignore', 'pipe', 'inherit'] });
+export async function startClass(orrery, folder, port, { cwd, flags = [] } = {}) {
+  const server = spawn(orrery, ['classroom', '--listen', `127.0.0.1:${port}`, '--folder', folder, ...flags], { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   await new Promise((resolve, reject) => {
     server.once('exit', () => reject(new Error(`the classroom server did not start: ${output}`)));

@@ -44,7 +44,7 @@ async function type(line) {
 
 /** @param {string} command One that the last hint quotes. */
 async function clickCommand(command) {
-  while (await page.ask(has('button.hint'))) await click('button.hint');
+  while ((await page.text('button.hint')).includes(' of ')) await click('button.hint');
   await click('p.hint button', command);
   await click('#send');
 }

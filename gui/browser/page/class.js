@@ -13,7 +13,7 @@ const kMostAtOnce = 400_000; // letters of lines
 const Lines = {
   // What has changed nothing need not be played again.
   isDeed: ({ ask, do: what }) => ask !== 'lab' || !['', 'record', 'grade'].includes(what),
-  short: (question) => (question.ask === 'execute' ? question.line : question),
+  short: (question) => (question.ask === 'execute' && !question.typed ? question.line : question),
   question: (line) => JSON.stringify(typeof line === 'string' ? { ask: 'execute', line } : line),
   // The lab that is open at their end.
   lab(lines) {
@@ -247,7 +247,7 @@ class Seat {
   message() {
     this.readOn();
     const { chapter, sent, changed, free } = this;
-    const own = chapter && !this.isElsewhere ? { chapter, from: sent, lines: this.next() } : {};
+    const own = chapter && !this.isElsewhere ? { chapter, site: this.kept.site, from: sent, lines: this.next() } : {};
     // A run that is left is kept as a whole, for the start page.
     const run = free && (this.isAtStart || this.page.guide.isOpen) ? { run: free } : {};
     return { ...own, ...run, shown: this.shown(), ...(Object.keys(changed).length ? { record: changed } : {}) };
@@ -300,7 +300,7 @@ class Seat {
     if (!lab || this.isVisiting) return out;
     const { question } = lab;
     if (question?.right === false) this.wrong.add(`${lab.part} ${question.text}`);
-    return { ...out, lab: lab.title.replace(/^\S+ \d+: /, ''), name: guide.name, number: guide.number, part: lab.part + 1,
+    return { ...out, lab: lab.topic || lab.title, stuck: lab.struggle, name: guide.name, number: guide.number, part: lab.part + 1,
       done: lab.parts.map(({ reached }) => reached), over: lab.over, wrong: (this.kept.shown.wrong ?? 0) + this.wrong.size };
   }
 

@@ -19,7 +19,7 @@ const Files = {
   },
 
   choose(onFile) {
-    const input = make('input', { type: 'file', accept: '.orrery,.html,.crank,.json,.txt' });
+    const input = make('input', { type: 'file', accept: '.orrery,.html,.crank,.json,.txt,.zip' });
     input.onchange = () => input.files[0] && onFile(input.files[0]);
     input.click();
   },

@@ -158,7 +158,7 @@ interface PageApi {
 declare function arrangeChildren(parent: HTMLElement, children: HTMLElement[]): void;
 declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown, smallest?: number) => BoardApi;
 declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
-declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
+declare const Files: { save(name: string, text: BlobPart): void; read(file: Blob): Promise<string>;
   savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
 declare const Console: { offerFocus(element: HTMLElement): void; typingEnded(): Promise<void> };
 declare const Words: { page(markdown: string): HTMLElement[] };

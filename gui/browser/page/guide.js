@@ -155,6 +155,12 @@ class Guide {
     return this.goingOn;
   }
 
+  // A clicker has one button, which also passes a question of a script. A lab's questions have points, so it leaves those.
+  present() {
+    const { question, parts } = this.lab;
+    return question && !('answered' in question) && !parts[0].name ? this.answer('?') : this.goOn();
+  }
+
   get wouldSkip() {
     return ['open', 'undone'].includes(this.lab.task) && !this.lab.kept;
   }
@@ -197,6 +203,7 @@ class Guide {
     }
     this.page = page;
     this.hintsShown = lab.hints.length;
+    at('guide-help').replaceChildren(...this.help());
     this.showContinue();
     this.showStrip();
     if (hadFocus) (at('guide-body').querySelector('.choices :is(button, input):enabled') ?? at('continue')).focus({ preventScroll: true });
@@ -217,13 +224,22 @@ class Guide {
   }
 
   hints() {
-    const { hints, hint_count: count, task } = this.lab;
+    const { hints, task } = this.lab;
     if (!this.hasGoal || task === 'done') return [];
-    const kinds = count === 3 ? [': where to look', ': what to do', ': the commands'] : [];
-    const next = make('button', { type: 'button', className: 'link hint', title: 'Hints cost no points', onclick: () => this.tell({ do: 'hint' }) },
-      `Hint ${hints.length + 1}${kinds[hints.length] ?? ''}`);
-    return [...hints.map((one, i) => make('p', { className: 'hint' }, make('b', {}, `Hint ${i + 1}: `), ...Words.line(one, this.draft))),
-      hints.length < count ? next : ''];
+    return hints.map((one, i) => make('p', { className: 'hint' }, make('b', {}, `Hint ${i + 1}: `), ...Words.line(one, this.draft)));
+  }
+
+  // Hint and Restart, which never scroll out of sight.
+  help() {
+    const { hints, hint_count: count, task } = this.lab;
+    const ask = () => {
+      this.hintsShown = 0;
+      return this.tell({ do: 'hint' });
+    };
+    const hint = make('button', { type: 'button', className: 'link hint', title: 'Hints cost no points. Each also checks whether you must go back', onclick: ask },
+      hints.length < count ? `Hint ${hints.length + 1} of ${count}` : 'Hint again');
+    const restart = make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'again' }) }, 'Restart this part');
+    return [this.hasGoal && task !== 'done' && count ? hint : '', task ? restart : ''];
   }
 
   async showFaultyLine() {
@@ -292,10 +308,10 @@ class Guide {
   }
 
   goal() {
-    const { task, given, conditions, worth, why_open: whyOpen, held_at: heldAt } = this.lab;
+    const { task, given, conditions, worth, why_open: whyOpen, advice } = this.lab;
     const done = this.lab.too_much.length ? 'The goal holds, but the exceeded limit costs points.' : 'Task complete.';
     const states = { free: 'This task is not graded. Continue when you are ready.', done };
-    const back = task === 'undone' ? make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, `Back to step ${heldAt}`) : '';
+    const back = advice ? make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, advice) : '';
     if (!this.hasGoal) return [];
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
       make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
@@ -306,7 +322,7 @@ class Guide {
   outcome() {
     const { task, closing, too_much: tooMuch } = this.lab;
     if (!task) return [];
-    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...this.expectation(), ...closing.flatMap((one) => Words.paragraphs(one, this.draft)),
+    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...closing.flatMap((one) => Words.paragraphs(one, this.draft)), ...this.expectation(),
       this.lab.faulty_line ? make('button', { type: 'button', className: 'link', onclick: () => this.showFaultyLine() }, 'Show the faulty line') : ''];
   }
 
@@ -323,8 +339,7 @@ class Guide {
     const link = (words, onclick) => make('button', { type: 'button', className: 'link', onclick }, words);
     const { task, parts, part } = this.lab;
     const canShow = task && task !== 'done' && parts[part].has_way;
-    return make('div', { className: 'links' }, task ? link('Restart this part', () => this.tell({ do: 'again' })) : '',
-      canShow ? link('Show the solution (forfeits the points)', () => this.tell({ do: 'show' })) : '',
+    return make('div', { className: 'links' }, canShow ? link('Show the solution (forfeits the points)', () => this.tell({ do: 'show' })) : '',
       this.wouldSkip ? link(`Skip this task${Guide.cost(this.lab.worth)}`, () => this.tell({ do: 'on' })) : '', link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
       link('Save your record', () => this.saveRecord()));
   }
@@ -371,7 +386,7 @@ class Guide {
   }
 
   get folder() {
-    return `labs/${String(this.number).padStart(2, '0')}-${this.name}`;
+    return this.lab.folder;
   }
 
   async showText() {
@@ -386,7 +401,7 @@ class Guide {
   async afterwards() {
     const { text } = await this.run.core.ask('file', { path: `${this.folder}/lab.md` });
     const sections = text.split(/^(?=## )/m);
-    const last = sections.findLastIndex((one) => one.startsWith('## Part '));
+    const last = sections.findLastIndex((one) => this.lab.parts.some(({ name }) => name && one.split('\n')[0].trim().endsWith(name)));
     return [...Words.page(sections.slice(last + 1).join('')), ...await this.handOut(text)];
   }
 

@@ -58,11 +58,13 @@ class Page {
       await this.host.panels.get('source').apply('source', `line ${how}`);
     };
     const lineOr = (how, elsewhere) => () => (this.host.layout?.name === 'source' && !this.host.layout.has_program ? stepLine(how)() : elsewhere());
+    const inLecture = (deed) => () => this.host.layout?.name === 'lecture' && deed();
     const deeds = { 'Alt+ArrowDown': stepLine('over'), 'Alt+ArrowUp': stepLine('back'), 'Alt+Shift+ArrowDown': stepLine('into'), 'Alt+Shift+ArrowUp': stepLine('out'),
       F10: lineOr('over', press('step')), 'Ctrl+F10': lineOr('back', press('back')), 'Shift+F11': lineOr('out', () => false),
       ArrowRight: press('step'), 'Shift+F10': lineOr('back', press('back')), ArrowLeft: press('back'), ' ': press('play'),
       F11: lineOr('into', () => crank.turn('execute', { line: 'step' })), F5: press('resume'), F8: press('resume'), 'Shift+F5': press('reverse'), 'Shift+F8': press('reverse'),
       Home: () => run.execute('jump 0'), End: () => run.execute(`jump ${run.stand.steps}`), 'Ctrl+Enter': () => this.guide.isOpen && this.guide.goOn(),
+      PageDown: inLecture(() => (this.guide.isOpen && !this.guide.hasGoal ? this.guide.present() : at('step').click())), PageUp: inLecture(press('back')),
       F4: () => this.why.toggle(), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
       Escape: () => (at('busy').hidden ? this.why.close() : at('stop').click()) };
     const inRun = Object.entries(deeds).map(([name, deed]) => [name, () => !at('run').hidden && deed()]);
@@ -134,7 +136,11 @@ class Page {
 
   async load(file) {
     const text = await Files.read(file);
-    const name = text.match(/^\s*\{\s*(?:"(?:format|student)":.*,\s*)*"([a-z-]+) \d+ [a-z]+"/)?.[1];
+    if (OwnLabs.isLab(text)) {
+      const own = await OwnLabs.add(this, file, text).catch((error) => void this.run.complain(error.message));
+      return own && await this.beginLab(own) && own.keep();
+    }
+    const name = text.match(/^\s*\{\s*(?:"(?:format|student)":.*,\s*)*"([^\s"]+) \d+ [a-z]+"/)?.[1];
     const { labs } = await this.run.core.ask('labs');
     const lab = labs.find((one) => one.name === name);
     if (lab) return this.beginLab(lab, text);
@@ -152,6 +158,7 @@ class Page {
   static async begin(core) {
     at('loading').hidden = !at('start').hidden && !document.body.dataset.class;
     await Promise.all([core.ready, Kept.recover()]);
+    if (!document.body.dataset.class && Kept.get('own_labs')) await core.ask('keep', { files: Kept.get('own_labs') });
     Icons.look = await core.ask('look');
     Icons.fill();
     const page = new Page(core, Icons.look);

@@ -27,8 +27,11 @@ class Shared {
   }
 
   show() {
-    this.rows = [...this.told.querySelectorAll('li')].filter((one) => parseInt(one.querySelector('time')?.textContent, 10) > 0)
-      .map((one) => this.row(one));
+    const events = [...this.told.querySelectorAll('li')].filter((one) => parseInt(one.querySelector('time')?.textContent, 10) > 0);
+    const narration = [...this.told.querySelectorAll('.narration li')];
+    // Marks alone tell no story.
+    const isNarrated = narration.some((one) => !one.querySelector('span').textContent.startsWith('Mark: '));
+    this.rows = (isNarrated ? narration : events).map((one) => this.row(one)).sort((a, b) => a.value - b.value);
     // What no claim says: the story can't tell it.
     const remarks = [...this.told.querySelectorAll('li.broken')].filter((one) => !one.querySelector('b'));
     const found = remarks.reverse().map((one) => make('p', {}, one.textContent));
@@ -46,6 +49,11 @@ class Shared {
     const step = parseInt(one.querySelector('time').textContent, 10);
     const words = one.textContent.replace(one.querySelector('time').textContent, '').trim();
     const button = make('button', { type: 'button', onclick: () => this.run.execute(`jump ${step}`) }, make('small', {}, String(step)), make('span', {}, words));
+    const passage = one.closest('.narration') && one.querySelector('span').cloneNode(true);
+    if (passage && one.querySelector('details')) {
+      button.lastChild.textContent = 'Show the answer';
+      button.addEventListener('click', () => button.lastChild.replaceWith(passage), { once: true });
+    } else if (passage) button.lastChild.replaceWith(passage);
     return make('li', { value: step }, button);
   }
 

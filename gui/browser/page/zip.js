@@ -1,5 +1,5 @@
-// Writes an uncompressed zip archive (PKWARE's APPNOTE, section 4.3). The core's own writer needs libarchive.
-/* exported zipOf */
+// Writes and reads zip archives (PKWARE's APPNOTE, section 4.3). The core needs libarchive for that.
+/* exported zipOf, unzipped */
 'use strict';
 
 /** @param {Uint8Array} bytes */
@@ -31,4 +31,32 @@ function zipOf(files) {
   const count = Object.keys(files).length;
   const end = [...four(0x06054b50), ...[0, 0, count, count].flatMap(two), ...four(directory.length), ...four(offset), ...two(0)];
   return new Blob([...entries, new Uint8Array([...directory, ...end])]);
+}
+
+/**
+ * Returns the files whose paths match. Throws if the archive is damaged, or if they have more than `limit` bytes.
+ * @param {Blob} zip
+ * @param {RegExp} wanted
+ * @param {number} limit
+ */
+async function unzipped(zip, wanted, limit) {
+  const view = new DataView(await zip.arrayBuffer());
+  const two = (/** @type {number} */ place) => view.getUint16(place, true);
+  const four = (/** @type {number} */ place) => view.getUint32(place, true);
+  let end = view.byteLength - 22;
+  while (four(end) !== 0x06054b50) end -= 1;
+  let room = limit;
+  const counted = () => new TransformStream({ transform: (chunk, next) => ((room -= chunk.length) < 0 ? next.error() : next.enqueue(chunk)) });
+  /** @type {Map<string, Blob>} */
+  const out = new Map();
+  for (let entry = four(end + 16); four(entry) === 0x02014b50; entry += 46 + two(entry + 28) + two(entry + 30) + two(entry + 32)) {
+    const path = (await zip.slice(entry + 46, entry + 46 + two(entry + 28)).text()).replaceAll('\\', '/');
+    if (!wanted.test(path)) continue;
+    const local = four(entry + 42);
+    const start = local + 30 + two(local + 26) + two(local + 28);
+    const stored = zip.slice(start, start + four(entry + 20)).stream();
+    const plain = two(entry + 10) ? stored.pipeThrough(new DecompressionStream('deflate-raw')) : stored;
+    out.set(path, await new Response(plain.pipeThrough(counted())).blob());
+  }
+  return out;
 }

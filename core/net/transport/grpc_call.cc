@@ -231,6 +231,10 @@ void GrpcCall::wait_for_answer() {
 
 void GrpcCall::on_request(BytesView bytes) {
   auto request = method_->decode(bytes);
+  // The decoder names the field, but etcd's clients know this error by its text.
+  // differs: before 3.6, etcd ignores an unknown sort order, and panics at an unknown sort target. Orrery refuses both.
+  if (!request && request.error().code == Errc::InvalidSortOption)
+    request = fail(Errc::InvalidSortOption);
   if (!request) return finish(status_of(request.error()));
   if (is(Streaming::Parts) && is_at_learner()) return refuse_at_learner();
   if (is(Streaming::Parts)) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <cmath>
 #include <cstdlib>
 #include <optional>
 #include <yaml.h>
@@ -84,9 +85,12 @@ std::optional<std::string> number_of(std::string word) {
   }
   char* end = nullptr;
   errno = 0;
-  (void)std::strtod(digits.c_str(), &end);
+  const double value = std::strtod(digits.c_str(), &end);
   if (errno != 0 || end != digits.c_str() + digits.size()) return std::nullopt;
-  return (is_negative ? "-" : "") + digits;
+  // etcd converts its YAML to JSON, where 8e6 and 100.0 are written as integers.
+  const bool is_whole = value < 1e19 && value == std::floor(value);
+  return (is_negative ? "-" : "") +
+         (is_whole ? std::to_string(static_cast<std::uint64_t>(value)) : digits);
 }
 
 FileSetting scalar_setting(const std::string& name, const yaml_node_t& node) {

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <cstdlib>
 #include <fcntl.h>
+#include <map>
+#include <mutex>
 #include <sys/stat.h>
 #include <thread>
 
@@ -14,6 +16,7 @@
 
 #ifdef ORRERY_LINUX
 #include <sys/prctl.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 #endif
 
@@ -75,10 +78,23 @@ linux_abi::LandlockRuleset restricted_by(int abi) {
           .scopes = since(6, linux_abi::kSignalScope)};
 }
 
+// A rule belongs to an inode. 9P, which WSL uses for Windows' drives, makes a new one after the last descriptor is closed.
+void keep_inode(const std::string& path, int place) {
+  constexpr long kNinePMagic = 0x01021997;
+  struct statfs system = {};
+  if (::fstatfs(place, &system) != 0 || system.f_type != kNinePMagic) return;
+  static std::mutex mutex;
+  static std::map<std::string, Descriptor> kept;
+  const std::scoped_lock lock(mutex);
+  std::erase_if(kept, [](const auto& one) { return ::access(one.first.c_str(), F_OK) != 0; });
+  kept.insert_or_assign(path, Descriptor(::fcntl(place, F_DUPFD_CLOEXEC, 0)));
+}
+
 // A path that does not exist needs no rule.
 bool allow(int rules, const std::string& path, std::uint64_t what) {
   const Descriptor place(::open(path.c_str(), O_PATH | O_CLOEXEC));
   if (!place.is_open()) return true;
+  keep_inode(path, place.number());
   struct stat facts = {};
   const bool is_folder = ::fstat(place.number(), &facts) == 0 && S_ISDIR(facts.st_mode);
   const std::uint64_t of_files =

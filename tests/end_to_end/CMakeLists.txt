@@ -1,6 +1,6 @@
 # These tests compile nothing, so they are how the short run of tests/run reaches the upper layers.
 set(programs ORRERY=$<TARGET_FILE:orrery>)
-set(suites terminal)
+set(suites terminal typed_text etcd_behavior timed_faults searches teaching)
 if(ORRERY_GUI)
   list(APPEND programs ORRERY_GUI=$<TARGET_FILE:orrery-gui>)
   list(APPEND suites window)
@@ -8,5 +8,8 @@ endif()
 foreach(suite IN LISTS suites)
   add_test(NAME EndToEnd.${suite}
     COMMAND ${ORRERY_TEST_PYTHON} -B -m pytest -q -p no:cacheprovider ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
-  set_tests_properties(EndToEnd.${suite} PROPERTIES LABELS "short;end_to_end" ENVIRONMENT "${programs}" COST 60)
+  set_tests_properties(EndToEnd.${suite} PROPERTIES LABELS end_to_end ENVIRONMENT "${programs}" COST 60)
+  if(suite MATCHES "terminal|window|typed_text")
+    set_property(TEST EndToEnd.${suite} APPEND PROPERTY LABELS short)
+  endif()
 endforeach()

@@ -1,0 +1,135 @@
+"""Writes labs and grades classes as a teacher does."""
+
+import csv
+import re
+
+import pytest
+
+TASK = """quietly cluster 3 --seed 1
+quietly settle
+task Take the leader out.
+{rule}
+partition leader
+run 5s
+goal leader != none and leader != {{leader}} as Another member leads
+"""
+
+
+def write_lab(folder, rule):
+    (folder / "labs/90-mine").mkdir(parents=True)
+    (folder / "labs/90-mine/lab.md").write_text("# Lab 90: mine\n\n## Part 1: mine\n")
+    (folder / "labs/90-mine/scenario.crank").write_text(TASK.format(rule=rule))
+
+
+def substitute(file, pattern, replacement):
+    file.write_text(re.sub(pattern, replacement, file.read_text("utf-8"), count=1, flags=re.MULTILINE), "utf-8")
+
+
+@pytest.mark.parametrize("heading", ["第 1 部分：租约", "第1部分: 租约", "Part 1：租约", "第一部分：租约", "1. Teil: 租约"])
+def test_a_heading_may_be_in_any_language(orrery, tmp_path, heading):
+    orrery("lab", "new", "mine")
+    substitute(next(tmp_path.glob("labs/*/lab.md")), "^## .*", f"## {heading}")
+    assert re.search(r"Part 1 of \d: 租约", orrery("lab", "mine"))
+
+
+def test_text_without_spaces_is_measured_and_wrapped(orrery, tmp_path):
+    orrery("lab", "new", "mine")
+    substitute(next(tmp_path.glob("labs/*/scenario.crank")), "^task .*", "task " + "这是一个非常长的任务说明，" * 20)
+    assert "130 words" in orrery("lab", "check", "mine", status=1, with_errors=True)
+    lines = [line for line in orrery("play", "mine").splitlines() if "任务" in line]
+    assert len(lines) > 5
+    assert all(len(line.encode("gbk")) <= 80 and not line.startswith("，") for line in lines)
+
+
+@pytest.mark.parametrize(("line_end", "encoding"), [("\r", "utf-8"), ("\r\n", "utf-16")])
+def test_a_lab_is_checked_as_any_editor_saves_it(orrery, tmp_path, line_end, encoding):
+    orrery("lab", "new", "mine")
+    plain = orrery("lab", "check", "mine")
+    for file in tmp_path.glob("labs/*/*.*"):
+        file.write_bytes(file.read_text().replace("\n", line_end).encode(encoding))
+    seconds = re.compile(r"[\d.]+ s\b")
+    assert seconds.sub("", orrery("lab", "check", "mine")) == seconds.sub("", plain)
+
+
+@pytest.mark.parametrize("line", ["find n1.commit > n1.durable", "quietly repeat 1 find n1.commit > n1.durable"])
+def test_a_search_does_no_task(orrery, line):
+    assert "would do this part" in orrery("lab", 5, typed=f"answer 1\n{line}\n", status=2, with_errors=True)
+
+
+@pytest.mark.parametrize(("release", "points"), [("0.4.3", 3), ("0.4.4", 0)])
+def test_a_record_keeps_the_rule_of_its_release(orrery, tmp_path, release, points):
+    record = f"# Lab: commit-rule\n\n# Part 1\n# Worlds:\n# Release: {release}\n# Edition: 3\nanswer 1\nfind n1.commit > n1.durable\n"
+    (tmp_path / "old.record").write_text(record)
+    assert f"Part 1: {points} of" in orrery("grade", 5, "old.record", status=1)
+
+
+def test_a_hidden_value_cannot_be_printed_before_the_prediction(orrery):
+    assert "prediction first" in orrery("lab", 5, typed="print n1.commit\n", status=2, with_errors=True)
+    orrery("lab", 5, typed="print n1.durable\nanswer 1\nprint n1.commit\n")
+
+
+def test_a_limit_counts_the_faults_of_when(orrery, tmp_path):
+    write_lab(tmp_path, "limit crash 0")
+    assert "allows at most 0" in orrery("lab", "mine", typed="when true crash leader\nrun 5s\n")
+
+
+def test_the_end_of_a_timed_fault_can_be_forbidden(orrery, tmp_path):
+    write_lab(tmp_path, "forbid restart")
+    assert "`restart`" in orrery("lab", "mine", typed="when true crash leader for 1s\n", status=2, with_errors=True)
+
+
+def test_a_hint_in_a_dead_end_names_a_way_back_that_works(orrery):
+    assert "no longer works" not in orrery("lab", 15, typed="hint\nhold c2->n1\nrun 1s\nhint\n")
+    back = " ".join(re.search(r"`(jump\s+\d+)`", orrery("lab", 15, typed="run 1s\nhint\n"))[1].split())
+    assert "Done:" in orrery("lab", 15, typed=f"run 1s\n{back}\nhold c2->n1\nrun 1s\nrelease\nrun 1s\n")
+
+
+def test_the_reason_for_a_lost_point_leaves_out_what_was_right(orrery):
+    changes = ("revoke-permission app /app/ --prefix", "grant-permission app read /app/color")
+    orrery("lab", 30, "--part", 2, "--record", "r.json", typed="".join(f"role {one} --user=root:secret\n" for one in changes) + "run 1s\n")
+    reason = re.search("sorts before it.*", orrery("grade", 30, "r.json", status=1))[0]
+    assert "/app/color" in reason
+    assert "/app/keys/tls" not in reason
+
+
+def test_a_shared_script_keeps_its_narration_as_text(orrery, tmp_path):
+    script = "cluster 3\nsay <b>租约</b>\nsettle\nmark ready\nask How many keys?\n? n1.keys\n= None yet.\n\nreveal\nput a 1\n"
+    (tmp_path / "talk.crank").write_text(script, "utf-8")
+    orrery("share", "talk.crank", "--text", "--at", "ready")
+    narration = (tmp_path / "talk.html").read_text("utf-8").partition('class="narration"')[2].partition("</ol>")[0]
+    assert re.search("&lt;b&gt;租约.*Mark: ready.*How many keys.*<details>.*None yet", narration, re.DOTALL)
+    orrery("share", "talk.crank", "--text", "--anonymize")
+    assert "租约" not in (tmp_path / "talk.html").read_text("utf-8")
+
+
+@pytest.fixture
+def export(orrery, tmp_path):
+    def run(kind, roster, *files):
+        for name in files:
+            file = tmp_path / "class" / name
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text("# Lab: first-watch\n\n# Part 1\nput hello world1\n")
+        (tmp_path / "roster.csv").write_text(roster)
+        orrery("grade", 1, "--class", "class", "--roster", "roster.csv", f"--{kind}", "out.csv")
+        return list(csv.reader((tmp_path / "out.csv").read_text("utf-8-sig").splitlines()))[1:]
+
+    return run
+
+
+def test_a_rosters_ids_reach_every_export(export):
+    roster = "First name,Last name,ID number,Email address\nAnna Maria,Smith,7001,a@example.org\n"
+    assert [row[:2] for row in export("csv", roster, "Anna Smith.record")] == [["Anna Smith", "7001"]]
+    assert export("moodle", roster)[0][0] == "a@example.org"
+    canvas = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Smith, Anna",4711,7001,asmith,A\n'
+    assert export("canvas", canvas)[1][1:4] == ["4711", "7001", "asmith"]
+
+
+def test_a_download_from_blackboard_is_matched_by_user_names(export):
+    files = [f"Lab_1_{user}_attempt_2026-10-01-10-00-00_my_lab.record" for user in ("asmith", "b_jones")]
+    rows = export("csv", "Last Name,First Name,Username,Student ID\nSmith,Anna,asmith,7001\nJones,Bob,b_jones,7002\n", *files)
+    assert [row[:2] for row in rows] == [["asmith", "7001"], ["b_jones", "7002"]]
+
+
+def test_surnames_under_an_unknown_heading_are_kept(export):
+    rows = export("csv", "Nome,Sloinne,Email\nAna,Silva,a@example.org\nRui,Costa,r@example.org\n", "Ana Silva.record")
+    assert [row[0] for row in rows] == ["Ana Silva", "Rui Costa"]

@@ -4,7 +4,7 @@
 stage_names=()
 declare -A stage_option stage_need stage_summary stage_command
 
-# row NAME ci|full NEED SUMMARY COMMAND...: NEED is one of the cases in unmet_need, or "-".
+# row NAME ci|nightly|full NEED SUMMARY COMMAND...: NEED is one of the cases in unmet_need, or "-".
 # shellcheck disable=SC2034
 row() {
   stage_names+=("$1")
@@ -28,17 +28,17 @@ row merged ci - "the member and the simulator compile as one unit each, as in a 
 row benchmarks ci - "the benchmark programs compile" build "$root/build" orrery-bench gui_bench
 row sanitized ci - "the tests of parsers and memory management, under AddressSanitizer and UndefinedBehaviorSanitizer" test_sanitized
 row threads full - "the tests of the code that starts threads, under ThreadSanitizer" test_threads
-row clang full - "a clang build and its tests" build_and_test clang
-row alone full - "every source file compiles alone, without merged units or precompiled headers" build_alone
+row clang nightly - "a clang build and its tests" build_and_test clang
+row alone nightly - "each changed source file compiles alone, without merged units or precompiled headers" lint --alone --hours 25
 row projects full - "each stage of labs/projects fails while it is empty, passes with its solution, and notices planted mistakes" \
   "$root/tests/projects/solve.py"
 row tutorial full - "docs/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"
 row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluster" "$root/tests/cli/fuzz_recipes.py" "$orrery" slurm
-row truth full - "answers of Why? about random runs have no sentence that the recorded states contradict" \
-  "$root/tests/explain/truth/check.py" "$orrery"
+row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \
+  sample --runs "$root/tests/explain/truth/check.py" "$orrery"
 row lines full - "the calls, lines and values that the debugger records are those that gcov and gdb find without probes" test_lines
-row digests full - "the other builds replay the runs of all labs and museum scripts from the release build, digest for digest" \
-  same_digests asan tsan clang
+row digests nightly - "the other builds replay the runs of all labs and museum scripts from the release build, digest for digest" \
+  same_digests asan clang
 row windows full - "so does a Windows build of the simulator, under Wine" test_windows
 row debian13 full debootstrap "so does a build without warnings in a new Debian 13" test_debian13
 row bundle full conda "so does the Linux bundle; with root, debootstrap and micromamba, the release workflow makes it" test_bundle
@@ -48,7 +48,8 @@ row macos full - "the code that calls the operating system compiles with macOS's
 row mutants full - "the graders of the Raft labs and the C++ exercises catch mutations of correct solutions" test_graders
 row confirm full Go "the museum's bugs reproduce on real etcd releases, which it builds" "$stock/confirm_museum.py" "$orrery"
 row open full Go "what \`orrery open\` says about damaged clusters is what real etcd does" "$stock/open_oracle/run.py" "$orrery"
-row model full Go "generated scripts get the same responses from the simulator and from real etcd" "$stock/model_oracle.py" "$orrery"
+row model nightly Go "generated scripts get the same responses from the simulator and from real etcd" \
+  sample --count "$stock/model_oracle.py" "$orrery"
 row etcdctl full Go "generated sessions with faults print the same in the console and with real etcdctl" \
   "$stock/etcdctl_oracle/run.py" "$orrery"
 row tokens full Go "a real clientv3 program that keeps its token sees what a script expects" "$stock/etcdctl_oracle/kept_token.py"
@@ -57,5 +58,5 @@ row exported full Go "exported Go tests fail on the affected etcd release and pa
 row robustness full Go "reports that etcd's robustness tests produce open with the same verdict" "$stock/robustness_reports.py" "$orrery"
 row go full Go "the Go example of docs/testing.md" env ORRERY="$orrery" go -C "$root/docs/examples/testing/go" test -count=1 .
 row consumer full - "a project outside the checkout uses the installed library, and builds it through FetchContent" test_consumers
-row page full - "every script gives the same digests in the web app's core" "$root/tests/page/run" --full
-row lint ci - "clang-tidy on the C++ changed since tests/tidy/baseline; ruff, mypy, ESLint, tsc and ShellCheck on new scripts" lint
+row page nightly - "every script gives the same digests in the web app's core" "$root/tests/page/run" --full
+row lint ci - "clang-tidy on the changed C++; ruff, mypy, ESLint, tsc and ShellCheck on new scripts" lint

@@ -25,7 +25,7 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
       - uses: actions/checkout@v7
         with:
-          # The linter checks the files that changed since the commit in tests/tidy/baseline.
+          # The linter checks the files that changed since ORRERY_LINT_BASE.
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -35,6 +35,8 @@ jobs:
           key: tests-${{ github.sha }}
           restore-keys: tests-
       - run: ./tests/run --ci
+        env:
+          ORRERY_LINT_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       # The run after a failure needs the compiled objects most.
       - if: always()
         uses: actions/cache/save@v6

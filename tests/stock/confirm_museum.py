@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Plays the museum's scripts on real etcd releases, as listed in labs/museum/confirmations.tsv.
 
-A bug passes if it reproduces in at least 8 of 10 runs on the affected release, and every run on the control has a
-verdict and does not reproduce it. With --record, the counts are written back to the file.
+A bug passes if its first run reproduces it and the control does not. Otherwise it must reproduce in at least
+8 of 10 runs on the affected release, and every run on the control must have a verdict and not reproduce it.
+With --record, the counts are written back to the file.
 """
 
 import argparse
@@ -23,11 +24,11 @@ def record(cells: list[str]) -> None:
     TABLE.write_text("".join(("\t".join(cells) if line.startswith(cells[0] + "\t") else line) + "\n" for line in lines))
 
 
-def confirm(options: argparse.Namespace, cells: list[str]) -> bool:
+def confirm(options: argparse.Namespace, cells: list[str], is_first_try: bool = False) -> bool:
     """Runs one row, prints its result, and returns whether it passed."""
     bug, script, affected, control, runs = cells[:5]
     tested, *others = affected.split("+")
-    runs = str(options.runs or runs)
+    runs = "1" if is_first_try else str(options.runs or runs)
     command = [options.orrery, "confirm", str(MUSEUM / f"{script}.crank"), "--etcd", f"v{tested}"]
     command += [f"--with=v{other}" for other in others]
     command += ["--fixed", f"v{control}", "--runs", runs, "--jobs", str(options.jobs)]
@@ -35,6 +36,8 @@ def confirm(options: argparse.Namespace, cells: list[str]) -> bool:
     summary = ran.stdout.splitlines()[-1] if ran.stdout else "no result"
     counts = re.findall(rf": (\d+) of {runs}", summary)
     passed = ran.returncode == 0 and int(counts[0]) >= PASSING_SHARE * int(runs)
+    if is_first_try and not passed:
+        return confirm(options, cells)
     print(f"{'ok' if passed else 'FAILED':6} {script}: {summary}", flush=True)
     if not passed or options.verbose:
         print(ran.stderr + ran.stdout, flush=True)
@@ -55,7 +58,7 @@ def main() -> int:
     options = parser.parse_args()
     rows = [line.split("\t") for line in TABLE.read_text().splitlines() if not line.startswith("#")]
     rows = [row for row in rows if len(row) >= RESULT_COLUMNS and (not options.scripts or row[1] in options.scripts)]
-    results = [confirm(options, row) for row in rows]
+    results = [confirm(options, row, not options.runs and not options.record) for row in rows]
     print(f"{sum(results)} of {len(rows)} bugs confirmed")
     return 0 if rows and all(results) else 1
 

@@ -1,5 +1,6 @@
 """Access to the checkout that the linters examine."""
 
+import os
 import subprocess
 from pathlib import Path
 
@@ -29,6 +30,17 @@ def project_files() -> list[str]:
     if names is None:
         raise SetupError(f"{ROOT} is not a git checkout")
     return sorted({name for name in names + new_files() if (ROOT / name).is_file()})
+
+
+def base_commit(hours: int) -> str:
+    """Returns ORRERY_LINT_BASE, or else where this branch left the published one, or else the commit from some hours before the last."""
+    if chosen := os.environ.get("ORRERY_LINT_BASE"):
+        return chosen
+    fork = git("merge-base", "HEAD", "origin/HEAD")
+    if fork and fork != git("rev-parse", "HEAD"):
+        return fork[0]
+    last = int((git("log", "-1", "--format=%ct") or ["0"])[0])
+    return (git("rev-list", "-1", f"--before={last - hours * 3600}", "HEAD") or ["before the first"])[0]
 
 
 def changed_since(commit: str) -> list[str] | None:

@@ -129,6 +129,17 @@ def check_unit(unit: Unit) -> list[str]:
     return findings
 
 
+def compile_alone(names: list[str], build: Path) -> bool:
+    """A unity unit hides a missing include, but an edited file is compiled alone."""
+    units = read_units(build)
+    choose_sources(units, [ROOT / name for name in names])
+    commands = [["g++", "-fsyntax-only", *unit.flags, str(source)] for unit in units for source in unit.chosen]
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        failed = sum(status != 0 for status in pool.map(subprocess.call, commands))
+    print(f"compiled {len(commands)} files alone, {failed} failed")
+    return failed == 0
+
+
 def lint_cpp(names: list[str], build: Path) -> bool:
     if not names:
         print("clang-tidy: checked 0 files")

@@ -22,7 +22,6 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"is_url", "is_address_without_path"},
     {"send_no_leader", "send_stream_error"},
     {"checks_leadership", "is_leader_to_check"},
-    {"set_ttl_if_revoked", "after_lost_lease"},
     {"run_raft", "raft_loop"},
     {"run_apply", "apply_loop"},
     {"run_read", "read_loop"},

@@ -10,10 +10,10 @@ namespace orrery::server {
 
 namespace {
 
-rpc::LeaseKeepAliveResponse& response_of(HandlerLane& renewal);
 HandlerPhase answer_ttl(HandlerLane& handler, std::int64_t ttl);
 HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler);
-HandlerPhase after_lost_lease(const Context& context, HandlerLane& handler, Errc why);
+void set_ttl_if_revoked(const Context& context, HandlerLane& handler);
+HandlerPhase after_lost_lease(HandlerLane& handler, Errc why);
 
 }  // namespace
 
@@ -46,8 +46,7 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
                         "the lease has not expired", {{"lease", id}})) {
         return HandlerPhase::WaitRevoked;
       }
-      if (context.has_bug(Bug::LeaseRenewNoRecheck))
-        response_of(handler).ttl = lessor.find(id)->ttl;
+      set_ttl_if_revoked(context, handler);
       if (lessor.must_clear_checkpoint(id)) return clear_checkpoint_then_refresh(handler);
       return HandlerPhase::Refresh;
     }
@@ -55,7 +54,7 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
     // Restarts the lease's time. etcd has released the lessor's mutex since Renew, so finish_renew checks again.
     case HandlerPhase::Refresh: {
       const auto ttl = lessor.finish_renew(id, context.now(), context.guards);
-      if (!ttl) return after_lost_lease(context, handler, ttl.error().code);
+      if (!ttl) return after_lost_lease(handler, ttl.error().code);
       return answer_ttl(handler, *ttl);
     }
 
@@ -90,13 +89,19 @@ HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler) {
   return HandlerPhase::Propose;
 }
 
+// Prepares the answer for the case that the lease is revoked before Refresh.
+void set_ttl_if_revoked(const Context& context, HandlerLane& handler) {
+  response_of(handler).ttl = 0;
+  // etcd #20590: the lease is renewed as it was found here, even if it has been revoked by then.
+  if (context.has_bug(Bug::LeaseRenewNoRecheck)) {
+    response_of(handler).ttl = context.memory.lessor.find(renewed(handler))->ttl;
+  }
+}
+
 // Since Renew, the lease has been revoked or this member has been demoted.
-HandlerPhase after_lost_lease(const Context& context, HandlerLane& handler, Errc why) {
-  if (why != Errc::LeaseNotFound) return HandlerPhase::Forward;
-  // etcd #20590: the lease is renewed as Renew found it, although it has been revoked since.
-  if (context.has_bug(Bug::LeaseRenewNoRecheck))
-    return answer_ttl(handler, response_of(handler).ttl);
-  return answer_ttl(handler, 0);
+HandlerPhase after_lost_lease(HandlerLane& handler, Errc why) {
+  if (why == Errc::LeaseNotFound) return answer_ttl(handler, response_of(handler).ttl);
+  return HandlerPhase::Forward;
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 //   when value("/lock") == "A" hold n1->n3 for 3s
 // Conditions are evaluated after every step, so the fault lands on the exact step. Each fires once, and a fault with
 // a duration is undone by the simulated clock. Only the fault's actions are recorded, so a run replays without its
-// conditions. The ends of timed faults follow the cursor, so that a fault also ends after the user has gone back into it.
+// conditions. The ends of timed faults follow the cursor, so a fault also ends after a rewind into it.
 #pragma once
 
 #include <optional>

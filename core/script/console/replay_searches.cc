@@ -140,7 +140,7 @@ Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expr
       if (!progress_callback.lasts(step, last)) return not_awaited();
       const sim::World end = explain::recovered_future(world, future);
       const auto value = holds(bad, WorldTerms(end));
-      had_value = had_value || value.has_value();
+      had_value = had_value || value.has_value() || value.error().code == Errc::InvalidState;
       outcome.ends_so += value.value_or(false) ? 1U : 0U;
     }
     out.push_back(outcome);

@@ -96,9 +96,10 @@ class Explorer {
     return out;
   }
 
+  // A condition about a member that is down is false. One about a member that does not exist has no value.
   bool is_target(const Frontier& here) {
     const auto value = holds(condition_, WorldTerms(here.world, here.broken));
-    had_value_ = had_value_ || value.has_value();
+    had_value_ = had_value_ || value.has_value() || value.error().code == Errc::InvalidState;
     return value.value_or(false);
   }
 
@@ -181,9 +182,8 @@ class Explorer {
   const ProgressCallback& progress_callback_;
   bool looks_at_invariants_;
   std::set<Digest> seen_;
-  std::deque<Origin> origins_;  // indexed by state; 0 is the initial state
-  std::deque<Frontier>
-      frontier_;  // of the states that wait for their turn, those whose world is kept
+  std::deque<Origin> origins_;     // indexed by state; 0 is the initial state
+  std::deque<Frontier> frontier_;  // the waiting states whose world is kept
   bool had_value_ = false;
 };
 

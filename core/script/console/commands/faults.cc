@@ -312,10 +312,11 @@ Result<Actions> partition(const sim::World& world, const Arguments& arguments) {
   }
   Actions out{.all = {}, .already = "these links are already cut"};
   const auto sides = sides_of(world, std::move(groups));
-  if (std::ranges::count_if(sides, [](const auto& side) { return !side.empty(); }) < 2)
+  if (std::ranges::count_if(sides, [](const auto& side) { return !side.empty(); }) < 2) {
     out.already =
         "nothing is cut, because all members are on one side; put bars between the sides, as in "
         "`partition n1 | n2 | n3`";
+  }
   for (const sim::Cut& one : cuts_between(world, sides, arguments.is_on("--one-way"))) {
     out.all.emplace_back(one);
   }

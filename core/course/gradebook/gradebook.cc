@@ -120,6 +120,19 @@ Gradebook moodle_by_student(std::vector<CohortRow> rows, const std::vector<Owner
   return out;
 }
 
+// `student` is what the record says, and counts only if no roster has IDs.
+std::string canvas_line(const CohortRow& row, const std::string& id, const std::string& student,
+                        RosterIds ids) {
+  if (ids == RosterIds())
+    ids = {.mail = is_mail(student) ? student : "", .number = is_number(student) ? student : ""};
+  const auto cell = [](const std::string& one) {
+    return one.empty() ? one : exporter::csv_cell(one);
+  };
+  return exporter::csv_line({exporter::csv_cell(row.name), id, cell(ids.number),
+                             cell(ids.login.empty() ? ids.mail : ids.login), "",
+                             std::to_string(row.points())});
+}
+
 }  // namespace
 
 std::vector<CohortRow> with_roster_ids(std::vector<CohortRow> rows,
@@ -166,12 +179,7 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
       out.warnings.push_back(
           row.name + ": the row has no Canvas ID, student number or e-mail address, only a name");
     }
-    RosterIds ids = owners[i].listed;
-    if (ids == RosterIds())
-      ids = {.mail = is_mail(student) ? student : "", .number = is_number(student) ? student : ""};
-    out.csv += exporter::csv_line({exporter::csv_cell(row.name), id, exporter::csv_cell(ids.number),
-                                   exporter::csv_cell(ids.login.empty() ? ids.mail : ids.login), "",
-                                   std::to_string(row.points())});
+    out.csv += canvas_line(row, id, student, owners[i].listed);
   }
   warn_of_other_totals(rows, out);
   return out;

@@ -1,8 +1,8 @@
 """Keeps a student's attempts whole when the class is served by another release, or with changed labs.
 
-A chapter of `run.jsonl` holds button presses such as "Continue" and "answer 2". In another edition of the lab they would answer other
-questions, and the page would store that in place of the student's attempt. The lab record names each attempt's edition and release, so
-such a chapter is replaced by one that opens the record.
+A chapter of `run.jsonl` holds button presses such as "Continue" and "answer 2". In another edition of the lab they would answer
+other questions, and the page would store that in place of the student's attempt. The lab record names each attempt's edition
+and release, so such a chapter is replaced by one that opens the record.
 """
 
 from __future__ import annotations
@@ -42,11 +42,11 @@ def put_attempts(record: dict[str, Any], part: str, attempts: list[Attempt]) -> 
         record |= {f"{part} {name}{suffix}": value for name, value in attempt.items()}
 
 
-def restore_overwritten(home: Path) -> None:
-    """Puts back the attempts that only the journal still has, before the record's own."""
+def restore_overwritten(home: Path) -> bool:
+    """Puts back the attempts that only the journal still has, before the record's own. Returns whether there were any."""
     record = read_json(home / RECORD)
     if not record or not (home / JOURNAL).is_file():
-        return
+        return False
     restored = dict(record)
     in_record = attempts_in(record)
     in_journal = attempts_in(Journal(home).as_record({}))
@@ -60,3 +60,4 @@ def restore_overwritten(home: Path) -> None:
     if restored != record:
         back_up(home / RECORD)
         write_whole(home / RECORD, json.dumps(restored, ensure_ascii=False, indent=1))
+    return restored != record

@@ -111,12 +111,14 @@ class Notebook:
         if lines and lines[0].get("site") == site:
             return
         self.settle()
-        restore_overwritten(self.home)
+        is_restored = restore_overwritten(self.home)
         self._record = None
         opened = open_lab_in(lines)
         record = {**({"student": student} if student else {}), **read_json(self.home / RECORD)}
         if not opened or not any(key.startswith(f"{opened.get('lab')} ") for key in record):
             return
+        if opened is lines[-1] and "resume" not in opened and not is_restored:
+            return  # nothing was pressed yet
         chapter = f"{self.chapter}~"
         back_up(self.home / LINES)
         again = reopening(opened.get("lab"), record, self.shown.get("part", 0))

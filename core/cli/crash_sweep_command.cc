@@ -43,11 +43,12 @@ int sweep(const SweepCommand& options) {
       std::ranges::count_if(course::commands_of(play->script()), [](const script::Command* one) {
         return holds_alternative<script::Cluster>(course::without_quietly(one->body));
       });
-  if (runs > 1)
+  if (runs > 1) {
     err(
         text("The script starts {} clusters, and only the last is checked. Give each a script of "
              "its own.\n",
              runs));
+  }
   const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
   const platform::Interrupt interrupt;
   const auto progress = [&](std::size_t step, std::size_t steps) {

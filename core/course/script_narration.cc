@@ -23,9 +23,10 @@ void ScriptNarration::add(const LabScene& scene, const script::Interpreter& run)
   }
   if (const script::Arguments* mark = script::arguments_of(scene.command.body, "mark"))
     words = "Mark: " + mark->text("NAME");
-  if (!words.empty())
+  if (!words.empty()) {
     passages_.push_back(
         {run.timeline().position(), words, is_command(scene.command.body, {"reveal"})});
+  }
 }
 
 std::string ScriptNarration::html() const {

@@ -12,7 +12,9 @@ def exactly(release, members=1):
 
 @pytest.mark.parametrize(("release", "compacted"), [("v3.4.23", "< 3"), ("v3.6.14", "== 3")])
 def test_an_idle_round_restarts_the_compactors_wait_only_before_36(console, release, compacted):
-    console(f"cluster 1 --as {release} {PERIODIC}", "run 45s", "put a 1", "put a 2", "run 28s", f"expect n1.compacted {compacted}")
+    console(
+        f"cluster 1 --as {release} {PERIODIC}", "run 45s", "put a 1", "put a 2", "run 28s", f"expect n1.compacted {compacted}"
+    )
 
 
 def test_a_failed_periodic_compaction_is_tried_again(console):
@@ -22,14 +24,23 @@ def test_a_failed_periodic_compaction_is_tried_again(console):
 
 @pytest.mark.parametrize(("release", "is_rejected"), [("v3.5.15 --exact", True), ("v3.5.2 --exact", False), ("v3.5", False)])
 def test_a_member_that_lags_by_one_entry_rejects_a_new_token(console, release, is_rejected):
-    setup = (f"cluster 3 --as {release}", "settle election", "user add root:pw", "auth enable", "run 1s", "link n3->n1 latency 300ms")
+    setup = (
+        f"cluster 3 --as {release}",
+        "settle election",
+        "user add root:pw",
+        "auth enable",
+        "run 1s",
+        "link n3->n1 latency 300ms",
+    )
     user = "--user=root:pw --keep-token"
     output = console(*setup, f"get k --consistency=s {user} --endpoints=n3", f"put k 1 {user} --endpoints=n1")
     assert ("invalid auth token" in output) == is_rejected
 
 
 def test_a_learner_ends_a_watch_from_36_on(console):
-    output = console(exactly("v3.6.14"), *LEARNER, "watch a --rev=2 --endpoints=n2 &", "run 3s", "expect w1.canceled and w1.events == 0")
+    output = console(
+        exactly("v3.6.14"), *LEARNER, "watch a --rev=2 --endpoints=n2 &", "run 3s", "expect w1.canceled and w1.events == 0"
+    )
     assert "not supported for learner" in output
 
 
@@ -76,7 +87,9 @@ def test_the_order_of_a_transactions_checks(console, release, error):
 
 
 def test_a_read_leaves_a_member_that_is_down(console):
-    console("cluster 3", "settle", "put a 1", "run 3s", "as c2: get a &", "step 5", "crash n3", "run 6s", 'expect c2.told("a") == "1"')
+    console(
+        "cluster 3", "settle", "put a 1", "run 3s", "as c2: get a &", "step 5", "crash n3", "run 6s", 'expect c2.told("a") == "1"'
+    )
 
 
 def test_a_software_transaction_fails_at_a_member_that_lags(console):
@@ -84,7 +97,9 @@ def test_a_software_transaction_fails_at_a_member_that_lags(console):
     assert "future revision" in console(*lagging, "transfer a b 1 --isolation=serializable --endpoints=n3,n1")
 
 
-@pytest.mark.parametrize(("flag", "outcome"), [("--ignore-expiry", "holds(B) and holds(C)"), ("", "not holds(B) and not holds(C)")])
+@pytest.mark.parametrize(
+    ("flag", "outcome"), [("--ignore-expiry", "holds(B) and holds(C)"), ("", "not holds(B) and not holds(C)")]
+)
 def test_candidates_without_leases_all_win_if_they_ignore_their_sessions(console, flag, outcome):
     waiting = [f"elect svc {name} --name {name} --ttl=2 {flag}" for name in "BC"]
     ended = ("lease revoke L2", "lease revoke L3", "run 3s", "cancel A", "run 1s")

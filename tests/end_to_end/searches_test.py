@@ -31,7 +31,9 @@ def test_sweep_says_that_it_checks_only_the_last_cluster(orrery, tmp_path):
 def test_an_interrupted_sweep_prints_its_findings(tmp_path):
     (tmp_path / "long.crank").write_text(BROKEN + "repeat 500 put a% 1\n")
     master, slave = pty.openpty()
-    with subprocess.Popen([os.environ["ORRERY"], "sweep", "long.crank"], stdout=subprocess.PIPE, stderr=slave, cwd=tmp_path) as sweep:
+    with subprocess.Popen(
+        [os.environ["ORRERY"], "sweep", "long.crank"], stdout=subprocess.PIPE, stderr=slave, cwd=tmp_path
+    ) as sweep:
         os.close(slave)
         progress = b""
         while b"\r400 of" not in progress:

@@ -58,7 +58,9 @@ def test_a_search_does_no_task(orrery, line):
 
 @pytest.mark.parametrize(("release", "points"), [("0.4.3", 3), ("0.4.4", 0)])
 def test_a_record_keeps_the_rule_of_its_release(orrery, tmp_path, release, points):
-    record = f"# Lab: commit-rule\n\n# Part 1\n# Worlds:\n# Release: {release}\n# Edition: 3\nanswer 1\nfind n1.commit > n1.durable\n"
+    record = (
+        f"# Lab: commit-rule\n\n# Part 1\n# Worlds:\n# Release: {release}\n# Edition: 3\nanswer 1\nfind n1.commit > n1.durable\n"
+    )
     (tmp_path / "old.record").write_text(record)
     assert f"Part 1: {points} of" in orrery("grade", 5, "old.record", status=1)
 
@@ -86,7 +88,15 @@ def test_a_hint_in_a_dead_end_names_a_way_back_that_works(orrery):
 
 def test_the_reason_for_a_lost_point_leaves_out_what_was_right(orrery):
     changes = ("revoke-permission app /app/ --prefix", "grant-permission app read /app/color")
-    orrery("lab", 30, "--part", 2, "--record", "r.json", typed="".join(f"role {one} --user=root:secret\n" for one in changes) + "run 1s\n")
+    orrery(
+        "lab",
+        30,
+        "--part",
+        2,
+        "--record",
+        "r.json",
+        typed="".join(f"role {one} --user=root:secret\n" for one in changes) + "run 1s\n",
+    )
     reason = re.search("sorts before it.*", orrery("grade", 30, "r.json", status=1))[0]
     assert "/app/color" in reason
     assert "/app/keys/tls" not in reason

@@ -1,4 +1,4 @@
-"""Types text that is not ASCII on a real terminal and into a pipe. The tests of the window and the web app read the same table."""
+"""Types text that is not ASCII on a real terminal and into a pipe. The window and the web app get the same table."""
 
 import contextlib
 import os
@@ -6,6 +6,7 @@ import pty
 import re
 import select
 import subprocess
+import termios
 from pathlib import Path
 
 import pytest
@@ -23,6 +24,9 @@ def environment(folder, locale):
 def terminal(folder, locale):
     """Yields a function that types a line, and returns what is printed up to the next prompt."""
     master, slave = pty.openpty()
+    modes = termios.tcgetattr(slave)
+    modes[6][termios.VERASE] = b"\0"  # leaves a backspace to the program, even if it arrives with the prompt
+    termios.tcsetattr(slave, termios.TCSANOW, modes)
     command = [os.environ["ORRERY"], "console"]
     program = subprocess.Popen(command, stdin=slave, stdout=slave, stderr=slave, cwd=folder, env=environment(folder, locale))
     os.close(slave)
@@ -81,7 +85,7 @@ def test_bytes_that_are_no_utf8_are_kept_as_in_a_pipe(tmp_path):
 
 def test_backspace_erases_a_whole_character_and_the_history_keeps_it(tmp_path):
     meant = run_in_pipe(tmp_path, ["put 北 é".encode()])
-    assert run_on_terminal(tmp_path, ["put 北京\x7f é".encode()], "C") == meant
+    assert run_on_terminal(tmp_path, ["put 北京\b é".encode()], "C") == meant
     with terminal(tmp_path, "C") as enter:
         enter(b"\x10" * 3)
         assert "é".encode() in enter("get 北".encode())

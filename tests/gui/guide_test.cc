@@ -126,9 +126,9 @@ TEST(GuideOfALab, AfterAnAnswerPlaysTheOutcomeStepByStepAndThenShowsTheVerdict) 
 
 class SmallScreen : public ::testing::Test {
  protected:
-  void go_to_task_of(std::size_t part) {
+  void go_to_task_of(std::size_t part, const char* lab = "33-stale-cache") {
     student_.window().resize(1366, 730);
-    student_.open_lab("33-stale-cache");
+    student_.open_lab(lab);
     ASSERT_TRUE(student_.session().lab_player().begin_part(part - 1));
     WindowDriver::settle();
     student_.go_on_to_task();
@@ -164,7 +164,7 @@ TEST_F(SmallScreen, AVerdictAndThenEachNewHintAreInView) {
 }
 
 TEST_F(SmallScreen, AHintInADeadEndOffersTheWayBackAndStaysInViewWithRestart) {
-  ASSERT_NO_FATAL_FAILURE(go_to_task_of(15));
+  ASSERT_NO_FATAL_FAILURE(go_to_task_of(1, "15-transactions"));
   const std::size_t start = student_.session().position();
   student_.enter(u"run 1s"_s);
   for (int i = 0; i < 4; ++i) student_.click(student_.guide().hints()->next());

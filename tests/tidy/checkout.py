@@ -33,7 +33,7 @@ def project_files() -> list[str]:
 
 
 def base_commit(hours: int) -> str:
-    """Returns ORRERY_LINT_BASE, or else where this branch left the published one, or else the commit from some hours before the last."""
+    """Returns ORRERY_LINT_BASE, or else where this branch left the published one, or else a commit some hours back."""
     if chosen := os.environ.get("ORRERY_LINT_BASE"):
         return chosen
     fork = git("merge-base", "HEAD", "origin/HEAD")

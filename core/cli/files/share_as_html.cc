@@ -26,9 +26,10 @@ Result<std::optional<std::size_t>> opening_step(const std::string& at, const Loa
   for (const script::TimelineMark& mark : run.marks) {
     if (!step && mark.name == at) step = mark.position;
   }
-  if (!step)
+  if (!step) {
     return fail(Errc::InvalidArgument,
                 text("--at {}: expected a step number, or the name of a script's mark", at));
+  }
   if (*step <= run.timeline.position()) return step;
   return fail(Errc::InvalidArgument,
               text("--at {}: the run has only {} steps", at, run.timeline.position()));

@@ -76,6 +76,17 @@ Result<std::string> with_fixed_count(const LabProgress& course, const Commands& 
   return line.replace(verb, line.find(' ', number) - verb, text("repeat {}", count));
 }
 
+// What is said after a task is kept, unless it could answer one of the part's questions.
+std::string lesson_of(const Part& part, const Commands& commands) {
+  std::string out;
+  if (part.goals.empty() || !part.question_points.empty()) return out;
+  for (std::size_t at = part.end; at < part.behind; ++at) {
+    if (holds_alternative<script::Say>(commands[at]->body))
+      out += script::to_text(commands[at]->body) + "\n";
+  }
+  return out;
+}
+
 Result<std::string> part_of(const LabProgress& course, const Part& part, const Commands& commands) {
   std::string out;
   bool has_world = false;
@@ -105,12 +116,7 @@ Result<std::string> part_of(const LabProgress& course, const Part& part, const C
     out += text("aim {}{}\n", script::to_text(goal->expression("CONDITION")),
                 name.empty() ? "" : " as " + name);
   }
-  for (std::size_t at = part.end;
-       at < part.behind && !part.goals.empty() && part.question_points.empty(); ++at) {
-    // The lesson that follows a task is kept, unless it could answer one of the part's questions.
-    if (holds_alternative<script::Say>(commands[at]->body))
-      out += script::to_text(commands[at]->body) + "\n";
-  }
+  out += lesson_of(part, commands);
   if (!part.faulty_line.empty()) out += text("faulty-line {}\n", part.faulty_line);
   return out;
 }

@@ -78,7 +78,7 @@ linux_abi::LandlockRuleset restricted_by(int abi) {
           .scopes = since(6, linux_abi::kSignalScope)};
 }
 
-// A rule belongs to an inode. 9P, which WSL uses for Windows' drives, makes a new one after the last descriptor is closed.
+// A rule belongs to an inode. 9P, which WSL uses for Windows' drives, makes a new one after the last close.
 void keep_inode(const std::string& path, int place) {
   constexpr long kNinePMagic = 0x01021997;
   struct statfs system = {};

@@ -78,6 +78,11 @@ def test_a_pipe_gives_the_run_that_was_meant(tmp_path):
     assert run_in_pipe(tmp_path, TYPED) == run_in_pipe(tmp_path, MEANT)
 
 
+def test_a_link_may_have_the_arrow_that_a_font_draws_but_a_key_keeps_it(console):
+    assert console("settle", "cut n1→n2") == console("settle", "cut n1->n2")
+    console("settle", "put a→b 1", 'expect leader.exists("a→b")')
+
+
 def test_bytes_that_are_no_utf8_are_kept_as_in_a_pipe(tmp_path):
     lines = [b"put caf\xe9 1", b"put /a \xe5\x8c", "del /北京 --prefix".encode("gbk"), "put \U0010ffe9 \x82".encode()]
     assert run_on_terminal(tmp_path, lines) == run_in_pipe(tmp_path, lines)

@@ -267,6 +267,13 @@ class LineNormalizer {
       out_.text.replace(begin_, std::string::npos, plain);
       return;
     }
+    constexpr std::string_view kArrow = "\u2192";  // what a font makes of "->"
+    const std::size_t arrow = raw.find(kArrow);
+    if (arrow != std::string::npos && row_ != nullptr &&
+        row_->usage.find("LINK") != std::string_view::npos) {
+      out_.text.replace(begin_ + arrow, kArrow.size(), "->");
+      return;
+    }
     std::size_t seen_end = 0;
     for (std::size_t at = 0; at < raw.size(); at += letter_at(raw, at).size) {
       if (letter_at(raw, at).look != Look::Hidden) seen_end = at + letter_at(raw, at).size;

@@ -99,7 +99,7 @@ for (const flags of [[], ['--graded']]) {
     assert.deepEqual(table.map((row) => row.slice(1, 4).join()), ['学生甲,3,3', '学生乙,1,3']);
     write('roster.csv', '学号,姓名\n7001,学生甲\n7002,学生乙\n');
     orrery('grade zuyue --class class --roster roster.csv --moodle grades.csv');
-    for (const row of [/^7001,学生甲,3,3,/m, /^7002,学生乙,1,3,/m]) assert.match(readFileSync(join(folder, 'grades.csv'), 'utf8'), row);
+    for (const row of [/^"7001","学生甲",3,3,/m, /^"7002","学生乙",1,3,/m]) assert.match(readFileSync(join(folder, 'grades.csv'), 'utf8'), row);
   });
 }
 

@@ -80,6 +80,7 @@ def test_a_pipe_gives_the_run_that_was_meant(tmp_path):
 
 def test_a_link_may_have_the_arrow_that_a_font_draws_but_a_key_keeps_it(console):
     assert console("settle", "cut n1→n2") == console("settle", "cut n1->n2")
+    assert "a->b" not in console("break key a→b")
     console("settle", "put a→b 1", 'expect leader.exists("a→b")')
 
 

@@ -101,6 +101,11 @@ bool is_prose(const CommandRow& row) {
          row.name == "reading" || row.name == "goal" || row.name == "aim";
 }
 
+bool is_about_links(const CommandRow& row) {
+  return row.usage.find("LINK") != std::string_view::npos &&
+         row.usage.find("KEY") == std::string_view::npos;
+}
+
 bool has_word(const CommandRow& row, std::string_view word) {
   const std::string usage = " " + std::string(row.usage) + " ";
   return word.find_first_of("[]()| ") == std::string_view::npos &&
@@ -269,8 +274,7 @@ class LineNormalizer {
     }
     constexpr std::string_view kArrow = "\u2192";  // what a font makes of "->"
     const std::size_t arrow = raw.find(kArrow);
-    if (arrow != std::string::npos && row_ != nullptr &&
-        row_->usage.find("LINK") != std::string_view::npos) {
+    if (arrow != std::string::npos && row_ != nullptr && is_about_links(*row_)) {
       out_.text.replace(begin_ + arrow, kArrow.size(), "->");
       return;
     }

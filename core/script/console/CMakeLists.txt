@@ -29,8 +29,8 @@ orrery_library(console
     syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc
     shell/shell_command_translation.cc shell/shell_operators.cc shell/shell_text.cc syntax/as_etcdctl.cc
     show/show_storage.cc
-    debugger/line_session.cc commands/line_stepping.cc
-  USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain language etcdctl client rule_catalog plain_code
+    debugger/line_session.cc commands/line_stepping.cc commands/scenario.cc fault_endings.cc step_events.cc
+  USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 
 # What only the command line uses, so that the window does not wait for it.

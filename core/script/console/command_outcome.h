@@ -105,12 +105,17 @@ struct FuzzWithoutRule {
   std::uint64_t seed = 1;  // the first one to try
 };
 
+// `scenario` and `outcomes` need the lines as they were typed, which the session keeps.
+struct AskScenario {
+  PlainCommand command;
+};
+
 // Asks the caller to stop reading commands.
 struct Quit {};
 
 using Demand =
     OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, WriteFile, InspectSnapshot,
-          Listen, Include, Guidance, Open, FuzzWithoutRule, RestoreSnapshot>;
+          Listen, Include, Guidance, Open, FuzzWithoutRule, RestoreSnapshot, AskScenario>;
 
 struct Outcome {
   std::vector<Piece> pieces;

@@ -1,10 +1,14 @@
-// Implements faults that are injected when a condition becomes true, for example:
-//   when value("/lock") == "A" hold n1->n3 for 3s
+// Implements faults that wait for a condition or an event, and faults that end by themselves:
+//   when value("/lock") == "A" hold n1->n3
+//   when committed crash n1 for 2s
 // Conditions are evaluated after every step, so the fault lands on the exact step. Each fires once, and a fault with
 // a duration is undone by the simulated clock. Only the fault's actions are recorded, so a run replays without its
-// conditions. The ends of timed faults follow the cursor, so a fault also ends after a rewind into it.
+// conditions. The ends of timed faults and the faults that wait for an event follow the cursor, so they also happen
+// after a rewind.
+//   in: conditional_faults.cc, fault_endings.cc
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,70 +21,120 @@
 
 namespace orrery::script {
 
+class EventCounter;
+
 struct Condition {
   Expression when = {};
+  std::string event = {};  // instead of `when` (step_events.h)
   PlainCommand fault = {};
-  std::optional<PlainCommand> undone_by = {};  // set with `lasting`
-  Nanos lasting = {};
   std::string line = {};  // the whole `when` command
 };
 
 // Parses the arguments of `when`. Errors: those of the fault, or `for` on a fault that cannot be undone.
 Result<Condition> condition_of(const Arguments& arguments);
 
-// A fault whose condition has become true.
+// The command that undoes a fault, whether or not it has a duration. Nothing if no command does.
+std::optional<PlainCommand> undoing_of(const PlainCommand& fault);
+PlainCommand without_duration(PlainCommand fault);
+
+// A fault whose condition has become true, or the end of one.
 struct DueFault {
   std::string line;  // "hold n1->n3"
   Result<Actions> actions;
   std::string armed_by = {};  // the `when` command; empty for the end of a fault
 };
 
-// A fault that `when` has injected or ended. The timeline has its actions, but not its line.
+// Resolves the members that the fault names.
+DueFault due_fault(const PlainCommand& fault, const sim::World& world);
+
+// A fault that `when` has injected, or the end of a timed one. The timeline has its actions, but not its line.
 struct FiredFault {
   std::size_t branch = 0;
   std::size_t at = 0;  // the position before its first action
   std::string line;
   std::string armed_by;
+  std::size_t actions = 0;
 };
 
-class Conditions {
+// The pending ends of timed faults. Each undoes only what its fault did.
+class FaultEndings {
  public:
-  void add(Condition condition) { waiting_.push_back(std::move(condition)); }
-  void clear() { *this = {}; }
-  bool empty() const { return waiting_.empty() && ending_.empty(); }
-  // Removes and returns the faults that are due.
-  std::vector<DueFault> due(const sim::World& world);
-  void note_fired(FiredFault fault) { fired_.push_back(std::move(fault)); }
-  // Those on the way to this position of the current branch, in order.
-  std::vector<FiredFault> fired(const sim::Timeline& timeline, std::size_t position) const;
-
-  // Called before a fault without a duration. The links that it cuts then stay cut when a timed fault ends.
-  void make_lasting(const PlainCommand& fault, const sim::World& world);
-  // Remembers which faults are to end, as of the cursor.
-  void checkpoint(const sim::Timeline& timeline);
-  void follow_cursor(const sim::Timeline& timeline);
+  // Called for every fault and repair once it has succeeded. `before` is the world before its actions.
+  void note(const PlainCommand& fault, const sim::World& before, Nanos now);
+  bool empty() const { return all_.empty(); }
+  // requires: !empty()
+  Nanos first() const;
+  Nanos last() const;
+  // Removes the ends that are due, and adds them to `out`.
+  void take_due(const sim::World& world, std::vector<DueFault>& out);
 
  private:
   struct Ending {
     Nanos at;
     PlainCommand command;
-    std::optional<std::vector<sim::Cut>> links =
-        {};  // of a cut or a partition, which heals only these
+    // Of a cut, a partition or a hold: the Cut or Hold actions to undo, in place of the command's own.
+    std::optional<std::vector<sim::Action>> parts = {};
+  };
+
+  std::optional<std::vector<sim::Action>> parts_of(const PlainCommand& fault,
+                                                   sim::World world) const;
+  Actions repairs(const std::vector<sim::Action>& parts, const sim::World& world) const;
+
+  std::vector<Ending> all_;
+};
+
+class Conditions {
+ public:
+  // requires: the condition has no event
+  void add(Condition condition) { waiting_.push_back(std::move(condition)); }
+  // Counts the condition's event from the timeline's cursor.
+  void add_at_cursor(Condition condition, const sim::Timeline& timeline);
+  void clear() { *this = {}; }
+  bool empty() const;
+  FaultEndings& endings() { return endings_; }
+  const FaultEndings& endings() const { return endings_; }
+  // Whether the fault of this `when` command may still fire.
+  bool is_waiting(const std::string& line) const;
+
+  // Removes and returns the faults that are due. Without a timeline, no event is seen.
+  std::vector<DueFault> due(const sim::World& world, const sim::Timeline* timeline = nullptr);
+  void note_fired(FiredFault fault) { fired_.push_back(std::move(fault)); }
+  // Those on the way to this position of the current branch, in order.
+  std::vector<FiredFault> fired(const sim::Timeline& timeline, std::size_t position) const;
+
+  // Remembers which faults are to end, as of the cursor.
+  void checkpoint(const sim::Timeline& timeline);
+  void follow_cursor(const sim::Timeline& timeline);
+  // These were made in a run of one branch. Moves them to the timeline, whose current branch has the same steps.
+  void move_to(const sim::Timeline& timeline);
+
+ private:
+  struct AwaitedEvent {
+    Condition condition;
+    std::size_t branch = 0;
+    std::size_t position = 0;
+    // Both are found again after the cursor has moved.
+    bool is_over = false;
+    std::shared_ptr<EventCounter> counter = {};  // never compared; copied before it changes
   };
 
   struct EndingsAt {
     std::size_t branch = 0;
     std::size_t position = 0;
-    std::vector<Ending> endings;
+    FaultEndings endings;
   };
 
-  std::optional<std::vector<sim::Cut>> links_of(const PlainCommand& fault, sim::World world) const;
-  Actions healing(const std::vector<sim::Cut>& links, const sim::World& world) const;
+  void fire(const Condition& condition, const sim::World& world, std::vector<DueFault>& out);
+  static bool happens_now(AwaitedEvent& awaited, const sim::Timeline& timeline);
 
   std::vector<Condition> waiting_;
-  std::vector<Ending> ending_;
+  std::vector<AwaitedEvent> awaited_;
+  FaultEndings endings_;
   std::vector<FiredFault> fired_;
   std::vector<EndingsAt> checkpoints_;
 };
+
+// Lab records of these models replay with a timed partition that heals every link, and an end that ignores the cursor.
+bool has_old_endings(const sim::World& world);
 
 }  // namespace orrery::script

@@ -89,6 +89,7 @@ void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
   if (before_adopt_ != nullptr) before_adopt_(adopt_caller_, *this);
   timeline_ = std::move(timeline);
   ++timelines_;
+  ++adoptions_;
   show_student_file();
   end_live_line();
   conditions_.clear();
@@ -133,14 +134,16 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
     for (std::size_t i = 0; done && i < crash.size(); ++i) done = perform(crash[i], notes);
     return done;
   }
-  const StepPrinter printer(world(), action);
+  std::optional<StepPrinter> printer;
+  if (observer_.whose == nullptr) printer.emplace(world(), action);
+  if (!printer) observer_.before(observer_.whose, world(), action);
   const sim::BranchId branch = timeline_.branch();
   if (!breakpoints().empty()) breakpoints_.before_step(world(), action, tracer());
   const auto done = timeline_.perform(action, notes);
   if (!done) return done;
   mark_line(branch);
   live_.collect_responses(timeline_);
-  printer.print(world(), outcome_);
+  printer ? printer->print(world(), outcome_) : observer_.after(observer_.whose, world(), action);
   check_breakpoints(*this);
   if (const auto watched = watch_invariants(); !watched) return watched;
   return carry_out_conditions(process_program_replies(notes));
@@ -161,10 +164,11 @@ Result<void> Interpreter::watch_invariants() {
 // One fault may make the next one's condition true.
 Result<void> Interpreter::carry_out_conditions(Result<void> before) {
   if (!before || conditions_.empty()) return before;
-  for (const DueFault& one : conditions_.due(world())) {
+  for (const DueFault& one : conditions_.due(world(), &timeline_)) {
     if (!one.actions) return fail(one.actions.error());
     note(text("now: {}", one.line));
-    conditions_.note_fired({timeline_.branch(), timeline_.position(), one.line, one.armed_by});
+    conditions_.note_fired({timeline_.branch(), timeline_.position(), one.line, one.armed_by,
+                            one.actions->all.size()});
     for (const sim::Action& action : one.actions->all) {
       if (const auto done = perform(action); !done) return done;
     }
@@ -190,13 +194,25 @@ Result<void> Interpreter::process_program_replies(std::vector<std::string>* note
   return {};
 }
 
+std::optional<sim::Action> Interpreter::next_action() const {
+  // A running member ticks this often, so a wait is needed only while all are down or paused.
+  constexpr Nanos kSlack = millis(100);
+  if (conditions_.endings().empty() || has_old_endings(world())) return world().next();
+  const Nanos end = conditions_.endings().first();
+  const auto due = world().next_due();
+  if (due && *due <= end + kSlack.value()) return world().next();
+  return sim::Wait{.until = end};
+}
+
 Result<RunStop> Interpreter::advance(const RunGoal& goal, std::optional<Nanos> until) {
   for (std::uint64_t steps = 0; !has_reached(*this, goal); ++steps) {
     const auto processed = process_program_replies();
     if (!processed) return fail(processed.error());
-    const auto next = world().next();
+    const auto next = next_action();
     if (!next) return RunStop::NothingLeft;
-    if (until && *world().next_due() > *until) return RunStop::TimeUp;
+    const auto* wait = get_if<sim::Wait>(&*next);
+    if (until && (wait != nullptr ? wait->until : *world().next_due()) > *until)
+      return RunStop::TimeUp;
     if (steps == kBudget) return RunStop::Budget;
     const auto done = perform(*next);
     if (!done) return fail(done.error());
@@ -272,16 +288,26 @@ Result<void> Interpreter::act(const PlainCommand& command) {
                 "safety rules cannot be turned on or off in this lab, because its task is to find "
                 "out which one is off");
   }
+  const bool is_timed = command.arguments.has("PERIOD");
+  const bool is_fault = row.actions != nullptr || row.name == "pause" || row.name == "resume";
+  if (!is_timed && (!is_fault || conditions_.endings().empty())) return run_row(command);
+  const sim::World before = world();
+  const auto done = run_row(without_duration(command));
+  if (!done) return done;
+  conditions_.endings().note(command, before, world().now());
+  conditions_.checkpoint(timeline_);
+  return {};
+}
+
+Result<void> Interpreter::run_row(const PlainCommand& command) {
+  const CommandRow& row = *command.row;
   if (row.act != nullptr) {
     const auto begun = task_.as_begun(command.arguments);
     return begun ? row.act(*this, *begun) : fail(begun.error());
   }
   if (row.begin != nullptr) return begin(command);
   check(row.actions != nullptr, "a row of the table has a function");
-  conditions_.make_lasting(command, world());
-  auto done = perform_aloud(row.actions(world(), command.arguments));
-  conditions_.checkpoint(timeline_);
-  return done;
+  return perform_aloud(row.actions(world(), command.arguments));
 }
 
 // Executes a command line that is nested in another.

@@ -83,6 +83,11 @@ class Interpreter {
   }
   // Changes with each adopt(), so that callers can invalidate what they cached about the timeline.
   std::uint64_t timelines() const { return timelines_; }
+  // Changes only with adopt(), and not when the same run gets another timeline.
+  std::uint64_t adoptions() const { return adoptions_; }
+  // Goes on where `played` stands, with its pending faults, on a timeline whose current branch has the same steps.
+  // Breakpoints, pins and invariants stay.
+  void continue_as(const Interpreter& played, sim::Timeline timeline);
 
   // -- external clients (net/server/debugger_api_server.h). Their requests all go to one branch, the live branch.
   // Makes the current branch the live one. If the cursor is in the past, it first starts a new branch there.
@@ -145,6 +150,13 @@ class Interpreter {
     look_up_ = look_up;
     whose_ = whose;
   }
+  // For a trial that nobody reads: the observer sees each step, and what clients receive is not printed.
+  struct StepObserver {
+    void (*before)(void* whose, const sim::World& world, const sim::Action& action) = nullptr;
+    void (*after)(void* whose, const sim::World& world, const sim::Action& action) = nullptr;
+    void* whose = nullptr;
+  };
+  void set_observer(StepObserver observer) { observer_ = observer; }
   // Starts over with the default cluster, and gives it and those of later `cluster` commands this server model. It is
   // for replaying the lines of a lab record that an older Orrery saved.
   void use_model(std::uint32_t model);
@@ -186,6 +198,8 @@ class Interpreter {
   Result<void> perform_aloud(const Result<Actions>& actions);
   // Lets external nodes reply to their pending events. This happens before every further action.
   Result<void> process_program_replies(std::vector<std::string>* notes = nullptr);
+  // The default schedule's next action, or the wait for the end of a timed fault if nothing else is due near it.
+  std::optional<sim::Action> next_action() const;
   // Runs the default schedule until the goal is reached or the time limit passes.
   Result<RunStop> advance(const RunGoal& goal, std::optional<Nanos> until);
   // Only steps advance the clock, so time that passed without a step carries over to the next `run`.
@@ -213,7 +227,7 @@ class Interpreter {
   Result<void> begin(const PlainCommand& command);
 
   // Registers a conditional fault, which fires whichever command advances the world.
-  void await(Condition condition) { conditions_.add(std::move(condition)); }
+  void await(Condition condition) { conditions_.add_at_cursor(std::move(condition), timeline_); }
   Conditions& conditions() { return conditions_; }
   const Conditions& conditions() const { return conditions_; }
 
@@ -247,6 +261,7 @@ class Interpreter {
   Result<void> act(const Say& written);
   Result<void> act(const Ask& written);
   Result<void> act(const PlainCommand& command);
+  Result<void> run_row(const PlainCommand& command);
   // Attributes the following actions to this command line.
   void begin_line(std::string line);
   Outcome take_outcome(const Result<void>& done);
@@ -268,6 +283,7 @@ class Interpreter {
 
   sim::Timeline timeline_;
   std::uint64_t timelines_ = 0;
+  std::uint64_t adoptions_ = 0;
   BreakpointSet breakpoints_;
   PinSet pins_;
   MarkSet marks_;
@@ -284,6 +300,7 @@ class Interpreter {
   std::optional<std::size_t> idle_at_;  // the timeline position at which idle_ is valid
   LookUp look_up_ = nullptr;
   void* whose_ = nullptr;
+  StepObserver observer_;
   BeforeAdopt before_adopt_ = nullptr;
   void* adopt_caller_ = nullptr;
   sim::ExternalNodeInterface programs_;

@@ -59,6 +59,7 @@ bool has_reached(const Interpreter& on, const RunGoal& goal) {
   if (const auto* holds_goal = get_if<stop_when::Holds>(&goal)) {
     return holds(holds_goal->goal, on.terms(holds_goal->goal)).value_or(false);
   }
+  if (const auto* step = get_if<stop_when::Stepped>(&goal)) return on.world().steps() > step->from;
   if (const auto* point = get_if<stop_when::AtPoint>(&goal)) return is_at_point(on.world(), *point);
   return false;
 }

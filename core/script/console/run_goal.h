@@ -31,6 +31,9 @@ struct Holds {
   Expression goal;
 };
 struct Never {};
+struct Stepped {
+  std::uint64_t from = 0;  // the world's count of steps
+};
 struct AtPoint {
   std::uint32_t member = 0;
   server::CrashPoint point;
@@ -40,7 +43,7 @@ struct AtPoint {
 
 using RunGoal =
     OneOf<stop_when::Settled, stop_when::Answered, stop_when::WatchDecided, stop_when::ProgramRests,
-          stop_when::Holds, stop_when::Never, stop_when::AtPoint>;
+          stop_when::Holds, stop_when::Never, stop_when::AtPoint, stop_when::Stepped>;
 
 // Why advance() returned.
 enum class RunStop : std::uint8_t { Reached, NothingLeft, TimeUp, Budget, Break };

@@ -73,13 +73,36 @@ class Explorer {
   }
 
   Explored wait_from(const sim::World& world) {
-    std::vector<sim::Action> path =
-        wait({.no = 0, .world = world, .content = {}, .checks = {}, .broken = {}, .crashes = 0});
+    const Frontier first{
+        .no = 0, .world = world, .content = {}, .checks = {}, .broken = {}, .crashes = 0};
+    std::vector<sim::Action> path = wait(first);
+    for (const sim::Action& detour : path.empty() ? detours(world) : std::vector<sim::Action>()) {
+      Frontier here = first;
+      if (advance(here, detour)) path = wait(std::move(here));
+      if (path.empty()) continue;
+      path.insert(path.begin(), detour);
+      break;
+    }
     const bool is_found = !path.empty();
     return {.is_found = is_found, .actions = std::move(path), .had_value = had_value_};
   }
 
  private:
+  // A message that comes last of the simultaneous ones, or a crash if one is allowed.
+  std::vector<sim::Action> detours(const sim::World& world) const {
+    constexpr std::size_t kMostDelayed = 16;
+    std::vector<sim::Action> out;
+    for (const sim::EnabledAction& one : world.enabled()) {
+      const auto* arrival = get_if<sim::Deliver>(&one.action);
+      if (arrival != nullptr && !one.held && out.size() < kMostDelayed)
+        out.emplace_back(sim::Delay{arrival->message, reach_.moment});
+    }
+    for (std::uint32_t no = 1; reach_.crashes > 0 && no <= world.member_count(); ++no) {
+      if (world.member(no).up()) out.emplace_back(sim::Crash{.member = no, .survivors = {}});
+    }
+    return out;
+  }
+
   // The enabled actions, with the default schedule's choice first.
   std::vector<sim::Action> choices(const Frontier& here) const {
     std::vector<sim::Action> out;

@@ -33,8 +33,8 @@ struct Explored {
 // The term `violations` refers to the invariants violated on each path. Errors: Budget, if the caller cancels.
 Result<Explored> explore(const sim::World& from, const Expression& condition, const Reach& reach,
                          const ProgressCallback& progress_callback = {});
-// Follows the default order for about a minute. explore() cannot wait, since it takes states that differ only in time
-// for equal.
+// Follows the default order for about a minute, and else does so after one brief delay or allowed crash. explore()
+// cannot wait, since it takes states that differ only in time for equal.
 Explored explore_by_waiting(const sim::World& from, const Expression& condition, const Reach& reach,
                             const ProgressCallback& progress_callback);
 

@@ -80,6 +80,23 @@ void Interpreter::extend(sim::Timeline with_more_branches) {
   on_cursor_moved();
 }
 
+void Interpreter::continue_as(const Interpreter& played, sim::Timeline timeline) {
+  timeline_ = std::move(timeline);
+  ++timelines_;
+  conditions_ = played.conditions_;
+  if (played.timeline_.branches().size() == 1) conditions_.move_to(timeline_);
+  last_request_ = played.last_request_;
+  idle_ = played.idle_;
+  idle_at_ = played.idle_at_;
+  std::vector<WatchedInvariant> invariants = monitor_.user_invariants();
+  for (WatchedInvariant& one : invariants) {
+    one.broken_at.reset();
+    one.added_at = timeline_.position();
+  }
+  monitor_ = InvariantMonitor(std::move(invariants));
+  on_cursor_moved();
+}
+
 void Interpreter::on_cursor_moved() {
   conditions_.follow_cursor(timeline_);
   resample_breakpoints(*this);

@@ -85,17 +85,24 @@ Result<std::string> perform_actions(net::LiveWorld& live, const script::PlainCom
   if (!actions) return fail(actions.error());
   if (!actions->notice.empty()) platform::out(actions->notice + "\n");
   platform::out(cost_of(live.world(), actions->all));
+  const sim::World before = live.world();
   std::string done = actions->all.empty() ? actions->already + "\n" : "";
   for (const sim::Action& action : actions->all) {
     if (const auto acted = live.act(action); !acted) return fail(acted.error());
     done += sim::to_text(action) + "\n";
   }
+  live.conditions().endings().note(command, before, before.now());
   return done;
 }
 
 Result<std::string> await_moment(net::LiveWorld& live, const script::Arguments& arguments) {
   auto condition = script::condition_of(arguments);
   if (!condition) return fail(condition.error());
+  if (!condition->event.empty()) {
+    return fail(Errc::Unsupported,
+                "a running server cannot wait for an event; use a condition, such as `when "
+                "n1.commit > 5 crash n1`");
+  }
   live.await(std::move(*condition));
   live.set_fault_callback(
       [](const std::string& description) { platform::out(description + "\n"); });

@@ -149,7 +149,7 @@ constexpr std::array kWatchCommands{
                .example = "progress w1",
                .begin = begin_progress},
     CommandRow{.name = "pause",
-               .usage = "WATCH",
+               .usage = "WATCH [for PERIOD]",
                .flags = kPauseFlags,
                .help = "makes a client stop reading from its watch, as a stalled process or raw "
                        "gRPC client does, so that events back up on the "

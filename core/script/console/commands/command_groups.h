@@ -26,6 +26,7 @@ std::span<const CommandRow> fault_commands();
 std::span<const CommandRow> lasting_fault_commands();
 std::span<const CommandRow> moment_commands();
 std::span<const CommandRow> time_commands();
+std::span<const CommandRow> scenario_commands();
 std::span<const CommandRow> search_commands();
 std::span<const CommandRow> look_commands();
 std::span<const CommandRow> tracing_commands();

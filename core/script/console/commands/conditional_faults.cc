@@ -25,9 +25,9 @@ Result<void> check_condition(const Arguments& arguments) {
 
 constexpr std::array kMomentCommands{
     CommandRow{.name = "when",
-               .usage = "EXPR TEXT",
-               .help = "waits until EXPR is true, then runs the fault command TEXT once. "
-                       "Add `for 3s` to end the fault after 3 seconds",
+               .usage = "(EVENT | EXPR) TEXT",
+               .help = "runs the fault command TEXT once, as soon as an event of the next line "
+                       "happens or EXPR is true",
                .example = R"(when value("/lock") == "A" hold n1->n3 for 3s)",
                .act = await,
                .check = check_condition},

@@ -86,6 +86,10 @@ Result<Actions> arm_crash(const sim::World& world, const Arguments& arguments) {
 }
 
 Result<void> check_crash(const Arguments& arguments) {
+  if (arguments.is_on("--arm") && arguments.has("PERIOD")) {
+    return fail_at(arguments.place(),
+                   "--arm cannot have a duration; write `when n2:walBeforeSync crash n2 for 2s`");
+  }
   if (!arguments.is_on("--arm") || arguments.has("POINT")) return {};
   return fail_at(arguments.place(),
                  "--arm needs the failpoint to wait for, as in `crash n2 at walBeforeSync --arm`");
@@ -403,7 +407,7 @@ constexpr std::array kFaultCommands{
                .actions = campaign},
     CommandRow{
         .name = "crash",
-        .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
+        .usage = "MEMBER [keep (all | none | torn N)] [at POINT] [for PERIOD]",
         .flags = kCrashFlags,
         .help =
             "crashes a member. `keep` chooses which unsynced writes survive; `torn N` keeps each "
@@ -415,7 +419,7 @@ constexpr std::array kFaultCommands{
         .actions = crash,
         .check = check_crash},
     CommandRow{.name = "stop",
-               .usage = "MEMBER",
+               .usage = "MEMBER [for PERIOD]",
                .help = "stops a member gracefully (SIGTERM) and waits until it is down. A leader "
                        "first transfers its leadership, and no write is lost",
                .example = "stop n2",
@@ -438,13 +442,13 @@ constexpr std::array kFaultCommands{
                .example = "join n4",
                .actions = join},
     CommandRow{.name = "clock",
-               .usage = "MEMBER PERCENT",
+               .usage = "MEMBER PERCENT [for PERIOD]",
                .help = "sets the speed of a member's clock: 100 is normal, 50 is half speed, and 0 "
                        "stops the clock",
                .example = "clock n2 150",
                .actions = clock},
     CommandRow{.name = "rule",
-               .usage = "RULE (off | on) [MEMBER]",
+               .usage = "RULE (off | on) [MEMBER] [for PERIOD]",
                .help = "switches a safety rule (a check that Raft or etcd needs for correctness) "
                        "off or on, for one member or all",
                .example = "rule commit_own_term off n1",
@@ -457,7 +461,7 @@ constexpr std::array kFaultCommands{
         .example = "select n1 read answer",
         .actions = select_case},
     CommandRow{.name = "partition",
-               .usage = "GROUPS",
+               .usage = "GROUPS [for PERIOD]",
                .flags = kPartitionFlags,
                .help = "partitions the network into groups of members. If you give only one group, "
                        "it is isolated from the other members",
@@ -465,7 +469,7 @@ constexpr std::array kFaultCommands{
                .actions = partition,
                .check = has_each_once},
     CommandRow{.name = "cut",
-               .usage = "LINK",
+               .usage = "LINK [for PERIOD]",
                .help = "cuts a network link in one direction (`n1->n2`) or both (`n1<->n2`)",
                .example = "cut n1->n2",
                .actions = cut},

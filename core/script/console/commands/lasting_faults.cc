@@ -173,14 +173,15 @@ Result<Actions> set_link_quality(const sim::World& world, const Arguments& argum
 constexpr std::array kLastingFaultCommands{
     CommandRow{
         .name = "link",
-        .usage = "(all | LINK | PARTY) [latency DURATION] [loss PERCENT] [reorder PERCENT] [ok]",
+        .usage = "(all | LINK | PARTY) [latency DURATION] [loss PERCENT] [reorder PERCENT] [ok] "
+                 "[for PERIOD]",
         .help = "makes network links delay, lose or reorder messages. Each `link` command replaces "
                 "the link's earlier settings, and `ok` restores normal delivery",
         .example = "link n1<->n2 latency 50ms loss 10",
         .actions = set_link_quality,
         .check = check_link_line},
     CommandRow{.name = "freeze",
-               .usage = "MEMBER",
+               .usage = "MEMBER [for PERIOD]",
                .help = "pauses a member's whole process (SIGSTOP) while its clock keeps running",
                .example = "freeze n1",
                .actions = on_member<process_pause<true>>},
@@ -191,7 +192,7 @@ constexpr std::array kLastingFaultCommands{
                .actions = on_member<process_pause<false>>},
     CommandRow{.name = "disk",
                .usage = "MEMBER (full [BYTES] | errors [wal | db] | slow DURATION | "
-                        "ok [space | errors | speed])",
+                        "ok [space | errors | speed]) [for PERIOD]",
                .help = "injects a disk fault on a member. `full` leaves only BYTES free, `errors` "
                        "makes writes fail, and `slow` delays each fsync. `ok` ends the fault",
                .example = "disk n2 slow 200ms",
@@ -215,13 +216,13 @@ constexpr std::array kLastingFaultCommands{
                .example = "wipe n2",
                .actions = on_member<disk_wipe>},
     CommandRow{.name = "wallclock",
-               .usage = "MEMBER (ahead DURATION | behind DURATION | ok)",
+               .usage = "MEMBER (ahead DURATION | behind DURATION | ok) [for PERIOD]",
                .help = "sets a member's wall clock ahead or behind. This affects JWT expiry; "
                        "timers and leases do not use the wall clock",
                .example = "wallclock n2 ahead 10m",
                .actions = on_member<wall_clock_jump>},
     CommandRow{.name = "failpoint",
-               .usage = "MEMBER POINT TERM",
+               .usage = "MEMBER POINT TERM [for PERIOD]",
                .help = "makes a member sleep, return early or panic at a gofail failpoint. For "
                        "example, `3*sleep(500)` sleeps for 500 ms on the next three "
                        "hits. `off` disables the failpoint",

@@ -185,7 +185,7 @@ constexpr std::array kMessageCommands{
                .actions = delay,
                .check = is_one_message},
     CommandRow{.name = "hold",
-               .usage = "(LINK [TYPE] | MEMBER LANE [at POINT])",
+               .usage = "(LINK [TYPE] | MEMBER LANE [at POINT]) [for PERIOD]",
                .help = "delays a link's messages until `release`. It can also pause one of a "
                        "member's goroutines (lanes), as in `hold n2 apply`. With `at POINT`, the "
                        "simulation first runs until the member reaches that failpoint",

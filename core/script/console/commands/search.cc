@@ -54,6 +54,13 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& condition,
 
 // Such a path has many heartbeats, so its steps are not printed.
 Result<void> take_default_order(Interpreter& on, const std::vector<sim::Action>& path) {
+  if (const auto* crash = get_if<sim::Crash>(&path.front()))
+    on.note(text("reordering did not get there, so the search crashed n{} at once and waited",
+                 crash->member));
+  if (holds_alternative<sim::Delay>(path.front()))
+    on.note(
+        "reordering did not get there, so the search let one message arrive a moment later and "
+        "waited");
   on.note(text(
       "the condition becomes true after {} steps of the default order, which may not be the fewest",
       path.size()));
@@ -143,14 +150,16 @@ constexpr std::array kSearchCommands{
         .usage = "CONDITION [crashes N] [among COUNT]",
         .help = "tries different event orders to find the fewest steps that make a condition true. "
                 "It then runs those steps on a new timeline branch. `crashes N` allows up to N "
-                "crashes, and `among COUNT` limits the states searched (default: 20000)",
+                "crashes, and `among COUNT` limits the states searched (default: 20000). "
+                "To try faults in a whole scenario, use `outcomes`",
         .example = "find n2.commit > n1.commit crashes 1",
         .act = find},
     CommandRow{.name = "futures",
                .usage = "CONDITION [of N]",
                .help = "finds the step that caused a bad outcome, which CONDITION describes. It "
                        "rewinds to several earlier steps, heals all faults, and runs N random "
-                       "simulations from each. It prints how many end in that outcome",
+                       "simulations from each. It prints how many end in that outcome. To see what "
+                       "another fault would do, use `outcomes`",
                .example = "futures leader.version(\"hello\") == 0",
                .act = futures},
     CommandRow{

@@ -13,6 +13,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/show_story.h"
+#include "script/console/step_events.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
@@ -55,7 +56,7 @@ std::optional<sim::Action> what_follows(const sim::World& world, const Arguments
 
 // This and step_story() return false if no action is pending.
 Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
-  auto next = on.world().next();
+  auto next = on.next_action();
   if (!next) return false;
   const server::Address party = place_of_action(*next);
   while (next) {
@@ -260,7 +261,34 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
+Result<void> check_until(const Arguments& arguments) {
+  const Capture* word = arguments.find("EVENT");
+  if (word == nullptr) return {};
+  const auto event = parse_event(word->text);
+  return event ? Result<void>() : fail_at(word->place, event.error().detail);
+}
+
+Result<void> until_event(Interpreter& on, const Arguments& arguments) {
+  const StepEvent event = *parse_event(arguments.text("EVENT"));
+  const Nanos within = arguments.duration("DURATION").value_or(kSettleTime);
+  const Nanos until = time_limit_after(on.world().now(), within);
+  EventCounter counter(on.timeline(), on.timeline().position());
+  for (bool is_there = counter.has_happened(event); !is_there && !on.break_met();) {
+    const auto stop = on.advance(stop_when::Stepped{on.world().steps()}, until);
+    if (!stop) return fail(stop.error());
+    if (*stop == RunStop::TimeUp || *stop == RunStop::NothingLeft) {
+      return fail(Errc::Expectation,
+                  text("{} did not happen within {}", to_text(event), duration_text(within)));
+    }
+    is_there = counter.step_to(event, on.timeline());
+  }
+  if (!on.break_met())
+    on.note(text("{}, the clock shows {}", describe(event), clock_text(on.world().now())));
+  return {};
+}
+
 Result<void> until(Interpreter& on, const Arguments& arguments) {
+  if (arguments.has("EVENT")) return until_event(on, arguments);
   const Expression goal = arguments.expression("CONDITION");
   const bool has_duration = arguments.has("DURATION");
   const Nanos within = arguments.duration("DURATION").value_or(kUntilTime);
@@ -350,12 +378,13 @@ constexpr std::array kSteppingCommands{
                    "it steps down. `settle quorum` waits for a leader that reaches a majority",
                .example = "settle",
                .act = settle},
-    CommandRow{
-        .name = "until",
-        .usage = "CONDITION [within DURATION]",
-        .help = "runs until a condition holds (by default for at most one hour of virtual time)",
-        .example = "until n1.role == candidate within 3s",
-        .act = until},
+    CommandRow{.name = "until",
+               .usage = "(EVENT | CONDITION) [within DURATION]",
+               .help = "runs until an event happens or a condition holds. By default it waits at "
+                       "most 30s of virtual time for an event, and one hour for a condition",
+               .example = "until n1.role == candidate within 3s",
+               .act = until,
+               .check = check_until},
 };
 
 }  // namespace

@@ -19,7 +19,7 @@ std::vector<CommandRow> all_commands() {
   add(Group::Stepping, {stepping_commands()});
   add(Group::Fault,
       {message_commands(), fault_commands(), lasting_fault_commands(), moment_commands()});
-  add(Group::Time, {time_commands(), search_commands()});
+  add(Group::Time, {time_commands(), scenario_commands(), search_commands()});
   add(Group::Debugger, {debugger_commands(), source_commands(), line_stepping_commands()});
   add(Group::Look, {look_commands(), tracing_commands()});
   add(Group::Invariant, {invariant_commands()});

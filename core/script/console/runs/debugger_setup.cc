@@ -152,7 +152,7 @@ class SetupParser {
       : file_(file), timeline_(timeline) {}
 
   Result<void> parse(const RecordedProbe& probe) {
-    if (probe.kind == ProbeKind::View) return {};
+    if (probe.kind == ProbeKind::View || probe.kind == ProbeKind::ScenarioLine) return {};
     if (probe.kind == ProbeKind::Always) return parse_always(probe);
     const auto number = whole_number<std::uint32_t>(probe.label);
     const bool is_pin = probe.kind == ProbeKind::Pin;

@@ -17,6 +17,7 @@
 //   mark m main 120             a mark, its branch and its step
 //   break 1 n1.term > 5         a breakpoint, a pin or an invariant (`source-break`, `pin`, `always`)
 //   view why 130 key a          what the debugger's window showed beside the run
+//   line 9..60 crash leader     a line of the current branch's scenario, and the steps that it made
 //   position at-9 140           the cursor's branch and step
 //
 // Actions are opaque text here. The replayer interprets them and reports the line at which a run diverges.
@@ -96,10 +97,10 @@ struct RecordedMark {
   friend bool operator==(const RecordedMark&, const RecordedMark&) = default;
 };
 
-// A breakpoint, a pin, an invariant or a part of the window's view. Its text is opaque here. debugger_setup.h
-// interprets it, and the window that of a view.
+// A breakpoint, a pin, an invariant, a part of the window's view or a line of the scenario. Its text is opaque here.
+// debugger_setup.h interprets the first three.
 struct RecordedProbe {
-  enum class Kind : std::uint8_t { Break, SourceBreak, Pin, Always, View };
+  enum class Kind : std::uint8_t { Break, SourceBreak, Pin, Always, View, ScenarioLine };
   Kind kind = Kind::Break;
   std::string label;       // its number, or an invariant's name
   std::string text;        // one line
@@ -111,8 +112,8 @@ struct RecordedProbe {
 };
 
 // The first word of a probe's line, by kind.
-inline constexpr std::array<std::string_view, 5> kProbeCommands{"break", "source-break", "pin",
-                                                                "always", "view"};
+inline constexpr std::array<std::string_view, 6> kProbeCommands{"break",  "source-break", "pin",
+                                                                "always", "view",         "line"};
 
 struct RecordedSetup {
   std::vector<RecordedMark> marks = {};

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/strings/excerpt.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/shell/pipe_filters.h"
 #include "script/console/shell/shell_expansion.h"
@@ -105,6 +106,26 @@ Result<void> take_text_stage(const PipelineStage& stage, const SourceLine& line,
   return {};
 }
 
+// `if` and loops are refused. Their bodies must be read with them, or those would run as lines of their own.
+bool is_inside_compound(std::string_view lines) {
+  const auto opens = [](std::string_view word) {
+    return word == "if" || word == "for" || word == "while" || word == "case";
+  };
+  const std::vector<std::string_view> words = split_fields(lines, " \t\n;");
+  const std::size_t first = !words.empty() && words.front() == kPrompt ? 1 : 0;
+  if (words.size() <= first || !opens(words[first])) return false;
+  int depth = 0;
+  for (const std::string_view command : split_fields(lines, "\n;")) {
+    for (const std::string_view word : split_fields(command, " \t")) {
+      if (word == kPrompt || word == ">" || word == "do" || word == "then") continue;
+      if (opens(word)) ++depth;
+      if (word == "fi" || word == "done" || word == "esac") --depth;
+      break;
+    }
+  }
+  return depth > 0;
+}
+
 // Whether a shell would run the command, so that its rules for quotes and escapes apply.
 bool is_shell_command(std::string_view word) {
   return assigned_name(word) > 0 || word == "export" || is_program(word) || is_text_source(word);
@@ -119,6 +140,7 @@ bool Shell::is_for_shell(const SourceLine& line) {
 }
 
 bool Shell::is_whole(const SourceLine& line) {
+  if (is_inside_compound(line.text)) return false;
   if (!is_for_shell(line)) return true;
   const auto inlined = with_here_document_inlined(line);
   return inlined && !goes_on(inlined->text);
@@ -145,6 +167,9 @@ Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
   SourceLine line = typed;
   const NormalizedLine looks = as_it_looks(joined_lines(line.text));
   line.text = looks.text;
+  // Columns stay as they are. A comment is never run, whatever it says.
+  if (const std::size_t prompt = line.text.starts_with('#') ? 0 : prompt_length(line.text))
+    line.text.replace(0, prompt, std::string(prompt - 2, ' ') + "$ ");
   if (!looks.hidden.empty()) {
     out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));
   }

@@ -315,6 +315,19 @@ std::string_view host_of(std::string_view endpoint) {
   return endpoint.substr(0, endpoint.find('/'));
 }
 
+std::size_t prompt_length(std::string_view line) {
+  const std::size_t sign = std::min({line.find("$ "), line.find("# "), line.find("% ")});
+  if (sign == std::string_view::npos) return 0;
+  const std::string_view head = line.substr(0, sign);
+  const std::string_view rest = line.substr(sign + 2);
+  const bool is_one_part =
+      head.find(' ') == std::string_view::npos || (head.starts_with('[') && head.ends_with(']'));
+  // A bare "#" begins a comment, unless root runs etcdctl after it.
+  const bool is_bare =
+      head.empty() && (line[0] == '$' || is_etcdctl(rest.substr(0, rest.find(' '))));
+  return is_bare || (is_one_part && head.find('@') != std::string_view::npos) ? sign + 2 : 0;
+}
+
 bool is_program(std::string_view word) {
   const std::string_view name = without_folder(word);
   return is_etcdctl(word) || name == "etcdutl" || name == "etcd" || name == "goreman" ||

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "explain/result/client_harm.h"
 #include "script/console/show/world_terms.h"
 #include "sim/world_lookups.h"
 
@@ -219,6 +220,10 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
   const std::uint32_t no = client_number(client_name);
   if (no == 0) return fail(Errc::NotFound, text("there is no client {}", client_name));
   const auto* found = sim::find_client(world, no);
+  if (name == "stale") {
+    return Value(found != nullptr && !found->calls().empty() &&
+                 result::is_stale_read(world, found->calls().last()->second));
+  }
   if (found == nullptr) {
     return name == "calls" || name == "answers" || name == "latency" ? counted(0) : Value("");
   }

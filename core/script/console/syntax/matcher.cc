@@ -233,7 +233,7 @@ Result<void> Matcher::groups(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   std::string all;
   bool name_next = true;
-  while (!scanner_.at_end() && !scanner_.peek().starts_with("--")) {
+  while (!scanner_.at_end() && !scanner_.peek().starts_with("--") && scanner_.peek() != "for") {
     const std::string word(scanner_.peek());
     if (word == "|" ? name_next : !is_party(word)) return unexpected_here();
     name_next = word == "|";

@@ -69,6 +69,9 @@ constexpr std::array kTerms{
             "messages(n1->n2, MsgApp) == 0"},
     TermRow{"victims", kNothing, 0, kInteger,
             "the number of watchers whose channel is full, on all members", "victims > 0"},
+    TermRow{"holders", kNothing, 0, kInteger,
+            "the largest number of clients that believe that they hold the same lock",
+            "holders <= 1"},
     // -- Raft at a member
     TermRow{"role",
             kOfMember,
@@ -225,6 +228,10 @@ constexpr std::array kTerms{
             "c1.answers == 2"},
     TermRow{"error", kOfClient, 1, kText,
             "the error in a client's last response, or \"\" if there was none", "c1.error == \"\""},
+    TermRow{"stale", kOfClient, 1, kBoolean,
+            "whether a client's last request is a read that lacks a write which was acknowledged "
+            "before it began",
+            "not c1.stale"},
     TermRow{"latency", kOfClientKey, 1, kDuration,
             "how long a client waited for its last response or, given a key, for its last "
             "acknowledged put of that key; 0s if there was none",

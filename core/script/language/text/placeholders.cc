@@ -53,6 +53,17 @@ bool is_lane(std::string_view word) {
   return is_name(word.substr(0, word.find('#')));
 }
 
+// "committed", "n1:MsgApp#2". script/console/step_events.h knows which of them exist.
+bool is_event(std::string_view word) {
+  constexpr auto kAlone = std::to_array<std::string_view>(
+      {"received", "proposed", "appended", "committed", "confirmed", "answered", "elected"});
+  word = word.substr(0, word.find('#'));
+  const std::size_t colon = word.find(':');
+  if (colon == std::string_view::npos) return std::ranges::count(kAlone, word) > 0;
+  return (word.starts_with('n') || word.starts_with('c')) && is_count(word.substr(1, colon - 1)) &&
+         is_name(word.substr(colon + 1));
+}
+
 bool is_integer(std::string_view word) {
   return whole_number<std::int64_t>(word).has_value();
 }
@@ -178,6 +189,8 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"COUNT", "a whole number", is_count, decimal},
     {"PERCENT", "a percentage (e.g. 50 or 50%)", is_percentage, percentage},
     {"DURATION", "a duration (e.g. 2s, 150ms)", is_duration, duration},
+    {"PERIOD", "how long the fault lasts (e.g. 2s, 150ms)", is_duration, duration},
+    {"EVENT", "an event (e.g. committed, elected, n2:applied, n1:walBeforeSync)", is_event},
     {"TIME", "a duration (e.g. 1.5s, 5m), or a number for etcd's millisecond flags (e.g. 100)",
      is_flag_time},
     {"NAME", "a name", is_name},

@@ -1,0 +1,155 @@
+// Works out what undoes a fault, and ends the faults that have a duration.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "script/console/conditional_faults.h"
+#include "script/console/member_references.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
+#include "sim/invariants/quiescence_check.h"
+
+namespace orrery::script {
+namespace {
+
+// In `undone_by`, a word in capitals stands for the fault's argument of that name.
+struct Undoing {
+  std::string_view fault;
+  std::string_view undone_by;
+  std::string_view only_with = {};  // a keyword of the fault
+};
+
+constexpr std::array kUndoings{
+    Undoing{"hold", "release LINK TYPE MEMBER LANE"},
+    Undoing{"cut", "heal LINK"},
+    Undoing{"partition", "heal"},
+    Undoing{"crash", "restart MEMBER"},
+    Undoing{"stop", "restart MEMBER"},
+    Undoing{"freeze", "thaw MEMBER"},
+    Undoing{"pause", "resume WATCH"},
+    Undoing{"clock", "clock MEMBER 100"},
+    Undoing{"rule", "rule RULE on MEMBER", "off"},
+    Undoing{"failpoint", "failpoint MEMBER POINT off"},
+    Undoing{"disk", "disk MEMBER ok space", "full"},
+    Undoing{"disk", "disk MEMBER ok errors", "errors"},
+    Undoing{"disk", "disk MEMBER ok speed", "slow"},
+    Undoing{"link", "link all ok", "all"},
+    Undoing{"link", "link LINK PARTY ok"},
+    Undoing{"wallclock", "wallclock MEMBER ok"},
+};
+
+bool is_in_force(const sim::Action& part, const sim::World& world) {
+  if (const auto* cut = get_if<sim::Cut>(&part)) return world.network().is_cut(cut->from, cut->to);
+  return std::ranges::count(invariants::all_held(world), get<sim::Hold>(part).what) > 0;
+}
+
+sim::Action repair_of_part(const sim::Action& part) {
+  if (const auto* cut = get_if<sim::Cut>(&part)) return sim::HealLink{cut->from, cut->to};
+  return sim::ReleaseHold{get<sim::Hold>(part).what};
+}
+
+}  // namespace
+
+bool has_old_endings(const sim::World& world) {
+  return world.config().settings.model() <= server::server_model_of("0.4.3");
+}
+
+std::optional<PlainCommand> undoing_of(const PlainCommand& fault) {
+  const auto found = std::ranges::find_if(kUndoings, [&](const Undoing& one) {
+    return one.fault == fault.row->name &&
+           (one.only_with.empty() || fault.arguments.has(one.only_with));
+  });
+  if (found == kUndoings.end()) return std::nullopt;
+  std::string line;
+  for (const std::string_view word : split_fields(found->undone_by)) {
+    const bool is_argument = word.front() >= 'A' && word.front() <= 'Z';
+    line += " " + (is_argument ? fault.arguments.text(word) : std::string(word));
+  }
+  const auto command = parse_command_text("", line);
+  return command ? std::optional(get<PlainCommand>(command->body)) : std::nullopt;
+}
+
+PlainCommand without_duration(PlainCommand fault) {
+  fault.arguments.leave_out("for");
+  fault.arguments.leave_out("PERIOD");
+  return fault;
+}
+
+// What the fault would cut or hold if no timed fault had done so.
+std::optional<std::vector<sim::Action>> FaultEndings::parts_of(const PlainCommand& fault,
+                                                               sim::World world) const {
+  const std::string_view name = fault.row->name;
+  if (has_old_endings(world) || (name != "cut" && name != "partition" && name != "hold"))
+    return std::nullopt;
+  for (const Ending& ending : all_) {
+    for (const sim::Action& part : ending.parts.value_or(std::vector<sim::Action>()))
+      (void)world.perform(repair_of_part(part));
+  }
+  PlainCommand at_once = fault;
+  at_once.arguments.leave_out("POINT");
+  return due_fault(at_once, world).actions.value_or(Actions()).all;
+}
+
+void FaultEndings::note(const PlainCommand& written, const sim::World& before, Nanos now) {
+  const std::optional<Nanos> lasting = written.arguments.duration("PERIOD");
+  if (all_.empty() && !lasting) return;
+  // `crash leader for 3s` restarts the member that leads now, not the one that leads by then.
+  const PlainCommand fault = resolved(written, before).value_or(written);
+  const std::optional<PlainCommand> undoing = undoing_of(fault);
+  auto parts = parts_of(fault, before);
+  Nanos at = now + lasting.value_or(Nanos(0)).value();
+  // The same fault again takes over the pending end, and a repair by hand leaves nothing to end.
+  std::erase_if(all_, [&](const Ending& ending) {
+    if (ending.parts || has_old_endings(before)) return false;
+    const bool is_same_fault = undoing && ending.command == *undoing;
+    if (is_same_fault) at = std::max(at, ending.at);
+    return is_same_fault || ending.command == fault;
+  });
+  if (lasting && undoing) return all_.push_back({at, *undoing, std::move(parts)});
+  for (Ending& ending : all_) {
+    for (std::size_t i = 0; parts && ending.parts && i < parts->size(); ++i)
+      std::erase(*ending.parts, (*parts)[i]);
+  }
+}
+
+Nanos FaultEndings::first() const {
+  return std::ranges::min_element(all_, {}, &Ending::at)->at;
+}
+
+Nanos FaultEndings::last() const {
+  return std::ranges::max_element(all_, {}, &Ending::at)->at;
+}
+
+// A link that two timed faults have cut heals with the later one.
+Actions FaultEndings::repairs(const std::vector<sim::Action>& parts,
+                              const sim::World& world) const {
+  Actions out;
+  for (const sim::Action& part : parts) {
+    const auto keeps_it = [&](const Ending& other) {
+      return other.parts && std::ranges::count(*other.parts, part) > 0;
+    };
+    if (is_in_force(part, world) && std::ranges::none_of(all_, keeps_it))
+      out.all.push_back(repair_of_part(part));
+  }
+  return out;
+}
+
+void FaultEndings::take_due(const sim::World& world, std::vector<DueFault>& out) {
+  for (auto next = all_.begin(); next != all_.end();) {
+    if (world.now() < next->at) {
+      ++next;
+      continue;
+    }
+    const Ending ended = std::move(*next);
+    next = all_.erase(next);
+    DueFault due = due_fault(ended.command, world);
+    if (ended.parts) due.actions = repairs(*ended.parts, world);
+    // There may be nothing left to undo: a paused member has crashed, or a paused client has exited.
+    const bool is_possible = due.actions && (due.actions->all.empty() ||
+                                             sim::World(world).perform(due.actions->all.front()));
+    if (is_possible || has_old_endings(world)) out.push_back(std::move(due));
+  }
+}
+
+}  // namespace orrery::script

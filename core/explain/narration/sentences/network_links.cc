@@ -2,6 +2,7 @@
 #include <set>
 
 #include "base/strings/plural.h"
+#include "base/strings/split.h"
 #include "compat/safety_rule_table.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
@@ -31,6 +32,18 @@ std::set<std::uint32_t> within_reach(const sim::World& world, std::uint32_t no) 
   return out;
 }
 
+// "n1 n2" for each side of a partition.
+std::vector<std::string> groups_of_members(const sim::World& world) {
+  std::vector<std::string> out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const std::set<std::uint32_t> group = within_reach(world, no);
+    if (*group.begin() != no) continue;
+    out.emplace_back();
+    for (const std::uint32_t one : group) out.back() += text("{}n{}", one == no ? "" : " ", one);
+  }
+  return out;
+}
+
 // Matches the cut that completes a partition, and names the smaller side.
 bool parts_network(const StepScene& s, SentenceValues& v) {
   const auto* link = s.act<sim::Cut>();
@@ -45,7 +58,8 @@ bool parts_network(const StepScene& s, SentenceValues& v) {
     names.push_back(text("n{}", no));
     v.about().members.push_back(no);
   }
-  v.set("side", format_list(names));
+  const std::vector<std::string> groups = groups_of_members(s.after);
+  v.set("side", groups.size() > 2 ? joined(groups, " | ") : format_list(names));
   v.set("who", format_list(names) + plural(names.size(), " is", " are"));
   return true;
 }

@@ -1,0 +1,3 @@
+orrery_library(result
+  SOURCES client_harm.cc client_result.cc run_witness.cc
+  USES base proto server client sim invariants narration trace)

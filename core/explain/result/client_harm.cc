@@ -1,0 +1,131 @@
+#include "explain/result/client_harm.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/list_format.h"
+#include "sim/invariants/acknowledged_writes.h"
+#include "sim/invariants/watch_guarantees.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::result {
+namespace {
+
+const client::LockHold* held_lock(const client::Program& program) {
+  const auto* lock = get_if<client::LockHold>(&program.work);
+  const bool holds = lock != nullptr && lock->phase == client::LockHold::Phase::Held;
+  return holds && !program.over ? lock : nullptr;
+}
+
+bool writes_within(const client::Call& write, const rpc::RangeRequest& read) {
+  rpc::WatchCreateRequest keys;
+  keys.key = read.key;
+  keys.range_end = read.range_end;
+  return std::ranges::any_of(
+      invariants::events_implied_by(write.request, write.answer->response),
+      [&](const mvccpb::Event& event) { return invariants::wants(keys, event); });
+}
+
+// A linearizable read that is stale violates an invariant, which has a headline of its own.
+bool is_serializable(const client::Call& call) {
+  const auto* range = get_if<rpc::RangeRequest>(&call.request);
+  return range != nullptr && range->serializable && call.program == 0;
+}
+
+ClientHarm new_stale_read(const sim::World& after, const client::Client& was,
+                          const client::Client& is) {
+  ClientHarm out;
+  difference(was.calls(), is.calls(),
+             [&](std::uint64_t, const client::Call* old, const client::Call* call) {
+               if (call == nullptr || (old != nullptr && old->answer)) return;
+               if (!is_serializable(*call) || !is_stale_read(after, *call)) return;
+               out = {text("c{}'s read is stale: n{} answers {}.", is.no(), call->via,
+                           narration::describe_read(call->request, call->answer->response)),
+                      is.no()};
+             });
+  return out;
+}
+
+void add_canceled_watches(const client::Client& was, const client::Client& is,
+                          std::vector<std::pair<std::uint32_t, const client::Watch*>>& out) {
+  difference(was.watches(), is.watches(),
+             [&](std::uint64_t, const client::Watch* old, const client::Watch* watch) {
+               if (watch == nullptr || watch->name.empty() || cancel_reason(*watch).empty()) return;
+               if (old == nullptr || cancel_reason(*old).empty()) out.emplace_back(is.no(), watch);
+             });
+}
+
+}  // namespace
+
+bool is_stale_read(const sim::World& world, const client::Call& call) {
+  const auto* read = get_if<rpc::RangeRequest>(&call.request);
+  if (read == nullptr || read->revision != 0 || !call.answer || call.answer->error) return false;
+  const auto* found = get_if<rpc::RangeResponse>(&call.answer->response);
+  if (found == nullptr) return false;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, write] : client->calls()) {
+      if (write.invoked > call.invoked) break;
+      if (!write.answer || write.answer->error || *write.returned > call.invoked) continue;
+      const rpc::ResponseHeader* header = rpc::header_of(write.answer->response);
+      if (header == nullptr || header->revision <= found->header.revision) continue;
+      if (writes_within(write, *read)) return true;
+    }
+  }
+  return false;
+}
+
+std::string cancel_reason(const client::Watch& watch) {
+  if (watch.responses.empty() || watch.canceling) return {};
+  const rpc::WatchResponse& last = watch.responses.back();
+  if (last.compact_revision != 0) return "required revision has been compacted";
+  if (!last.canceled || last.cancel_reason.empty()) return {};
+  return narration::describe_error({.code = Errc::Canceled, .detail = last.cancel_reason});
+}
+
+std::vector<std::string> holders_with(const sim::World& world, const client::Program& program) {
+  std::vector<std::string> out;
+  const client::LockHold* own = held_lock(program);
+  if (own == nullptr) return out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, other] : client->programs()) {
+      const client::LockHold* lock = held_lock(other);
+      if (lock != nullptr && lock->name == own->name) out.push_back(other.name);
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> most_holders(const sim::World& world) {
+  std::vector<std::string> out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, program] : client->programs()) {
+      std::vector<std::string> holders = holders_with(world, program);
+      if (holders.size() > out.size()) out = std::move(holders);
+    }
+  }
+  return out;
+}
+
+ClientHarm harm_between(const sim::World& before, const sim::World& after) {
+  const std::vector<std::string> holders = most_holders(after);
+  if (holders.size() > 1 && holders != most_holders(before)) {
+    return {text("{} believe that they hold the same lock.", narration::format_list(holders))};
+  }
+  const client::Client none;
+  std::vector<std::pair<std::uint32_t, const client::Watch*>> canceled;
+  for (const auto& [no, client] : after.clients()) {
+    const client::Client* was = sim::find_client(before, no);
+    ClientHarm stale = new_stale_read(after, was == nullptr ? none : *was, *client);
+    if (!stale.sentence.empty()) return stale;
+    add_canceled_watches(was == nullptr ? none : *was, *client, canceled);
+  }
+  if (canceled.empty()) return {};
+  const auto& [client, watch] = canceled.front();
+  const std::string others =
+      canceled.size() == 1 ? "is" : text("and {} more are", canceled.size() - 1);
+  return {text("The watch {} {} canceled: {}.", watch->name, others, cancel_reason(*watch)),
+          client};
+}
+
+}  // namespace orrery::result

@@ -1,0 +1,220 @@
+#include "explain/result/client_result.h"
+
+#include <algorithm>
+#include <set>
+
+#include "base/strings/plural.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/result/client_harm.h"
+#include "explain/trace/request_text.h"
+#include "sim/invariants/quiescence_check.h"
+#include "sim/invariants/watch_guarantees.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::result {
+namespace {
+
+using ResultKind = ClientResult::Kind;
+
+bool has_lease(const sim::World& world, LeaseId lease) {
+  const server::VolatileState* memory = sim::find_furthest(world);
+  return memory == nullptr || memory->lessor.find(lease) != nullptr;
+}
+
+bool was_revoked_by_a_client(const sim::World& world, LeaseId lease) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      const auto* revoke =
+          trace::message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(call.request);
+      if (revoke != nullptr && revoke->id == lease) return true;
+    }
+  }
+  return false;
+}
+
+// A proposal that no member has applied may still wait in a log or on a link, until the whole cluster is idle.
+trace::WriteEffect effect_of(const StartedWork& work, const client::Call& call,
+                             const sim::World& world, const RunWitness& witness) {
+  const std::optional<bool> has_effect = witness.has_taken_effect(work.client, work.call);
+  if (has_effect == true) return trace::WriteEffect::Taken;
+  if (!narration::is_write(call.request)) return trace::WriteEffect::None;
+  const bool is_refused =
+      call.answer && call.answer->error && !trace::leaves_outcome_open(call.answer->error->code);
+  const bool is_over = call.answer && world.network().cuts().empty() && world.held().empty() &&
+                       RunWitness::can_judge_run(world);
+  return has_effect || is_refused || is_over ? trace::WriteEffect::Never
+                                             : trace::WriteEffect::Possible;
+}
+
+// Without revisions, which every earlier write moves.
+std::string read_text(const rpc::RangeResponse& response) {
+  constexpr std::size_t kMaxPairs = 3;
+  if (response.kvs.empty())
+    return response.count == 0 ? "nothing" : text("a count of {}", response.count);
+  std::vector<std::string> pairs;
+  for (std::size_t i = 0; i < std::min(kMaxPairs, response.kvs.size()); ++i) {
+    pairs.push_back(text("{} = {}", narration::shown_key(response.kvs[i].key),
+                         narration::shown(response.kvs[i].value)));
+  }
+  if (response.kvs.size() > kMaxPairs)
+    pairs.push_back(text("and {} more", response.kvs.size() - kMaxPairs));
+  return joined(pairs, ", ");
+}
+
+void add_answer(const client::Call& call, const sim::World& world, ClientResult& out) {
+  const rpc::Response& response = call.answer->response;
+  const auto* found = get_if<rpc::RangeResponse>(&response);
+  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+  const auto* granted = get_if<rpc::LeaseGrantResponse>(lease);
+  out.kind = ResultKind::Ok;
+  if (found != nullptr) {
+    out.text = read_text(*found);
+    if (is_stale_read(world, call)) out.kind = ResultKind::Stale;
+    return;
+  }
+  out.text = trace::result_detail(
+      call.request, response, lease == nullptr ? trace::LeaseNames() : trace::LeaseNames(world));
+  if (out.text.empty()) out.text = "OK";
+  if (granted == nullptr || has_lease(world, granted->id)) return;
+  if (!was_revoked_by_a_client(world, granted->id)) out.kind = ResultKind::LeaseLost;
+}
+
+void add_call(const client::Call& call, const sim::World& world, ClientResult& out) {
+  out.kind = ResultKind::Waiting;
+  out.text = "no answer yet";
+  if (!call.answer) return;
+  out.latency = Nanos(call.returned->value() - call.invoked.value());
+  const auto failed_part = std::ranges::find_if(
+      call.parts, [](const client::CallPart& part) { return part.answer.error.has_value(); });
+  const auto& error =
+      failed_part == call.parts.end() ? call.answer->error : failed_part->answer.error;
+  if (!error) return add_answer(call, world, out);
+  out.kind = ResultKind::Failed;
+  out.text = narration::describe_error(*error);
+  out.error = error->detail;
+}
+
+std::string event_name(const mvccpb::Event& event) {
+  return text("{} {}", event.type == mvccpb::EventType::Delete ? "DELETE" : "PUT",
+              narration::shown_key(event.kv.key));
+}
+
+// The revision up to which the watch should have every event.
+std::int64_t horizon_of(const client::Watch& watch, const sim::World& world) {
+  std::int64_t out = 0;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    if (!response.events.empty()) out = std::max(out, response.events.back().kv.mod_revision - 1);
+  }
+  const server::VolatileState* memory = sim::find_running(world, watch.via);
+  const bool is_caught_up = memory != nullptr && watch.state == client::Watch::State::Open &&
+                            watch.is_read() && !watch.canceling && cancel_reason(watch).empty() &&
+                            world.network().cuts().empty() && world.held().empty() &&
+                            RunWitness::can_judge_run(world);
+  return is_caught_up ? memory->store.current_revision() : out;
+}
+
+void add_watch(const client::Watch& watch, const sim::World& world, const RunWitness& witness,
+               ClientResult& out) {
+  out.kind = watch.responses.empty() ? ResultKind::Waiting : ResultKind::Ok;
+  out.text = watch.responses.empty() ? "not created yet" : "receives nothing";
+  if (watch.responses.empty()) return;
+  std::set<std::pair<std::int64_t, Blob>> received;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    for (const mvccpb::Event& event : response.events) {
+      if (!received.emplace(event.kv.mod_revision, event.kv.key).second) {
+        out.kind = ResultKind::RepeatedEvent;
+        out.text = text("receives {} twice", event_name(event));
+        return;
+      }
+      if (received.size() == 1) out.text = "receives " + event_name(event);
+    }
+  }
+  if (received.size() > 1) out.text = "receives " + count_text(received.size(), "event");
+  out.error = cancel_reason(watch);
+  if (!out.error.empty()) {
+    out.kind = ResultKind::Canceled;
+    out.text = "canceled: " + out.error;
+  }
+  const std::int64_t first = watch.request.start_revision > 0
+                                 ? watch.request.start_revision
+                                 : watch.responses.front().header.revision + 1;
+  const std::int64_t last = world.recovery() ? 0 : horizon_of(watch, world);
+  for (const mvccpb::Event& event : witness.history()) {
+    if (event.kv.mod_revision > last) break;
+    if (event.kv.mod_revision < first || !invariants::wants(watch.request, event)) continue;
+    if (received.contains({event.kv.mod_revision, event.kv.key})) continue;
+    out.kind = ResultKind::MissedEvent;
+    out.text = "misses " + event_name(event);
+    return;
+  }
+}
+
+void add_lock(const client::Program& program, const client::LockHold& lock, const sim::World& world,
+              ClientResult& out) {
+  const bool is_held = lock.phase == client::LockHold::Phase::Held && !program.over;
+  const bool is_lock = lock.kind == client::LockHold::Kind::Lock;
+  if (is_held) out.text = is_lock ? "holds the lock" : "wins the election";
+  if (!is_held && !program.over) out.text = is_lock ? "waits for the lock" : "waits to be elected";
+  const bool had_lease = lock.lease != LeaseId(0) && lock.revision != 0;
+  if (!had_lease || has_lease(world, lock.lease) || was_revoked_by_a_client(world, lock.lease))
+    return;
+  out.kind = ResultKind::LeaseLost;
+}
+
+void add_program(const client::Program& program, const sim::World& world, const RunWitness& witness,
+                 ClientResult& out) {
+  out.kind = ResultKind::Ok;
+  out.text = program.over ? "has ended" : "is running";
+  if (program.over && program.status != 0 && !program.lines.empty()) {
+    out.kind = ResultKind::Failed;
+    out.error = program.lines.back().text;
+    out.text = narration::describe_error({.code = Errc::Unavailable, .detail = out.error});
+  }
+  if (const auto* lock = get_if<client::LockHold>(&program.work))
+    add_lock(program, *lock, world, out);
+  const auto* renewal = get_if<client::KeepAlive>(&program.work);
+  if (renewal != nullptr && !program.stopping && !has_lease(world, renewal->lease) &&
+      !was_revoked_by_a_client(world, renewal->lease)) {
+    out.kind = ResultKind::LeaseLost;
+  }
+  if (const std::string* other = witness.other_holder(program.name)) {
+    out.kind = ResultKind::TwoHolders;
+    out.text = text("holds it at the same time as {}", *other);
+  }
+}
+
+}  // namespace
+
+ClientResult result_of(const StartedWork& work, const sim::World& world,
+                       const RunWitness& witness) {
+  ClientResult out{.work = work};
+  const client::Client* client = sim::find_client(world, work.client);
+  if (client == nullptr) return out;
+  if (work.kind == StartedWork::Kind::Call) {
+    const client::Call* call = client->calls().find(work.call);
+    if (call != nullptr) add_call(*call, world, out);
+    if (call != nullptr) out.effect = effect_of(work, *call, world, witness);
+  } else if (const client::Watch* watch = client->find_watch(work.name)) {
+    add_watch(*watch, world, witness, out);
+  } else if (const client::Program* program = client->find_program(work.name)) {
+    add_program(*program, world, witness, out);
+  }
+  return out;
+}
+
+std::string to_text(const ClientResult& result) {
+  if (result.kind == ResultKind::Stale) return result.text + "; stale";
+  if (result.kind == ResultKind::LeaseLost) return result.text + "; its lease has expired";
+  if (result.kind != ResultKind::Failed) return result.text;
+  switch (result.effect) {
+    case trace::WriteEffect::None: return result.text;
+    case trace::WriteEffect::Taken: return result.text + "; takes effect";
+    case trace::WriteEffect::Possible: return result.text + "; may still take effect";
+    case trace::WriteEffect::Never: return result.text + "; no effect";
+  }
+  return result.text;
+}
+
+}  // namespace orrery::result

@@ -1,0 +1,44 @@
+// ClientResult is what a client got from a call, a watch or a program such as `lock`, and what became of it. The
+// Scenario panel shows it beside each line, and "What could go wrong?" compares it between runs.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "explain/result/run_witness.h"
+#include "explain/trace/request_trace.h"
+
+namespace orrery::result {
+
+struct ClientResult {
+  // In ascending order of how much a user needs to hear of it.
+  enum class Kind : std::uint8_t {
+    None,  // no client did anything
+    Ok,
+    Waiting,
+    LeaseLost,  // the lease that it was granted, or that of its lock, has expired
+    Failed,     // `effect` says whether a write happened anyway
+    Canceled,
+    Stale,
+    TwoHolders,
+    RepeatedEvent,
+    MissedEvent,
+  };
+
+  Kind kind = Kind::None;
+  std::string text = {};   // "OK", "a = 1", "request timed out", "misses DELETE k1"
+  std::string error = {};  // in etcd's own words
+  trace::WriteEffect effect = trace::WriteEffect::None;
+  Nanos latency = {};     // of a call that has its answer
+  StartedWork work = {};  // the call, watch or program that this is about
+
+  bool is_bad() const { return kind >= Kind::LeaseLost; }
+};
+
+// `world` is the last one that the witness has seen.
+ClientResult result_of(const StartedWork& work, const sim::World& world, const RunWitness& witness);
+// "request timed out; takes effect"
+std::string to_text(const ClientResult& result);
+
+}  // namespace orrery::result

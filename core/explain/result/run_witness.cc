@@ -1,0 +1,119 @@
+#include "explain/result/run_witness.h"
+
+#include <algorithm>
+
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/result/client_harm.h"
+#include "sim/invariants/checked_step.h"
+#include "sim/invariants/quiescence_check.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::result {
+namespace {
+
+// A transaction whose compare fails may still write in its other branch.
+bool has_written(const rpc::Response& response) {
+  const auto* txn = get_if<rpc::TxnResponse>(&response);
+  return txn == nullptr || txn->succeeded ||
+         std::ranges::any_of(txn->responses, [](const rpc::ResponseOp& op) {
+           return !holds_alternative<rpc::RangeResponse>(op.response);
+         });
+}
+
+}  // namespace
+
+void RunWitness::before_step(const sim::World& world, const sim::Action& action) {
+  previous_.emplace(world, action);
+  if (const auto* submit = get_if<sim::Submit>(&action)) {
+    const client::Client* client = sim::find_client(world, submit->client);
+    next_call_ = client == nullptr ? 1 : client->next_call();
+  }
+}
+
+void RunWitness::after_step(const sim::World& world, const sim::Action& action) {
+  invariants::CheckedStep step{.before = *std::exchange(previous_, std::nullopt)};
+  invariants::finish_step(checks_, step, world);
+  for (Violation& one : step.take_all()) {
+    if (!violated_.contains(one.invariant)) violated_.put(one.invariant, std::move(one.sentence));
+  }
+  if (const auto* submit = get_if<sim::Submit>(&action)) note_start(world, *submit);
+  const auto* run = get_if<sim::RunLane>(&action);
+  if (run != nullptr && world.member(run->member).up())
+    note_lane(world.member(run->member).running(), run->lane);
+  if (const std::uint32_t leader = sim::leader_number(world);
+      std::exchange(leader_, leader) != leader && leader != 0) {
+    elections_.push_back({static_cast<std::size_t>(world.steps()), leader});
+  }
+  const client::Client* client = sim::find_client(world, sim::client_reached_by(action));
+  if (client == nullptr) return;
+  for (const auto& [number, program] : client->programs()) {
+    for (const std::string& other : holders_with(world, program)) {
+      if (other == program.name) continue;
+      other_holders_.put(program.name, other);
+      other_holders_.put(other, program.name);
+    }
+  }
+}
+
+void RunWitness::note_start(const sim::World& world, const sim::Submit& submit) {
+  StartedWork work{.step = static_cast<std::size_t>(world.steps()), .client = submit.client};
+  if (holds_alternative<client::BeginCall>(submit.command)) {
+    work.call = next_call_;
+  } else if (const auto* watch = get_if<client::BeginWatch>(&submit.command)) {
+    work.kind = StartedWork::Kind::Watch;
+    work.name = watch->name;
+  } else if (const auto* program = get_if<client::BeginProgram>(&submit.command)) {
+    work.kind = StartedWork::Kind::Program;
+    work.name = program->name;
+  } else {
+    return;
+  }
+  started_.push_back(std::move(work));
+}
+
+void RunWitness::note_lane(const server::VolatileState& memory, const server::LaneId& lane) {
+  if (lane.kind == server::LaneKind::Handler) {
+    const server::HandlerLane* handler = memory.handlers.find(lane.no);
+    const bool has_proposed = handler != nullptr && handler->is_of_client() &&
+                              handler->phase == server::HandlerLane::Phase::WaitApply &&
+                              handler->request_id != 0 && narration::is_write(handler->request);
+    if (has_proposed) proposals_.put(handler->request_id, {handler->client.no, handler->call});
+  }
+  const server::ApplyLane& apply = memory.apply;
+  if (lane.kind != server::LaneKind::Apply || apply.phase != server::ApplyLane::Phase::Applied)
+    return;
+  const CallKey* call = proposals_.find(apply.request_id);
+  if (call == nullptr) return;
+  const bool* earlier = effects_.find(*call);
+  effects_.put(*call,
+               (earlier != nullptr && *earlier) || (!apply.error && has_written(apply.response)));
+  proposals_.erase(apply.request_id);
+}
+
+std::optional<bool> RunWitness::has_taken_effect(std::uint32_t client, std::uint64_t call) const {
+  const bool* effect = effects_.find(CallKey(client, call));
+  return effect == nullptr ? std::nullopt : std::optional(*effect);
+}
+
+bool RunWitness::can_judge_run(const sim::World& world) {
+  return invariants::are_all_up(world) && invariants::is_settled(world);
+}
+
+Violations RunWitness::violations(const sim::World& world) const {
+  Violations out;
+  const auto add = [&](const Violations& more) {
+    for (const Violation& one : more) {
+      if (std::ranges::count(out, one.invariant, &Violation::invariant) == 0) out.push_back(one);
+    }
+  };
+  // What a client can see comes first.
+  if (can_judge_run(world)) {
+    add(checks_.run_violations(world, invariants::judged_from(world)));
+    add(invariants::state_violations(world));
+  }
+  for (const auto& [invariant, sentence] : violated_) add({{invariant, sentence}});
+  add(invariants::progress_violations(world));
+  return out;
+}
+
+}  // namespace orrery::result

@@ -1,0 +1,71 @@
+// RunWitness watches every step of a run, and keeps what a ClientResult needs and the last world has forgotten. It
+// copies no world, so a search can afford one for each trial.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/containers/ordered_map.h"
+#include "base/containers/sequence.h"
+#include "sim/invariants/world_checks.h"
+
+namespace orrery::result {
+
+// A call, watch or program that a command has started.
+struct StartedWork {
+  enum class Kind : std::uint8_t { Call, Watch, Program };
+  std::size_t step = 0;
+  Kind kind = Kind::Call;
+  std::uint32_t client = 0;
+  std::uint64_t call = 0;
+  std::string name = {};  // of a watch or a program
+};
+
+struct LeaderChange {
+  std::size_t step = 0;
+  std::uint32_t leader = 0;
+};
+
+class RunWitness {
+ public:
+  void before_step(const sim::World& world, const sim::Action& action);
+  // requires: before_step() was called with the same action
+  void after_step(const sim::World& world, const sim::Action& action);
+
+  // Both are ordered by step.
+  const Sequence<StartedWork>& started() const { return started_; }
+  const Sequence<LeaderChange>& elections() const { return elections_; }
+  const Sequence<mvccpb::Event>& history() const { return checks_.history(); }
+  // Whether a member has applied the call's proposal and changed something. Nothing if none has applied it.
+  std::optional<bool> has_taken_effect(std::uint32_t client, std::uint64_t call) const;
+  // Another client that believed to hold this one's lock at the same time, or null.
+  const std::string* other_holder(const std::string& program) const {
+    return other_holders_.find(program);
+  }
+
+  // Those of every step so far, and those of the whole run if can_judge_run().
+  Violations violations(const sim::World& world) const;
+  static bool can_judge_run(const sim::World& world);
+
+ private:
+  using CallKey = std::pair<std::uint32_t, std::uint64_t>;
+
+  void note_start(const sim::World& world, const sim::Submit& submit);
+  void note_lane(const server::VolatileState& memory, const server::LaneId& lane);
+
+  invariants::WorldChecks checks_;
+  std::optional<invariants::PreviousState> previous_;  // set during a step
+  std::uint64_t next_call_ = 0;                        // of the client that is about to submit
+  OrderedMap<std::string, std::string> violated_;      // the first sentence of each invariant
+  Sequence<StartedWork> started_;
+  Sequence<LeaderChange> elections_;
+  std::uint32_t leader_ = 0;
+  OrderedMap<std::uint64_t, CallKey> proposals_;  // by request ID, until one member has applied it
+  OrderedMap<CallKey, bool> effects_;
+  OrderedMap<std::string, std::string> other_holders_;
+};
+
+}  // namespace orrery::result

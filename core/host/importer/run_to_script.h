@@ -5,17 +5,16 @@
 #include <string>
 #include <vector>
 
-#include "base/progress_callback.h"
 #include "base/result.h"
-#include "script/console/interpreter.h"
+#include "sim/timeline.h"
 
 namespace orrery::importer {
 
 // Returns the actions of the current branch that install a disk.
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 
-// Writes the branch at the cursor. Fails if a file cannot be written, and with Budget if canceled.
-Result<void> write_script(const script::Interpreter& run, const std::string& file,
-                          const ProgressCallback& progress_callback = {});
+// `lines` are the scenario of the current branch, from its `cluster` on. Fails if a file cannot be written.
+Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string> lines,
+                          const std::string& file);
 
 }  // namespace orrery::importer

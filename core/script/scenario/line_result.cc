@@ -1,0 +1,90 @@
+#include "script/scenario/line_result.h"
+
+#include <algorithm>
+
+#include "base/strings/plural.h"
+#include "base/text.h"
+#include "script/console/step_events.h"
+#include "script/console/syntax/parser.h"
+
+namespace orrery::scenario {
+namespace {
+
+// The index of the first record after this position.
+template <class Records>
+std::size_t first_after(const Records& records, std::size_t position) {
+  std::size_t low = 0;
+  for (std::size_t high = records.size(); low < high;) {
+    const std::size_t middle = low + (high - low) / 2;
+    if (records[middle].step <= position) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return low;
+}
+
+LineResult clients_result(const Line& line, const WitnessedRun& run) {
+  const auto& started = run.witness.started();
+  LineResult out;
+  std::size_t all = 0;
+  std::size_t alike = 0;
+  for (std::size_t i = first_after(started, line.begin);
+       i < started.size() && started[i].step <= line.end; ++i) {
+    if (std::ranges::count(run.fired, started[i].step - 1, &script::FiredFault::at) > 0 &&
+        started[i].step - 1 != line.begin) {
+      continue;
+    }
+    ++all;
+    result::ClientResult one = result::result_of(started[i], run.world, run.witness);
+    if (one.kind > out.client.kind) alike = 0;
+    if (one.kind >= out.client.kind) ++alike;
+    if (one.kind > out.client.kind) out.client = std::move(one);
+  }
+  out.is_bad = out.client.is_bad();
+  out.text = to_text(out.client);
+  if (all > 1 && out.client.kind == result::ClientResult::Kind::Ok) {
+    out.text = text("OK, {}", count_text(all, "request"));
+  } else if (all > 1) {
+    out.text = text("{} of {}: {}", alike, all, out.text);
+  }
+  return out;
+}
+
+LineResult waiting_fault_result(const Line& line, const WitnessedRun& run) {
+  const script::FiredFault* fault = fault_of(line, run.fired);
+  if (fault == nullptr) return {.text = "has not fired", .is_bad = true};
+  const auto command = script::parse_command_text("", line.armed);
+  const script::Arguments& arguments = get<script::PlainCommand>(command->body).arguments;
+  const bool names_leader = arguments.text("TEXT").find("leader") != std::string::npos;
+  const std::string what = names_leader ? fault->line : "fires";
+  if (!arguments.has("EVENT")) return {.text = text("{} after step {}", what, fault->at)};
+  return {.text =
+              text("{} when {}", what, describe(*script::parse_event(arguments.text("EVENT"))))};
+}
+
+}  // namespace
+
+const script::FiredFault* fault_of(const Line& line, const std::vector<script::FiredFault>& fired) {
+  const auto found = std::ranges::find_if(fired, [&](const script::FiredFault& one) {
+    return !line.armed.empty() && one.armed_by == line.armed && one.at > line.begin;
+  });
+  return found == fired.end() ? nullptr : &*found;
+}
+
+LineResult result_of(const Line& line, const WitnessedRun& run) {
+  if (!line.error.empty()) return {.text = line.error, .is_bad = true};
+  if (line.kind == Line::Kind::Check) return {.text = "holds"};
+  if (line.kind == Line::Kind::WaitingFault) return waiting_fault_result(line, run);
+  LineResult out = line.kind == Line::Kind::Wait ? LineResult() : clients_result(line, run);
+  const auto& elections = run.witness.elections();
+  if (const std::size_t next = first_after(elections, line.end);
+      out.text.empty() && next > 0 && elections[next - 1].step > line.begin) {
+    out.text = text("n{} is elected", elections[next - 1].leader);
+  }
+  if (!line.remark.empty()) out.text += (out.text.empty() ? "" : "; ") + line.remark;
+  return out;
+}
+
+}  // namespace orrery::scenario

@@ -1,0 +1,29 @@
+// LineResult says what came of one line of a scenario: what its clients got, or why it did nothing.
+#pragma once
+
+#include <string>
+
+#include "explain/result/client_result.h"
+#include "script/scenario/line.h"
+
+namespace orrery::scenario {
+
+struct LineResult {
+  std::string text;
+  bool is_bad = false;
+  // Of a line with several requests, the one that a user most needs to hear of.
+  result::ClientResult client = {};
+};
+
+// A run as far as its witness has seen it.
+struct WitnessedRun {
+  const sim::World& world;
+  const result::RunWitness& witness;
+  std::vector<script::FiredFault> fired;
+};
+
+LineResult result_of(const Line& line, const WitnessedRun& run);
+// Null if the line is no `when`, or its fault has not fired.
+const script::FiredFault* fault_of(const Line& line, const std::vector<script::FiredFault>& fired);
+
+}  // namespace orrery::scenario

@@ -1,0 +1,128 @@
+#include "script/scenario/scenario_command.h"
+
+#include <algorithm>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/language/text/scanner.h"
+#include "script/scenario/pasted_lines.h"
+
+namespace orrery::scenario {
+namespace {
+
+Result<std::ptrdiff_t> index_in(const std::string& number, std::size_t count) {
+  const std::uint64_t n = whole_number(number).value_or(0);
+  if (n >= 1 && n <= count) return static_cast<std::ptrdiff_t>(n - 1);
+  return fail(Errc::OutOfRange,
+              text("expected a line from 1 to {}, found {}; `scenario` lists them", count, number));
+}
+
+// Several lines come as one quoted word, with \n between them.
+Result<Lines> lines_in_text(std::string typed, std::uint32_t members, script::Outcome& outcome) {
+  const script::SourceLine source{"line", 1, typed};
+  script::Scanner scanner(source);
+  if (const auto word = scanner.word(); word && word->quoted && scanner.at_end())
+    typed = word->text;
+  const Paste paste = read_paste(typed, members);
+  if (paste.output_lines > 0) {
+    outcome.add(script::Piece::Kind::Note,
+                text("left out as pasted output: {}\n", count_text(paste.output_lines, "line")));
+  }
+  Lines out;
+  for (const PastedLine& line : paste.lines) {
+    if (!line.error.empty())
+      return fail(Errc::Syntax, text("{}: {}", excerpt(line.text), line.error));
+    out.push_back(*parse_line(line.text));
+  }
+  if (out.empty()) return fail(Errc::Syntax, "expected a line, such as `put a 1`");
+  return out;
+}
+
+Result<Lines> edited_lines(const Scenario& scenario, const script::Arguments& arguments,
+                           script::Outcome& outcome) {
+  Lines lines = scenario.lines();
+  if (arguments.has("replay")) {
+    if (scenario.offered().empty())
+      return fail(Errc::InvalidState, "no lines came later than your last action");
+    for (const std::string& text : scenario.offered()) {
+      if (auto line = parse_line(text)) lines.push_back(*std::move(line));
+    }
+    return lines;
+  }
+  const std::vector<std::string> numbers = arguments.texts("N");
+  const auto at = index_in(numbers.front(), lines.size() + (arguments.has("insert") ? 1 : 0));
+  const auto to = index_in(numbers.back(), lines.size() + (arguments.has("insert") ? 1 : 0));
+  if (!at || !to) return fail(at ? to.error() : at.error());
+  auto added = arguments.has("TEXT")
+                   ? lines_in_text(arguments.text("TEXT"), scenario.config().members, outcome)
+                   : Lines();
+  if (!added) return added;
+  if (arguments.has("move")) added->push_back(*(lines.begin() + *at));
+  if (arguments.has("edit")) added->front().id = (lines.begin() + *at)->id;
+  if (!arguments.has("insert")) lines.erase(lines.begin() + *at);
+  // A pasted script brings its own cluster.
+  if (arguments.has("insert") && added->front().kind == Line::Kind::Cluster && lines.size() == 1)
+    return added;
+  lines.insert(lines.begin() + *to, added->begin(), added->end());
+  return lines;
+}
+
+}  // namespace
+
+Result<void> catch_up(Scenario& scenario, script::Interpreter& run) {
+  const ProgressCallback progress = run.progress_callback();
+  bool goes_on = scenario.follow(run, progress);
+  while (goes_on && !scenario.witness(run, 256)) goes_on = progress.lasts(0, 0);
+  return goes_on ? Result<void>() : run.stopped();
+}
+
+std::string listing(const Scenario& scenario, const script::Interpreter& run) {
+  constexpr std::size_t kWidestColumn = 44;
+  std::size_t width = 0;
+  for (const Line& line : scenario.lines())
+    width = std::max(width, std::min(line.text.size(), kWidestColumn));
+  const WitnessedRun seen = scenario.witnessed(run);
+  std::string out;
+  std::size_t number = 0;
+  for (const Line& line : scenario.lines()) {
+    std::string result = result_of(line, seen).text;
+    const std::string* earlier = scenario.earlier_result(line);
+    if (earlier != nullptr && *earlier != result && !earlier->empty())
+      result += text("{}(was: {})", result.empty() ? "" : " ", *earlier);
+    out += result.empty() ? text("{:>3}  {}\n", ++number, line.text)
+                          : text("{:>3}  {:<{}}  {}\n", ++number, line.text, width, result);
+  }
+  return out;
+}
+
+Result<void> run_scenario_command(Scenario& scenario, script::Interpreter& run,
+                                  const script::Arguments& arguments, script::Outcome& outcome) {
+  const auto note = [&](const std::string& line) {
+    if (!line.empty()) outcome.add(script::Piece::Kind::Note, line + "\n");
+  };
+  if (auto done = catch_up(scenario, run); !done) return done;
+  const bool changes = !arguments.captures().empty();
+  if (changes && run.campaigns_alone())
+    return fail(Errc::InvalidState,
+                "the lines of a lab cannot be edited; `again` restarts its part");
+  if (arguments.has("undo")) {
+    if (auto done = scenario.undo(run, run.progress_callback()); !done) return done;
+  } else if (changes) {
+    const auto remark = edited_lines(scenario, arguments, outcome).and_then([&](Lines lines) {
+      return scenario.edit(run, std::move(lines), run.progress_callback());
+    });
+    if (!remark) return fail(remark.error());
+    note(*remark);
+  }
+  if (auto done = catch_up(scenario, run); !done) return done;
+  outcome.add(script::Piece::Kind::Output, listing(scenario, run), script::Piece::Wording::Free);
+  note(scenario.refusal());
+  if (!scenario.offered().empty()) {
+    note(text("`scenario replay` adds what came later: {}", joined(scenario.offered(), "; ")));
+  }
+  return {};
+}
+
+}  // namespace orrery::scenario

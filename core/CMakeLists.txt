@@ -4,10 +4,10 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   sim/model sim/client sim/external_node sim sim/linearizability sim/invariants
-  explain/narration explain/trace explain/narration/why explain/question explain
+  explain/narration explain/trace explain/narration/why explain/question explain/result explain
   debugger/code_outline debugger/plain_code debugger/flow debugger
-  script/rule_catalog script/language script/etcdctl script/console
-  analysis/raft_script analysis/diagnose analysis/robustness analysis/exporter analysis/fuzz
+  script/rule_catalog script/language script/etcdctl script/console script/scenario
+  analysis/raft_script analysis/diagnose analysis/robustness analysis/exporter analysis/outcomes analysis/fuzz
   api
   platform net net/etcd
   host/node_runner host/importer host/anonymize host/bug_catalog host/mirror host/confirm

@@ -10,7 +10,7 @@
 namespace orrery::course {
 namespace {
 
-constexpr std::array kSearches{"find", "futures", "sweep", "blame"};
+constexpr std::array kSearches{"find", "futures", "sweep", "blame", "scenario", "outcomes"};
 
 script::CommandBody innermost(const script::CommandBody& body) {
   if (!is_command(body, {"quietly", "repeat", "some"})) return body;

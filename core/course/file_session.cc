@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "analysis/fuzz/rule_search.h"
+#include "analysis/outcomes/outcomes_command.h"
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "course/source_text.h"
@@ -21,11 +22,13 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/command_table.h"
 #include "script/console/syntax/script.h"
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
+#include "script/scenario/scenario_command.h"
 #include "sim/student_function.h"
 
 namespace orrery::course {
@@ -153,6 +156,21 @@ bool holds_disks(const sim::Timeline& timeline) {
   return !importer::installs_of(timeline).empty();
 }
 
+FileSession::FileSession() : scenario_(std::make_shared<scenario::Scenario>()) {
+  interpreter_.set_programs(program_gate_->programs());
+}
+
+scenario::Scenario& FileSession::scenario() const {
+  if (scenario_.use_count() > 1) scenario_ = std::make_shared<scenario::Scenario>(*scenario_);
+  return *scenario_;
+}
+
+Result<void> FileSession::open_scenario(const script::Script& script) {
+  auto lines = scenario::lines_of_script(script);
+  if (!lines) return fail(lines.error());
+  return scenario().open(interpreter_, *std::move(lines), progress_callback_);
+}
+
 void FileSession::prepare_for(const script::Script& script) {
   const auto is_of_lab = [](const script::Command* command) {
     return holds_alternative<script::Ask>(command->body) || is_command(command->body, {"task"});
@@ -164,8 +182,11 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
   const bool is_new_run = holds_alternative<script::Cluster>(command.body);
   program_gate_->begin_command(capabilities_,
                                is_new_run ? "" : interpreter_.world().config().program);
+  const auto start = scenario::Scenario::start_of(interpreter_);
+  const std::string typed = line;
   script::Outcome outcome = interpreter_.execute(command, std::move(line));
   program_gate_->end_command();
+  scenario().record(interpreter_, start, command.body, typed, outcome);
   const std::vector<script::Piece> own = outcome.pieces;
   const auto done = do_demand(outcome, command.place);
   if (!done) {
@@ -313,6 +334,11 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
           [&](const script::FuzzWithoutRule& one) {
             return fuzz_without(one, interpreter_, outcome);
           },
+          [&](const script::AskScenario& one) {
+            const auto run = one.command.row->name == "outcomes" ? outcomes::run_outcomes_command
+                                                                 : scenario::run_scenario_command;
+            return run(scenario(), interpreter_, one.command.arguments, outcome);
+          },
           [&](const script::Guidance& guidance) {
             return leave_to_lab(guidance, interpreter_, outcome);
           },
@@ -323,8 +349,14 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
       demand);
 }
 
+script::RecordedSetup FileSession::saved_setup() const {
+  script::RecordedSetup out = script::record_setup(interpreter_);
+  std::ranges::move(scenario().saved_lines(interpreter_), std::back_inserter(out.probes));
+  return out;
+}
+
 Result<std::string> FileSession::saved_text() const {
-  script::RecordedSetup setup = script::record_setup(interpreter_);
+  script::RecordedSetup setup = saved_setup();
   setup.probes.insert(setup.probes.end(), view_to_save_.begin(), view_to_save_.end());
   const sim::Timeline& timeline = interpreter_.timeline();
   const bool is_same_branch =
@@ -349,9 +381,14 @@ Result<void> FileSession::save(const std::string& file, bool is_private) const {
   return platform::write_file(file, *saved, {.is_private = has_data});
 }
 
+Result<void> FileSession::write_script(const std::string& file) const {
+  const auto lines = scenario().script_lines(interpreter_, progress_callback_);
+  if (!lines) return fail(lines.error().code, text("{}: {}", file, lines.error().detail));
+  return importer::write_script(interpreter_.timeline(), *lines, file);
+}
+
 Result<void> FileSession::save_branch(const std::string& file) const {
-  if (file.ends_with(".crank"))
-    return importer::write_script(interpreter_, file, progress_callback_);
+  if (file.ends_with(".crank")) return write_script(file);
   const script::SavedRun run = script::record(interpreter_.timeline(), progress_callback_);
   if (!progress_callback_.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving was canceled", file));
@@ -440,6 +477,12 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
   if (restores == Restores::Everything || !run->position) {
     auto adopted = adopt_saved(file, *run, std::move(*timeline), interpreter_, outcome);
     if (!adopted) return adopted;
+    if (!scenario().restore(interpreter_, run->setup.probes, progress_callback_)) {
+      outcome.add(script::Piece::Kind::Note,
+                  text("{}: its scenario does not give its steps, so the lines are those that the "
+                       "steps tell\n",
+                       file));
+    }
     viewed_timeline_ = interpreter_.timelines();
     viewed_branch_ = interpreter_.timeline().branch();
     viewed_position_ = interpreter_.timeline().position();

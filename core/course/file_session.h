@@ -26,11 +26,15 @@ namespace orrery::robustness {
 struct CheckedReport;
 }  // namespace orrery::robustness
 
+namespace orrery::scenario {
+class Scenario;
+}  // namespace orrery::scenario
+
 namespace orrery::course {
 
 class FileSession {
  public:
-  FileSession() { interpreter_.set_programs(program_gate_->programs()); }
+  FileSession();
 
   // Replaces the capabilities of the commands that follow.
   void grant(const Capabilities& capabilities) { capabilities_ = capabilities; }
@@ -53,8 +57,12 @@ class FileSession {
   // Saves the whole run, or its current branch as a script. `is_private` makes the file readable only by its owner,
   // which is always done if a data directory was opened.
   Result<void> save(const std::string& file, bool is_private = false) const;
+  // Writes the current branch as a script, which has the lines of its scenario.
+  Result<void> write_script(const std::string& file) const;
   // The text of the saved run, with all branches, marks, breakpoints, pins, invariants and the position.
   Result<std::string> saved_text() const;
+  // Its lines for the marks, breakpoints, pins, invariants and the scenario.
+  script::RecordedSetup saved_setup() const;
   // The lines that say what the debugger's window shows: those to save with the run, and those of the last `load`.
   // If no window takes the latter, they are saved again while they fit the run.
   void set_view_to_save(std::vector<script::RecordedProbe> view) {
@@ -66,6 +74,11 @@ class FileSession {
 
   // For callers that also serve external clients.
   script::Interpreter& interpreter() { return interpreter_; }
+
+  // The lines that made the run. Call follow() on it before reading them.
+  scenario::Scenario& scenario() const;
+  // Replaces the run with that of a script without narration. A line that fails does not stop it.
+  Result<void> open_scenario(const script::Script& script);
 
   // The robustness test report that the last `open` read, or null. The pointer is never compared.
   const std::shared_ptr<const robustness::CheckedReport>& opened_report() const { return report_; }
@@ -116,6 +129,8 @@ class FileSession {
   // Copies of the session share it, and it is never compared.
   std::shared_ptr<ProgramGate> program_gate_ = std::make_shared<ProgramGate>();
   script::Interpreter interpreter_;
+  // Copies of the session share it until one of them changes it. It is never compared.
+  mutable std::shared_ptr<scenario::Scenario> scenario_;
   Capabilities capabilities_;
   ScriptFiles files_;
   std::shared_ptr<const robustness::CheckedReport> report_;  // never compared

@@ -119,10 +119,12 @@ Result<void> check_effects_allowed(const script::CommandBody& body,
   }
   if (plain->row->name == "find" && arguments.count("N", 0) > 0)
     return check_allowed(script::parse_command_text("", "crash n1")->body, forbidden);
-  if (plain->row->name != "when") return {};
-  const auto condition = script::condition_of(arguments);
-  return condition && condition->undone_by ? check_allowed(*condition->undone_by, forbidden)
-                                           : Result<void>();
+  if (plain->row->name == "when") {
+    const auto condition = script::condition_of(arguments);
+    return condition ? check_effects_allowed(condition->fault, forbidden) : Result<void>();
+  }
+  const auto undoing = arguments.has("PERIOD") ? script::undoing_of(*plain) : std::nullopt;
+  return undoing ? check_allowed(*undoing, forbidden) : Result<void>();
 }
 
 std::vector<sim::CommandMark> lines_since(const script::Interpreter& run, std::size_t from,

@@ -23,3 +23,7 @@ installed/bin/orrery lab starter 21 installed/mine --for python && test -f insta
 add_test(NAME go_raft_command COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/go_raft_command.py $<TARGET_FILE:orrery>)
 set_tests_properties(go_raft_command PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
 add_test(NAME bash_completion COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/completion $<TARGET_FILE_DIR:orrery>)
+foreach(test scenario outcomes)
+  add_test(NAME cli_${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${test}_test.py $<TARGET_FILE:orrery>)
+  set_tests_properties(cli_${test} PROPERTIES TIMEOUT 900)
+endforeach()

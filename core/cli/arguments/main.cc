@@ -192,7 +192,8 @@ void add_sweep(ProgramCommands& all) {
   const auto [command, options] = all.add(
       "sweep", sweep,
       "Test crash recovery at every step of a script\nAfter each simulation step, simulates a "
-      "power failure on all members and checks that they\nrecover every acknowledged write.");
+      "power failure on all members and checks that they\nrecover every acknowledged write. To "
+      "play the later lines too, use `orrery fuzz SCRIPT`.");
   command
       ->add_option("WHAT", options.what,
                    "An Orrery script (*.crank), or a lab's number, name or directory")
@@ -319,6 +320,23 @@ void add_go_raft_options(CLI::App* command, FuzzCommand& options) {
       ->needs(folder);
 }
 
+void add_script_search_options(CLI::App* command, FuzzCommand& options) {
+  command->add_option("SCRIPT", options.script,
+                      "Instead of random schedules, add faults to this script (*.crank) at each of "
+                      "its moments, and play its later lines");
+  command->add_option("--goal", options.goal,
+                      "With SCRIPT, what to find: a condition that holds at its end, an error "
+                      "message, or failed-write, stale-read, missed-event, canceled-watch, "
+                      "lost-lease, two-holders or broken-guarantee (the default)");
+  command
+      ->add_option("--faults", options.faults,
+                   "With SCRIPT, how many faults to add at most (default: 2)")
+      ->check(CLI::Range(1, 2));
+  command->final_callback([command, &options] {
+    for (const CLI::Option* one : command->parse_order()) options.given.push_back(one->get_name());
+  });
+}
+
 void add_fuzz(ProgramCommands& all) {
   const auto [command, options] = all.add(
       "fuzz", fuzz_seeds,
@@ -328,6 +346,7 @@ void add_fuzz(ProgramCommands& all) {
   fuzz::FuzzOptions& world = options.options;
   add_fuzzed_cluster_options(command, world);
   add_go_raft_options(command, options);
+  add_script_search_options(command, options);
   command->add_option(
       "--only", options.only,
       "Limit the kinds of faults and operations that the fuzzer generates. Reads and writes are "
@@ -353,7 +372,8 @@ void add_fuzz(ProgramCommands& all) {
                     "Report branch coverage of Orrery's own source code: list the conditions that "
                     "were never evaluated, never true or never false");
   command->add_option("--budget", world.budget,
-                      "Approximate number of simulation steps to run for each seed");
+                      "Approximate number of simulation steps to run for each seed, or with SCRIPT "
+                      "in all (default: 40000000)");
   command->add_option("--save", options.save,
                       "Directory in which to save each run that violates an invariant");
   command->add_flag("--shrink", options.shrink,

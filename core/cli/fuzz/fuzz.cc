@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "cli/fuzz/fuzz_client.h"
 #include "cli/fuzz/fuzz_premises.h"
+#include "cli/fuzz/fuzz_script.h"
 #include "cli/fuzz/go_raft_campaign.h"
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/fuzz/seed_batch.h"
@@ -33,7 +34,6 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::uint32_t kMaxWorkers = 256;
 constexpr int kSignOfLife = 500;  // milliseconds between progress updates
 constexpr std::uint64_t kStepsPerBatch = 20'000;
 // Limits the reports that wait in memory while an earlier seed is still running.
@@ -402,6 +402,12 @@ Result<void> validate_options(FuzzCommand& command) {
 int fuzz_seeds(const FuzzCommand& requested) {
   FuzzCommand command = requested;
   if (!command.merge.empty()) return merge(command);
+  if (!command.script.empty()) return fuzz_script(command);
+  if (!command.goal.empty() || std::ranges::count(command.given, "--faults") > 0) {
+    return stopped(
+        {Errc::InvalidArgument,
+         "--goal and --faults need a script, as in `orrery fuzz my.crank --goal stale-read`"});
+  }
   notice_if_unoptimized();
   if (const auto chosen = choose_go_raft(command); !chosen) return stopped(chosen.error());
   if (const auto writable = platform::check_output_folder(command.save); !writable)

@@ -11,6 +11,8 @@
 
 namespace orrery::cli {
 
+inline constexpr std::uint32_t kMaxWorkers = 256;
+
 struct FuzzCommand {
   fuzz::FuzzOptions options;
   std::string only;                      // swarm features, e.g. "crashes,leases"; empty = varying
@@ -28,6 +30,11 @@ struct FuzzCommand {
   std::vector<std::string> merge;  // outputs of earlier campaigns to merge instead of fuzzing
   std::string go_raft;             // the folder of a 6.5840 Raft; empty = none
   std::string part;                // of its lab; empty = all
+  // -- for a search in one script (fuzz_script.h)
+  std::string script;  // empty = random schedules
+  std::string goal;    // empty = any broken guarantee
+  std::uint32_t faults = 2;
+  std::vector<std::string> given;  // the options on the command line, by their long names
   node_runner::NodeProcessPool nodes;
 };
 

@@ -1,0 +1,49 @@
+// Goal is the outcome that a search looks for: a symptom from a short list, an error message, or a condition.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "analysis/outcomes/baseline.h"
+
+namespace orrery::outcomes {
+
+struct Goal {
+  enum class Kind : std::uint8_t {
+    FailedWrite,
+    StaleRead,
+    MissedEvent,
+    CanceledWatch,
+    LostLease,
+    TwoHolders,
+    BrokenGuarantee,
+    Error,
+    Condition,
+  };
+  Kind kind = Kind::BrokenGuarantee;
+  std::string text = {};  // as the user gave it
+  script::Expression condition = {};
+};
+
+struct SymptomRow {
+  Goal::Kind kind;
+  std::string_view name;
+  std::string_view title;
+  std::string_view needs;  // what a scenario must have; empty = nothing
+};
+
+std::span<const SymptomRow> symptom_rows();
+// Whether the scenario has the requests that this symptom needs.
+bool fits(const SymptomRow& symptom, const Baseline& baseline);
+
+// Errors: it looks like a condition, but is none.
+Result<Goal> parse_goal(const std::string& text);
+// Errors: the scenario cannot show the goal, whatever the fault.
+Result<void> check_goal(const Goal& goal, const Baseline& baseline);
+
+// What in the trial meets the goal, as a clause: "`get a` gets a = 1; stale". Empty if nothing does.
+std::string evidence_of(const Goal& goal, const Trial& trial, const scenario::Lines& lines);
+
+}  // namespace orrery::outcomes

@@ -1,0 +1,148 @@
+#include "analysis/outcomes/map_report.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/json_string.h"
+#include "base/strings/plural.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "script/language/text/duration.h"
+
+namespace orrery::outcomes {
+namespace {
+
+constexpr std::array kVerdictNames{"untried",      "not-possible", "stuck",     "open",
+                                   "usual",        "late",         "different", "fails",
+                                   "takes-effect", "surprising",   "broken"};
+
+std::string tenths_text(Nanos time) {
+  const std::int64_t tenths = (time.value() + 50'000'000) / 100'000'000;
+  return text("{}.{}", tenths / 10, tenths % 10);
+}
+
+bool has_verdict(const std::vector<MapRow>& rows, Verdict verdict) {
+  return std::ranges::any_of(rows, [&](const MapRow& row) {
+    return std::ranges::any_of(row.bands,
+                               [&](const Band& band) { return band.outcome.verdict == verdict; });
+  });
+}
+
+BandEdge edge_at(const Moment& moment, const Baseline& baseline) {
+  return {moment.label, moment.sentence,
+          moment.event ? source_of_step(baseline.player().run().timeline(), moment.position) : "",
+          moment.position};
+}
+
+std::string edge_json(const BandEdge& edge) {
+  return text(R"({{"event":{},"step":{},"source":{}}})", json_string(edge.label), edge.position,
+              json_string(edge.source));
+}
+
+std::string band_json(const Band& band, const MapRow& row, const Baseline& baseline,
+                      std::size_t during) {
+  const BandStory story = story_of(band, baseline, during);
+  std::vector<std::string> lines;
+  for (std::size_t column = band.first; column <= band.last; ++column) {
+    const Moment& moment = baseline.moments(during)[column];
+    lines.push_back(json_string(anchored(moment, command_of(row.faults.front(), moment.revision))));
+  }
+  return text(
+      R"({{"verdict":"{}","outcome":{},"begins":{},"ends":{},"nanoseconds":{},"lines":[{}]}})",
+      kVerdictNames.at(static_cast<std::size_t>(band.outcome.verdict)),
+      json_string(band.outcome.label), edge_json(story.begins),
+      story.ends ? edge_json(*story.ends) : "null", story.lasts.value(), joined(lines, ","));
+}
+
+}  // namespace
+
+std::string band_label(const Band& band) {
+  if (band.outcome.verdict != Verdict::Late) return band.outcome.label;
+  const std::string fastest = tenths_text(band.fastest);
+  const std::string slowest = tenths_text(band.slowest);
+  return text("{} after {} s", band.outcome.label.substr(0, band.outcome.label.rfind(',')),
+              fastest == slowest ? fastest : text("{} to {}", fastest, slowest));
+}
+
+BandStory story_of(const Band& band, const Baseline& baseline, std::size_t during) {
+  const std::vector<Moment>& moments = baseline.moments(during);
+  const Moment& end = moments[std::min(band.last + 1, moments.size() - 1)];
+  BandStory out{.begins = edge_at(moments[band.first], baseline),
+                .ends = {},
+                .lasts = Nanos(end.time.value() - moments[band.first].time.value())};
+  if (band.last + 1 < moments.size()) out.ends = edge_at(end, baseline);
+  return out;
+}
+
+std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline) {
+  if (has_verdict(rows, Verdict::Broken)) return "A fault here breaks a guarantee of etcd.";
+  if (!baseline.unchanged().broken.empty()) {
+    return text("Even without a fault, the scenario breaks {}.",
+                narration::invariant_text(baseline.unchanged().broken.front().invariant));
+  }
+  if (!baseline.is_judged())
+    return "The scenario does not end idle with all members up, so some guarantees are unchecked.";
+  if (has_verdict(rows, Verdict::Stuck))
+    return "Where the cluster does not settle, nothing is judged.";
+  const bool has_both =
+      has_verdict(rows, Verdict::Fails) && has_verdict(rows, Verdict::TakesEffect);
+  return has_both ? "etcd allows these. The client cannot tell the two failures apart."
+                  : "etcd allows these.";
+}
+
+std::string tried_text(OutcomeMap& map, std::size_t during) {
+  std::vector<std::string> faults;
+  for (const FaultChoice& one : map.choices()) {
+    faults.emplace_back(row_of(one.kind).name);
+    if (one.kind != FaultKind::Compact)
+      faults.back() += " for " + script::duration_text(one.duration);
+  }
+  const std::size_t all = map.cells(during);
+  return text("Tried {}{} with one fault: {}.",
+              map.tried(during) == all ? "" : text("{} of ", map.tried(during)),
+              count_text(all, "run"), joined(faults, ", "));
+}
+
+std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {
+  const Baseline& baseline = map.baseline();
+  std::string out = text("What could go wrong with `{}`", baseline.lines()[subject].text);
+  if (during != subject)
+    out += text(" if a fault strikes during `{}`", baseline.lines()[during].text);
+  out += "?\n";
+  const std::vector<MapRow> rows = map.rows(subject, during);
+  for (const MapRow& row : rows) {
+    out += row.title + "\n";
+    for (const Band& band : row.bands) {
+      if (row.bands.size() == 1) {
+        out += text("  at any moment: {}\n", band_label(band));
+        continue;
+      }
+      const BandStory story = story_of(band, baseline, during);
+      const std::string source = story.begins.source.empty() ? "" : story.begins.source + ", ";
+      out += text("  from \"{}\" ({}{}): {}\n", story.begins.label, source,
+                  narration::time_text(story.lasts), band_label(band));
+    }
+  }
+  return text("{}{}\n{}\n", out, judgment_of(rows, baseline), tried_text(map, during));
+}
+
+std::string map_json(OutcomeMap& map, std::size_t subject, std::size_t during) {
+  std::vector<std::string> rows;
+  for (const MapRow& row : map.rows(subject, during)) {
+    std::vector<std::string> bands;
+    bands.reserve(row.bands.size());
+    for (const Band& band : row.bands)
+      bands.push_back(band_json(band, row, map.baseline(), during));
+    rows.push_back(text(R"({{"title":{},"with_fix":{},"bands":[{}]}})", json_string(row.title),
+                        row.is_fixed, joined(bands, ",")));
+  }
+  return text(
+      R"({{"line":{},"during":{},"faults":"{}","tried":{},"cells":{},"steps":{},"rows":[{}]}})"
+      "\n",
+      subject + 1, during + 1, to_text(map.choices()), map.tried(during), map.cells(during),
+      map.steps(), joined(rows, ","));
+}
+
+}  // namespace orrery::outcomes

@@ -1,0 +1,289 @@
+#include "analysis/outcomes/outcome_map.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "explain/narration/invariant_text.h"
+#include "script/language/text/duration.h"
+
+namespace orrery::outcomes {
+namespace {
+
+using ClientKind = result::ClientResult::Kind;
+
+// An answer that takes this much longer has waited for a timeout, and not for a retransmission.
+constexpr Nanos kLate = millis(300);
+// A wider sheet is filled in several passes, so that its whole width shows early.
+constexpr std::size_t kColumnsInOnePass = 200;
+
+LineOutcome failure_outcome(const result::ClientResult& result) {
+  switch (result.effect) {
+    case trace::WriteEffect::None: return {Verdict::Fails, "fails"};
+    case trace::WriteEffect::Never: return {Verdict::Fails, "fails, with no effect"};
+    case trace::WriteEffect::Taken: return {Verdict::TakesEffect, "fails, but takes effect"};
+    case trace::WriteEffect::Possible: return {Verdict::Open, "fails, and may still take effect"};
+  }
+  return {};
+}
+
+LineOutcome client_outcome(const scenario::LineResult& now, const scenario::LineResult& usual) {
+  const result::ClientResult& client = now.client;
+  if (client.kind == ClientKind::None && now.is_bad) return {Verdict::Open, "cannot run"};
+  if (client.kind == ClientKind::Failed) return failure_outcome(client);
+  if (client.kind == ClientKind::Waiting) return {Verdict::Open, client.text};
+  if (client.is_bad()) return {Verdict::Surprising, to_text(client)};
+  if (now.text != usual.text) return {Verdict::Different, now.text};
+  const bool is_late = client.latency > usual.client.latency + kLate.value();
+  return is_late ? LineOutcome{Verdict::Late, now.text + ", but late"}
+                 : LineOutcome{Verdict::Usual, now.text};
+}
+
+// What applies to every line of the trial, if anything does.
+std::optional<LineOutcome> trial_outcome(const Trial& trial) {
+  if (trial.state == Trial::State::NotPossible)
+    return LineOutcome{Verdict::NotPossible, "the fault is not possible"};
+  if (!trial.broken.empty()) {
+    return LineOutcome{Verdict::Broken,
+                       "breaks " + narration::invariant_text(trial.broken.front().invariant)};
+  }
+  if (trial.state == Trial::State::Stuck)
+    return LineOutcome{Verdict::Stuck, "the cluster does not settle"};
+  return std::nullopt;
+}
+
+std::vector<std::string> targets_of(FaultKind kind, const Baseline& baseline, std::size_t during) {
+  const std::uint32_t members = baseline.player().world().member_count();
+  std::vector<std::string> out;
+  if (kind == FaultKind::Compact) return {""};
+  if (kind == FaultKind::Pause) {
+    for (const result::StartedWork& work : baseline.player().witness().started()) {
+      if (!work.name.empty() && work.step <= baseline.lines()[during].end) out.push_back(work.name);
+    }
+    return out;
+  }
+  for (std::uint32_t no = 1; no <= members; ++no) {
+    if (kind == FaultKind::Hold) {
+      out.insert(out.end(), {text("n{} raft", no), text("n{} apply", no)});
+    } else if (kind != FaultKind::Delay && (kind != FaultKind::Isolate || members > 1)) {
+      out.push_back(text("n{}", no));
+    }
+    for (std::uint32_t to = 1; kind == FaultKind::Delay && to <= members; ++to) {
+      if (to != no) out.push_back(text("n{}->n{}", no, to));
+    }
+  }
+  return out;
+}
+
+// The column that a row tries as its n-th.
+std::size_t column_at(std::size_t n, std::size_t columns) {
+  const std::size_t passes = columns / kColumnsInOnePass + 1;
+  for (std::size_t pass = 0;; ++pass) {
+    const std::size_t in_pass = (columns - pass + passes - 1) / passes;
+    if (n < in_pass) return pass + n * passes;
+    n -= in_pass;
+  }
+}
+
+struct FoldedRow {
+  std::vector<std::string> targets;
+  std::vector<std::string> verbs;
+  MapRow row;
+};
+
+bool agree(const MapRow& a, const MapRow& b) {
+  const auto is_same = [](const Band& x, const Band& y) {
+    return x.last == y.last && x.outcome == y.outcome && x.outcome.verdict != Verdict::Untried;
+  };
+  return !a.is_fixed && !b.is_fixed && std::ranges::equal(a.bands, b.bands, is_same);
+}
+
+// Joins the rows that agree and have the same value of `kept`.
+void fold_rows(std::vector<FoldedRow>& rows, std::vector<std::string> FoldedRow::* kept,
+               std::vector<std::string> FoldedRow::* joined_part) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    for (std::size_t j = rows.size() - 1; j > i; --j) {
+      const bool has_twin = j + 1 < rows.size() && rows[j + 1].row.is_fixed;
+      if (has_twin || rows[i].*kept != rows[j].*kept || !agree(rows[i].row, rows[j].row)) continue;
+      std::vector<std::string>& part = rows[i].*joined_part;
+      part.insert(part.begin() + 1, (rows[j].*joined_part).begin(), (rows[j].*joined_part).end());
+      std::ranges::copy(rows[j].row.faults, std::back_inserter(rows[i].row.faults));
+      rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(j));
+    }
+  }
+}
+
+std::string either_of(const std::vector<std::string>& parts) {
+  std::string out = parts.front();
+  for (std::size_t i = 1; i < parts.size(); ++i)
+    out += (i + 1 == parts.size() ? " or " : ", ") + parts[i];
+  return out;
+}
+
+}  // namespace
+
+LineOutcome outcome_in(const Trial& trial, std::size_t line, const Baseline& baseline) {
+  const std::optional<LineOutcome> whole = trial_outcome(trial);
+  if (trial.results.empty()) return whole.value_or(LineOutcome());
+  LineOutcome own = client_outcome(trial.results[line], baseline.unchanged().results[line]);
+  if (!whole) return own;
+  const ClientKind kind = trial.results[line].client.kind;
+  const bool shows_breach = kind == ClientKind::MissedEvent || kind == ClientKind::RepeatedEvent ||
+                            kind == ClientKind::Stale;
+  return whole->verdict == Verdict::Broken && shows_breach ? LineOutcome{Verdict::Broken, own.label}
+                                                           : *whole;
+}
+
+std::size_t request_near(const scenario::Lines& lines, std::size_t line) {
+  const auto is_request = [&](std::size_t i) {
+    return lines[i].kind == scenario::Line::Kind::Request && lines[i].end > lines[i].begin;
+  };
+  for (std::size_t i = std::min(line, lines.size() - 1); i > 0; --i) {
+    if (is_request(i)) return i;
+  }
+  for (std::size_t i = line; i < lines.size(); ++i) {
+    if (is_request(i)) return i;
+  }
+  return 0;
+}
+
+OutcomeMap::OutcomeMap(Baseline baseline, std::vector<FaultChoice> choices)
+    : baseline_(std::move(baseline)),
+      choices_(std::move(choices)),
+      changed_during_(baseline_.lines().size()) {}
+
+OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
+  if (const auto known = sheets_.find(during); known != sheets_.end()) return known->second;
+  Sheet& out = sheets_[during];
+  const std::size_t columns = baseline_.moments(during).size();
+  for (const FaultChoice& choice : choices_) {
+    for (std::string& target : targets_of(choice.kind, baseline_, during))
+      out.rows.push_back(
+          {.fault = {choice, std::move(target)}, .cells = std::vector<Cell>(columns)});
+  }
+  // A member's rows stand together.
+  std::ranges::stable_sort(out.rows, {}, [](const Row& row) {
+    const bool is_of_member = row.fault.choice.kind < FaultKind::Pause;
+    return is_of_member ? row.fault.target.substr(0, 2) : "z";
+  });
+  return out;
+}
+
+std::size_t OutcomeMap::cells(std::size_t during) {
+  return sheet(during).rows.size() * baseline_.moments(during).size();
+}
+
+std::uint32_t OutcomeMap::interned(const LineOutcome& outcome) {
+  const auto [known, is_new] = outcome_numbers_.emplace(outcome, outcomes_.size());
+  if (is_new) outcomes_.push_back(outcome);
+  return known->second;
+}
+
+OutcomeMap::Cell OutcomeMap::cell_of(const Trial& trial, const Baseline& of, std::size_t during) {
+  const std::optional<LineOutcome> whole = trial_outcome(trial);
+  Cell out{.verdict = whole ? whole->verdict : Verdict::Usual,
+           .outcome = whole ? interned(*whole) : 0};
+  for (std::size_t line = 0; line < trial.results.size(); ++line) {
+    if (of.lines()[line].kind != scenario::Line::Kind::Request) continue;
+    const LineOutcome outcome = outcome_in(trial, line, of);
+    const scenario::LineResult& usual = baseline_.unchanged().results[line];
+    if (&of == &baseline_ && trial.results[line].text != usual.text)
+      changed_during_[line] = std::max(changed_during_[line], during);
+    if (outcome == whole.value_or(client_outcome(usual, usual))) continue;
+    out.changes.push_back(
+        {static_cast<std::uint32_t>(line), interned(outcome), trial.results[line].client.latency});
+  }
+  return out;
+}
+
+void OutcomeMap::note_breach(const Trial& trial, std::size_t during) {
+  if (breach_) return;
+  breach_ = {during, request_near(baseline_.lines(), during), trial.broken.front()};
+  for (std::size_t line = 0; line < trial.results.size(); ++line) {
+    const LineOutcome outcome = outcome_in(trial, line, baseline_);
+    if (outcome.verdict == Verdict::Broken && outcome != trial_outcome(trial))
+      breach_->subject = line;
+  }
+}
+
+bool OutcomeMap::has_fix(const ProgressCallback& progress) {
+  if (fixed_) return true;
+  sim::WorldConfig config = baseline_.config();
+  config.bugs.clear();
+  config.omitted_rules.clear();
+  if (config == baseline_.config()) return false;
+  if (auto fixed = Baseline::play(config, baseline_.lines(), {}, progress))
+    fixed_ = *std::move(fixed);
+  return fixed_.has_value();
+}
+
+bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
+  Sheet& own = sheet(during);
+  const std::vector<Moment>& moments = baseline_.moments(during);
+  const auto row = std::ranges::min_element(own.rows, {}, &Row::tried);
+  if (row == own.rows.end() || row->tried == moments.size()) return false;
+  const std::size_t column = column_at(row->tried, moments.size());
+  const Moment& moment = moments[column];
+  const std::string fault = command_of(row->fault, moment.revision);
+  // With the fix, the same event may fall on another step.
+  const Trial trial = row->is_fixed ? fixed_->try_line(during, anchored(moment, fault), progress)
+                                    : baseline_.try_at(moment, fault, progress);
+  if (trial.state == Trial::State::Stopped) return false;
+  steps_ += trial.steps;
+  row->cells[column] = cell_of(trial, row->is_fixed ? *fixed_ : baseline_, during);
+  ++row->tried;
+  ++own.tried;
+  if (trial.broken.empty() || row->is_fixed) return true;
+  note_breach(trial, during);
+  if (std::exchange(row->has_fixed_twin, true) || !has_fix(progress)) return true;
+  own.rows.insert(
+      row + 1, {.fault = row->fault, .is_fixed = true, .cells = std::vector<Cell>(moments.size())});
+  return true;
+}
+
+std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) const {
+  const scenario::LineResult& unchanged = baseline_.unchanged().results[subject];
+  const LineOutcome usual = client_outcome(unchanged, unchanged);
+  std::vector<Band> out;
+  for (std::size_t column = 0; column < row.cells.size(); ++column) {
+    const Cell& cell = row.cells[column];
+    const auto change = std::ranges::find(cell.changes, subject, &Change::line);
+    const bool is_changed = change != cell.changes.end();
+    const LineOutcome& other = outcomes_[is_changed ? change->outcome : cell.outcome];
+    const LineOutcome& outcome = !is_changed && cell.verdict == Verdict::Usual ? usual : other;
+    const Nanos latency = is_changed ? change->latency : Nanos(0);
+    if (out.empty() || out.back().outcome != outcome)
+      out.push_back({column, column, outcome, latency, latency});
+    out.back().last = column;
+    out.back().fastest = std::min(out.back().fastest, latency);
+    out.back().slowest = std::max(out.back().slowest, latency);
+  }
+  return out;
+}
+
+std::vector<MapRow> OutcomeMap::rows(std::size_t subject, std::size_t during) {
+  const std::vector<Moment>& moments = baseline_.moments(during);
+  if (moments.empty()) return {};
+  const std::string leader = text("n{}", moments.front().leader);
+  std::vector<FoldedRow> folded;
+  for (const Row& row : sheet(during).rows) {
+    const FaultChoice& choice = row.fault.choice;
+    std::string target = row.fault.target.empty() ? "the history" : row.fault.target;
+    if (target == leader && baseline_.config().members > 1) target += " (leader)";
+    std::string verb(row_of(choice.kind).verb);
+    if (std::ranges::count(choices_, choice.kind, &FaultChoice::kind) > 1)
+      verb += " for " + script::duration_text(choice.duration);
+    folded.push_back({{target}, {verb}, {{}, {row.fault}, row.is_fixed, bands_of(row, subject)}});
+  }
+  fold_rows(folded, &FoldedRow::targets, &FoldedRow::verbs);
+  fold_rows(folded, &FoldedRow::verbs, &FoldedRow::targets);
+  std::vector<MapRow> out;
+  for (FoldedRow& one : folded) {
+    one.row.title = one.row.is_fixed ? "the same, with the fix"
+                                     : either_of(one.targets) + " " + either_of(one.verbs);
+    out.push_back(std::move(one.row));
+  }
+  return out;
+}
+
+}  // namespace orrery::outcomes

@@ -1,0 +1,102 @@
+#include "analysis/outcomes/outcomes_command.h"
+
+#include "analysis/outcomes/fault_search.h"
+#include "analysis/outcomes/map_report.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/scenario/scenario_command.h"
+
+namespace orrery::outcomes {
+namespace {
+
+void print_freely(script::Outcome& outcome, std::string lines) {
+  outcome.add(script::Piece::Kind::Output, std::move(lines), script::Piece::Wording::Free);
+}
+
+Result<void> print_map(const scenario::Scenario& scenario, const script::Arguments& arguments,
+                       const ProgressCallback& progress, script::Outcome& outcome) {
+  const auto choices = arguments.has("--faults") ? parse_fault_choices(arguments.text("--faults"))
+                                                 : default_fault_choices();
+  if (!choices) return fail(choices.error());
+  const scenario::Lines& lines = scenario.lines();
+  const std::size_t last = request_near(lines, lines.size());
+  if (last == 0)
+    return fail(Errc::InvalidState, "the scenario has no request yet; send one, such as `put a 1`");
+  const std::uint64_t subject = arguments.count("N", last + 1) - 1;
+  const std::uint64_t during = arguments.count("--during", subject + 1) - 1;
+  if (subject >= lines.size() || request_near(lines, subject) != subject || subject == 0) {
+    return fail(
+        Errc::InvalidArgument,
+        text("expected the number of a request, such as {}; `scenario` lists the lines", last + 1));
+  }
+  if (during >= lines.size() || lines[during].begin == lines[during].end) {
+    return fail(Errc::InvalidArgument,
+                "--during: expected a line that takes steps; `scenario` lists the lines");
+  }
+  auto baseline = Baseline::play(scenario.config(), lines, {}, progress);
+  if (!baseline) return fail(baseline.error());
+  OutcomeMap map(*std::move(baseline), *choices);
+  // What was tried is printed even after Ctrl-C.
+  while (map.steps() < kSearchBudget && map.advance(during, progress)) {
+  }
+  print_freely(outcome, arguments.is_on("--json") ? map_json(map, subject, during)
+                                                  : map_text(map, subject, during));
+  return {};
+}
+
+Result<void> add_find(scenario::Scenario& scenario, script::Interpreter& run, const Find& find,
+                      script::Outcome& outcome) {
+  if (find.faults.empty()) {
+    print_freely(outcome, text("This happens without another fault: {}\n", find.evidence));
+    return {};
+  }
+  const auto remark = scenario.edit(run, find.lines, run.progress_callback());
+  if (!remark) return fail(remark.error());
+  if (auto done = catch_up(scenario, run); !done) return done;
+  print_freely(outcome, listing(scenario, run));
+  print_freely(outcome,
+               text("Found with `{}`. {}\n", joined(find.faults, "` and `"), find.evidence));
+  return {};
+}
+
+Result<void> find_outcome(scenario::Scenario& scenario, script::Interpreter& run,
+                          const script::Arguments& arguments, script::Outcome& outcome) {
+  if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
+  auto goal = parse_goal(arguments.text("--find"));
+  if (!goal) return fail(goal.error());
+  std::vector<FaultKind> kinds;
+  if (arguments.has("--faults")) {
+    const auto choices = parse_fault_choices(arguments.text("--faults"));
+    if (!choices) return fail(choices.error());
+    for (const FaultChoice& one : *choices) kinds.push_back(one.kind);
+  }
+  const ProgressCallback progress = run.progress_callback();
+  const auto search =
+      FaultSearch::plan(scenario.config(), scenario.lines(), *std::move(goal), 2, kinds, progress);
+  if (!search) return fail(search.error());
+  SearchTally tally;
+  std::size_t job = 0;
+  for (; job < search->job_count() && tally.steps < kSearchBudget; ++job) {
+    const JobResult result = search->run_job(job, progress);
+    tally += result.tally;
+    if (result.find) return add_find(scenario, run, *result.find, outcome);
+    if (result.is_stopped) break;
+  }
+  const bool is_whole = job == search->job_count();
+  return fail(
+      is_whole ? Errc::Expectation : Errc::Budget,
+      text("not found{}, which does not prove that it cannot happen. {}",
+           is_whole ? "" : " before the search was stopped", search->tried_text(job, tally)));
+}
+
+}  // namespace
+
+Result<void> run_outcomes_command(scenario::Scenario& scenario, script::Interpreter& run,
+                                  const script::Arguments& arguments, script::Outcome& outcome) {
+  if (!scenario.follow(run, run.progress_callback())) return run.stopped();
+  if (!scenario.refusal().empty()) return fail(Errc::Unsupported, scenario.refusal());
+  return arguments.has("--find") ? find_outcome(scenario, run, arguments, outcome)
+                                 : print_map(scenario, arguments, run.progress_callback(), outcome);
+}
+
+}  // namespace orrery::outcomes

@@ -1,0 +1,209 @@
+#include "analysis/outcomes/search_plan.h"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <set>
+#include <tuple>
+
+#include "base/text.h"
+#include "explain/trace/request_text.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::outcomes {
+namespace {
+
+constexpr std::size_t kFirstFaults = 160;
+constexpr std::size_t kSecondFaults = 60;  // for each first one
+constexpr Nanos kBriefHold = millis(300);  // shorter than an election timeout
+constexpr Nanos kAftermath = seconds(1);
+
+// Outlasts the scenario's timeouts and leases, and the election that may restart a lease's time.
+Nanos long_duration(const Baseline& baseline) {
+  constexpr std::int64_t kLongest = 30;  // units: seconds
+  std::int64_t longest = 5;
+  const auto take = [&](std::int64_t time) {
+    if (time <= kLongest) longest = std::max(longest, time);
+  };
+  for (const auto& [no, client] : baseline.player().world().clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      take((call.deadline.value() - call.invoked.value()) / seconds(1).value());
+      if (const auto* grant =
+              trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(call.request))
+        take(grant->ttl);
+    }
+  }
+  return seconds(longest + 3);
+}
+
+// "applied", "walBeforeSync", "MsgApp"
+std::string event_class(const Moment& moment) {
+  return moment.event ? moment.event->name.substr(moment.event->name.find(':') + 1) : "";
+}
+
+class FaultLister {
+ public:
+  FaultLister(const Baseline& baseline, const std::vector<FaultKind>& kinds)
+      : baseline_(baseline),
+        kinds_(kinds),
+        members_(baseline.player().world().member_count()),
+        long_(long_duration(baseline)),
+        to_end_(seconds(baseline.player().world().now().value() / seconds(1).value() + 1)) {}
+
+  void add_moment(std::size_t line, std::size_t index) {
+    at_ = {line, index, {}};
+    const Moment& moment = baseline_.moments(line)[index];
+    const bool is_landmark =
+        !moment.event || moment.event->kind <= script::StepEvent::Kind::Election;
+    for (std::uint32_t no = 1; no <= members_; ++no) {
+      const bool is_aimed_at = no == moment.actor || (moment.failpoint && no == moment.next_member);
+      if (!moment.event || is_aimed_at || (is_landmark && no == moment.leader))
+        add_member_faults(no, is_landmark);
+      if (!moment.event) add_holds(no);
+    }
+    if (moment.event) add_next_step_faults(moment);
+    if (!is_landmark) return;
+    for (const result::StartedWork& work : baseline_.player().witness().started()) {
+      if (work.name.empty() || work.step > moment.position) continue;
+      add(FaultKind::Pause, work.name, long_);
+      if (!moment.event && to_end_ > long_) add(FaultKind::Pause, work.name, to_end_);
+    }
+    if (moment.revision > 1) add(FaultKind::Compact, "");
+  }
+
+  // Within a group, candidates far apart come first.
+  std::vector<Candidate> in_turns() const {
+    std::vector<std::tuple<std::size_t, std::size_t, std::size_t, const Candidate*>> ranked;
+    for (const auto& [key, group] : groups_) {
+      const std::size_t size = group.size();
+      std::size_t stride = size * 5 / 8 + 1;
+      while (std::gcd(stride, size) != 1) ++stride;
+      for (std::size_t turn = 0; turn < size; ++turn)
+        ranked.emplace_back(turn, size, ranked.size(), &group[(size - 1 + turn * stride) % size]);
+    }
+    std::ranges::sort(ranked, {}, [](const auto& one) {
+      return std::tuple(std::get<0>(one), std::get<3>(one)->fault.choice.kind, std::get<1>(one),
+                        std::get<2>(one));
+    });
+    std::vector<Candidate> out;
+    out.reserve(ranked.size());
+    for (const auto& one : ranked) out.push_back(*std::get<3>(one));
+    return out;
+  }
+
+ private:
+  void add_member_faults(std::uint32_t no, bool is_landmark) {
+    const std::string member = text("n{}", no);
+    add(FaultKind::Crash, member);
+    add(FaultKind::Kill, member);
+    if (members_ > 1) add(FaultKind::Isolate, member);
+    if (!is_landmark) return;
+    add(FaultKind::Crash, member, long_);
+    if (members_ > 1) add(FaultKind::Isolate, member, long_);
+    add(FaultKind::Freeze, member, long_);
+  }
+
+  void add_holds(std::uint32_t no) {
+    for (const char* lane : {"raft", "apply"})
+      add(FaultKind::Hold, text("n{} {}", no, lane), long_);
+    for (std::uint32_t to = 1; to <= members_; ++to) {
+      if (to != no) add(FaultKind::Delay, text("n{}->n{}", no, to));
+    }
+  }
+
+  void add_next_step_faults(const Moment& moment) {
+    if (moment.next_part.empty()) return;
+    if (moment.next_part.find(' ') != std::string::npos) {
+      add(FaultKind::Hold, moment.next_part, kBriefHold);
+      add(FaultKind::Hold, moment.next_part, long_);
+      return;
+    }
+    add(FaultKind::Delay, moment.next_part);
+    if (moment.next_member == 0) return;
+    add(FaultKind::Freeze, text("n{}", moment.next_member));
+    if (members_ > 1 && moment.next_member != moment.actor)
+      add(FaultKind::Isolate, text("n{}", moment.next_member));
+  }
+
+  void add(FaultKind kind, std::string target, std::optional<Nanos> duration = {}) {
+    if (!kinds_.empty() && std::ranges::count(kinds_, kind) == 0) return;
+    const Moment& moment = baseline_.moments(at_.line)[at_.moment];
+    const std::string& line = baseline_.lines()[at_.line].text;
+    const FaultChoice choice{kind, duration.value_or(row_of(kind).duration)};
+    // Between two lines, the next command is what tells the moments apart.
+    const std::string place = moment.event ? event_class(moment) : line.substr(0, line.find(' '));
+    const bool is_at_leader = target.starts_with(text("n{}", moment.leader));
+    const std::string lane = target.substr(std::min(target.find(' '), target.size()));
+    groups_[{kind, choice.duration, place + lane.substr(0, lane.find('#')), is_at_leader}]
+        .push_back({at_.line, at_.moment, {choice, std::move(target)}});
+  }
+
+  const Baseline& baseline_;
+  const std::vector<FaultKind>& kinds_;
+  std::uint32_t members_;
+  Nanos long_;
+  Nanos to_end_;  // outlasts the scenario
+  Candidate at_;
+  std::map<std::tuple<FaultKind, Nanos, std::string, bool>, std::vector<Candidate>> groups_;
+};
+
+}  // namespace
+
+std::vector<Candidate> single_faults(const Baseline& baseline,
+                                     const std::vector<FaultKind>& kinds) {
+  FaultLister lister(baseline, kinds);
+  const scenario::Lines& lines = baseline.lines();
+  // Before the first request, a fault only delays the cluster's start.
+  const auto first = std::ranges::find(lines, scenario::Line::Kind::Request, &scenario::Line::kind);
+  for (auto line = static_cast<std::size_t>(first - lines.begin()); line < lines.size(); ++line) {
+    for (std::size_t i = 0; i < baseline.moments(line).size(); ++i) lister.add_moment(line, i);
+  }
+  return lister.in_turns();
+}
+
+std::vector<Candidate> first_faults(const Baseline& baseline,
+                                    const std::vector<Candidate>& singles) {
+  std::vector<Candidate> out;
+  for (const Candidate& one : singles) {
+    const Moment& moment = baseline.moments(one.line)[one.moment];
+    const FaultKind kind = one.fault.choice.kind;
+    const bool is_plain = !moment.event || moment.event->name == "committed";
+    const bool leaves_files = kind == FaultKind::Crash && moment.failpoint;
+    if (kind != FaultKind::Compact && (is_plain || leaves_files)) out.push_back(one);
+    if (out.size() == kFirstFaults) break;
+  }
+  return out;
+}
+
+std::vector<Candidate> second_faults(const Baseline& plain, const Baseline& faulted,
+                                     const Moment& struck, Nanos duration,
+                                     const std::vector<FaultKind>& kinds) {
+  std::set<std::string> usual;
+  for (std::size_t line = struck.line; line < plain.lines().size(); ++line) {
+    for (const Moment& moment : plain.moments(line)) usual.insert(event_class(moment));
+  }
+  FaultLister unusual(faulted, kinds);
+  FaultLister meanwhile(faulted, kinds);
+  const Nanos until = struck.time + duration.value() + kAftermath.value();
+  for (std::size_t line = struck.line; line < faulted.lines().size(); ++line) {
+    const std::vector<Moment>& moments = faulted.moments(line);
+    for (std::size_t i = 0; i < moments.size(); ++i) {
+      if (moments[i].position <= struck.position) continue;
+      if (!usual.contains(event_class(moments[i]))) {
+        unusual.add_moment(line, i);
+      } else if (!moments[i].event || moments[i].time <= until) {
+        meanwhile.add_moment(line, i);
+      }
+    }
+  }
+  std::vector<Candidate> out = unusual.in_turns();
+  out.resize(std::min(out.size(), kSecondFaults / 2));
+  for (const Candidate& one : meanwhile.in_turns()) {
+    const auto& event = faulted.moments(one.line)[one.moment].event;
+    const bool is_landmark = !event || event->kind <= script::StepEvent::Kind::Election;
+    if (out.size() < kSecondFaults && is_landmark) out.push_back(one);
+  }
+  return out;
+}
+
+}  // namespace orrery::outcomes

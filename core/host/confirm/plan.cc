@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "host/confirm/planner.h"
 #include "host/confirm/response_lines.h"
+#include "host/confirm/timed_faults.h"
 #include "host/mirror/mirrorable_commands.h"
 #include "script/console/syntax/command_table.h"
 
@@ -56,10 +57,10 @@ void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands,
 }  // namespace
 
 Result<ConfirmPlan> plan_of(const script::Script& script, int oldest_minor) {
-  const auto commands = unrolled_commands(script);
-  if (!commands) return fail(commands.error());
+  const auto plain = unrolled_commands(script).and_then(with_plain_faults);
+  if (!plain) return fail(plain.error());
   Planner planner(oldest_minor);
-  for (const script::Command& command : *commands) {
+  for (const script::Command& command : plain->commands) {
     const auto done = planner.add(command);
     if (done) continue;
     const bool is_unmapped = done.error().code == Errc::Unavailable;
@@ -70,8 +71,10 @@ Result<ConfirmPlan> plan_of(const script::Script& script, int oldest_minor) {
              done.error().detail));
   }
   ConfirmPlan plan = planner.finish();
+  plan.approximated.insert(plan.approximated.end(), plain->approximated.begin(),
+                           plain->approximated.end());
   const bool shows_bug = planner.has_bugs() && plan.model_reproduces;
-  if (shows_bug) add_symptoms(plan, *commands, planner);
+  if (shows_bug) add_symptoms(plan, plain->commands, planner);
   if (!plan.checked.empty() || !plan.symptoms.empty()) return plan;
   return unmapped(
       text("{}: nothing to check: {}. End the script with an `expect` about keys, revisions, "

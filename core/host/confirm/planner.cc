@@ -7,6 +7,7 @@
 #include "host/mirror/mirrorable_commands.h"
 #include "script/console/client_submission.h"
 #include "script/console/show/unmet_goals.h"
+#include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "script/etcdctl/etcdctl.h"
@@ -72,6 +73,15 @@ ConfirmPlan Planner::finish() {
 
 Result<void> Planner::play() {
   const script::Outcome outcome = model_.execute(*command_);
+  for (const std::string& name : sessions_) {
+    const client::Program* program = script::find_program(world(), name).program;
+    if (program != nullptr && !program->wait_error.empty()) {
+      const std::string reason =
+          text("the real lock or campaign {} resumes its wait where etcdctl gives up", name);
+      const auto says_so = [&](const std::string& one) { return one.ends_with(reason); };
+      if (std::ranges::none_of(plan_.approximated, says_so)) approximate(reason);
+    }
+  }
   if (!outcome.error) return {};
   return fail(Errc::Expectation, outcome.error->detail);
 }

@@ -337,9 +337,11 @@ class RealRun {
 
   // On a slow machine a lease may expire although the script renews it in time, which would look like a bug.
   Result<void> check_lease_timing() const {
+    // A request that hangs takes its time in the model too.
+    const Nanos now = (step_ == &plan_.steps.back() ? step_ : step_ + 1)->model_time;
     for (const auto& [id, lease] : leases_) {
       const std::chrono::seconds ttl(lease.ttl);
-      const std::chrono::nanoseconds in_model(step_->model_time.value() - lease.model_time.value());
+      const std::chrono::nanoseconds in_model(now.value() - lease.model_time.value());
       if (std::chrono::floor<std::chrono::seconds>(in_model) >= ttl ||
           std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - lease.time) <
               ttl) {

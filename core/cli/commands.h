@@ -42,6 +42,7 @@ struct CheckLabOptions {
   std::vector<std::string> labs;  // numbers, names or folders
   bool all = false;
   std::size_t variants = 2;
+  bool faults = false;
 };
 
 // Plays the labs, grades their reference solutions and wrong answers, and reports the time taken.

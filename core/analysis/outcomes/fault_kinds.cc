@@ -22,6 +22,16 @@ constexpr std::array kFaultKinds{
     FaultKindRow{FaultKind::Compact, "compact", "Compaction", "is compacted", Nanos(0)},
 };
 
+std::vector<std::string> pausable_names(const sim::World& world) {
+  std::vector<std::string> out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, watch] : client->watches()) out.push_back(watch.name);
+    for (const auto& [number, program] : client->programs()) out.push_back(program.name);
+  }
+  std::erase(out, "");
+  return out;
+}
+
 }  // namespace
 
 std::span<const FaultKindRow> fault_kinds() {
@@ -66,6 +76,24 @@ std::string to_text(const std::vector<FaultChoice>& choices) {
   for (const FaultChoice& one : choices) {
     out += text("{}{}", out.empty() ? "" : ",", row_of(one.kind).name);
     if (one.kind != FaultKind::Compact) out += "=" + script::duration_text(one.duration);
+  }
+  return out;
+}
+
+std::vector<std::string> targets_of(FaultKind kind, const sim::World& world) {
+  if (kind == FaultKind::Compact) return {""};
+  if (kind == FaultKind::Pause) return pausable_names(world);
+  const std::uint32_t members = world.member_count();
+  std::vector<std::string> out;
+  for (std::uint32_t no = 1; no <= members; ++no) {
+    if (kind == FaultKind::Hold) {
+      out.insert(out.end(), {text("n{} raft", no), text("n{} apply", no)});
+    } else if (kind != FaultKind::Delay && (kind != FaultKind::Isolate || members > 1)) {
+      out.push_back(text("n{}", no));
+    }
+    for (std::uint32_t to = 1; kind == FaultKind::Delay && to <= members; ++to) {
+      if (to != no) out.push_back(text("n{}->n{}", no, to));
+    }
   }
   return out;
 }

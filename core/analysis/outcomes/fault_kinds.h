@@ -10,6 +10,7 @@
 
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "sim/world.h"
 
 namespace orrery::outcomes {
 
@@ -45,6 +46,8 @@ struct Fault {
   friend bool operator==(const Fault&, const Fault&) = default;
 };
 
+// Everything in this world at which a fault of this kind can aim.
+std::vector<std::string> targets_of(FaultKind kind, const sim::World& world);
 // The command. A compaction discards the history before `revision`.
 std::string command_of(const Fault& fault, std::int64_t revision);
 

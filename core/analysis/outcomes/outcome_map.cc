@@ -52,29 +52,6 @@ std::optional<LineOutcome> trial_outcome(const Trial& trial) {
   return std::nullopt;
 }
 
-std::vector<std::string> targets_of(FaultKind kind, const Baseline& baseline, std::size_t during) {
-  const std::uint32_t members = baseline.player().world().member_count();
-  std::vector<std::string> out;
-  if (kind == FaultKind::Compact) return {""};
-  if (kind == FaultKind::Pause) {
-    for (const result::StartedWork& work : baseline.player().witness().started()) {
-      if (!work.name.empty() && work.step <= baseline.lines()[during].end) out.push_back(work.name);
-    }
-    return out;
-  }
-  for (std::uint32_t no = 1; no <= members; ++no) {
-    if (kind == FaultKind::Hold) {
-      out.insert(out.end(), {text("n{} raft", no), text("n{} apply", no)});
-    } else if (kind != FaultKind::Delay && (kind != FaultKind::Isolate || members > 1)) {
-      out.push_back(text("n{}", no));
-    }
-    for (std::uint32_t to = 1; kind == FaultKind::Delay && to <= members; ++to) {
-      if (to != no) out.push_back(text("n{}->n{}", no, to));
-    }
-  }
-  return out;
-}
-
 // The column that a row tries as its n-th.
 std::size_t column_at(std::size_t n, std::size_t columns) {
   const std::size_t passes = columns / kColumnsInOnePass + 1;
@@ -156,8 +133,10 @@ OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
   if (const auto known = sheets_.find(during); known != sheets_.end()) return known->second;
   Sheet& out = sheets_[during];
   const std::size_t columns = baseline_.moments(during).size();
+  const sim::World world =
+      sim::Timeline(baseline_.player().run().timeline()).world_at(baseline_.lines()[during].end);
   for (const FaultChoice& choice : choices_) {
-    for (std::string& target : targets_of(choice.kind, baseline_, during))
+    for (std::string& target : targets_of(choice.kind, world))
       out.rows.push_back(
           {.fault = {choice, std::move(target)}, .cells = std::vector<Cell>(columns)});
   }

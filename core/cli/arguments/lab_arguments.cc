@@ -65,6 +65,8 @@ void add_lab_commands(ProgramCommands& all) {
   check->add_flag("--all", checked.all, "Check all labs");
   check->add_option("--variants", checked.variants,
                     "How many students' variants of each lab to check (default: 2)");
+  check->add_flag("--faults", checked.faults,
+                  "Also list the single faults that solve a task by themselves");
   check->footer("example: orrery lab check 1");
 
   const auto [fresh, name] = all.add(

@@ -12,6 +12,7 @@ add_library(orrery_gui STATIC
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
   qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc qt/panels/wrapping_delegate.cc
   qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_driver.cc
+  qt/panels/scenario_driver.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
   qt/controls/save_dialog.cc qt/controls/background_widget.cc qt/controls/access_letters.cc
   qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc

@@ -11,7 +11,7 @@ add_library(orrery_page_lab STATIC
   ${lab}/faq.cc ${catalog}
   ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
   ${lab}/scoring/goal_facts.cc ${lab}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc)
-target_link_libraries(orrery_page_lab PUBLIC orrery_console orrery_fuzz PRIVATE orrery_warnings)
+target_link_libraries(orrery_page_lab PUBLIC orrery_outcomes orrery_console orrery_fuzz PRIVATE orrery_warnings)
 orrery_unity(orrery_page_lab)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.
@@ -39,6 +39,7 @@ target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLV
 add_executable(orrery-page core/browser_text_measurer.cc core/bugs_json.cc core/exports.cc core/queries.cc core/debugger_json.cc
   core/document_json.cc core/layout_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
   core/page_session.cc core/platform_stubs.cc core/program_json.cc core/figure_json.cc core/source_json.cc
+  core/scenario_json.cc
   core/why_json.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)

@@ -147,6 +147,10 @@ void MainWindow::add_view_commands() {
     shell().toggle_why();
     if (shell().why()->isVisible()) shell().frame_focus();
   });
+  view.add("What could go wrong?", {u"Shift+F4"_s}, [this] {
+    if (!shows_shell()) show_shell();
+    shell().toggle_outcomes();
+  });
   view.add("Compare two branches", {}, [this] { show_branches(); });
   view.add("Focus the next panel", {u"F6"_s, u"Ctrl+F6"_s}, [this] {
     if (shows_shell()) shell().focus_next_panel();

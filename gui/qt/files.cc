@@ -33,7 +33,6 @@
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
 #include "host/bug_catalog/story_files.h"
-#include "host/importer/run_to_script.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
 
@@ -254,10 +253,7 @@ void MainWindow::ask_what_to_open(const QString& folder) {
 void MainWindow::save_script() {
   const auto save = [this](const QString& file) {
     if (session_->is_busy()) return;
-    Result<void> done;
-    session_->work(phrase("Writing the script."), [&](const ProgressCallback& progress_callback) {
-      done = importer::write_script(session_->interpreter(), file.toStdString(), progress_callback);
-    });
+    const Result<void> done = session_->write_script(file.toStdString());
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());
   };

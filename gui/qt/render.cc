@@ -13,6 +13,7 @@
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 namespace {
@@ -110,6 +111,7 @@ void finish_background_work(Session& session) {
   for (std::size_t last = 0; std::exchange(last, summarized()) < summarized();)
     QCoreApplication::processEvents();
   session.advance_checks(SIZE_MAX);
+  while (session.scenario_panels().has_work()) session.scenario_panels().advance();
 }
 
 // Opens and shows what the order asks for, then lets `take` capture it.
@@ -159,6 +161,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   settle_events();
   if (order.why || order.panel == q(kWhyPanel)) answer_why(session, order.why.value_or(0));
   shell.raise_panel(order.panel);
+  finish_background_work(session);
   // A visible dock area would take the panel back when an empty one shrinks.
   shell.dock_area()->hide();
   panel->setParent(nullptr);

@@ -39,6 +39,7 @@ add_library(orrery_scene STATIC
   program/program_goroutines_view.cc program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
   views/debugger_lists.cc base/picture_svg.cc
   views/side_by_side_view.cc views/what_happened.cc timeline/run_comparison.cc
+  scenario/flow.cc scenario/outcomes_view.cc scenario/scenario_view.cc
   why/answer_column.cc why/why_model.cc why/why_topic.cc why/why_view.cc
   requests/auth_axis.cc requests/auth_subject.cc requests/auth_view.cc requests/events_view.cc requests/leases_view.cc
   requests/request_facts.cc requests/request_rows.cc requests/request_trace_view.cc requests/transaction_view.cc
@@ -47,6 +48,6 @@ add_library(orrery_scene STATIC
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_scene
-  PUBLIC orrery_sim orrery_invariants orrery_narration orrery_explain orrery_diagnose orrery_robustness orrery_console
+  PUBLIC orrery_sim orrery_invariants orrery_narration orrery_explain orrery_diagnose orrery_robustness orrery_console orrery_outcomes
   PRIVATE orrery_warnings)
 orrery_precompiled(orrery_scene)

@@ -10,6 +10,7 @@
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/last_change.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 #include "script/console/debugger/line_session.h"
 #include "script/console/syntax/parser.h"
 
@@ -34,6 +35,7 @@ Controller::Controller(Policy policy)
     : policy_(policy),
       work_([this](std::uint64_t done, std::uint64_t all) { report_progress(done, all); }),
       explainer_(std::make_unique<Explainer>(*this)),
+      scenario_panels_(std::make_unique<ScenarioPanels>(*this)),
       base_(world()) {
   index_.follow();
 }
@@ -49,9 +51,13 @@ bool Controller::execute(std::string_view line) {
   add_to_history(command);
   const CursorPosition before = stand();
   const RunId run_before = document().id;
+  const std::size_t edits = session().scenario().edit_count();
   const bool done = perform(command);
   index_.forget_checks();  // `always` adds an invariant without changing the world
   if (document().id == run_before && stand() != before) document().undo_stack.push_back(before);
+  // The places that the cursor has been to belong to the old lines.
+  if (document().id == run_before && session().scenario().edit_count() != edits)
+    document().undo_stack.clear();
   notify(Change::Console);
   lab_player_.follow_guidance();
   return done;
@@ -70,6 +76,7 @@ bool Controller::perform(const std::string& line) {
                  continues_by_steps(*command);
   if (const auto taken = lab_player_.take_input(*command)) return *taken;
   lab_player_.before_command();
+  scenario_panels_->follow_run();
   script::Outcome outcome = run(*command, line);
   if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);
   const bool is_new_run = separate_replaced(*command);
@@ -88,7 +95,7 @@ bool Controller::perform(const std::string& line) {
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
   if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
   // The user asked for the branch of `without`, as with "Switch to this run", and did not act in the past.
-  if (script::arguments_of(command->body, "without") != nullptr) branched_ = false;
+  if (course::is_command(command->body, {"without", "scenario", "outcomes"})) branched_ = false;
   // `rerun` has just described its own branch, and the notice must show its verdict.
   if (branched_ && script::arguments_of(command->body, "rerun") == nullptr) announce_branch();
   if (branched_ && course::is_command(command->body, {"rerun"})) explainer_->follow_edit();
@@ -117,6 +124,18 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
   if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);
   become_idle();
   return outcome;
+}
+
+bool Controller::change_run(const std::function<bool(const ProgressCallback& progress)>& edit) {
+  end_play();
+  const Place before = place();
+  become_busy();
+  const bool is_done = edit(progress_callback());
+  become_idle();
+  if (is_done) document().undo_stack.clear();
+  moved(before, Route::Travel);
+  announce_runs();
+  return is_done;
 }
 
 void Controller::serve_demand(const script::Command& command, script::Outcome& outcome) {
@@ -225,6 +244,7 @@ Controller::Route Controller::route_of(const script::Command& command) const {
 
 void Controller::moved(const Place& before, Route route) {
   lab_player_.check_task_later();
+  scenario_panels_->follow_run();
   // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
   const bool is_another_run =
       is_another_run_ || (before.position > 0 && timelines_ != interpreter().timelines());

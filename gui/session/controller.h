@@ -7,7 +7,7 @@
 // front end, which may stop it. Other actions are refused until it ends, so the front end queues its input.
 //
 // The other jobs have a class each: RunList (open runs), LabPlayer, Selection, RunIndex (facts about the whole run),
-// LongWork, and Explainer (Why? and side by side).
+// LongWork, Explainer (Why? and side by side) and ScenarioPanels.
 //
 // in: controller.cc (commands), controller_time.cc (step, play, undo), controller_open.cc (files),
 // controller_runs.cc (changing the current run), controller_attempt.cc (taking back a failed action) and saved_view.cc.
@@ -42,6 +42,7 @@ struct SourceLink;
 namespace orrery::gui {
 
 class Explainer;
+class ScenarioPanels;
 
 class Controller : public scene::RunFacts {
  public:
@@ -131,6 +132,8 @@ class Controller : public scene::RunFacts {
   // Writes the current run to its file, atomically. Errors: it has no file yet; those of save_as().
   Result<void> save();
   Result<void> save_as(const std::string& file);
+  // Writes the current branch as a script. Errors: Budget if the user has stopped it.
+  Result<void> write_script(const std::string& file);
   // For a front end that stores the text itself, and then calls note_saved().
   Result<std::string> saved_text();
   void note_saved(const std::string& file);
@@ -144,6 +147,9 @@ class Controller : public scene::RunFacts {
 
   // -- Why?, What if? and side by side
   Explainer& explainer() const { return *explainer_; }
+
+  // -- Scenario and What could go wrong?
+  ScenarioPanels& scenario_panels() const { return *scenario_panels_; }
 
   // -- Long work
   bool is_busy() const { return work_.is_running(); }
@@ -250,7 +256,7 @@ class Controller : public scene::RunFacts {
     Console,
     Selection,
     Lab,
-    Explanation,  // the explainer has something else to show
+    Explanation,  // the explainer or the scenario's panels have something else to show
     Runs,         // open_runs() has changed
 
     WorkBegan,  // a command or other long work starts
@@ -293,6 +299,7 @@ class Controller : public scene::RunFacts {
   friend class Explainer;
   friend class LabPlayer;
   friend class RunIndex;
+  friend class ScenarioPanels;
 
   // The state before an action, for finding out what it changed.
   struct Place {
@@ -332,7 +339,11 @@ class Controller : public scene::RunFacts {
   void announce_branch();
   void announce_selection();
 
+  // Runs long work that edits the scenario without a command. `edit` returns whether it did.
+  bool change_run(const std::function<bool(const ProgressCallback& progress)>& edit);
+
   // -- controller_time.cc
+  std::optional<CursorNarration> narrate_client_harm() const;
   bool step_as_planned();
   void report_step(std::size_t events);
   CursorNarration narrate_cursor() const;
@@ -357,6 +368,7 @@ class Controller : public scene::RunFacts {
   Result<void> open_one(const std::string& path, Stepping stepping);
   Result<void> open_members(const std::vector<std::string>& paths);
   Result<void> open_run(const std::string& file);
+  Result<void> open_script(const std::string& file, Stepping stepping);
   Result<script::Outcome> take_over(const std::string& line, std::uint32_t members);
 
   // -- controller_runs.cc
@@ -380,6 +392,7 @@ class Controller : public scene::RunFacts {
   PlayPace play_pace_;
   mutable RunIndex index_{*this};
   std::unique_ptr<Explainer> explainer_;
+  std::unique_ptr<ScenarioPanels> scenario_panels_;
 
   std::unique_ptr<course::FileSession> left_;      // the student's own run, after the lab moved on
   std::unique_ptr<course::FileSession> replaced_;  // the run that the running command has replaced

@@ -11,6 +11,7 @@
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 #include "host/importer/find_data_dirs.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
@@ -74,7 +75,10 @@ void Controller::explore() {
     const auto command = script::parse_command_text("", line);
     check(command && !run->execute(*command, line).error, "the example cluster can be set up");
   }
-  begin(unedited_document(std::move(run), {.name = "Example cluster", .key = "Example cluster"}));
+  RunDocument example =
+      unedited_document(std::move(run), {.name = "Example cluster", .key = "Example cluster"});
+  example.shows_scenario = true;
+  begin(std::move(example));
   say(LineKind::Note,
       "This cluster has a leader, four keys and four range watchers. Try `put "
       "/registry/pods/default/web-3 Pending`, or `cluster 3` for an empty cluster.");
@@ -223,6 +227,25 @@ Result<void> Controller::open_run(const std::string& file) {
   return {};
 }
 
+// A script that has only the lines of a scenario opens as one. Any other needs the guide, which also reports its errors.
+Result<void> Controller::open_script(const std::string& file, Stepping stepping) {
+  const auto script = course::script_in(file);
+  if (!script || !scenario::lines_of_script(*script)) return open_lab(file, stepping);
+  auto run = std::make_unique<course::FileSession>();
+  Result<void> opened;
+  work("Opening.", [&](const ProgressCallback& progress_callback) {
+    run->set_progress_callback(progress_callback);
+    opened = run->open_scenario(*script);
+    if (opened) look_through(*run, progress_callback);
+  });
+  if (!opened) return opened.error().code == Errc::Budget ? opened : open_lab(file, stepping);
+  RunDocument next =
+      unedited_document(std::move(run), {.name = origin_of_file(file).name, .key = file});
+  next.shows_scenario = true;
+  begin(std::move(next));
+  return {};
+}
+
 void Controller::play_to_harm() {
   while (lab_player_.continue_lab()) {
   }
@@ -253,7 +276,8 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
   if (!is_file && !is_folder && path.find('/') != std::string::npos && !course::find_script(path)) {
     return fail(Errc::NotFound, path + ": there is no such file or folder");
   }
-  if (is_script || is_lab || (!is_file && !is_folder)) return open_lab(path, stepping);
+  if (is_script) return open_script(path, stepping);
+  if (is_lab || (!is_file && !is_folder)) return open_lab(path, stepping);
   return fail(Errc::InvalidArgument,
               path + (is_folder ? ": this folder is neither a lab (it has no scenario.crank) nor "
                                   "an etcd data directory (it has no member/wal)"

@@ -8,10 +8,19 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 #include "script/language/text/scanner.h"
 #include "sim/student_function.h"
 
 namespace orrery::gui {
+namespace {
+
+bool is_of_etcd(const RunDocument& one) {
+  const sim::WorldConfig& config = one.session().interpreter().world().config();
+  return config.program.empty() && config.function == nullptr;
+}
+
+}  // namespace
 
 // -- opening and switching
 
@@ -35,6 +44,7 @@ void Controller::enter_run() {
   pinned_ = false;
   selection_ = {};
   error_message_.clear();
+  scenario_panels_->reset();
   forget_timeline();
   index_.follow();
   forget_derived();
@@ -54,7 +64,7 @@ void Controller::begin(RunDocument next) {
 }
 
 void Controller::begin_again() {
-  if (!is_busy()) begin(unedited_document(std::make_unique<course::FileSession>()));
+  if (!is_busy()) begin(new_cluster_document());
 }
 
 void Controller::open_beside(sim::Timeline timeline, std::string name) {
@@ -148,7 +158,9 @@ bool Controller::separate_replaced(const script::Command& command) {
   std::swap(session(), *other);
   if (document().lesson) other->interpreter().leave_lab();
   const RunId old = document().id;
-  begin(unedited_document(std::move(other), origin_of(command)));
+  RunDocument next = unedited_document(std::move(other), origin_of(command));
+  next.shows_scenario = holds_alternative<script::Cluster>(command.body) && is_of_etcd(next);
+  begin(std::move(next));
   const RunDocument* kept = runs_.find(old);
   if (kept != nullptr && is_edited(*kept)) {
     say(LineKind::Note, text("This is a new run. {} stays open beside it.", kept->origin.name));
@@ -211,6 +223,16 @@ Result<void> Controller::save_as(const std::string& file) {
   if (is_busy()) return LongWork::refusal();
   if (execute("save " + script::word_text(file))) return {};
   return fail(Errc::InvalidArgument, error_message_);
+}
+
+Result<void> Controller::write_script(const std::string& file) {
+  if (is_busy()) return LongWork::refusal();
+  Result<void> out;
+  work("Writing the script.", [&](const ProgressCallback& progress_callback) {
+    session().set_progress_callback(progress_callback);
+    out = session().write_script(file);
+  });
+  return out;
 }
 
 Result<std::string> Controller::saved_text() {

@@ -5,11 +5,13 @@
 #include "base/text.h"
 #include "explain/narration/change_log.h"
 #include "explain/narration/step_granularity.h"
+#include "explain/result/client_harm.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/main_event.h"
+#include "gui/session/scenario_panels.h"
 #include "gui/session/waiting.h"
 #include "script/console/debugger/line_session.h"
 
@@ -159,6 +161,12 @@ CursorNarration Controller::narrate_cursor() const {
     out.evidence = explainer_->evidence_of(*link);
     return out;
   }
+  if (std::string tried = scenario_panels_->headline(); !tried.empty()) {
+    CursorNarration out = narration_of_step(timeline(), branch_summary(), position(), Rank::Quiet);
+    out.telling.sentence.why = std::exchange(out.telling.sentence.text, std::move(tried));
+    return out;
+  }
+  if (auto harm = narrate_client_harm()) return *std::move(harm);
   if (stepped_events_ == 0U) {
     return narrate_waiting(
         {.now = world(), .before = base_, .hidden_faults = lab_player_.hidden_faults()});
@@ -170,6 +178,32 @@ CursorNarration Controller::narrate_cursor() const {
     return narration_at_cursor(timeline(), branch_summary(), limit_of(detail_));
   const std::size_t step = main_event(branch_summary(), *skipped_from_, position());
   return narration_of_step(timeline(), branch_summary(), step, limit_of(detail_));
+}
+
+// What a client suffers is bigger news than an election. A lab's text decides for itself what the news is.
+std::optional<CursorNarration> Controller::narrate_client_harm() const {
+  if (document().lesson || pinned_ || narrates_exact_step_ || base_.steps() >= position() ||
+      branch_summary().ranks().size() < position()) {
+    return std::nullopt;
+  }
+  const std::string harm = result::harm_between(base_, world()).sentence;
+  if (harm.empty()) return std::nullopt;
+  sim::Timeline run = timeline();
+  auto step = static_cast<std::size_t>(base_.steps() + 1);
+  for (std::size_t last = position(); step < last;) {
+    const std::size_t middle = step + (last - step) / 2;
+    if (result::harm_between(base_, run.world_at(middle)).sentence == harm) {
+      last = middle;
+    } else {
+      step = middle + 1;
+    }
+  }
+  CursorNarration out =
+      narration_of_step(timeline(), branch_summary(), step, narration::Rank::Quiet);
+  narration::Sentence& sentence = out.telling.sentence;
+  sentence.why = std::exchange(sentence.text, harm);
+  sentence.tone = narration::Tone::Lost;
+  return out;
 }
 
 // Step stops at a change even if its step is a minor one, and the headline must then be about that step.
@@ -247,6 +281,8 @@ bool Controller::go_to_violation(std::size_t position) {
 
 bool Controller::undo() {
   if (is_busy()) return false;
+  if (document().undo_stack.empty() && session().scenario().edit_count() > 0)
+    return execute("scenario undo");
   if (document().undo_stack.empty() && left_) {
     const Place before = place();
     is_another_run_ = true;

@@ -7,6 +7,7 @@
 #include "explain/link_evidence.h"
 #include "gui/scene/why/why_topic.h"
 #include "gui/session/controller.h"
+#include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/program_links.h"
 #include "script/console/runs/run_file.h"
@@ -179,6 +180,8 @@ void Explainer::advance() {
 void Explainer::offer_questions() {
   model_.other_questions.clear();
   if (!is_open_ || is_stale_) return;
+  if (host_.scenario_panels().answers(model_.typed.text))
+    model_.other_questions.push_back({kFindOutcomeLabel, "why outcome"});
   if (is_held_ && !model_.chosen) {
     const bool has_topic = scene::topic_of(host_.timeline(), selected_).has_value();
     model_.other_questions.push_back(

@@ -12,6 +12,7 @@
 //   why failure      open_failure()                  why headline       ask about the headline
 //   why words TEXT   ask what the user typed         why reading N      its reading N, counted from 1
 //   why remedy N     remedy N, side by side          why views          open or close the menu of views
+//   why outcome      turn to Find an outcome
 // The front end handles `why copy` itself, with report().
 //   also in: explainer_actions.cc, explainer_words.cc, saved_view.cc
 #pragma once

@@ -8,6 +8,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/play_pace.h"
+#include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/show/program_tracer.h"
 
@@ -99,6 +100,7 @@ std::string Explainer::apply(std::string_view action) {
 
 void Explainer::choose_question_by(std::string_view verb, std::string_view argument) {
   if (verb == "ask") open();
+  if (verb == "outcome") host_.scenario_panels().apply(kFindOutcomeAction);
   if (verb == "words") ask_in_words(argument);
   if (verb == "reading") ask_reading(model_.typed, leading_number<std::size_t>(argument) - 1);
   if (verb == "violation" && is_open_) ask(question_about_violation());

@@ -88,6 +88,7 @@ struct RunDocument {
   std::string replacement = {};
   std::string findings = {};
   std::vector<CursorPosition> undo_stack = {};
+  bool shows_scenario = false;
   bool has_strayed = false;  // the student has added steps since the lab's last narration
 
   course::FileSession& session() const { return lesson ? lesson->course.session() : *run; }

@@ -14,7 +14,8 @@ std::vector<PanelGroup> etcd_panel_groups() {
            {"source", "stack", "step-functions", "variables", "goroutines", "safety-rules",
             "counterexample"}},
           {"Debugging",
-           {"next-steps", "breakpoints", "pinned", "inspector", "checks", "evidence", "compare"}}};
+           {"scenario", "next-steps", "breakpoints", "pinned", "inspector", "checks", "evidence",
+            "compare"}}};
 }
 
 std::vector<PanelGroup> program_panel_groups() {
@@ -22,7 +23,8 @@ std::vector<PanelGroup> program_panel_groups() {
           {"Requests", {"events", "request-trace", "clients"}},
           {"Your program",
            {"source", "step-functions", "variables", "event", "goroutines", "storage", "programs"}},
-          {"Debugging", {"next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
+          {"Debugging",
+           {"scenario", "next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
 }
 
 }  // namespace

@@ -56,6 +56,12 @@ RunDocument unedited_document(std::unique_ptr<course::FileSession> run, RunOrigi
   return {.origin = std::move(origin), .saved = std::move(version), .run = std::move(run)};
 }
 
+RunDocument new_cluster_document() {
+  RunDocument out = unedited_document(std::make_unique<course::FileSession>());
+  out.shows_scenario = true;
+  return out;
+}
+
 bool is_edited(const RunDocument& one) {
   return has_edits(one, one.session().interpreter());
 }
@@ -65,12 +71,12 @@ std::optional<std::string> advance_draft(RunDocument& one, std::size_t max_steps
   if (!one.draft) one.draft.emplace(kLargestDraft);
   if (!one.draft->follow(run.timeline(), max_steps)) return std::nullopt;
   if (one.draft->has_given_up()) return std::string();
-  std::string out = script::to_text(one.draft->run(run.timeline(), script::record_setup(run)));
+  std::string out = script::to_text(one.draft->run(run.timeline(), one.session().saved_setup()));
   return out.size() > kLargestDraft ? std::string() : out;
 }
 
 RunList::RunList() {
-  current_ = &add(unedited_document(std::make_unique<course::FileSession>()));
+  current_ = &add(new_cluster_document());
 }
 
 RunDocument* RunList::find(RunId id) {
@@ -141,7 +147,7 @@ void RunList::close(RunId id) {
   const bool is_current = id == current_->id;
   std::erase_if(documents_, [id](const RunDocument& one) { return one.id == id; });
   if (!is_current) return;
-  if (documents_.empty()) add(unedited_document(std::make_unique<course::FileSession>()));
+  if (documents_.empty()) add(new_cluster_document());
   RunDocument* before = find(std::exchange(previous_, id));
   current_ = before != nullptr ? before : &documents_.back();
 }

@@ -10,7 +10,6 @@
 #include "gui/session/example_cluster.h"
 #include "gui/session/figure/story.h"
 #include "gui/session/violation_script.h"
-#include "host/importer/run_to_script.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::browser {
@@ -33,27 +32,18 @@ Json draft_document(PageSession& session, const Json& question) {
   return {{"text", session.draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
 }
 
-Result<std::string> script_of(const script::Interpreter& run, std::size_t violation, bool shrinks,
-                              const ProgressCallback& progress) {
-  const sim::Timeline& timeline = run.timeline();
-  if (violation > 0) {
-    const std::size_t until = std::min(violation, gui::branch_of(timeline).length());
-    const auto made = gui::violation_script(timeline, until, shrinks, progress);
-    if (!made) return fail(made.error());
-    return made->text;
-  }
-  const std::string file = "saved-script.crank";
-  const auto written = importer::write_script(run, file, progress);
-  if (!written) return fail(written.error());
-  return page_files()[file];
-}
-
 Json script_document(PageSession& session, const Json& question) {
   const auto violation = question.value("violation", std::size_t{0});
-  const bool shrinks = question.value("shrink", false);
+  if (violation == 0) {
+    const std::string file = "saved-script.crank";
+    return text_or_error(session.write_script(file).map([&] { return page_files()[file]; }));
+  }
   Result<std::string> made;
   session.work("Writing the script.", [&](const ProgressCallback& progress) {
-    made = script_of(session.interpreter(), violation, shrinks, progress);
+    const std::size_t until = std::min(violation, session.branch().length());
+    made =
+        gui::violation_script(session.timeline(), until, question.value("shrink", false), progress)
+            .map([](const auto& script) { return script.text; });
   });
   return text_or_error(made);
 }

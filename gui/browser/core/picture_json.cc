@@ -101,6 +101,8 @@ void add_item(std::string& out, const scene::Item& one) {
   if (!one.command.empty()) add_member(out, "command", one.command);
   if (one.is_button) out += ",\"button\":true";
   if (!one.view_action.empty()) add_member(out, "view_action", one.view_action);
+  if (!one.drag.empty()) add_member(out, "drag", one.drag);
+  if (!one.drop.empty()) add_member(out, "drop", one.drop);
   out += "},";
 }
 
@@ -113,6 +115,7 @@ std::string panel_members(const scene::Picture& picture) {
                       {"text", one.text},
                       {"placeholder", one.placeholder},
                       {"sentence", one.takes_sentence}});
+    if (one.wants_focus) fields.back()["focus"] = true;
   }
   return text(R"(,"subtitle":{},"fields":{},"gestures":{})",
               json_string(valid_utf8(picture.subtitle)), json_text(fields),

@@ -19,6 +19,7 @@
 #include "gui/scene/queries/program_lights.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 #include "script/console/syntax/completion.h"
 
 namespace orrery::browser {
@@ -78,11 +79,17 @@ Json find(PageSession& session, const Json& question) {
        scene::find_things(session.world(), question.value("member", 1U), words, kMaxMatches)) {
     out.push_back({{"words", one.label}, {"ref", json_of(one.ref)}});
   }
+  Json offers = Json::array();
+  if (session.scenario_panels().answers(words))
+    offers.push_back({{"words", gui::kFindOutcomeLabel}, {"action", gui::kFindOutcomeAction}});
   Json bugs = Json::array();
   Json replays = Json::array();
   for (const scene::BugMatch& one : scene::find_bug_lines(words))
     (one.is_replay ? replays : bugs).push_back({{"words", one.label}, {"bug", one.name}});
-  return {{"found", std::move(out)}, {"bugs", std::move(bugs)}, {"replays", std::move(replays)}};
+  return {{"found", std::move(out)},
+          {"bugs", std::move(bugs)},
+          {"replays", std::move(replays)},
+          {"offers", std::move(offers)}};
 }
 
 Json goals(PageSession& session, const Json& question) {
@@ -160,8 +167,8 @@ Json look(PageSession&, const Json&) {
     requests.push_back({{"form", one.form}, {"label", one.label}});
   }
   Json help = Json::object();
-  for (const char* panel :
-       {"breakpoints", "pinned", "next-steps", "server-log", "checks", "inspector", "lab", "why"}) {
+  for (const char* panel : {"breakpoints", "pinned", "next-steps", "server-log", "checks",
+                            "inspector", "lab", "why", "scenario", "outcomes"}) {
     help[panel] = scene::part_description(panel);
   }
   return {{"light", colors(scene::Mode::Light)},

@@ -18,6 +18,7 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/program_json.h"
 #include "gui/browser/core/queries.h"
+#include "gui/browser/core/scenario_json.h"
 #include "gui/browser/core/source_json.h"
 #include "gui/browser/core/views.h"
 #include "gui/browser/core/why_json.h"
@@ -103,6 +104,7 @@ Json stand_json(PageSession& session) {
           {"clock", script::clock_text(timeline.world().now())},
           {"told", narration_json(session)},
           {"why", explainer_json(session)},
+          {"scenario", scenario_json(session)},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
           {"members", roles_json(timeline.world())},
           {"armed", armed_json(session)},
@@ -316,8 +318,9 @@ std::string answer(const Json& question) {
   if (name == "figure") return figure_answer(question);
   if (name == "source") return json_text(source_answer(question));
   if (name == "moment") return moment_answer(question);
-  for (const std::span<const FactRow> some : {std::span<const FactRow>(kActs), facts(),
-                                              debugger_facts(), document_facts(), why_facts()}) {
+  for (const std::span<const FactRow> some :
+       {std::span<const FactRow>(kActs), facts(), debugger_facts(), document_facts(), why_facts(),
+        scenario_facts()}) {
     const auto found = std::ranges::find(some, name, &FactRow::name);
     if (found != some.end()) return json_text(found->answer(session(), question));
   }

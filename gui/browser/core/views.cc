@@ -12,9 +12,11 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/panel_help.h"
+#include "gui/scene/scenario/scenario_views.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 #include "gui/session/timeline_strip.h"
 
 namespace orrery::browser {
@@ -31,6 +33,10 @@ constexpr std::string_view kChooseBranch = "only branch ";
 
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
   if (name == gui::kWhyPanel) return scene::draw_why(scene);
+  if (name == gui::kScenarioPanel)
+    return draw_scenario(session.scenario_panels().lines_model(), scene);
+  if (name == gui::kOutcomesPanel)
+    return draw_outcomes(session.scenario_panels().map_model(), scene);
   if (name == "timeline") return gui::draw_timeline(session, scene);
   if (name == "following") name = "stack";  // a panel of earlier releases
   if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {

@@ -16,7 +16,7 @@ class Find {
   async look() {
     const words = at('find').value.trim();
     const answer = words ? await this.run.core.ask('find', { words, member: this.run.member }) : { found: [], bugs: [], replays: [] };
-    const found = [...answer.bugs, ...answer.replays.map((one) => ({ ...one, isReplay: true })), ...answer.found];
+    const found = [...answer.bugs, ...answer.replays.map((one) => ({ ...one, isReplay: true })), ...answer.found, ...answer.offers ?? []];
     if (at('find').value.trim() !== words) return;
     const none = words ? [make('p', {}, `Nothing matches "${words}".`)] : [];
     at('found').replaceChildren(...(found.length ? found.map((one) => this.row(one)) : none));
@@ -38,7 +38,8 @@ class Find {
       ...answer.matches.map(({ step, text }) => make('button', { type: 'button', onclick: () => go(step) }, make('small', {}, String(step)), text)));
   }
 
-  row({ words, ref, bug, isReplay }) {
+  row({ words, ref, bug, isReplay, action }) {
+    if (action) return make('button', { type: 'button', onclick: () => this.itemMenu.page.scenario.apply(action) }, words);
     return make('button', { type: 'button', onclick: () => (bug ? this.showBug(bug, isReplay) : this.take(ref)) }, words);
   }
 

@@ -15,6 +15,7 @@
 /// <reference path="./task_text.js" />
 /// <reference path="./toolbar.js" />
 /// <reference path="./view_controls.js" />
+/// <reference path="./scenario.js" />
 /// <reference path="./why.js" />
 /// <reference path="./zip.js" />
 type Ref = [kind: number, member: number, number: string, text: string];
@@ -27,6 +28,8 @@ interface Item {
   command?: string;
   button?: boolean;
   view_action?: string;
+  drag?: string;
+  drop?: string;
 }
 
 interface Picture {
@@ -36,7 +39,7 @@ interface Picture {
   subtitle: string;
   moves?: boolean;
   empty?: boolean;
-  fields: { at: Area; verb: string; text: string; placeholder: string; sentence: boolean }[];
+  fields: { at: Area; verb: string; text: string; placeholder: string; sentence: boolean; focus?: boolean }[];
   gestures: Record<string, string>;
 }
 
@@ -47,6 +50,7 @@ interface Placement { folded: string[]; guest: string; room: string; offer: stri
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
 interface Sentence { text: string; why: string; tone: number }
 interface WhyState { open: boolean; working: boolean; featured: string[]; of_violation: boolean; tick_after: number }
+interface ScenarioState { offered: boolean; open: boolean; working: boolean; featured: string[] }
 interface ArmedCrash { words: string; tooltip: string; run_to_crash: string; send_put: string[]; cancel: string }
 interface Field { name: string; value: string; inside: Field[] }
 interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }
@@ -88,7 +92,7 @@ interface CoreApi {
 interface RunApi extends EventTarget {
   core: CoreApi;
   stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; step: number; moment: string; offers: { words: string; command: string }[] };
-    generation: number; branch: string; checking: boolean; why: WhyState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[]; source_action?: string };
+    generation: number; branch: string; checking: boolean; why: WhyState; scenario: ScenarioState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[]; source_action?: string };
   chosen: Ref | null;
   member: number;
   pinned: number;
@@ -132,6 +136,7 @@ interface PageApi {
   toolbar: Toolbar;
   itemMenu: ItemMenu;
   why: Why;
+  scenario: Scenario;
   timeline: { draw(): Promise<void> };
   isOpening?: boolean;
   router?: Router;

@@ -7,7 +7,7 @@ const kKeys = [['F10, Right', 'step'], ['Shift+F10, Left', 'back'], ['F11', 'one
   ['Alt+Down, Alt+Up', 'go to the next or previous line in Source; with Shift, into a call or out of it'],
   ['F5, Shift+F5', 'continue or reverse continue to a breakpoint (also F8)'], ['Space', 'play, pause'], ['Home, End', 'go to the first or last step'],
   ['Tab, Up, Down', 'move between panels and their items'], ['Enter', 'select an item or open its menu'],
-  ['/, +, -, 0', 'filter or zoom the panel that has the focus'], ['F4', 'Why?'], ['Ctrl+Enter', 'continue the lab'], ['Ctrl+F', 'search'],
+  ['/, +, -, 0', 'filter or zoom the panel that has the focus'], ['F4, Shift+F4', 'Why?, What could go wrong?'], ['Ctrl+Enter', 'continue the lab'], ['Ctrl+F', 'search'],
   ['Ctrl+O, Ctrl+S, Ctrl+Z', 'open, save, undo'], ['Escape', 'stop a command, close Why?'], ['F1', 'help'], ['any text', 'goes to the console']];
 
 // `deeds`: by the key's name, such as "Shift+F5" or "Ctrl+s". One that returns false leaves the key to the browser.

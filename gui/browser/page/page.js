@@ -18,6 +18,7 @@ class Page {
     this.documents = new Documents(this, !Shared.isThere() && !Beside.isThere());
     this.guide = new Guide(run, draft, this.host, look.help.lab);
     this.why = new Why(this, look.help.why);
+    this.scenario = new Scenario(this, look.help);
     this.headline = new Headline(this);
     this.armedCrashes = new ArmedCrashes(run);
     this.timeline = new Timeline(this);
@@ -65,10 +66,15 @@ class Page {
       F11: lineOr('into', () => crank.turn('execute', { line: 'step' })), F5: press('resume'), F8: press('resume'), 'Shift+F5': press('reverse'), 'Shift+F8': press('reverse'),
       Home: () => run.execute('jump 0'), End: () => run.execute(`jump ${run.stand.steps}`), 'Ctrl+Enter': () => this.guide.isOpen && this.guide.goOn(),
       PageDown: inLecture(() => (this.guide.isOpen && !this.guide.hasGoal ? this.guide.present() : at('step').click())), PageUp: inLecture(press('back')),
-      F4: () => this.why.toggle(), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
-      Escape: () => (at('busy').hidden ? this.why.close() : at('stop').click()) };
+      F4: () => this.why.toggle(), 'Shift+F4': () => this.scenario.toggleMap(), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
+      Escape: () => this.escape() };
     const inRun = Object.entries(deeds).map(([name, deed]) => [name, () => !at('run').hidden && deed()]);
     listenToKeys({ ...Object.fromEntries(inRun), F1: press('help'), 'Ctrl+o': () => this.open() });
+  }
+
+  escape() {
+    if (!at('busy').hidden) return at('stop').click();
+    return this.scenario.showsMap && !this.run.stand.why.open ? this.scenario.apply('escape') : this.why.close();
   }
 
   // -- from place to place

@@ -10,6 +10,7 @@ const kSidePanels = ['lab', 'narration', 'why'];
 const kMostStacksBelow1280 = 3;
 // Of the width of the other panels.
 const kWhyShare = 0.42;
+const kScenarioShare = 0.235;
 /** @type {Placement} */
 const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
 
@@ -106,6 +107,8 @@ class PanelHost {
     this.offer.onclick = () => (this.placement.offered_panel ? this.reveal(this.placement.offered_panel) : this.followHeadline());
     at('moment').before(this.offer);
     this.isMaximized = false;
+    /** Whether the run shows its scenario. Why? takes that column. */
+    this.hasScenario = false;
     this.rendered = '';
     this.requests = 0;
     this.resized = new ResizeObserver(() => this.refresh());
@@ -136,7 +139,8 @@ class PanelHost {
 
   /** The panels that the user can add to any layout. */
   get optional() {
-    return [...this.panels.values()].filter(({ name }) => !kSidePanels.includes(name));
+    return [...this.panels.values()].filter(({ name }) => !kSidePanels.includes(name) && name !== 'outcomes'
+      && (name !== 'scenario' || this.run.stand?.scenario.offered));
   }
 
   /**
@@ -170,13 +174,22 @@ class PanelHost {
   async reveal(wanted) {
     const name = this.panels.has(wanted) ? wanted : (await this.ask('debugger', wanted))?.focus;
     if (!name || !this.layout) return;
-    if (kSidePanels.includes(name)) this.side.add(name);
+    if (['scenario', 'outcomes'].includes(name)) await this.openInCore(name);
+    else if (kSidePanels.includes(name)) this.side.add(name);
     else if (!PanelHost.namesIn(this.arranged()).includes(name)) this.added.add(name);
     this.raised = [...this.raised.filter((one) => one !== name), name];
     this.opened.add(name);
     const { folded, guest, room } = this.placement;
     this.placement = { ...this.placement, folded: folded.filter((one) => one !== name), ...[guest, room].includes(name) ? { guest: '', room: '' } : {} };
     this.render();
+  }
+
+  /** @param {string} name The core decides whether Scenario and the map are open. */
+  async openInCore(name) {
+    this.opened.add(name);
+    if (PanelHost.namesIn(this.arranged()).includes(name)) return;
+    await this.run.wait(this.run.core.ask('scenario_action', { action: `${name} open` }));
+    await this.run.act('stand');
   }
 
   followHeadline() {
@@ -189,8 +202,12 @@ class PanelHost {
    * @param {string[]} featured
    */
   explain(showsWhy, featured) {
-    const known = featured.filter((name) => this.panels.has(name));
-    if (showsWhy === this.side.has('why') && String(known) === String(this.featured)) return;
+    const { scenario } = this.run.stand;
+    const isFree = !showsWhy && !featured.length;
+    const known = (isFree ? scenario.featured : featured).filter((name) => this.panels.has(name));
+    const hadScenario = this.hasScenario;
+    this.hasScenario = isFree && scenario.open;
+    if (hadScenario === this.hasScenario && showsWhy === this.side.has('why') && String(known) === String(this.featured)) return;
     if (showsWhy) this.side.add('why');
     else this.side.delete('why');
     this.featured = known;
@@ -261,12 +278,15 @@ class PanelHost {
     if (!this.isMaximized && !classList.contains('wide') && classList.contains('tall') && side.panels.includes('lab')) {
       return { ...root, kind: 'column', parts: [stack(PanelHost.namesIn(main), 2), stack(side.panels, 3)] };
     }
-    if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side] });
+    // Source needs the whole width, and a lecture has one picture.
+    const hasRoom = this.featured.length || this.opened.has('scenario') || !['source', 'lecture'].includes(this.layout?.name ?? '');
+    const lines = this.hasScenario && hasRoom ? [stack(['scenario'], main.share * kScenarioShare)] : [];
+    if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side, ...lines] });
     const fits = classList.contains('roomy') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
     const shown = fits ? main : folded(main);
     // Why? has a column at the left, unless the lab guide or a shared run's narration has one already.
     if (String(side.panels) === 'why') return { ...root, parts: [stack(['why'], main.share * kWhyShare), shown] };
-    return { ...root, parts: [shown, ...side.panels.length ? [side] : []] };
+    return { ...root, parts: [...lines, shown, ...side.panels.length ? [side] : []] };
   }
 
   render() {

@@ -36,7 +36,7 @@ class PicturePanel extends Panel {
     this.body.classList.add('board');
     this.board = new Board(this.body, (item, button, event) => this.press(item, button, event.detail > 1));
     this.board.onMenu = (item, button) => this.showMenu(item, button, false);
-    this.controls = new ViewControls(this.board, (action) => (action.startsWith('why ') ? page.why.apply(action) : this.draw(action)));
+    this.controls = new ViewControls(this.board, (action) => this.take(action));
     this.board.canvas.onclick = () => this.run.choose(null);
     if (view.of_one) this.addMemberPicker(this.run);
     this.wasAtRest = true;
@@ -44,6 +44,12 @@ class PicturePanel extends Panel {
     for (const type of ['pointerenter', 'pointerleave', 'focusin', 'focusout']) {
       this.body.addEventListener(type, () => setTimeout(() => this.isAtRest === this.wasAtRest || this.draw()));
     }
+  }
+
+  /** @param {string} action Why? and Scenario keep their own state; any other action belongs to this panel's view. */
+  take(action) {
+    if (action.startsWith('why ')) return this.page.why.apply(action);
+    return /^(scenario|outcomes) /.test(action) ? this.page.scenario.apply(action) : this.draw(action);
   }
 
   /** A panel shows its filter, buttons and legend only while it has the pointer or the focus. */
@@ -118,9 +124,8 @@ class PicturePanel extends Panel {
   press(item, button, isDouble) {
     const isDirect = item.button || isDouble || (!item.ref && !item.view_action);
     if (item.command && isDirect) return this.run.execute(item.command);
-    if (item.view_action?.startsWith('why ')) return this.page.why.apply(item.view_action);
-    if (item.view_action) this.draw(item.view_action);
-    if (!item.ref) return null;
+    const taken = item.view_action ? this.take(item.view_action) : null;
+    if (!item.ref || item.view_action?.startsWith('why ')) return taken;
     const opensMenu = this.name === 'cluster' || JSON.stringify(item.ref) === JSON.stringify(this.run.chosen);
     return opensMenu && !item.view_action ? this.showMenu(item, button) : this.run.choose(item.ref);
   }

@@ -1,12 +1,12 @@
-// Turns wheel, key and text input on a picture into view actions (scroll, zoom, filter). The picture itself says which
-// gestures and text boxes it has, so this file knows no particular view.
+// Turns wheel, key, drag and text input on a picture into view actions (scroll, zoom, filter). The picture itself says
+// which gestures and text boxes it has, so this file knows no particular view.
 /// <reference path="./globals.d.ts" />
 /* global make */
 /* exported ViewControls */
 'use strict';
 
 /** @type {Record<string, string>} */
-const kGestureKeys = { '+': 'zoom-in', '=': 'zoom-in', '-': 'zoom-out', 0: 'zoom-reset', PageUp: 'page-up', PageDown: 'page-down' };
+const kGestureKeys = { '+': 'zoom-in', '=': 'zoom-in', '-': 'zoom-out', 0: 'zoom-reset', PageUp: 'page-up', PageDown: 'page-down', Delete: 'delete' };
 const kWheelPixelsPerGesture = 30;
 
 class ViewControls {
@@ -24,14 +24,56 @@ class ViewControls {
     this.wheeled = 0;
     board.place.addEventListener('wheel', (event) => this.onWheel(event), { passive: false });
     board.place.addEventListener('keydown', (event) => this.onKey(event));
+    /** @type {Item[]} */
+    this.targets = [];
+    /** The verb and text of the box that has asked for the focus. */
+    this.focused = '';
+    board.place.addEventListener('pointerdown', (event) => this.beginDrag(event));
+    document.addEventListener('paste', (event) => this.onPaste(event));
+  }
+
+  /** @param {PointerEvent} down A finger scrolls the page instead, and its tap is a click. */
+  beginDrag(down) {
+    const drag = /** @type {{item?: Item}} */ (down.target).item?.drag;
+    if (!drag || down.button !== 0 || down.pointerType === 'touch') return;
+    const { place, canvas } = this.board;
+    /** @type {(how: string, event: PointerEvent) => unknown} */
+    const report = (how, { clientX, clientY }) => {
+      const box = canvas.getBoundingClientRect();
+      const scale = canvas.offsetWidth / box.width;
+      const [x, y] = [(clientX - box.left) * scale, (clientY - box.top) * scale];
+      const target = this.targets.find(({ at: [left, top, width, height] }) => x >= left && x < left + width && y >= top && y < top + height);
+      return this.apply(`${drag} ${how}${target ? ` ${target.drop} ${Math.floor((1000 * (x - target.at[0])) / target.at[2])}` : ''}`);
+    };
+    // The capture also keeps the click from the item.
+    place.setPointerCapture(down.pointerId);
+    place.onpointermove = (event) => report('over', event);
+    place.onpointerup = (event) => {
+      place.onpointermove = place.onpointerup = null;
+      report('to', event);
+    };
+    report('over', down);
+  }
+
+  /** @param {ClipboardEvent} event An input would drop the line breaks of several lines. */
+  onPaste(event) {
+    const text = event.clipboardData?.getData('text') ?? '';
+    const { activeElement } = document;
+    if (!this.gestures.paste || !this.board.place.contains(activeElement)) return;
+    const isInput = activeElement instanceof HTMLInputElement;
+    if (isInput && !text.trim().includes('\n')) return;
+    event.preventDefault();
+    this.board.place.focus();
+    this.apply(`${isInput ? activeElement.dataset.verb : this.gestures.paste} ${text}`);
   }
 
   /**
    * Lays an input over each text box. An input stays transparent until it has the focus, because the picture draws the box.
    * @param {Picture} picture
    */
-  show({ gestures = {}, fields = [] }) {
+  show({ gestures = {}, fields = [], items = [] }) {
     this.gestures = gestures;
+    this.targets = items.filter(({ drop }) => drop);
     for (const [verb, input] of this.inputs) input.hidden = fields.every((field) => field.verb !== verb);
     for (const { at: [left, top, width, height], verb, text, placeholder, sentence } of fields) {
       const input = this.inputs.get(verb) ?? this.addInput(verb, sentence);
@@ -40,6 +82,12 @@ class ViewControls {
       input.setAttribute('aria-label', placeholder || verb);
       if (document.activeElement !== input) input.value = text;
     }
+    const wanted = fields.find(({ focus }) => focus);
+    const was = this.focused;
+    this.focused = wanted ? `${wanted.verb} ${wanted.text}` : '';
+    const input = wanted && this.focused !== was ? this.inputs.get(wanted.verb) : null;
+    input?.focus();
+    input?.select();
   }
 
   /**

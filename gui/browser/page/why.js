@@ -61,11 +61,11 @@ class Why {
   }
 
   /** @param {string} report */
-  static async copy(report) {
+  static async copy(report, title = 'Copy as a report') {
     // The clipboard is missing on plain HTTP, and the user may refuse it.
     if (await navigator.clipboard?.writeText(report).then(() => true, () => false)) return;
     const text = make('textarea', { id: 'report', readOnly: true, rows: 16, value: report, 'aria-label': 'Report' });
-    openSheet('Copy as a report', make('p', {}, 'This browser did not allow copying. Press Ctrl+C.'), text);
+    openSheet(title, make('p', {}, 'This browser did not allow copying. Press Ctrl+C.'), text);
     text.select();
   }
 

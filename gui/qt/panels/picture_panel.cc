@@ -16,6 +16,7 @@
 #include <QScrollBar>
 #include <QToolTip>
 
+#include "base/text.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/painter.h"
@@ -47,6 +48,7 @@ std::string_view gesture_of_key(int key) {
     case Qt::Key_PageDown: return "page-down";
     case Qt::Key_Home: return "home";
     case Qt::Key_End: return "end";
+    case Qt::Key_Delete: return "delete";
     default: return {};
   }
 }
@@ -185,6 +187,25 @@ void PicturePanel::edit_field(const TextField& field) {
   editor_->selectAll();
 }
 
+// Queued, because the picture is made while it is painted.
+void PicturePanel::offer_focus() {
+  const auto wanted = std::ranges::find_if(picture_.fields, &TextField::wants_focus);
+  const std::string now = wanted == picture_.fields.end() ? "" : wanted->verb + " " + wanted->text;
+  if (std::exchange(focused_field_, now) == now || now.empty()) return;
+  QMetaObject::invokeMethod(
+      this, [this, field = *wanted] { edit_field(field); }, Qt::QueuedConnection);
+}
+
+void PicturePanel::drag_to(QPointF at, std::string_view how) {
+  const Point point = plain(on_picture(at));
+  const std::vector<Item>& items = picture().items;
+  const auto target = std::ranges::find_if(
+      items, [&](const Item& one) { return !one.drop.empty() && one.area.contains(point); });
+  if (target == items.end()) return change_view(text("{} {}", dragged_, how));
+  const double across = (point.x() - target->area.left()) / target->area.width();
+  change_view(text("{} {} {} {}", dragged_, how, target->drop, static_cast<int>(across * 1000)));
+}
+
 void PicturePanel::stale() {
   fresh_ = false;
   follow_due_ = true;
@@ -230,6 +251,7 @@ void PicturePanel::refresh() {
   }
   fresh_ = true;
   find_focus();
+  offer_focus();
   if (cursor_moved_) begin_motion();
   cursor_moved_ = false;
   if (picture_.subtitle != subtitle) Q_EMIT subtitle_changed(q(picture_.subtitle));
@@ -396,12 +418,16 @@ void PicturePanel::mousePressEvent(QMouseEvent* event) {
   if (!acts_on_click(clicked)) return;
   // Selecting may redraw the picture, so the item's index is no longer valid.
   if (clicked.ref.kind == Ref::Kind::Nothing) focused_ = -1;
+  dragged_ = clicked.drag;
+  if (!dragged_.empty()) return drag_to(event->position(), "over");
   change_view(clicked.view_action);
   if (clicked.is_button) session_->attempt(q(clicked.command));
 }
 
 void PicturePanel::mouseMoveEvent(QMouseEvent* event) {
   if (session_->is_busy()) return;
+  if (!event->buttons().testFlag(Qt::LeftButton)) dragged_.clear();
+  if (!dragged_.empty()) return drag_to(event->position(), "over");
   const int item = item_under(event->position());
   const bool is_link = item >= 0 && acts_on_click(picture_.items[static_cast<std::size_t>(item)]);
   viewport()->setCursor(is_link ? Qt::PointingHandCursor : Qt::ArrowCursor);
@@ -430,6 +456,8 @@ bool PicturePanel::has_actions(int item) {
 }
 
 void PicturePanel::mouseReleaseEvent(QMouseEvent* event) {
+  if (!dragged_.empty()) drag_to(event->position(), "to");
+  dragged_.clear();
   if (!is_cluster_ || width() < kActionsFrom || event->button() != Qt::LeftButton) return;
   const int item = item_under(event->position());
   if (item != focused_ || !has_actions(item) || acts_on_click(focus_)) return;
@@ -461,6 +489,9 @@ bool PicturePanel::choose_by_key(int key) {
 void PicturePanel::keyPressEvent(QKeyEvent* event) {
   if (event->matches(QKeySequence::Copy)) {
     QApplication::clipboard()->setText(q(picture().text_twin()));
+  } else if (event->matches(QKeySequence::Paste) && picture().gestures.contains("paste")) {
+    change_view(picture_.gestures.at("paste") + " " +
+                QApplication::clipboard()->text().toStdString());
   } else if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
     if (!act_on(focused_) && has_actions(focused_))
       show_menu(focused_, area_on_screen(focused_).center());

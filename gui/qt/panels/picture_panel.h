@@ -123,6 +123,9 @@ class PicturePanel : public QAbstractScrollArea {
   // Returns false if the picture has no action for this gesture.
   bool make_gesture(std::string_view gesture);
   void edit_field(const TextField& field);
+  void offer_focus();
+  // `how` is "over" or "to".
+  void drag_to(QPointF at, std::string_view how);
   void show_menu(int item, QPoint place);
   bool has_actions(int item);
   void add_item_actions(QMenu& menu, const Item& item);
@@ -140,7 +143,9 @@ class PicturePanel : public QAbstractScrollArea {
   std::optional<MemberTopic> topic_;
   QLineEdit* editor_ = nullptr;
   TextField edited_;
-  QPoint wheel_;  // rotation that has not added up to a notch yet
+  std::string focused_field_;  // the verb and text of the field that has asked for the focus
+  std::string dragged_;        // Item::drag, while the button is down
+  QPoint wheel_;               // rotation that has not added up to a notch yet
   bool fresh_ = false;
   bool follow_due_ = true;
   int focused_ = -1;

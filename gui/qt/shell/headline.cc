@@ -11,6 +11,7 @@
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/explainer.h"
 #include "gui/session/figure/book.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 
@@ -47,6 +48,8 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
       moment_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       source_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       reason_(new HeadlineLabel(theme, Face::Label, Color::Muted, this)),
+      outcomes_(
+          new Button(theme, Button::Kind::Chip, Icon::None, phrase("What could go wrong?"), this)),
       why_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Why?"), this)),
       section_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Book"), this)) {
   sentence_->setAccessibleName(phrase("last step"));
@@ -66,7 +69,7 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
       if (i < offers.size()) session_->attempt(q(offers[i].command));
     });
   }
-  add_all(buttons, {evidence_, moment_, source_, section_, why_});
+  add_all(buttons, {evidence_, moment_, source_, section_, outcomes_, why_});
   row->addLayout(buttons);
   for (Button* link : {evidence_, moment_, source_, section_}) link->set_compact(true);
   evidence_->hide();
@@ -81,6 +84,8 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   connect(section_, &QAbstractButton::clicked, this, [this] {
     Q_EMIT section_requested(q(std::string(section_about(session_->headline_source().path))));
   });
+  outcomes_->setCheckable(true);
+  connect(outcomes_, &QAbstractButton::clicked, this, &Headline::outcomes_requested);
   why_->setCheckable(true);
   connect(why_, &QAbstractButton::clicked, this, [this] {
     Q_EMIT why_requested();
@@ -109,6 +114,7 @@ void Headline::refresh() {
     offers_[i]->setVisible(i < offers.size());
   }
   why_->setChecked(session_->explainer().is_open());
+  outcomes_->setChecked(session_->scenario_panels().shows_map() && !why_->isChecked());
   moment_->set_label(Icon::None, q(session_->headline_moment()));
   moment_->setVisible(!moment_->text().isEmpty());
   fit();
@@ -129,6 +135,9 @@ void Headline::offer_evidence(const QString& label) {
 // In a narrow window, or if it wraps, the sentence needs all the room. Its tooltip has the reason.
 void Headline::fit() {
   const bool is_wide = width() >= whole(*theme_, 760);
+  outcomes_->setVisible(width() >= whole(*theme_, 1000) &&
+                        session_->scenario_panels().is_offered() &&
+                        session_->world().config().program.empty());
   const int line = sentence_->fontMetrics().height();
   const bool wraps = sentence_->heightForWidth(sentence_->width()) > line * 3 / 2;
   reason_->setVisible(is_wide && !wraps && !reason_->text().isEmpty());

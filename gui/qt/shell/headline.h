@@ -26,6 +26,7 @@ class Headline : public QWidget {
   Button* source() { return source_; }
   Button* section() { return section_; }
   Button* why() { return why_; }
+  Button* outcomes() { return outcomes_; }
   Button* evidence() { return evidence_; }
   // Links to what the sentence names and the panels do not show. An empty label hides the link.
   void offer_evidence(const QString& label);
@@ -35,6 +36,7 @@ class Headline : public QWidget {
   // For the section of the book that explains the step's code.
   void section_requested(const QString& place);
   void why_requested();
+  void outcomes_requested();
   void evidence_requested();
 
  protected:
@@ -53,6 +55,7 @@ class Headline : public QWidget {
   Button* source_;
   Label* reason_;
   std::array<Button*, 2> offers_{};
+  Button* outcomes_;
   Button* why_;
   Button* section_;
 };

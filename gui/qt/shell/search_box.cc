@@ -11,6 +11,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 namespace {
@@ -91,6 +92,8 @@ void SearchBox::look() {
     found_ =
         find_things(session_->world(), session_->shown_member(), query.toStdString(), kShownAtOnce);
   }
+  if (session_->scenario_panels().answers(query.toStdString()))
+    found_.push_back({kFindOutcomeLabel, {.kind = Ref::Kind::Action, .text = kFindOutcomeAction}});
   bugs_ = find_bug_lines(query.toStdString());
   for (const BugMatch& bug : bugs_ | std::views::reverse)
     found_.insert(found_.begin(), {bug.label, {}});
@@ -179,6 +182,8 @@ void SearchBox::take(int row) {
   if (row < std::ssize(bugs_)) {
     const BugMatch bug = bugs_[static_cast<std::size_t>(row)];
     Q_EMIT bug_chosen(q(bug.name), bug.is_replay);
+  } else if (ref.kind == Ref::Kind::Action) {
+    session_->scenario_panels().apply(ref.text);
   } else if (ref.kind == Ref::Kind::Step) {
     session_->jump(ref.number);
   } else {

@@ -18,6 +18,7 @@
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 
@@ -40,6 +41,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   column->addLayout(bars);
   make_picture_panels();
   make_why_panel();
+  make_scenario_panels();
   make_other_panels();
   connect_parts();
   has_guide_ = session_->lab().has_guide();
@@ -86,6 +88,7 @@ void WindowShell::connect_parts() {
   });
   connect(headline_, &Headline::why_requested, this,
           [this] { why_->isVisible() ? toggle_why() : ask_why(u"why headline"_s); });
+  connect(headline_, &Headline::outcomes_requested, this, &WindowShell::toggle_outcomes);
   connect(timeline_, &TimelineBar::comparison_requested, this, &WindowShell::compare_with);
   for (const auto signal : {&Session::explanation_changed, &Session::history_changed})
     connect(session_, signal, this, &WindowShell::follow_explainer);
@@ -119,6 +122,12 @@ void WindowShell::toggle_why() {
   why_->setFocus(Qt::OtherFocusReason);
 }
 
+void WindowShell::toggle_outcomes() {
+  QWidget* map = panel(q(kOutcomesPanel));
+  session_->scenario_panels().apply(map->isVisible() ? "outcomes close" : "outcomes open");
+  (map->isVisible() ? map : main_part())->setFocus(Qt::OtherFocusReason);
+}
+
 void WindowShell::ask_why(const QString& action) {
   if (!why_->isVisible()) focus_before_why_ = QApplication::focusWidget();
   session_->explainer().apply(action.toStdString());
@@ -145,7 +154,9 @@ void WindowShell::set_motion(Motion motion) {
 }
 
 bool WindowShell::leave_overlay() {
-  if (why_->isVisible() || covered_plan_) {
+  if (has_place_for(q(kOutcomesPanel))) {
+    session_->scenario_panels().escape();
+  } else if (why_->isVisible() || covered_plan_) {
     session_->explainer().close();
   } else if (!dock_area_->maximized().isEmpty()) {
     dock_area_->restore_maximized();
@@ -175,7 +186,7 @@ QWidget* WindowShell::main_part() {
     const bool is_wanted = name == u"source"_s || dock_area_->opened().contains(name);
     if (is_wanted && std::ranges::find(ring, panel(name)) != ring.end()) return panel(name);
   }
-  return ring.front();
+  return ring.front() == panel(q(kScenarioPanel)) ? ring[1] : ring.front();
 }
 
 void WindowShell::focus_next_panel() {

@@ -66,6 +66,7 @@ class WindowShell : public QWidget {
   void feature_panel(const QString& name);
   void set_motion(Motion motion);
   void toggle_why();
+  void toggle_outcomes();
   // Opens Why? on the question that an action of explainer.h chooses.
   void ask_why(const QString& action);
   // Shows the current branch beside another one.
@@ -97,7 +98,7 @@ class WindowShell : public QWidget {
   void act_in_source(const QString& action);
   // Puts a command into the console for editing, and selects its arguments.
   void type_in_console(const QString& text);
-  // Closes "Why?" or side by side, restores a maximized panel or hides the transcript. Returns false if none is open.
+  // Closes "Why?", side by side or the map, restores a maximized panel or hides the transcript. False = none is open.
   bool leave_overlay();
 
  Q_SIGNALS:
@@ -113,9 +114,11 @@ class WindowShell : public QWidget {
   HasPanel has_panel() const;
   QString current_name(const QString& panel) const;
   DockLayout default_plan(const QString& focus) const;
+  void stop_featuring();
   void show_plan(DockLayout plan);
   void dock(DockLayout plan);
   DockLayout own_plan() const;
+  bool wants_scenario() const;
   void follow_explainer();
   void follow_closed_panels();
   void follow_lab();
@@ -125,6 +128,7 @@ class WindowShell : public QWidget {
   // -- shell_panels.cc
   void make_picture_panels();
   void make_why_panel();
+  void make_scenario_panels();
   void make_other_panels();
   void add_panel(const QString& name, const char* title, PanelFace face);
   void follow_link(const QString& panel, QPoint place);
@@ -158,6 +162,8 @@ class WindowShell : public QWidget {
   SourcePanels* source_ = nullptr;
   std::optional<DockLayout> covered_plan_;
   bool shows_why_ = false;
+  bool shows_scenario_ = false;
+  bool is_scenario_asked_for_ = false;  // in this layout
   // An external program has other panels than etcd, so it has layouts of its own, which are not saved. These are the
   // layouts of the kind of member that is not shown.
   bool has_program_ = false;

@@ -6,6 +6,7 @@
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/shell.h"
 #include "gui/session/explainer.h"
+#include "gui/session/scenario_panels.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/student_function.h"
 
@@ -18,6 +19,7 @@ namespace {
 // Their widths relative to the other panels.
 constexpr double kGuideRatio = 1.0 / 3;
 constexpr double kWhyRatio = 0.42;
+constexpr double kScenarioRatio = 0.235;
 
 bool has_place(const DockLayout& plan, const QString& panel) {
   return plan.windows.contains(panel) || find_stack(plan.root, panel) != nullptr;
@@ -30,10 +32,16 @@ void add_guide(DockLayout& plan) {
   drop_what_is_empty(plan.root);
 }
 
-void add_why(DockLayout& plan) {
+void add_left_column(DockLayout& plan, std::string_view panel, double ratio) {
   plan.root.share = 1;
-  plan.root = row_of({stack_of({q(kWhyPanel)}, kWhyRatio), std::move(plan.root)});
+  plan.root = row_of({stack_of({q(panel)}, ratio), std::move(plan.root)});
   drop_what_is_empty(plan.root);
+}
+
+void take_out_left_column(DockLayout& plan) {
+  for (const std::string_view panel : {kWhyPanel, kScenarioPanel}) {
+    if (has_place(plan, q(panel))) take_out(plan, q(panel));
+  }
 }
 
 // Earlier releases saved the Debugger's layout even if it was one of their presets, which all began with Next steps.
@@ -75,10 +83,15 @@ DockLayout WindowShell::default_plan(const QString& focus) const {
   return {.root = area_of(arrange(*layout_, has_panel(), needs))};
 }
 
+void WindowShell::stop_featuring() {
+  session_->explainer().stop_featuring();
+  if (session_->scenario_panels().shows_map()) session_->scenario_panels().apply("outcomes close");
+}
+
 void WindowShell::show_plan(DockLayout plan) {
+  stop_featuring();
   featured_.clear();
   covered_plan_.reset();
-  session_->explainer().stop_featuring();
   dock(std::move(plan));
 }
 
@@ -86,8 +99,10 @@ void WindowShell::show_plan(DockLayout plan) {
 void WindowShell::dock(DockLayout plan) {
   shows_why_ = session_->explainer().is_open();
   const bool is_why_a_tab = has_guide_ && !covered_plan_;
-  if (has_place(plan, q(kWhyPanel))) take_out(plan, q(kWhyPanel));
-  if (shows_why_ && !is_why_a_tab) add_why(plan);
+  shows_scenario_ = wants_scenario();
+  take_out_left_column(plan);
+  if (shows_why_ && !is_why_a_tab) add_left_column(plan, kWhyPanel, kWhyRatio);
+  if (shows_scenario_) add_left_column(plan, kScenarioPanel, kScenarioRatio);
   has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
   dock_area_->set_host(q(host_of(*layout_, has_program_)));
   dock_area_->set_plan(std::move(plan));
@@ -97,8 +112,18 @@ void WindowShell::dock(DockLayout plan) {
 // The user's arrangement, without what the explainer has put over it.
 DockLayout WindowShell::own_plan() const {
   DockLayout plan = covered_plan_.value_or(dock_area_->plan());
-  if (has_place(plan, q(kWhyPanel))) take_out(plan, q(kWhyPanel));
+  take_out_left_column(plan);
   return plan;
+}
+
+// Why? takes its column. Source needs the whole width, and a lecture has one picture.
+bool WindowShell::wants_scenario() const {
+  const ScenarioPanels& panels = session_->scenario_panels();
+  const Explainer& explainer = session_->explainer();
+  if (!panels.shows_lines() || explainer.is_open() || !explainer.featured_panels().empty())
+    return false;
+  return panels.shows_map() || is_scenario_asked_for_ ||
+         (layout_->name != "source" && layout_->name != "lecture");
 }
 
 void WindowShell::follow_explainer() {
@@ -108,7 +133,11 @@ void WindowShell::follow_explainer() {
   const bool has_student_file = function != nullptr && (layout_->name == "source" ||
                                                         std::ranges::count(featured, "source") > 0);
   if (has_student_file) featured = with_student_file(std::move(featured), *function);
-  if (shows_why_ == explainer.is_open() && featured_ == featured) return;
+  if (featured.empty() && !explainer.is_open())
+    featured = session_->scenario_panels().featured_panels();
+  if (shows_why_ == explainer.is_open() && featured_ == featured &&
+      shows_scenario_ == wants_scenario())
+    return;
   featured_ = std::move(featured);
   DockLayout plan = own_plan();
   covered_plan_.reset();
@@ -167,13 +196,19 @@ void WindowShell::show_offered_evidence() {
 // The user may close the explainer's panels like any other.
 void WindowShell::follow_closed_panels() {
   if (shows_why_ && !has_place_for(q(kWhyPanel))) return session_->explainer().close();
+  if (shows_scenario_ && !has_place_for(q(kScenarioPanel)))
+    return session_->scenario_panels().apply("scenario close");
+  if (std::ranges::count(featured_, kOutcomesPanel) > 0 && !has_place_for(q(kOutcomesPanel)))
+    return stop_featuring();
   const auto is_open = [this](const std::string& name) { return has_place_for(q(name)); };
   if (std::ranges::none_of(featured_, is_open)) session_->explainer().stop_featuring();
 }
 
 void WindowShell::show_layout(const LayoutSpec& layout) {
   dock_area_->restore_maximized();
-  if (layout_ == &layout) return session_->explainer().stop_featuring();
+  stop_featuring();
+  if (layout_ == &layout) return;
+  is_scenario_asked_for_ = false;
   plans_[std::exchange(layout_, &layout)] = own_plan();
   auto kept = plans_.extract(layout_);
   show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
@@ -189,8 +224,13 @@ void WindowShell::reset_layout() {
 
 void WindowShell::raise_panel(const QString& name) {
   if (name == q(kWhyPanel) && !shows_why_) return session_->explainer().open();
+  if (name == q(kScenarioPanel) || name == q(kOutcomesPanel)) {
+    session_->explainer().close();
+    is_scenario_asked_for_ = is_scenario_asked_for_ || name == q(kScenarioPanel);
+    return session_->scenario_panels().apply(name.toStdString() + " open");
+  }
   if (panel(name) == nullptr) return;
-  if (!has_place_for(name)) session_->explainer().stop_featuring();
+  if (!has_place_for(name)) stop_featuring();
   dock_area_->raise_panel(current_name(name));
 }
 

@@ -11,6 +11,7 @@
 #include "gui/qt/panels/debugger_panels.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
+#include "gui/qt/panels/scenario_driver.h"
 #include "gui/qt/panels/source_panels.h"
 #include "gui/qt/panels/why_driver.h"
 #include "gui/qt/shell/shell.h"
@@ -18,10 +19,12 @@
 #include "gui/scene/actions/value_actions.h"
 #include "gui/scene/base/panel_help.h"
 #include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/scenario/scenario_views.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
 #include "gui/session/panel_menu.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 
@@ -95,9 +98,29 @@ void WindowShell::make_why_panel() {
   driver->take_actions_of(timeline_->landmarks());
 }
 
+void WindowShell::make_scenario_panels() {
+  const auto draw_lines = [](const Session& shown, const Scene& scene) {
+    return draw_scenario(shown.scenario_panels().lines_model(), scene);
+  };
+  const auto draw_map = [](const Session& shown, const Scene& scene) {
+    return draw_outcomes(shown.scenario_panels().map_model(), scene);
+  };
+  auto* lines = new PicturePanel(session_, theme_, draw_lines, this);
+  auto* map = new PicturePanel(session_, theme_, draw_map, this);
+  for (PicturePanel* one : {lines, map}) one->set_fits();
+  add_panel(q(kScenarioPanel), "Scenario", {.widget = lines, .is_sidebar = true});
+  add_panel(q(kOutcomesPanel), "What could go wrong?", {.widget = map});
+  const auto show_code = [this](const QString& place) {
+    Q_EMIT source_requested();
+    show_source(place);
+  };
+  new ScenarioDriver(session_, {lines, map}, show_code, this);
+}
+
 void WindowShell::make_other_panels() {
   connect(dock_area_, &DockArea::panel_menu_needed, this, [this](QMenu* menu, const QString& host) {
     fill_panel_menu(*menu, [this, host](const QString& panel) {
+      if (panel == q(kScenarioPanel)) return raise_panel(panel);
       if (panel != host) dock_area_->move_panel(panel, {.panel = host});
     });
   });
@@ -143,7 +166,9 @@ void WindowShell::fill_panel_menu(QMenu& menu,
   for (const PanelGroup& group : panel_groups(session_->world(), has_panel())) {
     QMenu* submenu = menu.addMenu(q(group.title));
     submenu->setToolTipsVisible(true);
-    for (const std::string_view panel : group.panels) add(*submenu, panel);
+    for (const std::string_view panel : group.panels) {
+      if (panel != kScenarioPanel || session_->scenario_panels().is_offered()) add(*submenu, panel);
+    }
   }
   if (has_guide_) add(menu, kGuidePanel);
 }

@@ -28,6 +28,7 @@ class FormMemory {
   };
 
   std::map<std::pair<std::string, std::string>, Entry> entries_;  // by form and field
+  bool was_partitioned_ = false;  // the endpoint, when it was chosen
   std::string endpoint_;
 };
 

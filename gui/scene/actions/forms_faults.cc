@@ -104,7 +104,8 @@ FormLines partition_lines(FormReader& read) {
     if (groups == 2)
       read.reject("second", option.value + " cannot be on both sides of the partition");
   }
-  if (second.empty()) second = std::exchange(rest, {});
+  const bool isolates = second.empty();
+  if (isolates) second = std::exchange(rest, {});
   if (first.empty()) read.reject("first", "choose at least one member");
   if (second.empty())
     read.reject("first", "leave at least one member for the other side of the partition");
@@ -113,6 +114,8 @@ FormLines partition_lines(FormReader& read) {
   if (is_one_way && !rest.empty()) {
     read.reject("second", "a one-way partition needs every member in group A or B");
   }
+  // It must mean the same after the scenario gets more members.
+  if (isolates && !is_one_way) return {"partition " + joined(first, " ")};
   // The command drops what the first group sends.
   if (direction == "in") std::swap(first, second);
   return {text("partition {}{} | {}{}{}", is_one_way ? "--one-way " : "", joined(first, " "),

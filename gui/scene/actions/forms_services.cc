@@ -95,6 +95,20 @@ FormLines lease_lines(FormReader& read) {
 
 // -- locks
 
+// A lock is about several clients, so the default is one that has no program yet.
+FormField locking_client_field(const sim::World& world) {
+  std::uint32_t busy = 0;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, program] : client->programs()) busy = program.over ? busy : no;
+  }
+  std::vector<FormOption> clients;
+  for (std::uint32_t no = 1; no <= busy + 1; ++no)
+    clients.push_back({text("c{}", no), text("c{}", no)});
+  FormField out = choice_field("client", "Client", std::move(clients));
+  out.value = out.options.back().value;
+  return out;
+}
+
 void lock_fields(const FormContext& context, Form& form) {
   std::vector<FormOption> holders =
       program_options<client::LockHold>(context.world, [](const client::LockHold& work) {
@@ -111,6 +125,7 @@ void lock_fields(const FormContext& context, Form& form) {
   form.fields = {
       choice_field("operation", "Operation", std::move(operations)),
       only_when({.name = "key", .label = "Lock", .value = "/locks/job"}, "operation", {"acquire"}),
+      only_when(locking_client_field(context.world), "operation", {"acquire"}),
       only_when(ttl_field("10", "The lock is released this long after its holder stops renewing"),
                 "operation", {"acquire"}),
       only_when(choice_field("holder", "Client", std::move(holders)), "operation",
@@ -123,7 +138,9 @@ FormLines lock_lines(FormReader& read) {
   if (operation == "release") return {"cancel " + read.one("holder"), "settle"};
   if (operation != "acquire") return {operation + " " + read.one("holder")};
   const std::string key = read.required_word("key");
-  return {request_text(read, text("lock {} --ttl={}", key, read.number("ttl", 1, lease::kMaxTtl)))};
+  const std::string client = read.one("client");
+  return {request_text(read, text("{}lock {} --ttl={}", client == "c1" ? "" : "as " + client + ": ",
+                                  key, read.number("ttl", 1, lease::kMaxTtl)))};
 }
 
 // -- members

@@ -28,11 +28,8 @@ std::string next_answer(const sim::World& world, std::uint32_t /*member*/) {
   return "any c in clients: c.answers > 0";
 }
 
-std::string new_leader(const sim::World& world, std::uint32_t /*member*/) {
-  return text("leader != none and leader.term > {}",
-              max_over_members(world, [](const server::VolatileState& memory) {
-                return memory.raft.is_leader() ? memory.raft.term().value() : 0;
-              }));
+std::string new_leader(const sim::World&, std::uint32_t /*member*/) {
+  return "elected";
 }
 
 std::string watch_event(const sim::World& world, std::uint32_t /*member*/) {
@@ -44,7 +41,15 @@ std::string watch_event(const sim::World& world, std::uint32_t /*member*/) {
   return text("any w in watches: w.events > {}", event_count);
 }
 
+// Then the commit belongs to that request, whatever its index is after an edit of the scenario.
+bool has_one_open_call(const sim::World& world) {
+  std::size_t open = 0;
+  for (const auto& [no, client] : world.clients()) open += client->open_calls().size();
+  return open == 1;
+}
+
 std::string next_commit(const sim::World& world, std::uint32_t /*member*/) {
+  if (has_one_open_call(world)) return "committed";
   return text("any m: m.commit > {}",
               max_over_members(world, [](const server::VolatileState& memory) {
                 return memory.raft.log().committed().value();

@@ -18,7 +18,7 @@ struct RunUntilTarget {
   std::string (*condition)(const sim::World& world, std::uint32_t member);
   bool ends_group = false;
 
-  // "until leader != none and leader.term > 2 within 10s"
+  // "until elected within 10s"
   std::string line(const sim::World& world, std::uint32_t member) const;
 };
 

@@ -38,6 +38,12 @@ constexpr std::array kParts{
     PartRow{"why",
             "The causes of what is selected, or of what the headline says, each tested by a "
             "replay. Click a link to go there."},
+    PartRow{"scenario",
+            "The commands of this run, each with its result. Change, move or delete one, and the "
+            "later ones play again."},
+    PartRow{"outcomes",
+            "What a client gets if one fault strikes at each moment of a request. Click or drag in "
+            "a row to try that fault."},
     PartRow{"landmarks",
             "The timeline: leaders, requests, faults, snapshots, marks and violations. Click one, "
             "or drag along the line."},

@@ -93,6 +93,10 @@ struct Item {
   Line along = {};               // for a long thin item, the line to hit-test along
   std::string view_action = {};  // for apply_view_action(), on a single click or Enter
   bool is_button = false;        // a single click runs `command`
+  // Dragging from an item with `drag` onto one with `drop` applies the view action "DRAG over DROP X", and releasing
+  // the button there applies "DRAG to DROP X". X is how far across that item the pointer is, in thousandths.
+  std::string drag = {};
+  std::string drop = {};
 };
 
 // A text box that the view has drawn. When the user clicks it, the host puts a native editor over
@@ -103,6 +107,7 @@ struct TextField {
   std::string text = {};
   std::string placeholder = {};  // also the editor's accessible name
   bool takes_sentence = false;   // the action is applied on Enter instead, and the text is prose
+  bool wants_focus = false;      // the user has asked for it, so the host opens its editor at once
 };
 
 struct Picture {
@@ -113,8 +118,8 @@ struct Picture {
   std::string subtitle = {};  // for the panel's header, beside its title
   std::vector<TextField> fields = {};
   // The view action for each gesture that would change something: "up", "down", "left", "right",
-  // "page-up", "page-down", "home", "end", "zoom-in", "zoom-out" and "zoom-reset". The view supplies
-  // them because only it knows how far it can scroll.
+  // "page-up", "page-down", "home", "end", "zoom-in", "zoom-out", "zoom-reset", "delete", and "paste", to which
+  // the host appends the clipboard's text. The view supplies them because only it knows how far it can scroll.
   std::map<std::string, std::string> gestures = {};
 
   void box(const Rect& at, Color fill, Color pen = Color::None);

@@ -1,4 +1,5 @@
-// Measures how long the controller takes to save and to open a run with 20 branches and 100,000 steps.
+// Measures how long the controller takes to save and to open a run with 20 branches and 100,000 steps, to edit a
+// scenario, and to map its outcomes.
 #include <deque>
 #include <functional>
 #include <string>
@@ -9,6 +10,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "gui/session/controller.h"
+#include "gui/session/scenario_panels.h"
 #include "platform/temp_directory.h"
 
 namespace orrery::gui {
@@ -86,6 +88,58 @@ void open_run(benchmark::State& state, bool summarizes) {
   }
 }
 
+void finish_panels(BenchController& on) {
+  while (on.scenario_panels().has_work()) on.scenario_panels().advance();
+}
+
+// The argument is the number of lines. The first put is changed, so all later lines play again.
+void edit_scenario(benchmark::State& state) {
+  BenchController on;
+  on.must("settle");
+  for (std::int64_t line = 2; line < state.range(0); ++line)
+    on.must(line % 2 == 0 ? text("repeat 4 put k% {}", line) : "run 1s");
+  finish_panels(on);
+  for (const auto& iteration : state) {
+    benchmark::DoNotOptimize(&iteration);
+    on.must(text("scenario edit 3 put k {}", on.runs()));
+    finish_panels(on);
+  }
+  count_run(state, on);
+}
+
+enum class MapWork : std::uint8_t { FirstBands, WholeSheet, DragMove };
+
+void map_put(benchmark::State& state, MapWork work) {
+  for (const auto& iteration : state) {
+    benchmark::DoNotOptimize(&iteration);
+    state.PauseTiming();
+    BenchController on;
+    for (const char* line : {"settle", "put a 1", "run 3s", "get a"}) on.must(line);
+    ScenarioPanels& panels = on.scenario_panels();
+    panels.apply("scenario line 3");
+    if (work != MapWork::DragMove) state.ResumeTiming();
+    panels.apply("outcomes open");
+    panels.advance();
+    while (work == MapWork::WholeSheet &&
+           panels.map_model().coverage.find(" of ") != std::string::npos)
+      panels.advance();
+    if (work != MapWork::DragMove) continue;
+    panels.apply("outcomes try 0 10");
+    state.ResumeTiming();
+    panels.apply("outcomes later");
+  }
+}
+
+BENCHMARK(edit_scenario)->Unit(benchmark::kMillisecond)->Arg(20)->Arg(200)->Iterations(3);
+BENCHMARK_CAPTURE(map_put, first_bands, MapWork::FirstBands)
+    ->Unit(benchmark::kMillisecond)
+    ->Iterations(3);
+BENCHMARK_CAPTURE(map_put, whole_sheet, MapWork::WholeSheet)
+    ->Unit(benchmark::kMillisecond)
+    ->Iterations(3);
+BENCHMARK_CAPTURE(map_put, drag_move, MapWork::DragMove)
+    ->Unit(benchmark::kMillisecond)
+    ->Iterations(3);
 BENCHMARK(save_run)->Unit(benchmark::kMillisecond)->Iterations(1);
 BENCHMARK_CAPTURE(open_run, until_usable, false)->Unit(benchmark::kMillisecond)->Iterations(1);
 BENCHMARK_CAPTURE(open_run, with_all_markers, true)->Unit(benchmark::kMillisecond)->Iterations(1);

@@ -1,0 +1,48 @@
+#include "gui/qt/panels/scenario_driver.h"
+
+#include <utility>
+
+#include <QApplication>
+#include <QClipboard>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/session/scenario_panels.h"
+
+namespace orrery::gui {
+
+ScenarioDriver::ScenarioDriver(Session* session, const QList<PicturePanel*>& panels,
+                               ShowSource show_source, QObject* parent)
+    : QObject(parent), session_(session), show_source_(std::move(show_source)) {
+  slice_.setSingleShot(true);
+  connect(&slice_, &QTimer::timeout, this, [this, panels] {
+    session_->scenario_panels().advance();
+    for (PicturePanel* panel : panels) panel->stale();
+    schedule();
+  });
+  for (const auto signal : {&Session::explanation_changed, &Session::cursor_moved,
+                            &Session::history_changed, &Session::console_changed}) {
+    connect(session_, signal, this, &ScenarioDriver::schedule);
+  }
+  for (PicturePanel* panel : panels) {
+    connect(panel, &PicturePanel::view_action_given, this,
+            [this](const QString& action) { apply(action.toStdString()); });
+  }
+  schedule();
+}
+
+void ScenarioDriver::apply(const std::string& action) {
+  if (action == kCopyScenarioAction)
+    return QApplication::clipboard()->setText(q(session_->scenario_panels().script()));
+  if (action.starts_with(kShowSourceAction))
+    return show_source_(q(action.substr(kShowSourceAction.size())));
+  session_->scenario_panels().apply(action);
+}
+
+void ScenarioDriver::schedule() {
+  // A long command processes events too, and the work waits for its end.
+  constexpr int kWhileBusyMillis = 100;
+  if (session_->scenario_panels().has_work())
+    slice_.start(session_->is_busy() ? kWhileBusyMillis : 0);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,286 @@
+// Draws the map of outcomes: a row of bands for each fault, under the events at the bands' edges.
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "gui/scene/base/scroll_list.h"
+#include "gui/scene/scenario/flow.h"
+#include "gui/scene/scenario/scenario_views.h"
+
+namespace orrery::scene {
+namespace {
+
+using outcomes::Verdict;
+
+// units: pixels at 100 %
+constexpr double kMapMargin = 12;
+constexpr double kMapEdgeLine = 16;
+constexpr std::size_t kMapEdgeLines = 3;
+
+struct VerdictLook {
+  Color fill;
+  Color pen;
+  Color ink;
+  std::string_view meaning;
+};
+
+// In the order of Verdict.
+constexpr std::array kVerdictLooks{
+    VerdictLook{Color::Card, Color::Line, Color::Muted, "not tried"},
+    VerdictLook{Color::Faint, Color::None, Color::Muted, "not possible"},
+    VerdictLook{Color::Term7, Color::Frame, Color::Text, "does not settle"},
+    VerdictLook{Color::Card, Color::Frame, Color::Text, "still open"},
+    VerdictLook{Color::AddedTint, Color::None, Color::Text, "as without the fault"},
+    VerdictLook{Color::AddedTint, Color::Good, Color::Text, "the same, but late"},
+    VerdictLook{Color::Term3, Color::None, Color::Text, "another answer"},
+    VerdictLook{Color::ChangedTint, Color::Warn, Color::Text, "fails"},
+    VerdictLook{Color::SelectedTint, Color::Accent, Color::Text, "fails, but takes effect"},
+    VerdictLook{Color::RemovedTint, Color::Bad, Color::Text, "allowed, but surprising"},
+    VerdictLook{Color::Bad, Color::None, Color::OnAccent, "breaks a guarantee"},
+};
+
+const VerdictLook& look_of(Verdict verdict) {
+  return kVerdictLooks.at(static_cast<std::size_t>(verdict));
+}
+
+class MapGrid {
+ public:
+  MapGrid(const OutcomesModel& model, const Scene& scene, Canvas& canvas, const Rect& area)
+      : model_(model), scene_(scene), canvas_(canvas), area_(area) {
+    double widest = 0;
+    for (const outcomes::MapRow& row : model.rows)
+      widest = std::max(widest, canvas.text_width(row.title, Face::Dense));
+    left_ = px(kMapMargin) + std::min(std::max(widest, px(100)) + px(12), area.width() * 0.3);
+    place_columns();
+  }
+
+  void draw() {
+    const double top = area_.top() + draw_edges();
+    const double room = area_.bottom() - top;
+    const double pitch = std::clamp(room / static_cast<double>(model_.rows.size()), px(21), px(36));
+    if (room < pitch) return;
+    const auto visible = static_cast<std::size_t>(room / pitch + 0.01);
+    const std::size_t followed = model_.tried ? model_.tried->row + 1 : 0;
+    const std::size_t first = scroll_list(
+        canvas_, Rect(0, top, area_.width(), room),
+        scene_.view.row.value_or(static_cast<std::int64_t>(followed - std::min(followed, visible))),
+        visible, model_.rows.size());
+    for (std::size_t i = first; i < std::min(first + visible, model_.rows.size()); ++i)
+      draw_row(i, Rect(0, top + pitch * static_cast<double>(i - first), 0, pitch - px(4)));
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  double right() const { return area_.right() - px(kMapMargin); }
+
+  // Each stretch between two edges gets an equal share of most of the width, so that a band of one step is legible.
+  void place_columns() {
+    std::set<std::size_t> edges{0, model_.moments.size()};
+    for (const outcomes::MapRow& row : model_.rows) {
+      for (const outcomes::Band& band : row.bands) {
+        if (band.outcome.verdict == Verdict::Untried) continue;
+        edges.insert(band.first);
+        if (band.first > 0) edges_.insert(band.first);
+      }
+    }
+    constexpr double kEqualShare = 0.6;
+    const double width = std::max(0.0, right() - left_);
+    x_.push_back(left_);
+    for (auto edge = edges.begin(); std::next(edge) != edges.end(); ++edge) {
+      const std::size_t columns = *std::next(edge) - *edge;
+      const double each = width * (kEqualShare / static_cast<double>((edges.size() - 1) * columns) +
+                                   (1 - kEqualShare) / static_cast<double>(model_.moments.size()));
+      for (std::size_t i = 0; i < columns; ++i) x_.push_back(x_.back() + each);
+    }
+  }
+
+  // Returns the height that the names take. An edge whose name finds no room keeps it as a tooltip.
+  double draw_edges() {
+    struct Name {
+      std::size_t column;
+      std::size_t line;
+      double left;
+      double width;
+    };
+    std::vector<Name> names;
+    std::array<double, kMapEdgeLines> free_until{};
+    free_until.fill(right() + px(6));
+    std::size_t lines = 1;
+    // From the right, and a name that would reach the next edge goes above it, so that no tick crosses a name.
+    for (auto edge = edges_.rbegin(); edge != edges_.rend(); ++edge) {
+      const double width = canvas_.text_width(model_.moments[*edge], Face::Dense) + 2;
+      const double x = x_[*edge];
+      const double left = std::min(x + px(4), right() - width);
+      std::size_t line = 0;
+      while (line < kMapEdgeLines && left + width + px(4) > free_until[line]) ++line;
+      names.push_back({*edge, line, left, width});
+      if (line == kMapEdgeLines) continue;
+      lines = std::max(lines, line + 1);
+      for (std::size_t below = 0; below <= line; ++below)
+        free_until[below] = std::min(free_until[below], below == line ? std::min(x, left) : x);
+    }
+    const double bottom = area_.top() + px(kMapEdgeLine) * static_cast<double>(lines) + px(5);
+    if (bottom > area_.bottom()) return area_.height();
+    canvas_.write(Rect(px(kMapMargin), bottom - px(kMapEdgeLine + 4), left_ - px(kMapMargin),
+                       px(kMapEdgeLine)),
+                  "If, at this moment,", Color::Muted);
+    for (const Name& name : names) {
+      const bool is_named = name.line < kMapEdgeLines;
+      const double top =
+          bottom - px(5) - (is_named ? px(kMapEdgeLine) * static_cast<double>(name.line + 1) : 0);
+      const double x = x_[name.column];
+      canvas_.picture().line({x, name.left > x ? top : top + px(kMapEdgeLine) * (is_named ? 1 : 0)},
+                             {x, bottom}, Color::Frame);
+      const Rect at = is_named ? Rect(name.left, top, name.width, px(kMapEdgeLine))
+                               : Rect(x - px(3), top, px(6), px(5));
+      if (is_named)
+        canvas_.picture().text(at, model_.moments[name.column], Color::Muted, Face::Dense);
+      canvas_.picture().item({.area = at, .name = model_.moments[name.column]});
+    }
+    return bottom - area_.top();
+  }
+
+  void draw_row(std::size_t index, const Rect& line) {
+    const outcomes::MapRow& row = model_.rows[index];
+    canvas_.write_compactly(
+        Rect(px(kMapMargin), line.top(), left_ - px(kMapMargin + 4), line.height()), row.title,
+        Color::Text);
+    for (const outcomes::Band& band : row.bands) {
+      const Rect at(x_[band.first], line.top(), x_[band.last + 1] - x_[band.first], line.height());
+      draw_band(band, at.adjusted(0, 0, -std::min(2.0, at.width() / 2), 0), index);
+      Item item{.area = at,
+                .name = text("{}, from \"{}\": {}", row.title, model_.moments[band.first],
+                             outcomes::band_label(band))};
+      if (!row.is_fixed && band.outcome.verdict != Verdict::NotPossible) {
+        item.view_action = text("outcomes try {} {}", index, band.first);
+        item.drag = "outcomes drag";
+        item.drop = text("{} {} {}", index, band.first, band.last);
+      }
+      canvas_.picture().item(std::move(item));
+    }
+  }
+
+  void draw_band(const outcomes::Band& band, const Rect& at, std::size_t row) {
+    const VerdictLook& look = look_of(band.outcome.verdict);
+    canvas_.outline(at, look.fill, look.pen, 1, band.outcome.verdict <= Verdict::Open);
+    Rect room = at.adjusted(px(5), 0, -px(2), 0);
+    const auto& tried = model_.tried;
+    if (tried && tried->row == row && tried->column >= band.first && tried->column <= band.last) {
+      const Point centre((x_[tried->column] + x_[tried->column + 1]) / 2, at.centre().y());
+      canvas_.picture().circle(centre, px(9), Color::Card, Color::Bad, 2);
+      canvas_.picture().icon(Icon::Bolt, centre, px(11), Color::Bad);
+      room = centre.x() < at.centre().x()
+                 ? from_x(room, std::min(room.right(), centre.x() + px(13)))
+                 : Rect(room.left(), room.top(), centre.x() - px(11) - room.left(), room.height());
+    }
+    const std::string label = outcomes::band_label(band);
+    const std::string shown = canvas_.fitting({label, label.substr(0, label.find_first_of(",;:")),
+                                               label.substr(0, label.find(" after")), ""},
+                                              room.width() - 2);
+    if (!shown.empty()) canvas_.picture().text(room, shown, look.ink, Face::Dense);
+  }
+
+  const OutcomesModel& model_;
+  const Scene& scene_;
+  Canvas& canvas_;
+  Rect area_;
+  double left_ = 0;
+  std::vector<double> x_;        // where each column begins, and where the last one ends
+  std::set<std::size_t> edges_;  // the columns at which a band begins, without the first
+};
+
+void add_map_heading(Flow& flow, const OutcomesModel& model) {
+  flow.new_line(6);
+  flow.button("with " + model.subject, "outcomes menu subject", model.menu == "subject", true);
+  flow.button(model.during == model.subject ? "if a fault strikes during it"
+                                            : "if a fault strikes during " + model.during,
+              "outcomes menu during", model.menu == "during", true);
+  flow.button("Faults", "outcomes menu faults", model.menu == "faults", true);
+  flow.button("Find an outcome", "outcomes menu find", model.menu == "find", true);
+  flow.new_line(4);
+}
+
+void add_map_menu(Flow& flow, const OutcomesModel& model) {
+  if (model.menu == "find") {
+    flow.field({.verb = "outcomes find", .placeholder = "Paste an error, or write a condition"},
+               false);
+    flow.new_line(4);
+  }
+  flow.say(model.notice, Color::Bad);
+  flow.new_line(2);
+  for (const MapMenuEntry& entry : model.entries) {
+    if (entry.action.empty()) {
+      flow.new_line(3);
+      flow.say(entry.label, Color::Muted);
+    } else {
+      flow.button(entry.label, entry.action, entry.is_on);
+    }
+  }
+}
+
+void add_map_legend(Flow& flow, const OutcomesModel& model) {
+  std::set<Verdict> seen;
+  for (const outcomes::MapRow& row : model.rows) {
+    for (const outcomes::Band& band : row.bands) seen.insert(band.outcome.verdict);
+  }
+  flow.words("Outcomes seen:", Color::Text, Face::DenseStrong);
+  for (const Verdict verdict : seen)
+    flow.swatch(look_of(verdict).fill, look_of(verdict).pen, std::string(look_of(verdict).meaning));
+  flow.say(model.judgment, seen.contains(Verdict::Broken) ? Color::Bad : Color::Muted);
+  if (!model.breach.empty()) flow.link(model.breach, model.breach, "outcomes breach");
+  flow.new_line(4);
+}
+
+void add_band_edge(Flow& flow, const std::string& words, const outcomes::BandEdge& edge) {
+  flow.say(words + edge.sentence, Color::Text);
+  if (!edge.source.empty())
+    flow.link(edge.source, "Show the code at " + edge.source, "outcomes source " + edge.source);
+}
+
+void add_map_footer(Flow& flow, const OutcomesModel& model) {
+  if (model.story) {
+    add_band_edge(flow, "This band begins: ", model.story->begins);
+    if (model.story->ends) add_band_edge(flow, "It ends: ", *model.story->ends);
+    flow.say(text("It lasts {}.", narration::time_text(model.story->lasts)), Color::Text);
+    flow.icon_link(Icon::Back, "Try the fault one step earlier", "outcomes earlier");
+    flow.icon_link(Icon::Forward, "Try the fault one step later", "outcomes later");
+  } else {
+    flow.say("Click or drag in a row to try that fault.", Color::Text);
+  }
+  flow.new_line(2);
+  flow.say("In order of events: width is neither time nor likelihood.", Color::Muted);
+  flow.say(model.coverage, Color::Muted);
+  if (model.is_working) flow.link("Stop", "Stop trying faults", "outcomes stop");
+  if (model.is_stopped) flow.link("Go on", "Go on trying faults", "outcomes resume");
+  flow.new_line(5);
+}
+
+}  // namespace
+
+Picture draw_outcomes(const OutcomesModel& model, const Scene& scene) {
+  if (!model.problem.empty()) {
+    Canvas canvas(scene);
+    canvas.empty_state(Rect(Point(), scene.viewport_size), "There is no map yet", model.problem);
+    return canvas.finish({});
+  }
+  Canvas canvas(scene);
+  canvas.forbid_zoom();
+  if (model.rows.empty()) return canvas.finish({});
+  const double margin = canvas.px(kMapMargin);
+  Flow above(scene, canvas, margin, canvas.width() - margin);
+  add_map_heading(above, model);
+  model.menu.empty() ? add_map_legend(above, model) : add_map_menu(above, model);
+  above.place(canvas, 0, canvas.height());
+  if (!model.menu.empty()) return canvas.finish({});
+  Flow below(scene, canvas, margin, canvas.width() - margin);
+  add_map_footer(below, model);
+  const double bottom = std::max(above.height(), canvas.height() - below.height());
+  MapGrid(model, scene, canvas, Rect(0, above.height(), canvas.width(), bottom - above.height()))
+      .draw();
+  below.place(canvas, bottom, canvas.height());
+  return canvas.finish({});
+}
+
+}  // namespace orrery::scene

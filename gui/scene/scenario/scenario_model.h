@@ -1,0 +1,79 @@
+// What the Scenario panel and the map of "What could go wrong?" show. gui/session/scenario_panels.h fills both, and
+// lists their view actions.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "analysis/outcomes/map_report.h"
+#include "script/scenario/pasted_lines.h"
+
+namespace orrery::scene {
+
+struct ScenarioRow {
+  std::string text;
+  std::string result = {};
+  std::string earlier = {};  // the result before the last edit, if it was another
+  bool is_bad = false;
+  bool is_fault = false;
+  bool is_waiting = false;  // a `when`
+  bool has_client = false;  // Why? can ask about its result
+  bool can_differ = false;  // the map has seen it end otherwise
+};
+
+// Lines that the user is typing or has pasted. They are no part of the scenario until all are understood.
+struct ScenarioDraft {
+  std::size_t at = 0;  // the index of the row that it replaces or precedes
+  bool replaces = false;
+  std::vector<scenario::PastedLine> lines = {};
+};
+
+struct ScenarioModel {
+  std::vector<ScenarioRow> rows;
+  // -- indexes of rows
+  std::size_t current = 0;  // the cursor is in this line
+  std::optional<std::size_t> selected;
+  std::optional<std::size_t> tried;  // the map's fault, which waits for Keep or Discard
+  std::optional<std::size_t> dragged;
+  std::size_t drop = 0;
+
+  std::optional<ScenarioDraft> draft;
+  std::vector<std::string> offered;
+  std::string notice;
+  bool is_editable = true;
+  bool can_undo = false;
+  bool is_copied = false;
+};
+
+struct MapMenuEntry {
+  std::string label;
+  std::string action;  // empty for a heading, which starts a line
+  bool is_on = false;
+};
+
+struct OutcomesModel {
+  struct Cell {
+    std::size_t row = 0;
+    std::size_t column = 0;
+  };
+
+  std::string problem = {};  // why there is no map
+  std::string subject = {};
+  std::string during = {};
+  std::vector<outcomes::MapRow> rows = {};
+  std::vector<std::string> moments = {};  // the label of each column
+  std::optional<Cell> tried = {};
+  std::optional<outcomes::BandStory> story = {};  // of the tried cell's band
+  std::string judgment = {};
+  std::string coverage = {};
+  std::string breach = {};  // a broken guarantee, if the rows do not show it
+  std::string notice = {};
+  bool is_working = false;
+  bool is_stopped = false;
+  std::string menu = {};  // "subject", "during", "faults" or "find"; it takes the rows' place
+  std::vector<MapMenuEntry> entries = {};
+};
+
+}  // namespace orrery::scene

@@ -1,0 +1,209 @@
+// Draws the lines of a scenario, each with its result.
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/scene/base/scroll_list.h"
+#include "gui/scene/scenario/flow.h"
+#include "gui/scene/scenario/scenario_views.h"
+
+namespace orrery::scene {
+namespace {
+
+// units: pixels at 100 %
+constexpr double kScenarioMargin = 10;
+constexpr double kScenarioNumbers = 32;
+
+class ScenarioList {
+ public:
+  ScenarioList(const ScenarioModel& model, const Scene& scene, Canvas& canvas)
+      : model_(model), scene_(scene), canvas_(canvas) {
+    for (std::size_t row = 0; row <= model.rows.size(); ++row) {
+      const bool has_draft = model.draft && model.draft->at == row;
+      if (has_draft) add_draft_blocks();
+      if (row == model.rows.size() || (has_draft && model.draft->replaces)) continue;
+      if (!model.draft && row == model.tried.value_or(model.selected.value_or(model.current)))
+        followed_ = blocks_.size();
+      blocks_.push_back({.index = row});
+    }
+  }
+
+  void draw(const Rect& window) {
+    if (blocks_.empty()) return;
+    const std::size_t last_page = first_of_page(blocks_.size() - 1, window.height());
+    const std::size_t wanted =
+        first_of_page(std::min(followed_ + 1, blocks_.size() - 1), window.height());
+    const std::size_t first = scroll_list(
+        canvas_, window,
+        scene_.view.row.value_or(static_cast<std::int64_t>(std::min(wanted, followed_))),
+        blocks_.size() - last_page, blocks_.size());
+    double top = window.top();
+    for (std::size_t i = first; i < blocks_.size() && top < window.bottom(); ++i) {
+      Flow flow = laid_out(blocks_[i]);
+      flow.place(canvas_, top, window.bottom());
+      top += flow.height();
+    }
+  }
+
+ private:
+  struct Block {
+    std::size_t index = 0;
+    bool is_draft = false;
+  };
+
+  double px(double pixels) const { return canvas_.px(pixels); }
+
+  // The first line with an error, or else the first one.
+  std::size_t draft_focus() const {
+    const auto& lines = model_.draft->lines;
+    const auto wrong =
+        std::ranges::find_if(lines, [](const auto& one) { return !one.error.empty(); });
+    return wrong == lines.end() ? 0 : static_cast<std::size_t>(wrong - lines.begin());
+  }
+
+  void add_draft_blocks() {
+    followed_ = blocks_.size() + draft_focus();
+    for (std::size_t i = 0; i < model_.draft->lines.size(); ++i)
+      blocks_.push_back({.index = i, .is_draft = true});
+  }
+
+  std::size_t first_of_page(std::size_t last, double room) const {
+    room -= laid_out(blocks_[last]).height();
+    for (; last > 0; --last) {
+      room -= laid_out(blocks_[last - 1]).height();
+      if (room < 0) break;
+    }
+    return last;
+  }
+
+  Flow laid_out(const Block& block) const {
+    return block.is_draft ? draft_line(block.index) : row(block.index);
+  }
+
+  Flow draft_line(std::size_t index) const {
+    const scenario::PastedLine& line = model_.draft->lines[index];
+    const bool has_focus = index == draft_focus();
+    Flow flow(scene_, canvas_, px(kScenarioMargin), canvas_.width() - px(kScenarioMargin + 2));
+    flow.new_line(4);
+    flow.field({.verb = text("scenario fix {}", index + 1),
+                .text = line.text,
+                .placeholder = "A command, then Enter",
+                .wants_focus = has_focus},
+               !line.error.empty());
+    flow.say(line.error, Color::Bad);
+    flow.new_line();
+    if (has_focus) flow.link("Cancel", "Leave the scenario as it is", "scenario cancel");
+    flow.new_line(2);
+    return flow;
+  }
+
+  void add_tools(Flow& flow, std::size_t number) const {
+    const auto action = [&](std::string_view verb) { return text("scenario {} {}", verb, number); };
+    flow.new_line(2);
+    flow.link("Edit", "Edit this line", action("edit"));
+    flow.icon_link(Icon::Plus, "Insert a line below", text("scenario insert {}", number + 1));
+    if (number > 2) flow.icon_link(Icon::Up, "Move this line up", action("up"));
+    if (number > 1 && number < model_.rows.size())
+      flow.icon_link(Icon::Down, "Move this line down", action("down"));
+    if (number > 1) flow.icon_link(Icon::Cross, "Delete this line", action("delete"));
+  }
+
+  void add_result(Flow& flow, std::size_t index) const {
+    const ScenarioRow& one = model_.rows[index];
+    flow.new_line();
+    flow.struck(one.earlier);
+    flow.words(one.result, one.is_bad ? Color::Bad : Color::Muted,
+               one.is_bad ? Face::DenseStrong : Face::Dense);
+    if (one.has_client && (one.is_bad || model_.selected == index))
+      flow.link("Why?", "Why this result?", text("scenario why {}", index + 1));
+    if (one.can_differ) {
+      flow.link("can end otherwise", "Show how this line can end otherwise",
+                text("outcomes subject {}", index + 1));
+    }
+    if (model_.tried == index) {
+      flow.new_line(3);
+      flow.button("Keep", "scenario keep", true);
+      flow.button("Discard", "scenario discard", false);
+    } else if (model_.selected == index && model_.is_editable) {
+      add_tools(flow, index + 1);
+    }
+  }
+
+  Flow row(std::size_t index) const {
+    const ScenarioRow& one = model_.rows[index];
+    const double left = px(kScenarioNumbers + (one.is_waiting ? 10 : 0));
+    Flow flow(scene_, canvas_, left, canvas_.width() - px(kScenarioMargin + 2));
+    flow.new_line(5);
+    flow.words(one.text, one.is_fault ? Color::Bad : Color::Text, Face::MonoDense);
+    add_result(flow, index);
+    flow.new_line(5);
+    const Rect area(0, 0, canvas_.width() - px(kScenarioMargin), flow.height());
+    Picture& picture = flow.picture();
+    const bool is_selected = model_.selected == index;
+    if (is_selected)
+      picture.shapes.insert(picture.shapes.begin(), {.at = area, .fill = kRelatedTint});
+    if (model_.current == index) picture.box(Rect(0, 0, px(3), area.height()), Color::Accent);
+    if (one.is_waiting)
+      picture.box(Rect(left - px(9), px(5), px(2), area.height() - px(5)), Color::Bad);
+    picture.text(Rect(px(3), px(5), px(kScenarioNumbers - 10), px(18)), text("{}", index + 1),
+                 Color::Muted, Face::Small, Align::Right);
+    picture.box(Rect(0, area.bottom() - 1, area.width(), 1), Color::Faint);
+    if (model_.dragged && model_.drop == index && *model_.dragged != index) {
+      const double y = *model_.dragged < index ? area.bottom() - 2 : 0;
+      picture.box(Rect(0, y, area.width(), 2), Color::Accent);
+    }
+    picture.items.insert(
+        picture.items.begin(),
+        {.area = area,
+         .name = text("{}. {}{}{}{}{}", index + 1, one.text, one.result.empty() ? "" : ": ",
+                      one.result, one.earlier.empty() ? "" : "; was: " + one.earlier,
+                      is_selected ? kRelatedSuffix : ""),
+         .view_action = text("scenario line {}", index + 1),
+         .drag = text("scenario drag {}", index + 1),
+         .drop = text("{}", index + 1)});
+    return flow;
+  }
+
+  const ScenarioModel& model_;
+  const Scene& scene_;
+  Canvas& canvas_;
+  std::vector<Block> blocks_;
+  std::size_t followed_ = 0;
+};
+
+Flow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canvas& canvas) {
+  Flow flow(scene, canvas, canvas.px(kScenarioMargin), canvas.width() - canvas.px(kScenarioMargin));
+  flow.new_line(5);
+  flow.say(model.notice, model.is_editable ? Color::Bad : Color::Muted);
+  flow.new_line();
+  if (!model.offered.empty()) {
+    flow.link(text("Add the {} that came later", counted(model.offered.size(), "line")),
+              "Add what came later: " + joined(model.offered, "; "), "scenario replay");
+    flow.new_line(3);
+  }
+  if (model.is_editable)
+    flow.field({.verb = "scenario add", .placeholder = "Add a line, or paste several"}, false);
+  flow.new_line(3);
+  if (model.can_undo) flow.link("Undo", "Undo the last edit", "scenario undo");
+  flow.link(model.is_copied ? "Copied" : "Copy", "Copy the scenario as a script", "scenario copy");
+  flow.new_line(4);
+  return flow;
+}
+
+}  // namespace
+
+Picture draw_scenario(const ScenarioModel& model, const Scene& scene) {
+  Canvas canvas(scene);
+  canvas.forbid_zoom();
+  Flow footer = scenario_footer(model, scene, canvas);
+  const double bottom = std::max(0.0, canvas.height() - footer.height());
+  ScenarioList(model, scene, canvas).draw(Rect(0, 0, canvas.width(), bottom));
+  canvas.rule(bottom);
+  footer.place(canvas, bottom, canvas.height());
+  if (model.is_editable) canvas.picture().gestures["paste"] = "scenario paste";
+  if (model.is_editable && model.selected.value_or(0) > 0)
+    canvas.picture().gestures["delete"] = text("scenario delete {}", *model.selected + 1);
+  return canvas.finish({});
+}
+
+}  // namespace orrery::scene

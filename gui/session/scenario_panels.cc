@@ -1,0 +1,272 @@
+#include "gui/session/scenario_panels.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/requests/request_facts.h"
+#include "gui/session/controller.h"
+#include "gui/session/explainer.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::gui {
+namespace {
+
+// units: steps
+constexpr std::size_t kStepsWitnessedAtOnce = 2'000;
+constexpr std::size_t kStepsSpelledUnasked =
+    20'000;  // more than this show their progress, and can be stopped
+
+// The text after the first `count` words.
+std::string_view after_words(std::string_view action, std::size_t count) {
+  for (; count > 0; --count) {
+    const std::size_t space = action.find(' ');
+    action.remove_prefix(space == std::string_view::npos ? action.size() : space + 1);
+  }
+  return action;
+}
+
+// Out of range if the word is no number.
+std::size_t index_of_line(const std::vector<std::string_view>& words, std::size_t word) {
+  return word < words.size() ? leading_number<std::size_t>(words[word]) - 1 : SIZE_MAX;
+}
+
+}  // namespace
+
+scenario::Scenario& ScenarioPanels::scenario() const {
+  return host_.session().scenario();
+}
+
+bool ScenarioPanels::is_offered() const {
+  return !host_.document().lesson;
+}
+
+bool ScenarioPanels::shows_lines() const {
+  return is_offered() && (host_.document().shows_scenario || shows_map_);
+}
+
+bool ScenarioPanels::has_work() const {
+  return shows_lines() && (is_stale_ || outcomes_.is_working);
+}
+
+void ScenarioPanels::reset() {
+  lines_ = {};
+  outcomes_ = {};
+  is_stale_ = true;
+  followed_steps_ = 0;
+  shows_map_ = false;
+  map_.reset();
+  tried_.reset();
+  subject_id_ = during_id_ = 0;
+}
+
+void ScenarioPanels::changed() {
+  host_.notify(Controller::Change::Explanation);
+}
+
+void ScenarioPanels::advance() {
+  if (host_.is_busy() || !has_work()) return;
+  is_stale_ ? (void)catch_up(kStepsWitnessedAtOnce) : advance_map();
+}
+
+// Returns true once the models describe the run.
+bool ScenarioPanels::catch_up(std::size_t max_steps) {
+  if (!is_stale_) return true;
+  const script::Interpreter& run = host_.interpreter();
+  bool is_followed = true;
+  if (host_.branch().length() > followed_steps_ + kStepsSpelledUnasked) {
+    host_.work("Reading the run's lines.", [&](const ProgressCallback& progress) {
+      is_followed = scenario().follow(run, progress);
+    });
+  } else {
+    scenario().follow(run);
+  }
+  if (!is_followed) {
+    apply("scenario close");
+    return false;
+  }
+  followed_steps_ = host_.branch().length();
+  if (!scenario().witness(run, max_steps)) return false;
+  is_stale_ = false;
+  follow_lines();
+  list_lines();
+  if (shows_map_) changed();
+  return true;
+}
+
+void ScenarioPanels::list_lines() {
+  using enum scenario::Line::Kind;
+  const scenario::Scenario& all = scenario();
+  const scenario::WitnessedRun seen = all.witnessed(host_.interpreter());
+  lines_.rows.clear();
+  lines_.current = 0;
+  for (const scenario::Line& line : all.lines()) {
+    const scenario::LineResult result = result_of(line, seen);
+    const std::string* earlier = all.earlier_result(line);
+    if (line.begin < host_.position() && line.end > line.begin) lines_.current = lines_.rows.size();
+    lines_.rows.push_back({.text = line.text,
+                           .result = result.text,
+                           .earlier = earlier != nullptr && *earlier != result.text ? *earlier : "",
+                           .is_bad = result.is_bad,
+                           .is_fault = line.kind == Fault || line.kind == WaitingFault,
+                           .is_waiting = line.kind == WaitingFault,
+                           .has_client = result.client.kind != result::ClientResult::Kind::None});
+  }
+  if (lines_.selected >= lines_.rows.size()) lines_.selected.reset();
+  if (lines_.draft && lines_.draft->at + (lines_.draft->replaces ? 1 : 0) > lines_.rows.size())
+    lines_.draft = {.at = lines_.rows.size(), .lines = std::move(lines_.draft->lines)};
+  lines_.tried = tried_ ? std::optional(tried_->line) : std::nullopt;
+  lines_.offered = all.offered();
+  lines_.is_editable = all.refusal().empty();
+  lines_.notice = all.refusal();
+  lines_.can_undo = all.edit_count() > 0;
+  lines_.is_copied = false;
+  describe_map();
+}
+
+std::string ScenarioPanels::script() {
+  std::string out;
+  if (host_.is_busy() || !catch_up(SIZE_MAX)) return out;
+  for (const scene::ScenarioRow& row : lines_.rows) out += row.text + "\n";
+  lines_.is_copied = true;
+  changed();
+  return out;
+}
+
+void ScenarioPanels::apply(std::string_view action) {
+  const Words words = split_fields(action);
+  if (words.size() < 2 || host_.is_busy() || !is_offered()) return;
+  const bool is_of_lines = words[0] == kScenarioPanel;
+  if (!is_of_lines && words[0] != kOutcomesPanel) return;
+  if (action == kFindOutcomeAction) {
+    apply("outcomes open");
+    if (outcomes_.menu != "find") apply("outcomes menu find");
+  } else if (is_of_lines && (words[1] == "open" || words[1] == "close")) {
+    host_.document().shows_scenario = words[1] == "open";
+    if (words[1] == "close") shows_map_ = outcomes_.is_working = false;
+  } else if (catch_up(SIZE_MAX)) {
+    is_of_lines ? apply_to_lines(words[1], words, after_words(action, 2))
+                : apply_to_map(words[1], words, after_words(action, 2));
+    if (shows_lines()) catch_up(kStepsWitnessedAtOnce);
+  }
+  changed();
+}
+
+void ScenarioPanels::apply_to_lines(std::string_view verb, const Words& words,
+                                    std::string_view rest) {
+  const std::size_t index = index_of_line(words, 2);
+  if (verb == "undo" || verb == "replay") {
+    run_edit(text("scenario {}", verb));
+  } else if (verb == "discard" && tried_) {
+    if (lines_.selected > tried_->line) --*lines_.selected;
+    run_edit("scenario undo");
+  } else if (verb == "keep") {
+    tried_.reset();
+    is_stale_ = true;
+  } else if (verb == "cancel") {
+    lines_.draft.reset();
+  } else if (verb == "add" || verb == "paste") {
+    const std::size_t last = lines_.rows.size() - 1;
+    lines_.draft = {.at = (verb == "add" ? last : lines_.selected.value_or(last)) + 1,
+                    .lines = {{}}};
+    fix_draft(0, rest);
+  } else if (verb == "fix") {
+    fix_draft(index, after_words(rest, 1));
+  } else if (verb == "drag") {
+    drag_line(words);
+  } else if (verb == "insert" && index <= lines_.rows.size()) {
+    lines_.draft = {.at = index, .lines = {{}}};
+  } else if (index < lines_.rows.size()) {
+    apply_to_line(verb, index);
+  }
+}
+
+void ScenarioPanels::apply_to_line(std::string_view verb, std::size_t index) {
+  if (verb == "line") choose_line(index);
+  if (verb == "why") ask_why(index);
+  if (verb == "edit" && lines_.is_editable)
+    lines_.draft = {.at = index, .replaces = true, .lines = {{.text = lines_.rows[index].text}}};
+  if (verb == "delete" && run_edit(text("scenario delete {}", index + 1))) lines_.selected.reset();
+  const std::size_t to = verb == "up" ? index - 1 : index + 1;
+  if ((verb == "up" || verb == "down") && run_edit(text("scenario move {} {}", index + 1, to + 1)))
+    lines_.selected = to;
+}
+
+void ScenarioPanels::choose_line(std::size_t index) {
+  const scenario::Line& line = scenario().lines()[index];
+  const auto fired = scenario().witnessed(host_.interpreter()).fired;
+  const script::FiredFault* fault = fault_of(line, fired);
+  const std::size_t moment = fault != nullptr ? fault->at + fault->actions : line.end;
+  lines_.draft.reset();
+  if (std::exchange(lines_.selected, index) == index && moment == host_.position())
+    return apply_to_line("edit", index);
+  host_.scrub(moment);
+}
+
+// "scenario drag 3 over 5 X", and then "scenario drag 3 to 5 X".
+void ScenarioPanels::drag_line(const Words& words) {
+  const std::size_t from = index_of_line(words, 2);
+  const std::size_t to = index_of_line(words, 4);
+  lines_.dragged.reset();
+  if (from >= lines_.rows.size() || to >= lines_.rows.size()) return;
+  if (words[3] == "over") {
+    if (lines_.is_editable) lines_.dragged = from;
+    lines_.drop = to;
+  } else if (from == to) {
+    choose_line(from);
+  } else if (run_edit(text("scenario move {} {}", from + 1, to + 1))) {
+    lines_.selected = to;
+  }
+}
+
+// Nothing of a draft runs until all of it is understood.
+void ScenarioPanels::fix_draft(std::size_t index, std::string_view typed) {
+  if (!lines_.draft || index >= lines_.draft->lines.size()) return;
+  std::vector<scenario::PastedLine>& lines = lines_.draft->lines;
+  const scenario::Paste paste = scenario::read_paste(typed, scenario().config().members);
+  lines.insert(lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(index)), paste.lines.begin(),
+               paste.lines.end());
+  if (paste.output_lines > 0)
+    host_.note(text("Left out as pasted output: {}.", scene::counted(paste.output_lines, "line")));
+  std::vector<std::string> texts;
+  for (const scenario::PastedLine& line : lines) {
+    if (!line.error.empty()) return;
+    texts.push_back(line.text);
+  }
+  const std::size_t at = lines_.draft->at;
+  const bool replaces = lines_.draft->replaces;
+  const bool is_unchanged = replaces && texts == std::vector{lines_.rows[at].text};
+  if (!texts.empty() && !is_unchanged) {
+    if (!run_edit(text("scenario {} {} {}", replaces ? "edit" : "insert", at + 1,
+                       script::word_text(joined(texts, "\n"))))) {
+      return;
+    }
+    lines_.selected = replaces ? std::optional(at) : std::nullopt;
+  }
+  lines_.draft.reset();
+}
+
+bool ScenarioPanels::run_edit(const std::string& command) {
+  const bool is_done = host_.execute(command);
+  if (!catch_up(SIZE_MAX)) return false;
+  if (!is_done) lines_.notice = host_.error_message();
+  return is_done;
+}
+
+// A result is what became of a line by the end of the run, so the question is asked there.
+void ScenarioPanels::ask_why(std::size_t index) {
+  const result::StartedWork work =
+      result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter())).client.work;
+  host_.scrub(host_.branch().length());
+  scene::RequestFacts& facts = host_.requests();
+  facts.follow(host_.timeline());
+  const bool is_call = work.kind == result::StartedWork::Kind::Call;
+  host_.explainer().apply(
+      "why words why " +
+      (is_call ? trace::request_name(facts.requests().of_call(work.client, work.call))
+               : work.name));
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,129 @@
+// ScenarioPanels is the Scenario panel and "What could go wrong?" for both front ends. An edit is the console's
+// `scenario` command, and Find an outcome is `outcomes --find`. Only the fault that the user tries in the map changes
+// the run without a command, because a drag tries dozens.
+//
+// A front end passes every view action that starts with "scenario" or "outcomes" to apply(), calls advance() between
+// repaints while has_work(), and shows the panels whenever it is notified. Lines count from 1.
+//   scenario open, close               scenario line N           select it and go there; again: edit it
+//   scenario edit N, insert N          scenario fix K TEXT       line K of the draft; scenario cancel
+//   scenario up N, down N, delete N    scenario add, paste TEXT  at the end, or below the selected line
+//   scenario undo, replay, why N       scenario keep, discard    the fault that is being tried
+//   outcomes open, close, stop, resume outcomes subject, during N
+//   outcomes menu NAME, breach         outcomes fault KIND=TIME  switch it on or off
+//   outcomes try ROW COLUMN            outcomes earlier, later, ask, find TEXT
+// Both also take the drags of Item::drag. The front end handles `scenario copy`, with script(), and `outcomes source
+// FILE:LINE` itself.
+//   in: scenario_panels.cc (the lines), scenario_map.cc (the map)
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "gui/scene/scenario/scenario_model.h"
+#include "gui/session/open_run.h"
+#include "script/scenario/scenario.h"
+
+namespace orrery::gui {
+
+class Controller;
+
+inline constexpr std::string_view kScenarioPanel = "scenario";
+inline constexpr std::string_view kOutcomesPanel = "outcomes";
+inline constexpr std::string_view kCopyScenarioAction = "scenario copy";
+inline constexpr const char* kFindOutcomeAction = "outcomes ask";
+inline constexpr const char* kFindOutcomeLabel = "Can it happen? Find an outcome in your scenario";
+inline constexpr std::string_view kShowSourceAction = "outcomes source ";
+
+class ScenarioPanels {
+ public:
+  explicit ScenarioPanels(Controller& host) : host_(host) {}
+
+  // -- Actions
+  // Unknown actions change nothing.
+  void apply(std::string_view action);
+  // Does one slice of work: reads the run's new lines, or tries faults.
+  void advance();
+  // Stops the map, or else closes it. Returns false if there was nothing to do.
+  bool escape();
+  std::string script();
+
+  // -- Queries
+  // A lab has no scenario: its lines belong to its author.
+  bool is_offered() const;
+  bool shows_lines() const;
+  bool shows_map() const { return shows_map_; }
+  bool has_work() const;
+  const scene::ScenarioModel& lines_model() const { return lines_; }
+  const scene::OutcomesModel& map_model() const { return outcomes_; }
+  // The panels that replace the user's layout, for arrange_featured(): the map, and the view of its subject.
+  std::vector<std::string> featured_panels() const;
+  // Whether these words of a search or a question ask if something can happen, as Find an outcome does.
+  bool answers(std::string_view words) const;
+  // What the tried fault does to the map's line, while the cursor is at that fault; otherwise empty.
+  std::string headline() const;
+
+  // -- For the controller
+  void follow_run() { is_stale_ = true; }
+  // Another run has become current.
+  void reset();
+
+ private:
+  struct TriedFault {
+    outcomes::Fault fault;
+    std::size_t during = 0;
+    std::size_t column = 0;
+    std::size_t line = 0;            // where it was inserted
+    std::vector<std::string> texts;  // of the scenario with it
+    std::size_t edits = 0;           // Scenario::edit_count() with it
+    std::size_t position = 0;        // right after it struck
+    std::string sentence = {};
+  };
+  using Words = std::vector<std::string_view>;
+
+  // -- scenario_panels.cc
+  scenario::Scenario& scenario() const;
+  bool catch_up(std::size_t max_steps);
+  void list_lines();
+  void apply_to_lines(std::string_view verb, const Words& words, std::string_view rest);
+  void apply_to_line(std::string_view verb, std::size_t index);
+  void choose_line(std::size_t index);
+  void drag_line(const Words& words);
+  void fix_draft(std::size_t index, std::string_view typed);
+  bool run_edit(const std::string& command);
+  void ask_why(std::size_t index);
+  void changed();
+
+  // -- scenario_map.cc
+  void follow_lines();
+  void advance_map();
+  void describe_map();
+  void list_menu();
+  void apply_to_map(std::string_view verb, const Words& words, std::string_view rest);
+  void choose_sheet(std::string_view verb, std::size_t index);
+  void toggle_fault(std::string_view choice);
+  void try_cell(std::size_t row, std::size_t column);
+  void try_fault(const outcomes::Fault& fault, std::size_t column);
+  void find(std::string_view goal);
+
+  Controller& host_;
+  scene::ScenarioModel lines_;
+  bool is_stale_ = true;
+  std::size_t followed_steps_ = 0;
+
+  scene::OutcomesModel outcomes_;
+  bool shows_map_ = false;
+  std::vector<outcomes::FaultChoice> choices_ = outcomes::default_fault_choices();
+  std::optional<outcomes::OutcomeMap> map_;
+  std::uint64_t subject_id_ = 0;  // of a line; 0 = the selected or last request
+  std::uint64_t during_id_ = 0;
+  std::size_t subject_ = 0;  // indexes into the map's lines
+  std::size_t during_ = 0;
+  std::size_t unmapped_ = 0;  // the lines before this index have cells left to try
+  std::optional<TriedFault> tried_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,164 @@
+// The Scenario panel and the map of outcomes, without a front end.
+#include "gui/session/scenario_panels.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "gui/session/explainer.h"
+#include "tests/gui/session/headless_controller.h"
+
+namespace orrery::gui {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+class ScenarioPanelsTest : public ::testing::Test {
+ protected:
+  ScenarioPanels& panels() { return on.scenario_panels(); }
+  void apply(const std::string& action) {
+    panels().apply(action);
+    finish();
+  }
+  void finish() {
+    while (on.run_deferred() || panels().has_work()) panels().advance();
+  }
+  const std::vector<scene::ScenarioRow>& rows() {
+    finish();
+    return panels().lines_model().rows;
+  }
+  std::vector<std::string> texts() {
+    std::vector<std::string> out;
+    for (const scene::ScenarioRow& row : rows()) out.push_back(row.text);
+    return out;
+  }
+  // Tries the first cell with this verdict.
+  void try_band(outcomes::Verdict verdict) {
+    const std::vector<outcomes::MapRow> map = panels().map_model().rows;
+    for (std::size_t row = 0; row < map.size(); ++row) {
+      for (const outcomes::Band& band : map[row].bands) {
+        if (band.outcome.verdict == verdict)
+          return apply(text("outcomes try {} {}", row, band.first));
+      }
+    }
+    FAIL() << "the map has no such band";
+  }
+
+  HeadlessController on;
+};
+
+TEST_F(ScenarioPanelsTest, AnEditShowsTheOldResultAndUndoReturns) {
+  on.type("cluster 3|settle|put a 1|show members|get a");
+  ASSERT_THAT(texts(), ElementsAre("cluster 3", "settle", "put a 1", "get a"));
+  const Digest before = on.world().digest();
+  apply("scenario edit 3");
+  apply("scenario fix 1 put a 2");
+  EXPECT_EQ(rows()[3].result, "a = 2");
+  EXPECT_EQ(rows()[3].earlier, "a = 1");
+  EXPECT_EQ(on.branches().size(), 1U);
+  EXPECT_TRUE(on.undo());
+  EXPECT_EQ(on.world().digest(), before);
+}
+
+TEST_F(ScenarioPanelsTest, NothingOfAPasteRunsUntilAllOfItIsUnderstood) {
+  on.type("cluster 3|settle");
+  apply("scenario paste [root@node1 ~]# etcdctl put a 1\nOK\n$ sleep 2\n$ etcdctl gte a");
+  ASSERT_TRUE(panels().lines_model().draft);
+  EXPECT_THAT(panels().lines_model().draft->lines.at(2).error, HasSubstr("gte"));
+  EXPECT_EQ(rows().size(), 2U);
+  apply("scenario fix 3 get a");
+  EXPECT_FALSE(panels().lines_model().draft);
+  ASSERT_EQ(rows().size(), 5U);
+  EXPECT_EQ(rows()[4].result, "a = 1");
+}
+
+TEST_F(ScenarioPanelsTest, OffersTheLaterLinesAfterAnActionInThePast) {
+  on.type("cluster 3|settle|put a 1|put a 2|get a");
+  apply("scenario line 3");
+  on.type("crash n2");
+  finish();
+  EXPECT_THAT(panels().lines_model().offered, ElementsAre("put a 2", "get a"));
+  apply("scenario replay");
+  EXPECT_THAT(texts(),
+              ElementsAre("cluster 3", "settle", "put a 1", "crash n2", "put a 2", "get a"));
+}
+
+TEST_F(ScenarioPanelsTest, ManyTriesAreOneEditWhichDiscardTakesBack) {
+  on.type("cluster 3|settle|put a 1|run 3s|get a");
+  const Digest before = on.world().digest();
+  apply("scenario line 3");
+  apply("outcomes open");
+  EXPECT_TRUE(rows()[4].can_differ);
+  try_band(outcomes::Verdict::Fails);
+  EXPECT_THAT(on.cursor_narration().telling.sentence.text, HasSubstr("no effect"));
+  try_band(outcomes::Verdict::TakesEffect);
+  EXPECT_EQ(panels().lines_model().tried, 2U);
+  EXPECT_THAT(rows()[3].result, HasSubstr("takes effect"));
+  EXPECT_EQ(rows()[3].earlier, "OK");
+  EXPECT_FALSE(on.world().member(1).up());
+  apply("scenario discard");
+  EXPECT_EQ(rows().size(), 5U);
+  EXPECT_FALSE(panels().lines_model().can_undo);
+  on.scrub(on.branch().length());
+  EXPECT_EQ(on.world().digest(), before);
+}
+
+TEST_F(ScenarioPanelsTest, AKeptFaultIsSavedAndHasItsWhy) {
+  on.type("cluster 3|settle|put a 1|run 3s");
+  apply("outcomes open");
+  try_band(outcomes::Verdict::TakesEffect);
+  apply("scenario keep");
+  apply("outcomes close");
+  const std::vector<std::string> kept = texts();
+  apply("scenario why 4");
+  EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("put"));
+  ASSERT_TRUE(on.save_as(on.path("kept.orrery")));
+  HeadlessController other;
+  ASSERT_TRUE(other.open({on.path("kept.orrery")}));
+  EXPECT_EQ(other.scenario_panels().script(), joined(kept, "\n") + "\n");
+}
+
+TEST_F(ScenarioPanelsTest, EscapeStopsTheMapAndLeavesItsCellsUntried) {
+  on.type("cluster 3|settle|put a 1|run 3s");
+  panels().apply("outcomes open");
+  panels().advance();
+  EXPECT_TRUE(panels().escape());
+  EXPECT_FALSE(panels().has_work());
+  EXPECT_EQ(panels().map_model().rows.back().bands.back().outcome.verdict,
+            outcomes::Verdict::Untried);
+  EXPECT_TRUE(panels().escape());
+  EXPECT_FALSE(panels().shows_map());
+}
+
+TEST_F(ScenarioPanelsTest, AScriptWithoutNarrationOpensAsItsScenario) {
+  ASSERT_TRUE(on.open({on.write("mine.crank", "cluster 3\ncontinue within 2s\nput a 1\n")}));
+  EXPECT_FALSE(on.lab().is_open());
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "run 2s", "put a 1"));
+  ASSERT_TRUE(on.open({on.write("told.crank", "cluster 3\nsay Hello.\nsettle\n")}));
+  EXPECT_TRUE(on.lab().is_open());
+  EXPECT_FALSE(panels().is_offered());
+}
+
+TEST_F(ScenarioPanelsTest, AQuestionWhetherSomethingCanHappenLeadsToTheSearch) {
+  on.type("cluster 3|settle|as c2: lock job|as c3: lock job &|run 1s");
+  EXPECT_TRUE(panels().answers("Stale read"));
+  EXPECT_FALSE(panels().answers("why did the read fail?"));
+  on.explainer().apply("why words can two clients hold the same lock?");
+  on.explainer().apply(on.explainer().model().other_questions.at(0).action);
+  EXPECT_THAT(panels().map_model().entries, ::testing::Contains(::testing::Field(
+                                                &scene::MapMenuEntry::label, "Two lock holders")));
+}
+
+TEST_F(ScenarioPanelsTest, WhatAClientSuffersWinsTheHeadline) {
+  on.type("cluster 3|settle|put a 1|partition n1|put a 2 --endpoints=n3");
+  on.type("get a --consistency=s --endpoints=n1");
+  finish();
+  EXPECT_THAT(on.cursor_narration().telling.sentence.text, HasSubstr("stale"));
+  on.type(
+      "heal|as c2: lock job --name A --ttl 2|as c3: lock job --name B --ttl 2 &|pause A|run 6s");
+  finish();
+  EXPECT_THAT(on.cursor_narration().telling.sentence.text, HasSubstr("A and B"));
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,67 @@
+#!/usr/bin/env node
+// Edits a scenario and uses its map of outcomes in Chromium, and prints how long the user waits.
+//   use: use_scenario.mjs CHROMIUM SITE [FOLDER]      FOLDER receives screenshots
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Browser } from './browser.mjs';
+
+const [program, site, screenshots] = process.argv.slice(2);
+const page = await Browser.open(program, pathToFileURL(resolve(site, 'orrery.html')).href);
+
+const namesIn = (panel) => page.ask(`[...document.querySelectorAll('#panel-${panel} .things button')].map((one) => one.title).join('\\n')`);
+const click = (panel, words) => page.click(`#panel-${panel} .things button`, words);
+const shows = (panel, pattern) => page.until(async () => pattern.test(await namesIn(panel)));
+const paste = (text) => page.ask(`{ const clipboardData = new DataTransfer(); clipboardData.setData('text', ${JSON.stringify(text)});
+  document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true })); }`);
+
+async function screenshot(name) {
+  if (screenshots) writeFileSync(join(screenshots, `scenario-${name}.png`), await page.driver.shot());
+}
+
+async function timed(what, act) {
+  const began = performance.now();
+  await act();
+  console.log(`${what}: ${Math.round(performance.now() - began)} ms`);
+}
+
+async function editLines() {
+  await page.explore();
+  await shows('scenario', /web-1 Running/);
+  await screenshot('explore');
+  for (const line of ['cluster 3', 'settle', 'put a 1']) await page.type(line);
+  await click('scenario', '3. put a 1');
+  await paste('$ sleep 3\n$ etcdctl gte a');
+  await shows('scenario', /gte/);
+  await page.ask(`document.activeElement.value = 'get a'`);
+  await page.press('Enter');
+  await shows('scenario', /5\. get a: a = 1/);
+  await click('scenario', '3. put a 1');
+  await click('scenario', 'Edit this line');
+  await page.ask(`document.activeElement.value = 'put a 2'`);
+  await page.press('Enter');
+  await shows('scenario', /a = 2; was: a = 1/);
+}
+
+async function useTheMap() {
+  await timed('first bands', async () => {
+    await page.ask(`document.getElementById('outcomes').click()`);
+    await shows('outcomes', /no effect/);
+  });
+  await timed('the rest of the map', () => shows('outcomes', /Tried \d+ runs/));
+  await click('outcomes', 'takes effect');
+  await shows('scenario', /takes effect; was: OK/);
+  assert.match(await page.text('#told'), /takes effect/);
+  await screenshot('map');
+  await click('scenario', 'Keep');
+  await click('scenario', 'Why this result?');
+  await shows('why', /put/);
+}
+
+try {
+  await editLines();
+  await useTheMap();
+} finally {
+  await page.close();
+}

@@ -156,12 +156,13 @@ bool holds_disks(const sim::Timeline& timeline) {
   return !importer::installs_of(timeline).empty();
 }
 
-FileSession::FileSession() : scenario_(std::make_shared<scenario::Scenario>()) {
+FileSession::FileSession() : scenario_(std::make_shared<scenario::EditableScenario>()) {
   interpreter_.set_programs(program_gate_->programs());
 }
 
-scenario::Scenario& FileSession::scenario() const {
-  if (scenario_.use_count() > 1) scenario_ = std::make_shared<scenario::Scenario>(*scenario_);
+scenario::EditableScenario& FileSession::scenario() const {
+  if (scenario_.use_count() > 1)
+    scenario_ = std::make_shared<scenario::EditableScenario>(*scenario_);
   return *scenario_;
 }
 
@@ -182,7 +183,7 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
   const bool is_new_run = holds_alternative<script::Cluster>(command.body);
   program_gate_->begin_command(capabilities_,
                                is_new_run ? "" : interpreter_.world().config().program);
-  const auto start = scenario::Scenario::start_of(interpreter_);
+  const auto start = scenario::EditableScenario::start_of(interpreter_);
   const std::string typed = line;
   script::Outcome outcome = interpreter_.execute(command, std::move(line));
   program_gate_->end_command();

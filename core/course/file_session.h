@@ -27,7 +27,7 @@ struct CheckedReport;
 }  // namespace orrery::robustness
 
 namespace orrery::scenario {
-class Scenario;
+class EditableScenario;
 }  // namespace orrery::scenario
 
 namespace orrery::course {
@@ -76,7 +76,7 @@ class FileSession {
   script::Interpreter& interpreter() { return interpreter_; }
 
   // The lines that made the run. Call follow() on it before reading them.
-  scenario::Scenario& scenario() const;
+  scenario::EditableScenario& scenario() const;
   // Replaces the run with that of a script without narration. A line that fails does not stop it.
   Result<void> open_scenario(const script::Script& script);
 
@@ -130,7 +130,7 @@ class FileSession {
   std::shared_ptr<ProgramGate> program_gate_ = std::make_shared<ProgramGate>();
   script::Interpreter interpreter_;
   // Copies of the session share it until one of them changes it. It is never compared.
-  mutable std::shared_ptr<scenario::Scenario> scenario_;
+  mutable std::shared_ptr<scenario::EditableScenario> scenario_;
   Capabilities capabilities_;
   ScriptFiles files_;
   std::shared_ptr<const robustness::CheckedReport> report_;  // never compared

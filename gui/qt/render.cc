@@ -39,6 +39,7 @@ void play_part(Session& session, std::size_t part) {
 
 void play_scenario(Session& session, const RenderOrder& order) {
   const auto parts = static_cast<std::size_t>(session.lab().parts.size());
+  if (order.stop == 0 && order.scenario.endsWith(u".crank")) session.scrub(0);
   if (!session.lab().is_open() || order.stop == 0) return;
   if (order.stop) return play_part(session, std::min(*order.stop, parts) - 1);
   while (go_on(session)) {

@@ -39,7 +39,7 @@ add_library(orrery_scene STATIC
   program/program_goroutines_view.cc program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
   views/debugger_lists.cc base/picture_svg.cc
   views/side_by_side_view.cc views/what_happened.cc timeline/run_comparison.cc
-  scenario/flow.cc scenario/outcomes_view.cc scenario/scenario_view.cc
+  scenario/text_flow.cc scenario/outcomes_view.cc scenario/scenario_view.cc
   why/answer_column.cc why/why_model.cc why/why_topic.cc why/why_view.cc
   requests/auth_axis.cc requests/auth_subject.cc requests/auth_view.cc requests/events_view.cc requests/leases_view.cc
   requests/request_facts.cc requests/request_rows.cc requests/request_trace_view.cc requests/transaction_view.cc

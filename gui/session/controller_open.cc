@@ -1,6 +1,7 @@
 // Opens labs, scripts, saved runs and data directories, and runs other long work that is not a command.
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include "base/assert.h"
@@ -44,6 +45,12 @@ std::string start_own_cluster(course::LabProgress& progress) {
   if (scene && *scene) return (*scene)->line;
   (void)progress.approach(0);  // Continue reports the error
   return {};
+}
+
+// The guide shows the comments between a script's commands as its text.
+bool is_narrated(const script::Script& script) {
+  return std::ranges::any_of(script.blocks | std::views::drop(1),
+                             [](const script::ScriptBlock& block) { return !block.comments.empty(); });
 }
 
 // Keys as Kubernetes stores them, with updates and a deletion, and watchers whose ranges overlap.
@@ -227,10 +234,10 @@ Result<void> Controller::open_run(const std::string& file) {
   return {};
 }
 
-// A script that has only the lines of a scenario opens as one. Any other needs the guide, which also reports its errors.
+// A script that has only the lines of a scenario opens as one. Any other needs the guide, which reports its errors.
 Result<void> Controller::open_script(const std::string& file, Stepping stepping) {
   const auto script = course::script_in(file);
-  if (!script || !scenario::lines_of_script(*script)) return open_lab(file, stepping);
+  if (!script || is_narrated(*script) || !scenario::lines_of_script(*script)) return open_lab(file, stepping);
   auto run = std::make_unique<course::FileSession>();
   Result<void> opened;
   work("Opening.", [&](const ProgressCallback& progress_callback) {

@@ -7,24 +7,24 @@ namespace {
 
 std::vector<PanelGroup> etcd_panel_groups() {
   return {{"Cluster and Raft", {"cluster", "messages", "raft-logs", "metrics", "server-log"}},
-          {"Requests", {"events", "request-trace", "clients", "transaction", "leases", "auth"}},
+          {"Requests", {"scenario", "events", "request-trace", "clients", "transaction", "leases", "auth"}},
           {"Watches", {"watchers", "interval-tree", "frames", "old-watch"}},
           {"Storage", {"revisions", "storage", "disk", "pages"}},
           {"Code",
            {"source", "stack", "step-functions", "variables", "goroutines", "safety-rules",
             "counterexample"}},
           {"Debugging",
-           {"scenario", "next-steps", "breakpoints", "pinned", "inspector", "checks", "evidence",
+           {"next-steps", "breakpoints", "pinned", "inspector", "checks", "evidence",
             "compare"}}};
 }
 
 std::vector<PanelGroup> program_panel_groups() {
   return {{"Cluster and Raft", {"cluster", "messages", "raft-logs", "server-log"}},
-          {"Requests", {"events", "request-trace", "clients"}},
+          {"Requests", {"scenario", "events", "request-trace", "clients"}},
           {"Your program",
            {"source", "step-functions", "variables", "event", "goroutines", "storage", "programs"}},
           {"Debugging",
-           {"scenario", "next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
+           {"next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
 }
 
 }  // namespace

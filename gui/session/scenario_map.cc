@@ -22,21 +22,21 @@ namespace {
 constexpr std::size_t kStepsMappedAtOnce = 4'000;
 constexpr std::size_t kStepsMappedUnasked = 3'000'000;  // for the lines that are not shown
 
-std::vector<std::string> texts_of(const scenario::Lines& lines) {
+std::vector<std::string> texts_of(const scenario::UserLines& lines) {
   std::vector<std::string> out;
   out.reserve(lines.size());
-  for (const scenario::Line& line : lines) out.push_back(line.text);
+  for (const scenario::UserLine& line : lines) out.push_back(line.text);
   return out;
 }
 
 // 0, the `cluster` line, if there is no such line.
-std::size_t index_with_id(const scenario::Lines& lines, std::uint64_t id) {
-  const auto found = std::ranges::find(lines, id, &scenario::Line::id);
+std::size_t index_with_id(const scenario::UserLines& lines, std::uint64_t id) {
+  const auto found = std::ranges::find(lines, id, &scenario::UserLine::id);
   return found == lines.end() ? 0 : static_cast<std::size_t>(found - lines.begin());
 }
 
-bool is_mapped(const scenario::Line& line) {
-  return line.end > line.begin && line.kind == scenario::Line::Kind::Request;
+bool is_mapped(const scenario::UserLine& line) {
+  return line.end > line.begin && line.kind == scenario::UserLine::Kind::Request;
 }
 
 struct SubjectView {
@@ -81,7 +81,7 @@ std::vector<std::string> ScenarioPanels::featured_panels() const {
 bool ScenarioPanels::answers(std::string_view words) const {
   std::string asked(trimmed(words));
   std::ranges::transform(asked, asked.begin(), lower_case);
-  const auto is_named = [&](const outcomes::SymptomRow& symptom) {
+  const auto is_named = [&](const outcomes::GoalRow& symptom) {
     return std::ranges::all_of(split_fields(symptom.name, "-"), [&](std::string_view word) {
       return asked.find(word) != std::string::npos;
     });
@@ -106,9 +106,9 @@ bool ScenarioPanels::escape() {
   return true;
 }
 
-// The map belongs to the lines without the tried fault. Any other change of them keeps that fault, and starts a new map.
+// The map belongs to the lines without the tried fault. Any other change keeps that fault, and starts a new map.
 void ScenarioPanels::follow_lines() {
-  const scenario::Lines& lines = scenario().lines();
+  const scenario::UserLines& lines = scenario().lines();
   const std::vector<std::string> texts = texts_of(lines);
   if (tried_ && (tried_->texts != texts || tried_->edits != scenario().edit_count()))
     tried_.reset();
@@ -134,7 +134,7 @@ void ScenarioPanels::follow_lines() {
 }
 
 void ScenarioPanels::advance_map() {
-  const scenario::Lines& lines = map_->baseline().lines();
+  const scenario::UserLines& lines = map_->baseline().lines();
   const std::size_t until = map_->steps() + kStepsMappedAtOnce;
   while (outcomes_.is_working && map_->steps() < until) {
     if (map_->advance(during_)) continue;
@@ -150,12 +150,12 @@ void ScenarioPanels::advance_map() {
 void ScenarioPanels::describe_map() {
   if (!map_ || !shows_map_) return;
   const outcomes::Baseline& baseline = map_->baseline();
-  const scenario::Lines& lines = baseline.lines();
+  const scenario::UserLines& lines = baseline.lines();
   outcomes_.subject = excerpt(lines[subject_].text);
   outcomes_.during = excerpt(lines[during_].text);
   outcomes_.rows = map_->rows(subject_, during_);
   outcomes_.moments.clear();
-  for (const outcomes::Moment& moment : baseline.moments(during_))
+  for (const outcomes::FaultMoment& moment : baseline.moments(during_))
     outcomes_.moments.push_back(moment.label);
   outcomes_.judgment = outcomes::judgment_of(outcomes_.rows, baseline);
   outcomes_.coverage = outcomes::tried_text(*map_, during_);
@@ -192,14 +192,14 @@ void ScenarioPanels::list_menu() {
   out.clear();
   if (outcomes_.menu == "faults") return add_fault_entries(choices_, out);
   if (outcomes_.menu == "find") {
-    for (const outcomes::SymptomRow& symptom : outcomes::symptom_rows()) {
+    for (const outcomes::GoalRow& symptom : outcomes::symptom_rows()) {
       if (fits(symptom, map_->baseline()))
         out.push_back({std::string(symptom.title), text("outcomes find {}", symptom.name)});
     }
     return;
   }
   const bool is_during = outcomes_.menu == "during";
-  const scenario::Lines& lines = map_->baseline().lines();
+  const scenario::UserLines& lines = map_->baseline().lines();
   for (std::size_t i = 0; !outcomes_.menu.empty() && i < lines.size(); ++i) {
     if (is_during ? lines[i].begin == lines[i].end : !is_mapped(lines[i])) continue;
     const std::size_t number = i + (tried_ && i >= tried_->line ? 2 : 1);
@@ -236,7 +236,7 @@ void ScenarioPanels::apply_to_map(std::string_view verb, const Words& words,
     try_cell(number(3), number(4) + (number(5) - number(4) + 1) *
                                         std::min<std::size_t>(number(6), 999) / 1000);
   if (outcomes_.tried && (verb == "earlier" || verb == "later"))
-    try_fault(outcomes::Fault(tried_->fault),
+    try_fault(outcomes::AddedFault(tried_->fault),
               verb == "later" ? tried_->column + 1 : tried_->column - 1);
   if (verb == "find") return find(rest);
   describe_map();
@@ -244,7 +244,7 @@ void ScenarioPanels::apply_to_map(std::string_view verb, const Words& words,
 
 // `index` counts the lines as the panel shows them, with the tried fault.
 void ScenarioPanels::choose_sheet(std::string_view verb, std::size_t index) {
-  const scenario::Lines& lines = map_->baseline().lines();
+  const scenario::UserLines& lines = map_->baseline().lines();
   if (tried_ && index > tried_->line) --index;
   if (verb == "breach" && map_->first_breach()) {
     subject_ = map_->first_breach()->subject;
@@ -286,24 +286,25 @@ void ScenarioPanels::try_cell(std::size_t row, std::size_t column) {
 }
 
 // All tries are one edit, which Discard undoes.
-void ScenarioPanels::try_fault(const outcomes::Fault& fault, std::size_t column) {
+void ScenarioPanels::try_fault(const outcomes::AddedFault& fault, std::size_t column) {
   const outcomes::Baseline& baseline = map_->baseline();
   if (column >= baseline.moments(during_).size()) return;
-  const outcomes::Moment& moment = baseline.moments(during_)[column];
+  const outcomes::FaultMoment& moment = baseline.moments(during_)[column];
   const std::string command = outcomes::command_of(fault, moment.revision);
   const bool is_done = host_.change_run([&](const ProgressCallback& progress) {
-    const outcomes::Trial trial = baseline.try_at(moment, command, progress);
-    if (trial.state == outcomes::Trial::State::Stopped) return false;
-    scenario::Lines lines = baseline.with_line(moment.line, outcomes::anchored(moment, command));
+    const outcomes::FaultTrial trial = baseline.try_at(moment, command, progress);
+    if (trial.state == outcomes::FaultTrial::State::Stopped) return false;
+    scenario::UserLines lines =
+        baseline.with_line(moment.line, outcomes::anchored(moment, command));
     for (const std::string& wait : trial.tail) lines.push_back(*scenario::parse_line(wait));
     return scenario().edit(host_.session().interpreter(), std::move(lines), progress).has_value();
   });
   if (!is_done) return;
   if (tried_) scenario().join_last_edits();
-  const scenario::Lines& lines = scenario().lines();
+  const scenario::UserLines& lines = scenario().lines();
   const scenario::WitnessedRun seen = scenario().witnessed(host_.interpreter());
   const script::FiredFault* fired = fault_of(lines[moment.line], seen.fired);
-  const scenario::Line& subject = lines[subject_ + (subject_ >= moment.line ? 1 : 0)];
+  const scenario::UserLine& subject = lines[subject_ + (subject_ >= moment.line ? 1 : 0)];
   tried_ = {.fault = fault,
             .during = during_,
             .column = column,

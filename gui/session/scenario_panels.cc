@@ -35,7 +35,7 @@ std::size_t index_of_line(const std::vector<std::string_view>& words, std::size_
 
 }  // namespace
 
-scenario::Scenario& ScenarioPanels::scenario() const {
+scenario::EditableScenario& ScenarioPanels::scenario() const {
   return host_.session().scenario();
 }
 
@@ -97,12 +97,12 @@ bool ScenarioPanels::catch_up(std::size_t max_steps) {
 }
 
 void ScenarioPanels::list_lines() {
-  using enum scenario::Line::Kind;
-  const scenario::Scenario& all = scenario();
+  using enum scenario::UserLine::Kind;
+  const scenario::EditableScenario& all = scenario();
   const scenario::WitnessedRun seen = all.witnessed(host_.interpreter());
   lines_.rows.clear();
   lines_.current = 0;
-  for (const scenario::Line& line : all.lines()) {
+  for (const scenario::UserLine& line : all.lines()) {
     const scenario::LineResult result = result_of(line, seen);
     const std::string* earlier = all.earlier_result(line);
     if (line.begin < host_.position() && line.end > line.begin) lines_.current = lines_.rows.size();
@@ -195,7 +195,7 @@ void ScenarioPanels::apply_to_line(std::string_view verb, std::size_t index) {
 }
 
 void ScenarioPanels::choose_line(std::size_t index) {
-  const scenario::Line& line = scenario().lines()[index];
+  const scenario::UserLine& line = scenario().lines()[index];
   const auto fired = scenario().witnessed(host_.interpreter()).fired;
   const script::FiredFault* fault = fault_of(line, fired);
   const std::size_t moment = fault != nullptr ? fault->at + fault->actions : line.end;

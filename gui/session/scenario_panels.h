@@ -73,19 +73,19 @@ class ScenarioPanels {
 
  private:
   struct TriedFault {
-    outcomes::Fault fault;
+    outcomes::AddedFault fault;
     std::size_t during = 0;
     std::size_t column = 0;
     std::size_t line = 0;            // where it was inserted
     std::vector<std::string> texts;  // of the scenario with it
-    std::size_t edits = 0;           // Scenario::edit_count() with it
+    std::size_t edits = 0;           // EditableScenario::edit_count() with it
     std::size_t position = 0;        // right after it struck
     std::string sentence = {};
   };
   using Words = std::vector<std::string_view>;
 
   // -- scenario_panels.cc
-  scenario::Scenario& scenario() const;
+  scenario::EditableScenario& scenario() const;
   bool catch_up(std::size_t max_steps);
   void list_lines();
   void apply_to_lines(std::string_view verb, const Words& words, std::string_view rest);
@@ -106,7 +106,7 @@ class ScenarioPanels {
   void choose_sheet(std::string_view verb, std::size_t index);
   void toggle_fault(std::string_view choice);
   void try_cell(std::size_t row, std::size_t column);
-  void try_fault(const outcomes::Fault& fault, std::size_t column);
+  void try_fault(const outcomes::AddedFault& fault, std::size_t column);
   void find(std::string_view goal);
 
   Controller& host_;

@@ -25,7 +25,7 @@ const std::vector<HelpRow> kHelp{
      "snapshot monitor serve etcd"},
     {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
     {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
-    {"lab check", "LAB --all --variants"},
+    {"lab check", "LAB --all --variants --faults"},
     {"lab new", "NAME"},
     {"lab starter", "LAB TO --student --for --github"},
     {"grade",
@@ -39,7 +39,8 @@ const std::vector<HelpRow> kHelp{
     {"raft-script", "FILE --rewrite"},
     {"sweep", "WHAT --from --every --json --trust"},
     {"fuzz",
-     "--bug --without --preset --as --members --program --go-raft --part --only --invariant "
+     "SCRIPT --bug --without --preset --as --members --program --go-raft --part --goal --faults "
+     "--only --invariant "
      "--violates --seeds "
      "--workers --coverage "
      "--budget --save --shrink --time-limit --all --json --shard --client --merge"},

@@ -5,9 +5,9 @@ import pytest
 CRASH = ("cluster 3", "settle", "mark before", "when n3.commit >= 5 crash n1 for 2s", "put a 1", "mark during")
 
 
-def test_a_saved_script_has_the_fault(console, orrery, tmp_path):
+def test_a_saved_script_has_the_fault(console, tmp_path):
     console(*CRASH, "when steps > 900 partition leader for 1s", "run 9s", "save run.crank", "save --branch first.orrery")
-    orrery("play", "run.crank", "--save", "again.orrery")
+    console("load run.crank", "save --branch again.orrery")
     first, again = ((tmp_path / name).read_text().split("> run 9s")[1] for name in ("first.orrery", "again.orrery"))
     assert "restart n1" in first
     assert first == again

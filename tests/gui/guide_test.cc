@@ -643,8 +643,8 @@ TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) 
     EXPECT_TRUE(driver.window().open(script));
     return driver.session().lab().title;
   };
-  EXPECT_EQ(title_of("# A leader is lost. Then another.\ncluster 3\n"), u"A leader is lost"_s);
-  EXPECT_EQ(title_of("cluster 3\n"), u"mine.crank"_s);
+  EXPECT_EQ(title_of("# A leader is lost. Then another.\ncluster 3\nsay Hello.\n"), u"A leader is lost"_s);
+  EXPECT_EQ(title_of("cluster 3\nsay Hello.\n"), u"mine.crank"_s);
 }
 
 TEST(ClusterStatusText, TheStatusTextNamesTheLeaderReplicationProgressAndCrashedMembers) {
@@ -722,6 +722,7 @@ put a 2
 settle
 compact 3
 settle
+say That was all.
 )";
 
 TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {

@@ -18,7 +18,7 @@ namespace orrery::outcomes {
 // Each trial plays the rest of the scenario, so the work grows with the square of its length.
 inline constexpr std::size_t kLongestScenario = 300'000;  // units: steps
 
-struct Trial {
+struct FaultTrial {
   enum class State : std::uint8_t {
     Done,
     Stuck,        // the cluster did not become idle, although it does without the fault
@@ -37,42 +37,42 @@ class Baseline {
  public:
   // `condition` is tested at the end of each trial's last line; it may be empty.
   // Errors: LimitExceeded for a run longer than kLongestScenario; Budget if the user has stopped it.
-  static Result<Baseline> play(const sim::WorldConfig& config, scenario::Lines lines,
+  static Result<Baseline> play(const sim::WorldConfig& config, scenario::UserLines lines,
                                script::Expression condition, const ProgressCallback& progress);
 
   const sim::WorldConfig& config() const { return config_; }
-  const scenario::Lines& lines() const { return lines_; }
+  const scenario::UserLines& lines() const { return lines_; }
   const script::Expression& condition() const { return condition_; }
   // At the end of the last line.
-  const scenario::Player& player() const { return checkpoints_.back(); }
+  const scenario::LinePlayer& player() const { return checkpoints_.back(); }
   // The run itself, in which `broken` has everything that it violates.
-  const Trial& unchanged() const { return unchanged_; }
+  const FaultTrial& unchanged() const { return unchanged_; }
   // Whether it ends with all members up and idle, so that the guarantees about a whole run can be checked.
   bool is_judged() const { return is_judged_; }
-  const std::vector<Moment>& moments(std::size_t line) const;
+  const std::vector<FaultMoment>& moments(std::size_t line) const;
 
-  Trial try_at(const Moment& moment, const std::string& fault,
-               const ProgressCallback& progress) const;
+  FaultTrial try_at(const FaultMoment& moment, const std::string& fault,
+                    const ProgressCallback& progress) const;
   // `added` is a fault, or a `when` for one. It stands before the line with this index.
-  Trial try_line(std::size_t line, const std::string& added,
-                 const ProgressCallback& progress) const;
+  FaultTrial try_line(std::size_t line, const std::string& added,
+                      const ProgressCallback& progress) const;
   // The scenario with that line.
-  scenario::Lines with_line(std::size_t line, const std::string& added) const;
+  scenario::UserLines with_line(std::size_t line, const std::string& added) const;
 
  private:
   Baseline() = default;
   // Ends a trial whose lines have run.
-  Trial conclude(scenario::Player& player, const scenario::Lines& lines,
-                 const ProgressCallback& progress) const;
+  FaultTrial conclude(scenario::LinePlayer& player, const scenario::UserLines& lines,
+                      const ProgressCallback& progress) const;
 
   sim::WorldConfig config_;
-  scenario::Lines lines_;
+  scenario::UserLines lines_;
   script::Expression condition_;
-  std::vector<scenario::Player> checkpoints_;  // [i] is after line i
-  Trial unchanged_;
+  std::vector<scenario::LinePlayer> checkpoints_;  // [i] is after line i
+  FaultTrial unchanged_;
   bool settles_ = true;
   bool is_judged_ = false;
-  mutable std::map<std::size_t, std::vector<Moment>> moments_;
+  mutable std::map<std::size_t, std::vector<FaultMoment>> moments_;
 };
 
 }  // namespace orrery::outcomes

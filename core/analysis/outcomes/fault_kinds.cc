@@ -98,7 +98,7 @@ std::vector<std::string> targets_of(FaultKind kind, const sim::World& world) {
   return out;
 }
 
-std::string command_of(const Fault& fault, std::int64_t revision) {
+std::string command_of(const AddedFault& fault, std::int64_t revision) {
   const std::string lasting = script::duration_text(fault.choice.duration);
   switch (fault.choice.kind) {
     case FaultKind::Crash: return text("crash {} for {}", fault.target, lasting);

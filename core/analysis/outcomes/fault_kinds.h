@@ -39,16 +39,16 @@ Result<std::vector<FaultChoice>> parse_fault_choices(std::string_view list);
 std::string to_text(const std::vector<FaultChoice>& choices);
 std::vector<FaultChoice> default_fault_choices();
 
-struct Fault {
+struct AddedFault {
   FaultChoice choice;
   std::string target;  // "n1", "n1->n2", "n1 apply", "w1"; empty for a compaction
 
-  friend bool operator==(const Fault&, const Fault&) = default;
+  friend bool operator==(const AddedFault&, const AddedFault&) = default;
 };
 
 // Everything in this world at which a fault of this kind can aim.
 std::vector<std::string> targets_of(FaultKind kind, const sim::World& world);
 // The command. A compaction discards the history before `revision`.
-std::string command_of(const Fault& fault, std::int64_t revision);
+std::string command_of(const AddedFault& fault, std::int64_t revision);
 
 }  // namespace orrery::outcomes

@@ -13,7 +13,8 @@ constexpr std::size_t kSinglesInAJob = 16;
 // How many failpoints near a find are tried in its place.
 constexpr std::size_t kNearFailpoints = 24;
 
-Find find_of(const Goal& goal, scenario::Lines lines, const Trial& trial, std::string evidence) {
+Find find_of(const Goal& goal, scenario::UserLines lines, const FaultTrial& trial,
+             std::string evidence) {
   // A condition is tested at the last line. Everything else is judged once the cluster has settled.
   if (goal.kind != Goal::Kind::Condition) {
     for (const std::string& text : trial.tail) lines.push_back(*scenario::parse_line(text));
@@ -25,19 +26,20 @@ Find find_of(const Goal& goal, scenario::Lines lines, const Trial& trial, std::s
 }
 
 // Where real etcd could be stopped instead of at this moment: between two lines, or else at a failpoint.
-std::vector<Moment> real_moments_near(const Baseline& on, const Moment& found, const Fault& fault) {
-  std::vector<Moment> out{on.moments(found.line).front()};
+std::vector<FaultMoment> real_moments_near(const Baseline& on, const FaultMoment& found,
+                                           const AddedFault& fault) {
+  std::vector<FaultMoment> out{on.moments(found.line).front()};
   for (std::size_t line = found.line + 1; line < on.lines().size() && out.size() < 3; ++line) {
     if (!on.moments(line).empty()) out.push_back(on.moments(line).front());
   }
-  std::vector<Moment> points;
-  for (Moment moment : on.moments(found.line)) {
+  std::vector<FaultMoment> points;
+  for (FaultMoment moment : on.moments(found.line)) {
     if (!moment.failpoint || !fault.target.starts_with(text("n{}", moment.next_member))) continue;
     moment.event = moment.failpoint;
     points.push_back(std::move(moment));
   }
   // gofail stops a member at the first pass.
-  std::ranges::stable_sort(points, {}, [&](const Moment& one) {
+  std::ranges::stable_sort(points, {}, [&](const FaultMoment& one) {
     return std::pair(one.event->occurrence > 1, std::max(one.position, found.position) -
                                                     std::min(one.position, found.position));
   });
@@ -58,7 +60,7 @@ SearchTally& SearchTally::operator+=(const SearchTally& other) {
 FaultSearch::FaultSearch(Baseline baseline, Goal goal, std::vector<FaultKind> kinds)
     : baseline_(std::move(baseline)), goal_(std::move(goal)), kinds_(std::move(kinds)) {}
 
-Result<FaultSearch> FaultSearch::plan(const sim::WorldConfig& config, scenario::Lines lines,
+Result<FaultSearch> FaultSearch::plan(const sim::WorldConfig& config, scenario::UserLines lines,
                                       Goal goal, std::size_t faults, std::vector<FaultKind> kinds,
                                       const ProgressCallback& progress) {
   auto baseline = Baseline::play(config, std::move(lines), goal.condition, progress);
@@ -74,16 +76,16 @@ std::size_t FaultSearch::single_jobs() const {
   return (singles_.size() + kSinglesInAJob - 1) / kSinglesInAJob;
 }
 
-Find FaultSearch::simplest(const Baseline& on, const Candidate& found,
+Find FaultSearch::simplest(const Baseline& on, const FaultCandidate& found,
                            const ProgressCallback& progress) const {
-  const Moment& own = on.moments(found.line)[found.moment];
-  std::vector<Moment> moments =
-      own.event ? real_moments_near(on, own, found.fault) : std::vector<Moment>();
+  const FaultMoment& own = on.moments(found.line)[found.moment];
+  std::vector<FaultMoment> moments =
+      own.event ? real_moments_near(on, own, found.fault) : std::vector<FaultMoment>();
   moments.push_back(own);
   Find out;
-  for (const Moment& moment : moments) {
+  for (const FaultMoment& moment : moments) {
     const std::string line = anchored(moment, command_of(found.fault, moment.revision));
-    const Trial trial =
+    const FaultTrial trial =
         on.try_line(moment.line, line, &moment == &moments.back() ? ProgressCallback() : progress);
     out = find_of(goal_, on.with_line(moment.line, line), trial,
                   evidence_of(goal_, trial, on.lines()));
@@ -93,14 +95,14 @@ Find FaultSearch::simplest(const Baseline& on, const Candidate& found,
   return out;
 }
 
-void FaultSearch::try_all(const Baseline& on, std::span<const Candidate> candidates, JobResult& out,
-                          const ProgressCallback& progress) const {
-  for (const Candidate& one : candidates) {
-    const Moment& moment = on.moments(one.line)[one.moment];
-    const Trial trial = on.try_at(moment, command_of(one.fault, moment.revision), progress);
-    out.is_stopped = trial.state == Trial::State::Stopped;
+void FaultSearch::try_all(const Baseline& on, std::span<const FaultCandidate> candidates,
+                          JobResult& out, const ProgressCallback& progress) const {
+  for (const FaultCandidate& one : candidates) {
+    const FaultMoment& moment = on.moments(one.line)[one.moment];
+    const FaultTrial trial = on.try_at(moment, command_of(one.fault, moment.revision), progress);
+    out.is_stopped = trial.state == FaultTrial::State::Stopped;
     if (out.is_stopped) return;
-    out.tally += {1, trial.steps, trial.state == Trial::State::Stuck ? 1U : 0U};
+    out.tally += {1, trial.steps, trial.state == FaultTrial::State::Stuck ? 1U : 0U};
     if (evidence_of(goal_, trial, on.lines()).empty()) continue;
     if (Find find = simplest(on, one, progress); !find.evidence.empty()) {
       out.find = std::move(find);
@@ -112,18 +114,19 @@ void FaultSearch::try_all(const Baseline& on, std::span<const Candidate> candida
 JobResult FaultSearch::run_job(std::size_t job, const ProgressCallback& progress) const {
   JobResult out;
   if (job == 0) {
-    const Trial& trial = baseline_.unchanged();
+    const FaultTrial& trial = baseline_.unchanged();
     if (std::string evidence = evidence_of(goal_, trial, baseline_.lines()); !evidence.empty())
       out.find = find_of(goal_, baseline_.lines(), trial, std::move(evidence));
     return out;
   }
   if (job <= single_jobs()) {
-    const std::span<const Candidate> rest = std::span(singles_).subspan((job - 1) * kSinglesInAJob);
+    const std::span<const FaultCandidate> rest =
+        std::span(singles_).subspan((job - 1) * kSinglesInAJob);
     try_all(baseline_, rest.first(std::min(rest.size(), kSinglesInAJob)), out, progress);
     return out;
   }
-  const Candidate& first = firsts_.at(job - 1 - single_jobs());
-  const Moment& struck = baseline_.moments(first.line)[first.moment];
+  const FaultCandidate& first = firsts_.at(job - 1 - single_jobs());
+  const FaultMoment& struck = baseline_.moments(first.line)[first.moment];
   const std::string line = anchored(struck, command_of(first.fault, struck.revision));
   const auto faulted = Baseline::play(baseline_.config(), baseline_.with_line(first.line, line),
                                       goal_.condition, progress);

@@ -16,7 +16,7 @@ namespace orrery::outcomes {
 inline constexpr std::size_t kSearchBudget = 40'000'000;
 
 struct Find {
-  scenario::Lines lines;  // the scenario with its faults, and any waits that the goal needs
+  scenario::UserLines lines;  // the scenario with its faults, and any waits that the goal needs
   std::vector<std::string>
       faults;  // the added lines; none if the scenario reaches the goal as it is
   std::string evidence;
@@ -40,8 +40,8 @@ struct JobResult {
 class FaultSearch {
  public:
   // `faults` is 1 or 2. Errors: those of Baseline::play() and check_goal().
-  static Result<FaultSearch> plan(const sim::WorldConfig& config, scenario::Lines lines, Goal goal,
-                                  std::size_t faults, std::vector<FaultKind> kinds,
+  static Result<FaultSearch> plan(const sim::WorldConfig& config, scenario::UserLines lines,
+                                  Goal goal, std::size_t faults, std::vector<FaultKind> kinds,
                                   const ProgressCallback& progress);
 
   const Baseline& baseline() const { return baseline_; }
@@ -54,15 +54,16 @@ class FaultSearch {
  private:
   FaultSearch(Baseline baseline, Goal goal, std::vector<FaultKind> kinds);
   std::size_t single_jobs() const;
-  void try_all(const Baseline& on, std::span<const Candidate> candidates, JobResult& out,
+  void try_all(const Baseline& on, std::span<const FaultCandidate> candidates, JobResult& out,
                const ProgressCallback& progress) const;
-  Find simplest(const Baseline& on, const Candidate& found, const ProgressCallback& progress) const;
+  Find simplest(const Baseline& on, const FaultCandidate& found,
+                const ProgressCallback& progress) const;
 
   Baseline baseline_;
   Goal goal_;
   std::vector<FaultKind> kinds_;
-  std::vector<Candidate> singles_;
-  std::vector<Candidate> firsts_;
+  std::vector<FaultCandidate> singles_;
+  std::vector<FaultCandidate> firsts_;
 };
 
 // The find as a script that ends by expecting what its clients see. found_script.cc

@@ -56,8 +56,8 @@ std::optional<std::string> fact_about(const std::string& term, const sim::World&
 
 std::string expectation_of(const Find& find, const FaultSearch& search) {
   if (search.goal().kind == Goal::Kind::Condition) return search.goal().text;
-  scenario::Lines lines = find.lines;
-  scenario::Player player(search.baseline().config(), scenario::Player::Use::Trial);
+  scenario::UserLines lines = find.lines;
+  scenario::LinePlayer player(search.baseline().config(), scenario::LinePlayer::Use::Trial);
   player.play_all(lines, {});
   std::vector<std::string> facts;
   for (const std::string& term : visible_terms(player.world())) {
@@ -67,7 +67,7 @@ std::string expectation_of(const Find& find, const FaultSearch& search) {
   }
   if (search.goal().kind == Goal::Kind::BrokenGuarantee) {
     const std::string fact = text("violations({}) > 0", quoted(find.invariant));
-    scenario::Line check{.text = "expect " + fact, .kind = scenario::Line::Kind::Check};
+    scenario::UserLine check{.text = "expect " + fact, .kind = scenario::UserLine::Kind::Check};
     if (player.play(check) && check.error.empty()) facts.push_back(fact);
   }
   return joined(facts, " and ");
@@ -77,9 +77,10 @@ std::string expectation_of(const Find& find, const FaultSearch& search) {
 
 std::string script_of(const Find& find, const FaultSearch& search) {
   std::string out = text("# {}\n", find.evidence.substr(0, find.evidence.find('\n')));
-  scenario::Lines lines = find.lines;
-  scenario::Player(search.baseline().config(), scenario::Player::Use::Trial).play_all(lines, {});
-  for (const scenario::Line& line : lines) {
+  scenario::UserLines lines = find.lines;
+  scenario::LinePlayer(search.baseline().config(), scenario::LinePlayer::Use::Trial)
+      .play_all(lines, {});
+  for (const scenario::UserLine& line : lines) {
     // A script ends at a line that fails.
     if (!line.error.empty() && line.begin == line.end) {
       out += text("# {}: {}\n", line.text, line.error.substr(0, line.error.find('\n')));

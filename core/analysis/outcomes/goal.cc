@@ -17,14 +17,13 @@ using GoalKind = Goal::Kind;
 using GotKind = result::ClientResult::Kind;
 
 constexpr std::array kSymptoms{
-    SymptomRow{GoalKind::FailedWrite, "failed-write", "A failed write that takes effect",
-               "a write"},
-    SymptomRow{GoalKind::StaleRead, "stale-read", "A stale read", "a `get`"},
-    SymptomRow{GoalKind::MissedEvent, "missed-event", "A missed event", "a `watch`"},
-    SymptomRow{GoalKind::CanceledWatch, "canceled-watch", "A canceled watch", "a `watch`"},
-    SymptomRow{GoalKind::LostLease, "lost-lease", "A lost lease", "a lease or a `lock`"},
-    SymptomRow{GoalKind::TwoHolders, "two-holders", "Two lock holders", "two `lock` clients"},
-    SymptomRow{GoalKind::BrokenGuarantee, "broken-guarantee", "Any broken guarantee", ""},
+    GoalRow{GoalKind::FailedWrite, "failed-write", "A failed write that takes effect", "a write"},
+    GoalRow{GoalKind::StaleRead, "stale-read", "A stale read", "a `get`"},
+    GoalRow{GoalKind::MissedEvent, "missed-event", "A missed event", "a `watch`"},
+    GoalRow{GoalKind::CanceledWatch, "canceled-watch", "A canceled watch", "a `watch`"},
+    GoalRow{GoalKind::LostLease, "lost-lease", "A lost lease", "a lease or a `lock`"},
+    GoalRow{GoalKind::TwoHolders, "two-holders", "Two lock holders", "two `lock` clients"},
+    GoalRow{GoalKind::BrokenGuarantee, "broken-guarantee", "Any broken guarantee", ""},
 };
 
 // How many of the run's requests could show the symptom.
@@ -78,18 +77,18 @@ bool shows_goal(const Goal& goal, const result::ClientResult& got) {
 
 }  // namespace
 
-std::span<const SymptomRow> symptom_rows() {
+std::span<const GoalRow> symptom_rows() {
   return kSymptoms;
 }
 
-bool fits(const SymptomRow& symptom, const Baseline& baseline) {
+bool fits(const GoalRow& symptom, const Baseline& baseline) {
   return symptom.needs.empty() ||
          requests_for(symptom.kind, baseline) >= (symptom.kind == GoalKind::TwoHolders ? 2U : 1U);
 }
 
 Result<Goal> parse_goal(const std::string& written) {
   const std::string goal(trimmed(written));
-  const auto symptom = std::ranges::find(kSymptoms, goal, &SymptomRow::name);
+  const auto symptom = std::ranges::find(kSymptoms, goal, &GoalRow::name);
   if (symptom != kSymptoms.end()) return Goal{symptom->kind, goal};
   auto condition = script::parse_invariant(goal);
   if (condition) return Goal{GoalKind::Condition, goal, *std::move(condition)};
@@ -105,7 +104,7 @@ Result<Goal> parse_goal(const std::string& written) {
 Result<void> check_goal(const Goal& goal, const Baseline& baseline) {
   if (baseline.player().witness().started().empty())
     return fail(Errc::InvalidState, "the scenario has no request yet; add one, such as `put a 1`");
-  const auto symptom = std::ranges::find(kSymptoms, goal.kind, &SymptomRow::kind);
+  const auto symptom = std::ranges::find(kSymptoms, goal.kind, &GoalRow::kind);
   if (symptom != kSymptoms.end() && !fits(*symptom, baseline)) {
     return fail(Errc::InvalidState,
                 text("{} needs {} in the scenario", symptom->name, symptom->needs));
@@ -117,7 +116,8 @@ Result<void> check_goal(const Goal& goal, const Baseline& baseline) {
                                           scenario::message_of(value.error())));
 }
 
-std::string evidence_of(const Goal& goal, const Trial& trial, const scenario::Lines& lines) {
+std::string evidence_of(const Goal& goal, const FaultTrial& trial,
+                        const scenario::UserLines& lines) {
   if (goal.kind == GoalKind::Condition) return trial.meets_condition ? goal.text + " holds" : "";
   if (goal.kind == GoalKind::BrokenGuarantee && !trial.broken.empty()) {
     return text("{} is violated: {}",

@@ -27,16 +27,16 @@ struct Goal {
   script::Expression condition = {};
 };
 
-struct SymptomRow {
+struct GoalRow {
   Goal::Kind kind;
   std::string_view name;
   std::string_view title;
   std::string_view needs;  // what a scenario must have; empty = nothing
 };
 
-std::span<const SymptomRow> symptom_rows();
+std::span<const GoalRow> symptom_rows();
 // Whether the scenario has the requests that this symptom needs.
-bool fits(const SymptomRow& symptom, const Baseline& baseline);
+bool fits(const GoalRow& symptom, const Baseline& baseline);
 
 // Errors: it looks like a condition, but is none.
 Result<Goal> parse_goal(const std::string& text);
@@ -44,6 +44,7 @@ Result<Goal> parse_goal(const std::string& text);
 Result<void> check_goal(const Goal& goal, const Baseline& baseline);
 
 // What in the trial meets the goal, as a clause: "`get a` gets a = 1; stale". Empty if nothing does.
-std::string evidence_of(const Goal& goal, const Trial& trial, const scenario::Lines& lines);
+std::string evidence_of(const Goal& goal, const FaultTrial& trial,
+                        const scenario::UserLines& lines);
 
 }  // namespace orrery::outcomes

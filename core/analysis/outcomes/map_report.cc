@@ -23,14 +23,14 @@ std::string tenths_text(Nanos time) {
   return text("{}.{}", tenths / 10, tenths % 10);
 }
 
-bool has_verdict(const std::vector<MapRow>& rows, Verdict verdict) {
+bool has_verdict(const std::vector<MapRow>& rows, CellVerdict verdict) {
   return std::ranges::any_of(rows, [&](const MapRow& row) {
     return std::ranges::any_of(row.bands,
                                [&](const Band& band) { return band.outcome.verdict == verdict; });
   });
 }
 
-BandEdge edge_at(const Moment& moment, const Baseline& baseline) {
+BandEdge edge_at(const FaultMoment& moment, const Baseline& baseline) {
   return {moment.label, moment.sentence,
           moment.event ? source_of_step(baseline.player().run().timeline(), moment.position) : "",
           moment.position};
@@ -46,7 +46,7 @@ std::string band_json(const Band& band, const MapRow& row, const Baseline& basel
   const BandStory story = story_of(band, baseline, during);
   std::vector<std::string> lines;
   for (std::size_t column = band.first; column <= band.last; ++column) {
-    const Moment& moment = baseline.moments(during)[column];
+    const FaultMoment& moment = baseline.moments(during)[column];
     lines.push_back(json_string(anchored(moment, command_of(row.faults.front(), moment.revision))));
   }
   return text(
@@ -59,7 +59,7 @@ std::string band_json(const Band& band, const MapRow& row, const Baseline& basel
 }  // namespace
 
 std::string band_label(const Band& band) {
-  if (band.outcome.verdict != Verdict::Late) return band.outcome.label;
+  if (band.outcome.verdict != CellVerdict::Late) return band.outcome.label;
   const std::string fastest = tenths_text(band.fastest);
   const std::string slowest = tenths_text(band.slowest);
   return text("{} after {} s", band.outcome.label.substr(0, band.outcome.label.rfind(',')),
@@ -67,8 +67,8 @@ std::string band_label(const Band& band) {
 }
 
 BandStory story_of(const Band& band, const Baseline& baseline, std::size_t during) {
-  const std::vector<Moment>& moments = baseline.moments(during);
-  const Moment& end = moments[std::min(band.last + 1, moments.size() - 1)];
+  const std::vector<FaultMoment>& moments = baseline.moments(during);
+  const FaultMoment& end = moments[std::min(band.last + 1, moments.size() - 1)];
   BandStory out{.begins = edge_at(moments[band.first], baseline),
                 .ends = {},
                 .lasts = Nanos(end.time.value() - moments[band.first].time.value())};
@@ -77,17 +77,17 @@ BandStory story_of(const Band& band, const Baseline& baseline, std::size_t durin
 }
 
 std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline) {
-  if (has_verdict(rows, Verdict::Broken)) return "A fault here breaks a guarantee of etcd.";
+  if (has_verdict(rows, CellVerdict::Broken)) return "A fault here breaks a guarantee of etcd.";
   if (!baseline.unchanged().broken.empty()) {
     return text("Even without a fault, the scenario breaks {}.",
                 narration::invariant_text(baseline.unchanged().broken.front().invariant));
   }
   if (!baseline.is_judged())
     return "The scenario does not end idle with all members up, so some guarantees are unchecked.";
-  if (has_verdict(rows, Verdict::Stuck))
+  if (has_verdict(rows, CellVerdict::Stuck))
     return "Where the cluster does not settle, nothing is judged.";
   const bool has_both =
-      has_verdict(rows, Verdict::Fails) && has_verdict(rows, Verdict::TakesEffect);
+      has_verdict(rows, CellVerdict::Fails) && has_verdict(rows, CellVerdict::TakesEffect);
   return has_both ? "etcd allows these. The client cannot tell the two failures apart."
                   : "etcd allows these.";
 }

@@ -15,7 +15,7 @@
 namespace orrery::outcomes {
 namespace {
 
-using LineKind = scenario::Line::Kind;
+using LineKind = scenario::UserLine::Kind;
 
 // Heartbeats carry a read's confirmation, so they count this soon after other work.
 constexpr Nanos kAfterWork = millis(3);
@@ -32,7 +32,7 @@ constexpr auto kStageLabels = std::to_array<std::pair<std::string_view, std::str
     {"elected", "is elected"},
 });
 
-bool sets_off_work(const scenario::Line& line) {
+bool sets_off_work(const scenario::UserLine& line) {
   return line.kind == LineKind::Request || line.kind == LineKind::Fault;
 }
 
@@ -53,7 +53,7 @@ bool commits_backend(const sim::World& before, const sim::Action& action) {
 }
 
 // Where the work of a request or a fault ends.
-std::size_t end_of_work(const scenario::Lines& lines, std::size_t line,
+std::size_t end_of_work(const scenario::UserLines& lines, std::size_t line,
                         const sim::Timeline& timeline) {
   std::size_t last = line;
   while (last + 1 < lines.size() && !sets_off_work(lines[last + 1])) ++last;
@@ -68,7 +68,7 @@ std::size_t end_of_work(const scenario::Lines& lines, std::size_t line,
   return at;
 }
 
-std::pair<std::size_t, std::size_t> window_of(const scenario::Lines& lines, std::size_t line,
+std::pair<std::size_t, std::size_t> window_of(const scenario::UserLines& lines, std::size_t line,
                                               const sim::Timeline& timeline) {
   if (sets_off_work(lines[line])) return {lines[line].begin, end_of_work(lines, line, timeline)};
   std::size_t owner = line;
@@ -77,7 +77,7 @@ std::pair<std::size_t, std::size_t> window_of(const scenario::Lines& lines, std:
   return {std::max(lines[line].begin, taken), lines[line].end};
 }
 
-void add_targets(const sim::World& world, Moment& moment) {
+void add_targets(const sim::World& world, FaultMoment& moment) {
   moment.time = world.now();
   moment.leader = sim::leader_number(world);
   const server::VolatileState* furthest = sim::find_furthest(world);
@@ -128,9 +128,10 @@ std::string sending_label(const sim::World& before, const sim::World& after, std
   return {};
 }
 
-Moment moment_after(const sim::World& before, const sim::Action& action, const sim::World& after,
-                    const std::vector<script::StepEvent>& events, std::string sentence) {
-  Moment out{.event = events.front(), .sentence = std::move(sentence)};
+FaultMoment moment_after(const sim::World& before, const sim::Action& action,
+                         const sim::World& after, const std::vector<script::StepEvent>& events,
+                         std::string sentence) {
+  FaultMoment out{.event = events.front(), .sentence = std::move(sentence)};
   for (const script::StepEvent& event : events) {
     const bool is_better = !out.failpoint || event.occurrence < out.failpoint->occurrence;
     if (event.kind == script::StepEvent::Kind::Failpoint && is_better) out.failpoint = event;
@@ -159,17 +160,17 @@ Moment moment_after(const sim::World& before, const sim::Action& action, const s
 
 }  // namespace
 
-std::vector<Moment> moments_of(const scenario::Lines& lines, std::size_t line,
-                               const script::Interpreter& run) {
+std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_t line,
+                                    const script::Interpreter& run) {
   const sim::Timeline& timeline = run.timeline();
   if (lines[line].begin == lines[line].end) return {};
   const auto [first, last] = window_of(lines, line, timeline);
   const auto fired = run.conditions().fired(timeline, SIZE_MAX);
   script::EventCounter counter(timeline, lines[line].begin);
-  std::vector<Moment> out{{.line = line,
-                           .position = counter.position(),
-                           .label = "before it",
-                           .sentence = "The line has not begun."}};
+  std::vector<FaultMoment> out{{.line = line,
+                                .position = counter.position(),
+                                .label = "before it",
+                                .sentence = "The line has not begun."}};
   add_targets(counter.world(), out.front());
   Nanos busy_until;
   while (counter.position() < last) {
@@ -194,7 +195,7 @@ std::vector<Moment> moments_of(const scenario::Lines& lines, std::size_t line,
   return out;
 }
 
-std::string anchored(const Moment& moment, const std::string& fault) {
+std::string anchored(const FaultMoment& moment, const std::string& fault) {
   return moment.event ? text("when {} {}", to_text(*moment.event), fault) : fault;
 }
 

@@ -1,5 +1,5 @@
-// A Moment is a point of a scenario's run at which a fault can strike: before a line, or after a step of the work that
-// the line sets off. The heartbeats of an idle cluster are no moments.
+// A FaultMoment is a point of a scenario's run at which a fault can strike: before a line, or after a step of the work
+// that the line sets off. The heartbeats of an idle cluster are no moments.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@
 
 namespace orrery::outcomes {
 
-struct Moment {
+struct FaultMoment {
   std::size_t line = 0;  // its index
   std::size_t position = 0;
   Nanos time = {};
@@ -30,11 +30,11 @@ struct Moment {
 };
 
 // The moments of one line of a played scenario. A line owns the waits after it until the cluster is idle again.
-std::vector<Moment> moments_of(const scenario::Lines& lines, std::size_t line,
-                               const script::Interpreter& run);
+std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_t line,
+                                    const script::Interpreter& run);
 
 // The line that injects a fault at this moment, when it stands before the moment's line.
-std::string anchored(const Moment& moment, const std::string& fault);
+std::string anchored(const FaultMoment& moment, const std::string& fault);
 
 // "raft_lane.cc:41": where the step that led to this position did its work. Empty if no code of etcd ran.
 std::string source_of_step(const sim::Timeline& timeline, std::size_t position);

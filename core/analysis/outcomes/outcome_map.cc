@@ -19,36 +19,37 @@ constexpr std::size_t kColumnsInOnePass = 200;
 
 LineOutcome failure_outcome(const result::ClientResult& result) {
   switch (result.effect) {
-    case trace::WriteEffect::None: return {Verdict::Fails, "fails"};
-    case trace::WriteEffect::Never: return {Verdict::Fails, "fails, with no effect"};
-    case trace::WriteEffect::Taken: return {Verdict::TakesEffect, "fails, but takes effect"};
-    case trace::WriteEffect::Possible: return {Verdict::Open, "fails, and may still take effect"};
+    case trace::WriteEffect::None: return {CellVerdict::Fails, "fails"};
+    case trace::WriteEffect::Never: return {CellVerdict::Fails, "fails, with no effect"};
+    case trace::WriteEffect::Taken: return {CellVerdict::TakesEffect, "fails, but takes effect"};
+    case trace::WriteEffect::Possible:
+      return {CellVerdict::Open, "fails, and may still take effect"};
   }
   return {};
 }
 
 LineOutcome client_outcome(const scenario::LineResult& now, const scenario::LineResult& usual) {
   const result::ClientResult& client = now.client;
-  if (client.kind == ClientKind::None && now.is_bad) return {Verdict::Open, "cannot run"};
+  if (client.kind == ClientKind::None && now.is_bad) return {CellVerdict::Open, "cannot run"};
   if (client.kind == ClientKind::Failed) return failure_outcome(client);
-  if (client.kind == ClientKind::Waiting) return {Verdict::Open, client.text};
-  if (client.is_bad()) return {Verdict::Surprising, to_text(client)};
-  if (now.text != usual.text) return {Verdict::Different, now.text};
+  if (client.kind == ClientKind::Waiting) return {CellVerdict::Open, client.text};
+  if (client.is_bad()) return {CellVerdict::Surprising, to_text(client)};
+  if (now.text != usual.text) return {CellVerdict::Different, now.text};
   const bool is_late = client.latency > usual.client.latency + kLate.value();
-  return is_late ? LineOutcome{Verdict::Late, now.text + ", but late"}
-                 : LineOutcome{Verdict::Usual, now.text};
+  return is_late ? LineOutcome{CellVerdict::Late, now.text + ", but late"}
+                 : LineOutcome{CellVerdict::Usual, now.text};
 }
 
 // What applies to every line of the trial, if anything does.
-std::optional<LineOutcome> trial_outcome(const Trial& trial) {
-  if (trial.state == Trial::State::NotPossible)
-    return LineOutcome{Verdict::NotPossible, "the fault is not possible"};
+std::optional<LineOutcome> trial_outcome(const FaultTrial& trial) {
+  if (trial.state == FaultTrial::State::NotPossible)
+    return LineOutcome{CellVerdict::NotPossible, "the fault is not possible"};
   if (!trial.broken.empty()) {
-    return LineOutcome{Verdict::Broken,
+    return LineOutcome{CellVerdict::Broken,
                        "breaks " + narration::invariant_text(trial.broken.front().invariant)};
   }
-  if (trial.state == Trial::State::Stuck)
-    return LineOutcome{Verdict::Stuck, "the cluster does not settle"};
+  if (trial.state == FaultTrial::State::Stuck)
+    return LineOutcome{CellVerdict::Stuck, "the cluster does not settle"};
   return std::nullopt;
 }
 
@@ -70,7 +71,7 @@ struct FoldedRow {
 
 bool agree(const MapRow& a, const MapRow& b) {
   const auto is_same = [](const Band& x, const Band& y) {
-    return x.last == y.last && x.outcome == y.outcome && x.outcome.verdict != Verdict::Untried;
+    return x.last == y.last && x.outcome == y.outcome && x.outcome.verdict != CellVerdict::Untried;
   };
   return !a.is_fixed && !b.is_fixed && std::ranges::equal(a.bands, b.bands, is_same);
 }
@@ -99,7 +100,7 @@ std::string either_of(const std::vector<std::string>& parts) {
 
 }  // namespace
 
-LineOutcome outcome_in(const Trial& trial, std::size_t line, const Baseline& baseline) {
+LineOutcome outcome_in(const FaultTrial& trial, std::size_t line, const Baseline& baseline) {
   const std::optional<LineOutcome> whole = trial_outcome(trial);
   if (trial.results.empty()) return whole.value_or(LineOutcome());
   LineOutcome own = client_outcome(trial.results[line], baseline.unchanged().results[line]);
@@ -107,13 +108,14 @@ LineOutcome outcome_in(const Trial& trial, std::size_t line, const Baseline& bas
   const ClientKind kind = trial.results[line].client.kind;
   const bool shows_breach = kind == ClientKind::MissedEvent || kind == ClientKind::RepeatedEvent ||
                             kind == ClientKind::Stale;
-  return whole->verdict == Verdict::Broken && shows_breach ? LineOutcome{Verdict::Broken, own.label}
-                                                           : *whole;
+  return whole->verdict == CellVerdict::Broken && shows_breach
+             ? LineOutcome{CellVerdict::Broken, own.label}
+             : *whole;
 }
 
-std::size_t request_near(const scenario::Lines& lines, std::size_t line) {
+std::size_t request_near(const scenario::UserLines& lines, std::size_t line) {
   const auto is_request = [&](std::size_t i) {
-    return lines[i].kind == scenario::Line::Kind::Request && lines[i].end > lines[i].begin;
+    return lines[i].kind == scenario::UserLine::Kind::Request && lines[i].end > lines[i].begin;
   };
   for (std::size_t i = std::min(line, lines.size() - 1); i > 0; --i) {
     if (is_request(i)) return i;
@@ -158,12 +160,13 @@ std::uint32_t OutcomeMap::interned(const LineOutcome& outcome) {
   return known->second;
 }
 
-OutcomeMap::Cell OutcomeMap::cell_of(const Trial& trial, const Baseline& of, std::size_t during) {
+OutcomeMap::Cell OutcomeMap::cell_of(const FaultTrial& trial, const Baseline& of,
+                                     std::size_t during) {
   const std::optional<LineOutcome> whole = trial_outcome(trial);
-  Cell out{.verdict = whole ? whole->verdict : Verdict::Usual,
+  Cell out{.verdict = whole ? whole->verdict : CellVerdict::Usual,
            .outcome = whole ? interned(*whole) : 0};
   for (std::size_t line = 0; line < trial.results.size(); ++line) {
-    if (of.lines()[line].kind != scenario::Line::Kind::Request) continue;
+    if (of.lines()[line].kind != scenario::UserLine::Kind::Request) continue;
     const LineOutcome outcome = outcome_in(trial, line, of);
     const scenario::LineResult& usual = baseline_.unchanged().results[line];
     if (&of == &baseline_ && trial.results[line].text != usual.text)
@@ -175,12 +178,12 @@ OutcomeMap::Cell OutcomeMap::cell_of(const Trial& trial, const Baseline& of, std
   return out;
 }
 
-void OutcomeMap::note_breach(const Trial& trial, std::size_t during) {
+void OutcomeMap::note_breach(const FaultTrial& trial, std::size_t during) {
   if (breach_) return;
   breach_ = {during, request_near(baseline_.lines(), during), trial.broken.front()};
   for (std::size_t line = 0; line < trial.results.size(); ++line) {
     const LineOutcome outcome = outcome_in(trial, line, baseline_);
-    if (outcome.verdict == Verdict::Broken && outcome != trial_outcome(trial))
+    if (outcome.verdict == CellVerdict::Broken && outcome != trial_outcome(trial))
       breach_->subject = line;
   }
 }
@@ -198,16 +201,17 @@ bool OutcomeMap::has_fix(const ProgressCallback& progress) {
 
 bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
   Sheet& own = sheet(during);
-  const std::vector<Moment>& moments = baseline_.moments(during);
+  const std::vector<FaultMoment>& moments = baseline_.moments(during);
   const auto row = std::ranges::min_element(own.rows, {}, &Row::tried);
   if (row == own.rows.end() || row->tried == moments.size()) return false;
   const std::size_t column = column_at(row->tried, moments.size());
-  const Moment& moment = moments[column];
+  const FaultMoment& moment = moments[column];
   const std::string fault = command_of(row->fault, moment.revision);
   // With the fix, the same event may fall on another step.
-  const Trial trial = row->is_fixed ? fixed_->try_line(during, anchored(moment, fault), progress)
-                                    : baseline_.try_at(moment, fault, progress);
-  if (trial.state == Trial::State::Stopped) return false;
+  const FaultTrial trial = row->is_fixed
+                               ? fixed_->try_line(during, anchored(moment, fault), progress)
+                               : baseline_.try_at(moment, fault, progress);
+  if (trial.state == FaultTrial::State::Stopped) return false;
   steps_ += trial.steps;
   row->cells[column] = cell_of(trial, row->is_fixed ? *fixed_ : baseline_, during);
   ++row->tried;
@@ -229,7 +233,7 @@ std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) cons
     const auto change = std::ranges::find(cell.changes, subject, &Change::line);
     const bool is_changed = change != cell.changes.end();
     const LineOutcome& other = outcomes_[is_changed ? change->outcome : cell.outcome];
-    const LineOutcome& outcome = !is_changed && cell.verdict == Verdict::Usual ? usual : other;
+    const LineOutcome& outcome = !is_changed && cell.verdict == CellVerdict::Usual ? usual : other;
     const Nanos latency = is_changed ? change->latency : Nanos(0);
     if (out.empty() || out.back().outcome != outcome)
       out.push_back({column, column, outcome, latency, latency});
@@ -241,7 +245,7 @@ std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) cons
 }
 
 std::vector<MapRow> OutcomeMap::rows(std::size_t subject, std::size_t during) {
-  const std::vector<Moment>& moments = baseline_.moments(during);
+  const std::vector<FaultMoment>& moments = baseline_.moments(during);
   if (moments.empty()) return {};
   const std::string leader = text("n{}", moments.front().leader);
   std::vector<FoldedRow> folded;

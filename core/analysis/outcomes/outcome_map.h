@@ -15,7 +15,7 @@
 
 namespace orrery::outcomes {
 
-enum class Verdict : std::uint8_t {
+enum class CellVerdict : std::uint8_t {
   Untried,
   NotPossible,
   Stuck,
@@ -30,14 +30,14 @@ enum class Verdict : std::uint8_t {
 };
 
 struct LineOutcome {
-  Verdict verdict = Verdict::Untried;
+  CellVerdict verdict = CellVerdict::Untried;
   std::string label = "not tried yet";
 
   friend auto operator<=>(const LineOutcome&, const LineOutcome&) = default;
 };
 
 // The outcome of one line in a trial of the baseline.
-LineOutcome outcome_in(const Trial& trial, std::size_t line, const Baseline& baseline);
+LineOutcome outcome_in(const FaultTrial& trial, std::size_t line, const Baseline& baseline);
 
 struct Band {
   std::size_t first = 0;  // columns
@@ -49,7 +49,7 @@ struct Band {
 
 struct MapRow {
   std::string title;  // "n1 crashes", or "n2 crashes or is isolated" for rows that agree
-  std::vector<Fault> faults;
+  std::vector<AddedFault> faults;
   bool is_fixed = false;
   std::vector<Band> bands = {};
 };
@@ -89,13 +89,13 @@ class OutcomeMap {
     Nanos latency;
   };
   struct Cell {
-    Verdict verdict =
-        Verdict::Untried;       // of the whole trial: Usual, unless it applies to all lines
+    CellVerdict verdict =
+        CellVerdict::Untried;   // of the whole trial: Usual, unless it applies to all lines
     std::uint32_t outcome = 0;  // of the lines without a change, unless the verdict is Usual
     std::vector<Change> changes = {};
   };
   struct Row {
-    Fault fault;
+    AddedFault fault;
     bool is_fixed = false;
     std::vector<Cell> cells = {};
     std::size_t tried = 0;
@@ -108,8 +108,8 @@ class OutcomeMap {
 
   Sheet& sheet(std::size_t during);
   std::uint32_t interned(const LineOutcome& outcome);
-  Cell cell_of(const Trial& trial, const Baseline& of, std::size_t during);
-  void note_breach(const Trial& trial, std::size_t during);
+  Cell cell_of(const FaultTrial& trial, const Baseline& of, std::size_t during);
+  void note_breach(const FaultTrial& trial, std::size_t during);
   bool has_fix(const ProgressCallback& progress);
   std::vector<Band> bands_of(const Row& row, std::size_t subject) const;
 
@@ -125,6 +125,6 @@ class OutcomeMap {
 };
 
 // The last request at or before this line, or else the first one after it. 0 if the scenario has none.
-std::size_t request_near(const scenario::Lines& lines, std::size_t line);
+std::size_t request_near(const scenario::UserLines& lines, std::size_t line);
 
 }  // namespace orrery::outcomes

@@ -13,12 +13,13 @@ void print_freely(script::Outcome& outcome, std::string lines) {
   outcome.add(script::Piece::Kind::Output, std::move(lines), script::Piece::Wording::Free);
 }
 
-Result<void> print_map(const scenario::Scenario& scenario, const script::Arguments& arguments,
-                       const ProgressCallback& progress, script::Outcome& outcome) {
+Result<void> print_map(const scenario::EditableScenario& scenario,
+                       const script::Arguments& arguments, const ProgressCallback& progress,
+                       script::Outcome& outcome) {
   const auto choices = arguments.has("--faults") ? parse_fault_choices(arguments.text("--faults"))
                                                  : default_fault_choices();
   if (!choices) return fail(choices.error());
-  const scenario::Lines& lines = scenario.lines();
+  const scenario::UserLines& lines = scenario.lines();
   const std::size_t last = request_near(lines, lines.size());
   if (last == 0)
     return fail(Errc::InvalidState, "the scenario has no request yet; send one, such as `put a 1`");
@@ -44,8 +45,8 @@ Result<void> print_map(const scenario::Scenario& scenario, const script::Argumen
   return {};
 }
 
-Result<void> add_find(scenario::Scenario& scenario, script::Interpreter& run, const Find& find,
-                      script::Outcome& outcome) {
+Result<void> add_find(scenario::EditableScenario& scenario, script::Interpreter& run,
+                      const Find& find, script::Outcome& outcome) {
   if (find.faults.empty()) {
     print_freely(outcome, text("This happens without another fault: {}\n", find.evidence));
     return {};
@@ -59,7 +60,7 @@ Result<void> add_find(scenario::Scenario& scenario, script::Interpreter& run, co
   return {};
 }
 
-Result<void> find_outcome(scenario::Scenario& scenario, script::Interpreter& run,
+Result<void> find_outcome(scenario::EditableScenario& scenario, script::Interpreter& run,
                           const script::Arguments& arguments, script::Outcome& outcome) {
   if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
   auto goal = parse_goal(arguments.text("--find"));
@@ -91,7 +92,7 @@ Result<void> find_outcome(scenario::Scenario& scenario, script::Interpreter& run
 
 }  // namespace
 
-Result<void> run_outcomes_command(scenario::Scenario& scenario, script::Interpreter& run,
+Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
                                   const script::Arguments& arguments, script::Outcome& outcome) {
   if (!scenario.follow(run, run.progress_callback())) return run.stopped();
   if (!scenario.refusal().empty()) return fail(Errc::Unsupported, scenario.refusal());

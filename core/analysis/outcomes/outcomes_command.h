@@ -6,7 +6,7 @@
 
 namespace orrery::outcomes {
 
-Result<void> run_outcomes_command(scenario::Scenario& scenario, script::Interpreter& run,
+Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
                                   const script::Arguments& arguments, script::Outcome& outcome);
 
 }  // namespace orrery::outcomes

@@ -37,7 +37,7 @@ Nanos long_duration(const Baseline& baseline) {
 }
 
 // "applied", "walBeforeSync", "MsgApp"
-std::string event_class(const Moment& moment) {
+std::string event_class(const FaultMoment& moment) {
   return moment.event ? moment.event->name.substr(moment.event->name.find(':') + 1) : "";
 }
 
@@ -52,7 +52,7 @@ class FaultLister {
 
   void add_moment(std::size_t line, std::size_t index) {
     at_ = {line, index, {}};
-    const Moment& moment = baseline_.moments(line)[index];
+    const FaultMoment& moment = baseline_.moments(line)[index];
     const bool is_landmark =
         !moment.event || moment.event->kind <= script::StepEvent::Kind::Election;
     for (std::uint32_t no = 1; no <= members_; ++no) {
@@ -72,8 +72,8 @@ class FaultLister {
   }
 
   // Within a group, candidates far apart come first.
-  std::vector<Candidate> in_turns() const {
-    std::vector<std::tuple<std::size_t, std::size_t, std::size_t, const Candidate*>> ranked;
+  std::vector<FaultCandidate> in_turns() const {
+    std::vector<std::tuple<std::size_t, std::size_t, std::size_t, const FaultCandidate*>> ranked;
     for (const auto& [key, group] : groups_) {
       const std::size_t size = group.size();
       std::size_t stride = size * 5 / 8 + 1;
@@ -85,7 +85,7 @@ class FaultLister {
       return std::tuple(std::get<0>(one), std::get<3>(one)->fault.choice.kind, std::get<1>(one),
                         std::get<2>(one));
     });
-    std::vector<Candidate> out;
+    std::vector<FaultCandidate> out;
     out.reserve(ranked.size());
     for (const auto& one : ranked) out.push_back(*std::get<3>(one));
     return out;
@@ -111,7 +111,7 @@ class FaultLister {
     }
   }
 
-  void add_next_step_faults(const Moment& moment) {
+  void add_next_step_faults(const FaultMoment& moment) {
     if (moment.next_part.empty()) return;
     if (moment.next_part.find(' ') != std::string::npos) {
       add(FaultKind::Hold, moment.next_part, kBriefHold);
@@ -127,7 +127,7 @@ class FaultLister {
 
   void add(FaultKind kind, std::string target, std::optional<Nanos> duration = {}) {
     if (!kinds_.empty() && std::ranges::count(kinds_, kind) == 0) return;
-    const Moment& moment = baseline_.moments(at_.line)[at_.moment];
+    const FaultMoment& moment = baseline_.moments(at_.line)[at_.moment];
     const std::string& line = baseline_.lines()[at_.line].text;
     const FaultChoice choice{kind, duration.value_or(row_of(kind).duration)};
     // Between two lines, the next command is what tells the moments apart.
@@ -143,29 +143,30 @@ class FaultLister {
   std::uint32_t members_;
   Nanos long_;
   Nanos to_end_;  // outlasts the scenario
-  Candidate at_;
-  std::map<std::tuple<FaultKind, Nanos, std::string, bool>, std::vector<Candidate>> groups_;
+  FaultCandidate at_;
+  std::map<std::tuple<FaultKind, Nanos, std::string, bool>, std::vector<FaultCandidate>> groups_;
 };
 
 }  // namespace
 
-std::vector<Candidate> single_faults(const Baseline& baseline,
-                                     const std::vector<FaultKind>& kinds) {
+std::vector<FaultCandidate> single_faults(const Baseline& baseline,
+                                          const std::vector<FaultKind>& kinds) {
   FaultLister lister(baseline, kinds);
-  const scenario::Lines& lines = baseline.lines();
+  const scenario::UserLines& lines = baseline.lines();
   // Before the first request, a fault only delays the cluster's start.
-  const auto first = std::ranges::find(lines, scenario::Line::Kind::Request, &scenario::Line::kind);
+  const auto first =
+      std::ranges::find(lines, scenario::UserLine::Kind::Request, &scenario::UserLine::kind);
   for (auto line = static_cast<std::size_t>(first - lines.begin()); line < lines.size(); ++line) {
     for (std::size_t i = 0; i < baseline.moments(line).size(); ++i) lister.add_moment(line, i);
   }
   return lister.in_turns();
 }
 
-std::vector<Candidate> first_faults(const Baseline& baseline,
-                                    const std::vector<Candidate>& singles) {
-  std::vector<Candidate> out;
-  for (const Candidate& one : singles) {
-    const Moment& moment = baseline.moments(one.line)[one.moment];
+std::vector<FaultCandidate> first_faults(const Baseline& baseline,
+                                         const std::vector<FaultCandidate>& singles) {
+  std::vector<FaultCandidate> out;
+  for (const FaultCandidate& one : singles) {
+    const FaultMoment& moment = baseline.moments(one.line)[one.moment];
     const FaultKind kind = one.fault.choice.kind;
     const bool is_plain = !moment.event || moment.event->name == "committed";
     const bool leaves_files = kind == FaultKind::Crash && moment.failpoint;
@@ -175,18 +176,18 @@ std::vector<Candidate> first_faults(const Baseline& baseline,
   return out;
 }
 
-std::vector<Candidate> second_faults(const Baseline& plain, const Baseline& faulted,
-                                     const Moment& struck, Nanos duration,
-                                     const std::vector<FaultKind>& kinds) {
+std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline& faulted,
+                                          const FaultMoment& struck, Nanos duration,
+                                          const std::vector<FaultKind>& kinds) {
   std::set<std::string> usual;
   for (std::size_t line = struck.line; line < plain.lines().size(); ++line) {
-    for (const Moment& moment : plain.moments(line)) usual.insert(event_class(moment));
+    for (const FaultMoment& moment : plain.moments(line)) usual.insert(event_class(moment));
   }
   FaultLister unusual(faulted, kinds);
   FaultLister meanwhile(faulted, kinds);
   const Nanos until = struck.time + duration.value() + kAftermath.value();
   for (std::size_t line = struck.line; line < faulted.lines().size(); ++line) {
-    const std::vector<Moment>& moments = faulted.moments(line);
+    const std::vector<FaultMoment>& moments = faulted.moments(line);
     for (std::size_t i = 0; i < moments.size(); ++i) {
       if (moments[i].position <= struck.position) continue;
       if (!usual.contains(event_class(moments[i]))) {
@@ -196,9 +197,9 @@ std::vector<Candidate> second_faults(const Baseline& plain, const Baseline& faul
       }
     }
   }
-  std::vector<Candidate> out = unusual.in_turns();
+  std::vector<FaultCandidate> out = unusual.in_turns();
   out.resize(std::min(out.size(), kSecondFaults / 2));
-  for (const Candidate& one : meanwhile.in_turns()) {
+  for (const FaultCandidate& one : meanwhile.in_turns()) {
     const auto& event = faulted.moments(one.line)[one.moment].event;
     const bool is_landmark = !event || event->kind <= script::StepEvent::Kind::Election;
     if (out.size() < kSecondFaults && is_landmark) out.push_back(one);

@@ -14,23 +14,24 @@
 
 namespace orrery::outcomes {
 
-struct Candidate {
+struct FaultCandidate {
   std::size_t line = 0;
   std::size_t moment = 0;  // an index into Baseline::moments(line)
-  Fault fault;
+  AddedFault fault;
 };
 
 // `kinds` limits them; empty = all.
-std::vector<Candidate> single_faults(const Baseline& baseline, const std::vector<FaultKind>& kinds);
+std::vector<FaultCandidate> single_faults(const Baseline& baseline,
+                                          const std::vector<FaultKind>& kinds);
 
 // Those of `singles` that are worth a second fault.
-std::vector<Candidate> first_faults(const Baseline& baseline,
-                                    const std::vector<Candidate>& singles);
+std::vector<FaultCandidate> first_faults(const Baseline& baseline,
+                                         const std::vector<FaultCandidate>& singles);
 
 // Faults in what a first one has set off, such as an election, a recovery or a snapshot. `faulted` is the baseline with
 // that fault, which struck at `struck` and lasts for `duration`.
-std::vector<Candidate> second_faults(const Baseline& plain, const Baseline& faulted,
-                                     const Moment& struck, Nanos duration,
-                                     const std::vector<FaultKind>& kinds);
+std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline& faulted,
+                                          const FaultMoment& struck, Nanos duration,
+                                          const std::vector<FaultKind>& kinds);
 
 }  // namespace orrery::outcomes

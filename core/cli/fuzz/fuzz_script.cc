@@ -82,11 +82,12 @@ Result<outcomes::FaultSearch> search_for(const FuzzCommand& command) {
   const auto config = scenario::config_of(lines->front().text, server::kServerModel);
   if (!config) return fail(config.error());
   // They describe the run without a fault.
-  std::erase_if(*lines, [](const auto& line) { return line.kind == scenario::Line::Kind::Check; });
+  std::erase_if(*lines,
+                [](const auto& line) { return line.kind == scenario::UserLine::Kind::Check; });
   auto search = outcomes::FaultSearch::plan(*config, *std::move(lines), *std::move(goal),
                                             command.faults, *kinds, kUntilInterrupted);
   if (!search) return search;
-  for (const scenario::Line& line : search->baseline().lines()) {
+  for (const scenario::UserLine& line : search->baseline().lines()) {
     if (!line.error.empty())
       err(text("Note: without a fault, `{}` fails: {}\n", line.text, line.error));
   }
@@ -180,7 +181,7 @@ class ScriptCampaign {
 
   std::string campaign_name() const {
     std::string all = text("{} {} {}", command_.goal, command_.faults, command_.only);
-    for (const scenario::Line& line : search_.baseline().lines()) all += "\n" + line.text;
+    for (const scenario::UserLine& line : search_.baseline().lines()) all += "\n" + line.text;
     return text("the script and goal {:08x}", digest_bytes(all) >> 32U);
   }
 

@@ -99,6 +99,8 @@ constexpr std::array kTermWordings{
     TermWording{"revisions", "The list of revisions that {s} has received"},
     TermWording{"values", "The list of values that {s} has received"},
     TermWording{"holds", "The client {s}", "holding its lock or leadership"},
+    TermWording{"holders", "The number of clients that believe that they hold one lock"},
+    TermWording{"stale", "The last read of {s}", "stale"},
     TermWording{"token", "The fencing token of {s}"},
     TermWording{"canceled", "The watch {s}", "canceled"},
     TermWording{"pool", "The watcher group of {s}"},

@@ -12,12 +12,13 @@
 namespace orrery::scenario {
 namespace {
 
-std::optional<Line::Kind> kind_of_nested(const script::Arguments& arguments) {
+std::optional<UserLine::Kind> kind_of_nested(const script::Arguments& arguments) {
   std::string line = arguments.text("TEXT");
   std::ranges::replace(line, '%', '1');
   const auto inner = script::parse_command_text("", line);
   const auto kind = inner ? kind_of(inner->body) : std::nullopt;
-  return kind == Line::Kind::Cluster || kind == Line::Kind::WaitingFault ? std::nullopt : kind;
+  return kind == UserLine::Kind::Cluster || kind == UserLine::Kind::WaitingFault ? std::nullopt
+                                                                                 : kind;
 }
 
 std::string first_text(const script::Outcome& outcome, script::Piece::Kind kind) {
@@ -43,21 +44,21 @@ std::string leader_remark(const std::string& meant, const std::string& ran) {
 
 }  // namespace
 
-std::optional<Line::Kind> kind_of(const script::CommandBody& body) {
-  if (holds_alternative<script::Cluster>(body)) return Line::Kind::Cluster;
+std::optional<UserLine::Kind> kind_of(const script::CommandBody& body) {
+  if (holds_alternative<script::Cluster>(body)) return UserLine::Kind::Cluster;
   const auto* plain = get_if<script::PlainCommand>(&body);
   if (plain == nullptr) return std::nullopt;
   const std::string_view name = plain->row->name;
   const script::Arguments& arguments = plain->arguments;
   if (name == "repeat" || name == "quietly") return kind_of_nested(arguments);
-  if (name == "run" || name == "settle" || name == "until") return Line::Kind::Wait;
-  if (name == "when") return Line::Kind::WaitingFault;
-  if (name == "pause" || name == "resume") return Line::Kind::Fault;
-  if (name == "expect" && arguments.has("ASSERTION")) return Line::Kind::Check;
-  if (name == "perform" && !arguments.has("N")) return Line::Kind::Fault;
+  if (name == "run" || name == "settle" || name == "until") return UserLine::Kind::Wait;
+  if (name == "when") return UserLine::Kind::WaitingFault;
+  if (name == "pause" || name == "resume") return UserLine::Kind::Fault;
+  if (name == "expect" && arguments.has("ASSERTION")) return UserLine::Kind::Check;
+  if (name == "perform" && !arguments.has("N")) return UserLine::Kind::Fault;
   if (name == "snapshot" && !arguments.has("save")) return std::nullopt;
-  if (plain->row->group == script::Group::Fault) return Line::Kind::Fault;
-  if (plain->row->group == script::Group::Client) return Line::Kind::Request;
+  if (plain->row->group == script::Group::Fault) return UserLine::Kind::Fault;
+  if (plain->row->group == script::Group::Client) return UserLine::Kind::Request;
   return std::nullopt;
 }
 
@@ -66,7 +67,7 @@ std::string message_of(const Error& error) {
   return place ? error.detail.substr(script::to_text(*place).size() + 2) : error.detail;
 }
 
-Result<Line> parse_line(const std::string& text) {
+Result<UserLine> parse_line(const std::string& text) {
   const auto command =
       script::refuse_shell_syntax(script::SourceLine{"line", 1, text}).and_then([&] {
         return script::parse_command_text("line", text);
@@ -79,20 +80,20 @@ Result<Line> parse_line(const std::string& text) {
                 "that steps or looks around is no line of a scenario");
   }
   const bool is_one_line = text.find('\n') == std::string::npos;
-  return Line{.text = is_one_line ? std::string(trimmed(text)) : script::to_text(command->body),
-              .kind = *kind};
+  return UserLine{.text = is_one_line ? std::string(trimmed(text)) : script::to_text(command->body),
+                  .kind = *kind};
 }
 
-std::optional<Line> wait_of_continue(const script::CommandBody& body) {
+std::optional<UserLine> wait_of_continue(const script::CommandBody& body) {
   const script::Arguments* arguments = script::arguments_of(body, "continue");
   if (arguments == nullptr || arguments->has("N")) return std::nullopt;
-  return Line{
+  return UserLine{
       .text = "run " + script::duration_text(arguments->duration("DURATION").value_or(seconds(10))),
-      .kind = Line::Kind::Wait};
+      .kind = UserLine::Kind::Wait};
 }
 
-Result<Lines> lines_of_script(const script::Script& script) {
-  Lines out{{.text = "cluster 3", .kind = Line::Kind::Cluster}};
+Result<UserLines> lines_of_script(const script::Script& script) {
+  UserLines out{{.text = "cluster 3", .kind = UserLine::Kind::Cluster}};
   bool is_first = true;
   for (const script::ScriptBlock& block : script.blocks) {
     for (const script::Command& command : block.commands) {
@@ -104,12 +105,12 @@ Result<Lines> lines_of_script(const script::Script& script) {
       if (wait) out.push_back(*wait);
       is_first = is_first && !wait;
       if (wait || (!kind && only_looks)) continue;
-      if (!kind || (kind == Line::Kind::Cluster && !is_first)) {
+      if (!kind || (kind == UserLine::Kind::Cluster && !is_first)) {
         return script::fail_at(command.place,
                                "expected one `cluster` and then only requests, faults, waits (run, "
                                "settle, until) and `expect`");
       }
-      if (kind == Line::Kind::Cluster) out.clear();
+      if (kind == UserLine::Kind::Cluster) out.clear();
       out.push_back({.text = as_written(block, command), .kind = *kind});
       is_first = false;
     }
@@ -117,7 +118,7 @@ Result<Lines> lines_of_script(const script::Script& script) {
   return out;
 }
 
-void note_outcome(Line& line, const script::CommandBody& body, const script::Interpreter& run,
+void note_outcome(UserLine& line, const script::CommandBody& body, const script::Interpreter& run,
                   const script::Outcome& outcome) {
   const sim::Timeline& timeline = run.timeline();
   line.end = timeline.position();
@@ -125,11 +126,11 @@ void note_outcome(Line& line, const script::CommandBody& body, const script::Int
   line.remark.clear();
   line.is_recorded = false;
   const std::string meant = script::to_text(body);
-  if (line.kind == Line::Kind::WaitingFault) line.armed = meant;
+  if (line.kind == UserLine::Kind::WaitingFault) line.armed = meant;
   if (line.end == line.begin) {
-    if (line.kind == Line::Kind::Fault)
+    if (line.kind == UserLine::Kind::Fault)
       line.remark = first_text(outcome, script::Piece::Kind::Note);
-    if (line.kind == Line::Kind::Request && line.error.empty())
+    if (line.kind == UserLine::Kind::Request && line.error.empty())
       line.error = first_text(outcome, script::Piece::Kind::Error);
     return;
   }

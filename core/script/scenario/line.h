@@ -1,4 +1,4 @@
-// Line is one command of a scenario, as the user meant it: `crash leader for 2s`, and not the member and the steps
+// UserLine is one command of a scenario, as the user meant it: `crash leader for 2s`, and not the member and the steps
 // that this came to. Commands that only look around or move the cursor are no lines.
 #pragma once
 
@@ -12,7 +12,7 @@
 
 namespace orrery::scenario {
 
-struct Line {
+struct UserLine {
   enum class Kind : std::uint8_t { Cluster, Request, Fault, WaitingFault, Wait, Check };
 
   std::string text;
@@ -29,19 +29,19 @@ struct Line {
   bool is_recorded = false;  // the timeline has the same text, so a saved run need not repeat it
 };
 
-using Lines = std::vector<Line>;
+using UserLines = std::vector<UserLine>;
 
 // Nothing for a command that is no line, or whose meaning depends on the schedule or on breakpoints, as `step` does.
-std::optional<Line::Kind> kind_of(const script::CommandBody& body);
+std::optional<UserLine::Kind> kind_of(const script::CommandBody& body);
 // `continue` depends on breakpoints, but one that no breakpoint stops is a wait. Nothing for any other command.
-std::optional<Line> wait_of_continue(const script::CommandBody& body);
+std::optional<UserLine> wait_of_continue(const script::CommandBody& body);
 // Errors: the text does not parse, or is no line.
-Result<Line> parse_line(const std::string& text);
+Result<UserLine> parse_line(const std::string& text);
 // A script's lines, without the commands that only look around. Errors: it has one that a scenario cannot hold, such
 // as `say`, `jump`, `load` or a second `cluster`.
-Result<Lines> lines_of_script(const script::Script& script);
+Result<UserLines> lines_of_script(const script::Script& script);
 // Fills in what the command, which has just run from the position `line.begin`, has done.
-void note_outcome(Line& line, const script::CommandBody& body, const script::Interpreter& run,
+void note_outcome(UserLine& line, const script::CommandBody& body, const script::Interpreter& run,
                   const script::Outcome& outcome);
 // An error's message without its place in the line.
 std::string message_of(const Error& error);

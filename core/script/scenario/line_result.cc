@@ -25,7 +25,7 @@ std::size_t first_after(const Records& records, std::size_t position) {
   return low;
 }
 
-LineResult clients_result(const Line& line, const WitnessedRun& run) {
+LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
   const auto& started = run.witness.started();
   LineResult out;
   std::size_t all = 0;
@@ -52,7 +52,7 @@ LineResult clients_result(const Line& line, const WitnessedRun& run) {
   return out;
 }
 
-LineResult waiting_fault_result(const Line& line, const WitnessedRun& run) {
+LineResult waiting_fault_result(const UserLine& line, const WitnessedRun& run) {
   const script::FiredFault* fault = fault_of(line, run.fired);
   if (fault == nullptr) return {.text = "has not fired", .is_bad = true};
   const auto command = script::parse_command_text("", line.armed);
@@ -66,18 +66,19 @@ LineResult waiting_fault_result(const Line& line, const WitnessedRun& run) {
 
 }  // namespace
 
-const script::FiredFault* fault_of(const Line& line, const std::vector<script::FiredFault>& fired) {
+const script::FiredFault* fault_of(const UserLine& line,
+                                   const std::vector<script::FiredFault>& fired) {
   const auto found = std::ranges::find_if(fired, [&](const script::FiredFault& one) {
     return !line.armed.empty() && one.armed_by == line.armed && one.at > line.begin;
   });
   return found == fired.end() ? nullptr : &*found;
 }
 
-LineResult result_of(const Line& line, const WitnessedRun& run) {
+LineResult result_of(const UserLine& line, const WitnessedRun& run) {
   if (!line.error.empty()) return {.text = line.error, .is_bad = true};
-  if (line.kind == Line::Kind::Check) return {.text = "holds"};
-  if (line.kind == Line::Kind::WaitingFault) return waiting_fault_result(line, run);
-  LineResult out = line.kind == Line::Kind::Wait ? LineResult() : clients_result(line, run);
+  if (line.kind == UserLine::Kind::Check) return {.text = "holds"};
+  if (line.kind == UserLine::Kind::WaitingFault) return waiting_fault_result(line, run);
+  LineResult out = line.kind == UserLine::Kind::Wait ? LineResult() : clients_result(line, run);
   const auto& elections = run.witness.elections();
   if (const std::size_t next = first_after(elections, line.end);
       out.text.empty() && next > 0 && elections[next - 1].step > line.begin) {

@@ -22,8 +22,9 @@ struct WitnessedRun {
   std::vector<script::FiredFault> fired;
 };
 
-LineResult result_of(const Line& line, const WitnessedRun& run);
+LineResult result_of(const UserLine& line, const WitnessedRun& run);
 // Null if the line is no `when`, or its fault has not fired.
-const script::FiredFault* fault_of(const Line& line, const std::vector<script::FiredFault>& fired);
+const script::FiredFault* fault_of(const UserLine& line,
+                                   const std::vector<script::FiredFault>& fired);
 
 }  // namespace orrery::scenario

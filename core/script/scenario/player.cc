@@ -5,9 +5,9 @@
 namespace orrery::scenario {
 namespace {
 
-sim::Timeline timeline_for(const sim::WorldConfig& config, Player::Use use) {
+sim::Timeline timeline_for(const sim::WorldConfig& config, LinePlayer::Use use) {
   sim::Timeline out(config);
-  if (use == Player::Use::Trial) out.keep_few_checkpoints();
+  if (use == LinePlayer::Use::Trial) out.keep_few_checkpoints();
   return out;
 }
 
@@ -26,9 +26,9 @@ Result<sim::WorldConfig> config_of(const std::string& cluster_line, std::uint32_
   return run.timeline().config();
 }
 
-Player::Player(const sim::WorldConfig& config, Use use) : run_(timeline_for(config, use)) {}
+LinePlayer::LinePlayer(const sim::WorldConfig& config, Use use) : run_(timeline_for(config, use)) {}
 
-bool Player::play(Line& line, const ProgressCallback& progress) {
+bool LinePlayer::play(UserLine& line, const ProgressCallback& progress) {
   line.begin = line.end = position();
   const auto command = script::parse_command_text("line", line.text);
   if (!command) {
@@ -47,7 +47,7 @@ bool Player::play(Line& line, const ProgressCallback& progress) {
                      .whose = &witness_});
   run_.set_look_up(
       [](void* player) {
-        auto& self = *static_cast<Player*>(player);
+        auto& self = *static_cast<LinePlayer*>(player);
         self.is_stopped_ =
             self.position() > self.last_position_ || !self.progress_.lasts(self.position(), 0);
         return !self.is_stopped_;
@@ -59,7 +59,7 @@ bool Player::play(Line& line, const ProgressCallback& progress) {
   return !is_stopped_;
 }
 
-bool Player::play_all(Lines& lines, const ProgressCallback& progress) {
+bool LinePlayer::play_all(UserLines& lines, const ProgressCallback& progress) {
   for (std::size_t i = 1; i < lines.size(); ++i) {
     if (!play(lines[i], progress)) return false;
   }

@@ -1,5 +1,5 @@
-// Player plays a scenario's lines on a cluster of its own, without breakpoints, narration or the right to touch files.
-// A copy between two lines is a checkpoint.
+// LinePlayer plays a scenario's lines on a cluster of its own, without breakpoints, narration or the right to touch
+// files. A copy between two lines is a checkpoint.
 #pragma once
 
 #include <cstddef>
@@ -14,18 +14,18 @@ namespace orrery::scenario {
 // The cluster that a scenario's first line starts. Errors: it is no `cluster` command, or it starts a user's program.
 Result<sim::WorldConfig> config_of(const std::string& cluster_line, std::uint32_t model);
 
-class Player {
+class LinePlayer {
  public:
   // A run that nobody will step through needs fewer checkpoints, and is faster without them.
   enum class Use : std::uint8_t { Shown, Trial };
-  Player(const sim::WorldConfig& config, Use use);
+  LinePlayer(const sim::WorldConfig& config, Use use);
 
   // A line that goes beyond this position is stopped.
   void stop_after(std::size_t position) { last_position_ = position; }
   // Runs the line, and notes in it what happened. Returns false if the limit or the user has stopped it.
-  bool play(Line& line, const ProgressCallback& progress = {});
+  bool play(UserLine& line, const ProgressCallback& progress = {});
   // The same for all lines but the first, which names the cluster.
-  bool play_all(Lines& lines, const ProgressCallback& progress);
+  bool play_all(UserLines& lines, const ProgressCallback& progress);
 
   const script::Interpreter& run() const { return run_; }
   const sim::World& world() const { return run_.world(); }

@@ -29,7 +29,7 @@ std::string refusal_for(const sim::Action& action) {
 }
 
 // What is left of a line that was stopped after its first step: a request is still sent.
-std::optional<Line> first_step_of(Line line) {
+std::optional<UserLine> first_step_of(UserLine line) {
   const auto command = script::parse_command_text("", line.text);
   const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
   if (plain == nullptr || !plain->row->is_call || plain->arguments.is_on("--slow"))
@@ -44,7 +44,7 @@ std::optional<Line> first_step_of(Line line) {
   return line;
 }
 
-std::optional<Line> line_of(const script::CommandBody& body, const std::string& typed) {
+std::optional<UserLine> line_of(const script::CommandBody& body, const std::string& typed) {
   const auto kind = kind_of(body);
   if (!kind) return wait_of_continue(body);
   const auto* plain = get_if<script::PlainCommand>(&body);
@@ -52,30 +52,30 @@ std::optional<Line> line_of(const script::CommandBody& body, const std::string& 
   if (plain != nullptr && !plain->row->is_call && script::names_a_password(typed))
     return std::nullopt;
   const std::string meant = script::to_text(body);
-  if (typed == meant) return Line{.text = meant, .kind = *kind};
+  if (typed == meant) return UserLine{.text = meant, .kind = *kind};
   const auto same = parse_line(typed);
   const bool is_usable = same && script::parse_command_text("", same->text)->body == body;
-  return Line{.text = is_usable ? same->text : meant, .kind = *kind};
+  return UserLine{.text = is_usable ? same->text : meant, .kind = *kind};
 }
 
 }  // namespace
 
-Scenario::CommandStart Scenario::start_of(const script::Interpreter& run) {
+EditableScenario::CommandStart EditableScenario::start_of(const script::Interpreter& run) {
   return {run.timeline().branch(), run.timeline().position(), run.timeline().at_tip()};
 }
 
-void Scenario::start_over(const script::Interpreter& run) {
+void EditableScenario::start_over(const script::Interpreter& run) {
   *this = {};
   adoptions_ = run.adoptions();
   config_ = run.timeline().config();
   const std::string text =
       config_ == sim::WorldConfig() ? "cluster 3" : script::cluster_line(config_);
-  branches_[0].lines.push_back({.text = text, .kind = Line::Kind::Cluster, .id = next_id_++});
+  branches_[0].lines.push_back({.text = text, .kind = UserLine::Kind::Cluster, .id = next_id_++});
   if (!config_.program.empty() || config_.function != nullptr)
     refusal_ = "This run executes your own code. `rerun` plays it again after you change that.";
 }
 
-Scenario::BranchLines& Scenario::enter_branch(const script::Interpreter& run) {
+EditableScenario::BranchLines& EditableScenario::enter_branch(const script::Interpreter& run) {
   const sim::Timeline& timeline = run.timeline();
   const auto fits = [&](const auto& one) {
     return one.first < timeline.branches().size() &&
@@ -98,16 +98,16 @@ Scenario::BranchLines& Scenario::enter_branch(const script::Interpreter& run) {
 }
 
 // A `when` stays if its fault has fired on the new branch or still may, wherever it was typed.
-Scenario::BranchLines Scenario::forked(const BranchLines& source, std::size_t fork,
-                                       const script::Interpreter& run) {
+EditableScenario::BranchLines EditableScenario::forked(const BranchLines& source, std::size_t fork,
+                                                       const script::Interpreter& run) {
   const auto fired = run.conditions().fired(run.timeline(), SIZE_MAX);
-  Lines all = source.lines;
+  UserLines all = source.lines;
   all.insert(all.end(), armed_in_past_.begin(), armed_in_past_.end());
   armed_in_past_.clear();
   BranchLines out{.lines = {}};
-  for (Line& line : all) {
+  for (UserLine& line : all) {
     const bool is_later = line.end > fork;
-    if (line.kind == Line::Kind::WaitingFault) {
+    if (line.kind == UserLine::Kind::WaitingFault) {
       line.begin = line.end = std::min(line.begin, fork);
       if (!out.lines.empty()) line.begin = line.end = std::max(line.begin, out.lines.back().end);
       const bool is_alive =
@@ -118,20 +118,20 @@ Scenario::BranchLines Scenario::forked(const BranchLines& source, std::size_t fo
     const auto sent = is_later && line.begin < fork ? first_step_of(line) : std::nullopt;
     if (!is_later || sent) {
       out.lines.push_back(sent.value_or(line));
-    } else if (line.begin >= fork || (line.kind == Line::Kind::Wait && !line.is_spelled)) {
+    } else if (line.begin >= fork || (line.kind == UserLine::Kind::Wait && !line.is_spelled)) {
       out.offered.push_back(line.text);
     }
   }
   return out;
 }
 
-void Scenario::record(const script::Interpreter& run, const CommandStart& start,
-                      const script::CommandBody& body, const std::string& typed,
-                      const script::Outcome& outcome) {
+void EditableScenario::record(const script::Interpreter& run, const CommandStart& start,
+                              const script::CommandBody& body, const std::string& typed,
+                              const script::Outcome& outcome) {
   BranchLines& listed = enter_branch(run);
-  std::optional<Line> line = line_of(body, typed);
+  std::optional<UserLine> line = line_of(body, typed);
   if (!line) return;
-  if (line->kind == Line::Kind::Cluster) {
+  if (line->kind == UserLine::Kind::Cluster) {
     if (!outcome.error) listed.lines.front().text = line->text;
     return;
   }
@@ -140,7 +140,7 @@ void Scenario::record(const script::Interpreter& run, const CommandStart& start,
   line->id = next_id_++;
   line->begin = start.position;
   if (!start.is_at_tip && !is_new_branch) {
-    if (line->kind != Line::Kind::WaitingFault || outcome.error) return;
+    if (line->kind != UserLine::Kind::WaitingFault || outcome.error) return;
     note_outcome(*line, body, run, outcome);
     return armed_in_past_.push_back(*std::move(line));
   }
@@ -149,13 +149,13 @@ void Scenario::record(const script::Interpreter& run, const CommandStart& start,
   const bool has_steps = line->end > line->begin;
   const bool is_stopped =
       run.break_met() ||
-      (outcome.error && outcome.error->code == Errc::Budget && line->kind != Line::Kind::Wait);
+      (outcome.error && outcome.error->code == Errc::Budget && line->kind != UserLine::Kind::Wait);
   if (has_steps && is_stopped) line = first_step_of(*std::move(line));
   if (line && (has_steps || line->error.empty())) listed.lines.push_back(*std::move(line));
 }
 
-bool Scenario::fill_gap(const script::Interpreter& run, std::size_t end, Lines& lines,
-                        const ProgressCallback& progress) {
+bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end, UserLines& lines,
+                                const ProgressCallback& progress) {
   const sim::Timeline& timeline = run.timeline();
   const std::size_t begin = lines.back().end;
   for (std::size_t at = begin + 1; at <= end && refusal_.empty(); ++at)
@@ -164,38 +164,38 @@ bool Scenario::fill_gap(const script::Interpreter& run, std::size_t end, Lines& 
     return spell_steps(timeline, {begin, end, run.conditions().fired(timeline, SIZE_MAX)}, lines,
                        progress);
   }
-  for (Line& line : recorded_lines(timeline, begin, end)) {
+  for (UserLine& line : recorded_lines(timeline, begin, end)) {
     const auto parsed = parse_line(line.text);
-    line.kind = parsed ? parsed->kind : Line::Kind::Wait;
+    line.kind = parsed ? parsed->kind : UserLine::Kind::Wait;
     line.is_recorded = true;
-    if (line.kind != Line::Kind::Cluster) lines.push_back(std::move(line));
+    if (line.kind != UserLine::Kind::Cluster) lines.push_back(std::move(line));
   }
   lines.back().end = end;
   return true;
 }
 
-bool Scenario::follow(const script::Interpreter& run, const ProgressCallback& progress) {
+bool EditableScenario::follow(const script::Interpreter& run, const ProgressCallback& progress) {
   BranchLines& listed = enter_branch(run);
-  Lines& lines = listed.lines;
-  const Lines rest(lines.begin() + static_cast<std::ptrdiff_t>(listed.gapless), lines.end());
+  UserLines& lines = listed.lines;
+  const UserLines rest(lines.begin() + static_cast<std::ptrdiff_t>(listed.gapless), lines.end());
   lines.resize(listed.gapless);
   bool goes_on = true;
   const auto reach = [&](std::size_t position) {
     goes_on = goes_on && (lines.back().end >= position || fill_gap(run, position, lines, progress));
     if (goes_on) listed.gapless = lines.size();
   };
-  for (const Line& line : rest) {
+  for (const UserLine& line : rest) {
     reach(line.begin);
     lines.push_back(line);
   }
   reach(length_of_branch(run.timeline()));
-  for (Line& line : lines) {
+  for (UserLine& line : lines) {
     if (line.id == 0) line.id = next_id_++;
   }
   return goes_on;
 }
 
-bool Scenario::witness(const script::Interpreter& run, std::size_t max_steps) {
+bool EditableScenario::witness(const script::Interpreter& run, std::size_t max_steps) {
   const sim::Timeline& timeline = run.timeline();
   const bool is_valid = observation_ && observation_->world.config() == timeline.config() &&
                         observation_->world.steps() <=
@@ -214,7 +214,7 @@ bool Scenario::witness(const script::Interpreter& run, std::size_t max_steps) {
   return true;
 }
 
-WitnessedRun Scenario::witnessed(const script::Interpreter& run) const {
+WitnessedRun EditableScenario::witnessed(const script::Interpreter& run) const {
   return {observation_->world, observation_->witness,
           run.conditions().fired(run.timeline(), SIZE_MAX)};
 }

@@ -1,5 +1,5 @@
-// Scenario is a run as a document: the lines that made its current branch, each with its result. Changing a line plays
-// the scenario again and replaces the branch. docs/scenario.md describes it for users.
+// EditableScenario is a run as a document: the lines that made its current branch, each with its result. Changing a
+// line plays the scenario again and replaces the branch. docs/scenario.md describes it for users.
 //
 // Recording costs a command almost nothing. Steps that no typed line accounts for stay a gap between two lines, until
 // follow() spells them.
@@ -21,7 +21,7 @@
 
 namespace orrery::scenario {
 
-class Scenario {
+class EditableScenario {
  public:
   // -- Recording
   struct CommandStart {
@@ -38,7 +38,7 @@ class Scenario {
   bool follow(const script::Interpreter& run, const ProgressCallback& progress = {});
 
   // -- Reading. requires: follow() has succeeded since the run last changed
-  const Lines& lines() const { return listed().lines; }
+  const UserLines& lines() const { return listed().lines; }
   const sim::WorldConfig& config() const { return config_; }
   // The lines that came later, before the user acted in the past.
   const std::vector<std::string>& offered() const { return listed().offered; }
@@ -49,19 +49,20 @@ class Scenario {
   // requires: witness() has returned true
   WitnessedRun witnessed(const script::Interpreter& run) const;
   // The line's result before the last edit, or null.
-  const std::string* earlier_result(const Line& line) const;
+  const std::string* earlier_result(const UserLine& line) const;
 
   // -- Editing
   // Replaces the lines, and the branch with their run. The result is a remark for the user, or empty. Errors leave
   // everything as it was.
-  Result<std::string> edit(script::Interpreter& run, Lines lines, const ProgressCallback& progress);
+  Result<std::string> edit(script::Interpreter& run, UserLines lines,
+                           const ProgressCallback& progress);
   // Makes the last two edits one.
   void join_last_edits();
   std::size_t edit_count() const { return history_.size(); }
   // Takes back the last edit. Lines that were added since stay.
   Result<void> undo(script::Interpreter& run, const ProgressCallback& progress);
   // Starts a new run from these lines. Errors: those of the first line, or Budget if it was canceled.
-  Result<void> open(script::Interpreter& run, Lines lines, const ProgressCallback& progress);
+  Result<void> open(script::Interpreter& run, UserLines lines, const ProgressCallback& progress);
 
   // -- Files
   // The lines of a script that repeats the branch step for step, and so fails nowhere but at an `expect`.
@@ -76,7 +77,7 @@ class Scenario {
 
  private:
   struct BranchLines {
-    Lines lines;
+    UserLines lines;
     std::size_t gapless = 1;  // how many lines are known to follow each other
     std::vector<std::string> offered = {};
   };
@@ -91,17 +92,17 @@ class Scenario {
   void start_over(const script::Interpreter& run);
   BranchLines& enter_branch(const script::Interpreter& run);
   BranchLines forked(const BranchLines& source, std::size_t fork, const script::Interpreter& run);
-  bool fill_gap(const script::Interpreter& run, std::size_t end, Lines& lines,
+  bool fill_gap(const script::Interpreter& run, std::size_t end, UserLines& lines,
                 const ProgressCallback& progress);
-  void take_played(const script::Interpreter& run, Lines lines, const Player& player);
-  Result<std::string> replace(script::Interpreter& run, Lines lines,
+  void take_played(const script::Interpreter& run, UserLines lines, const LinePlayer& player);
+  Result<std::string> replace(script::Interpreter& run, UserLines lines,
                               const ProgressCallback& progress);
 
   std::optional<std::uint64_t> adoptions_;  // the interpreter's count when the lines began
   sim::WorldConfig config_;                 // that the first line gave
   std::map<sim::BranchId, BranchLines> branches_;
   sim::BranchId branch_ = 0;
-  Lines armed_in_past_;  // `when` lines that belong to the branch which the next action starts
+  UserLines armed_in_past_;  // `when` lines that belong to the branch which the next action starts
   std::uint64_t next_id_ = 1;
   std::string refusal_;
   std::optional<Observation> observation_;

@@ -20,7 +20,8 @@ Result<std::ptrdiff_t> index_in(const std::string& number, std::size_t count) {
 }
 
 // Several lines come as one quoted word, with \n between them.
-Result<Lines> lines_in_text(std::string typed, std::uint32_t members, script::Outcome& outcome) {
+Result<UserLines> lines_in_text(std::string typed, std::uint32_t members,
+                                script::Outcome& outcome) {
   const script::SourceLine source{"line", 1, typed};
   script::Scanner scanner(source);
   if (const auto word = scanner.word(); word && word->quoted && scanner.at_end())
@@ -30,7 +31,7 @@ Result<Lines> lines_in_text(std::string typed, std::uint32_t members, script::Ou
     outcome.add(script::Piece::Kind::Note,
                 text("left out as pasted output: {}\n", count_text(paste.output_lines, "line")));
   }
-  Lines out;
+  UserLines out;
   for (const PastedLine& line : paste.lines) {
     if (!line.error.empty())
       return fail(Errc::Syntax, text("{}: {}", excerpt(line.text), line.error));
@@ -40,9 +41,9 @@ Result<Lines> lines_in_text(std::string typed, std::uint32_t members, script::Ou
   return out;
 }
 
-Result<Lines> edited_lines(const Scenario& scenario, const script::Arguments& arguments,
-                           script::Outcome& outcome) {
-  Lines lines = scenario.lines();
+Result<UserLines> edited_lines(const EditableScenario& scenario, const script::Arguments& arguments,
+                               script::Outcome& outcome) {
+  UserLines lines = scenario.lines();
   if (arguments.has("replay")) {
     if (scenario.offered().empty())
       return fail(Errc::InvalidState, "no lines came later than your last action");
@@ -57,13 +58,14 @@ Result<Lines> edited_lines(const Scenario& scenario, const script::Arguments& ar
   if (!at || !to) return fail(at ? to.error() : at.error());
   auto added = arguments.has("TEXT")
                    ? lines_in_text(arguments.text("TEXT"), scenario.config().members, outcome)
-                   : Lines();
+                   : UserLines();
   if (!added) return added;
   if (arguments.has("move")) added->push_back(*(lines.begin() + *at));
   if (arguments.has("edit")) added->front().id = (lines.begin() + *at)->id;
   if (!arguments.has("insert")) lines.erase(lines.begin() + *at);
   // A pasted script brings its own cluster.
-  if (arguments.has("insert") && added->front().kind == Line::Kind::Cluster && lines.size() == 1)
+  if (arguments.has("insert") && added->front().kind == UserLine::Kind::Cluster &&
+      lines.size() == 1)
     return added;
   lines.insert(lines.begin() + *to, added->begin(), added->end());
   return lines;
@@ -71,22 +73,22 @@ Result<Lines> edited_lines(const Scenario& scenario, const script::Arguments& ar
 
 }  // namespace
 
-Result<void> catch_up(Scenario& scenario, script::Interpreter& run) {
+Result<void> catch_up(EditableScenario& scenario, script::Interpreter& run) {
   const ProgressCallback progress = run.progress_callback();
   bool goes_on = scenario.follow(run, progress);
   while (goes_on && !scenario.witness(run, 256)) goes_on = progress.lasts(0, 0);
   return goes_on ? Result<void>() : run.stopped();
 }
 
-std::string listing(const Scenario& scenario, const script::Interpreter& run) {
+std::string listing(const EditableScenario& scenario, const script::Interpreter& run) {
   constexpr std::size_t kWidestColumn = 44;
   std::size_t width = 0;
-  for (const Line& line : scenario.lines())
+  for (const UserLine& line : scenario.lines())
     width = std::max(width, std::min(line.text.size(), kWidestColumn));
   const WitnessedRun seen = scenario.witnessed(run);
   std::string out;
   std::size_t number = 0;
-  for (const Line& line : scenario.lines()) {
+  for (const UserLine& line : scenario.lines()) {
     std::string result = result_of(line, seen).text;
     const std::string* earlier = scenario.earlier_result(line);
     if (earlier != nullptr && *earlier != result && !earlier->empty())
@@ -97,7 +99,7 @@ std::string listing(const Scenario& scenario, const script::Interpreter& run) {
   return out;
 }
 
-Result<void> run_scenario_command(Scenario& scenario, script::Interpreter& run,
+Result<void> run_scenario_command(EditableScenario& scenario, script::Interpreter& run,
                                   const script::Arguments& arguments, script::Outcome& outcome) {
   const auto note = [&](const std::string& line) {
     if (!line.empty()) outcome.add(script::Piece::Kind::Note, line + "\n");
@@ -110,7 +112,7 @@ Result<void> run_scenario_command(Scenario& scenario, script::Interpreter& run,
   if (arguments.has("undo")) {
     if (auto done = scenario.undo(run, run.progress_callback()); !done) return done;
   } else if (changes) {
-    const auto remark = edited_lines(scenario, arguments, outcome).and_then([&](Lines lines) {
+    const auto remark = edited_lines(scenario, arguments, outcome).and_then([&](UserLines lines) {
       return scenario.edit(run, std::move(lines), run.progress_callback());
     });
     if (!remark) return fail(remark.error());

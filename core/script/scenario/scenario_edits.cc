@@ -8,9 +8,9 @@
 
 namespace orrery::scenario {
 
-struct Scenario::BeforeEdit {
+struct EditableScenario::BeforeEdit {
   script::Interpreter run;
-  Scenario scenario;                             // without its history
+  EditableScenario scenario;                     // without its history
   std::map<std::uint64_t, std::string> results;  // by the line's ID
   // -- right after the edit
   std::uint64_t next_id = 0;
@@ -58,7 +58,7 @@ Result<sim::Timeline> grafted(sim::Timeline onto, const sim::Timeline& played) {
 
 // A mark after the first changed step stays with the line that it follows. Returns the names of those that cannot.
 std::vector<std::string> move_marks(script::Interpreter& run, const sim::Timeline& old_timeline,
-                                    const Lines& old_lines, const Lines& lines) {
+                                    const UserLines& old_lines, const UserLines& lines) {
   const sim::Timeline& timeline = run.timeline();
   const std::string& replaced = old_timeline.branches()[old_timeline.branch()].name;
   const bool is_same_cluster = timeline.config() == old_timeline.config();
@@ -69,9 +69,9 @@ std::vector<std::string> move_marks(script::Interpreter& run, const sim::Timelin
   const script::MarkSet marks = std::exchange(run.marks(), {});
   for (script::TimelineMark mark : marks.all()) {
     const bool is_replaced = mark.branch == replaced && !keeps_all;
-    const auto old = std::ranges::find(old_lines, mark.position, &Line::end);
+    const auto old = std::ranges::find(old_lines, mark.position, &UserLine::end);
     const auto now =
-        old == old_lines.end() ? lines.end() : std::ranges::find(lines, old->id, &Line::id);
+        old == old_lines.end() ? lines.end() : std::ranges::find(lines, old->id, &UserLine::id);
     const bool can_stay = is_replaced ? mark.position <= common || now != lines.end() : has_others;
     if (is_replaced) mark.branch = timeline.branches()[timeline.branch()].name;
     if (is_replaced && can_stay && mark.position > common) mark.position = now->end;
@@ -82,8 +82,9 @@ std::vector<std::string> move_marks(script::Interpreter& run, const sim::Timelin
 
 }  // namespace
 
-void Scenario::take_played(const script::Interpreter& run, Lines lines, const Player& player) {
-  for (Line& line : lines) {
+void EditableScenario::take_played(const script::Interpreter& run, UserLines lines,
+                                   const LinePlayer& player) {
+  for (UserLine& line : lines) {
     if (line.id == 0) line.id = next_id_++;
     line.is_spelled = false;
   }
@@ -95,13 +96,13 @@ void Scenario::take_played(const script::Interpreter& run, Lines lines, const Pl
   observation_ = Observation{branch_, player.world(), player.witness()};
 }
 
-Result<std::string> Scenario::replace(script::Interpreter& run, Lines lines,
-                                      const ProgressCallback& progress) {
+Result<std::string> EditableScenario::replace(script::Interpreter& run, UserLines lines,
+                                              const ProgressCallback& progress) {
   const bool is_same_cluster = lines.front().text == this->lines().front().text;
   const auto config =
       is_same_cluster ? config_ : config_of(lines.front().text, config_.settings.model());
   if (!config) return fail(config.error());
-  Player player(*config, Player::Use::Shown);
+  LinePlayer player(*config, LinePlayer::Use::Shown);
   if (!player.play_all(lines, progress)) return edit_stopped();
   const sim::Timeline old = run.timeline();
   Result<sim::Timeline> timeline = player.run().timeline();
@@ -114,7 +115,7 @@ Result<std::string> Scenario::replace(script::Interpreter& run, Lines lines,
   if (keeps_branches) timeline = grafted(*unedited_, *timeline);
   if (!timeline) return fail(timeline.error());
   if (!keeps_branches) unedited_.reset();
-  const Lines old_lines = this->lines();
+  const UserLines old_lines = this->lines();
   run.continue_as(player.run(), *std::move(timeline));
   config_ = *config;
   take_played(run, std::move(lines), player);
@@ -124,11 +125,11 @@ Result<std::string> Scenario::replace(script::Interpreter& run, Lines lines,
   return lost.empty() ? "" : text("these marks have no place any more: {}", joined(lost, ", "));
 }
 
-Result<std::string> Scenario::edit(script::Interpreter& run, Lines lines,
-                                   const ProgressCallback& progress) {
+Result<std::string> EditableScenario::edit(script::Interpreter& run, UserLines lines,
+                                           const ProgressCallback& progress) {
   if (!refusal_.empty()) return fail(Errc::Unsupported, refusal_);
-  if (lines.empty() || lines.front().kind != Line::Kind::Cluster ||
-      std::ranges::count(lines, Line::Kind::Cluster, &Line::kind) != 1) {
+  if (lines.empty() || lines.front().kind != UserLine::Kind::Cluster ||
+      std::ranges::count(lines, UserLine::Kind::Cluster, &UserLine::kind) != 1) {
     return fail(Errc::InvalidArgument, "line 1, and no other, must be `cluster`");
   }
   while (!witness(run, 256)) {
@@ -137,7 +138,7 @@ Result<std::string> Scenario::edit(script::Interpreter& run, Lines lines,
   auto before = std::make_shared<BeforeEdit>(BeforeEdit{run, *this, {}});
   before->scenario.history_.clear();
   const WitnessedRun seen = witnessed(run);
-  for (const Line& line : this->lines()) before->results[line.id] = result_of(line, seen).text;
+  for (const UserLine& line : this->lines()) before->results[line.id] = result_of(line, seen).text;
   auto remark = replace(run, std::move(lines), progress);
   if (!remark) return remark;
   before->next_id = next_id_;
@@ -147,7 +148,7 @@ Result<std::string> Scenario::edit(script::Interpreter& run, Lines lines,
   return remark;
 }
 
-void Scenario::join_last_edits() {
+void EditableScenario::join_last_edits() {
   const auto last = history_.back();
   history_.pop_back();
   auto joined_edit = std::make_shared<BeforeEdit>(*history_.back());
@@ -156,17 +157,17 @@ void Scenario::join_last_edits() {
   history_.back() = std::move(joined_edit);
 }
 
-const std::string* Scenario::earlier_result(const Line& line) const {
+const std::string* EditableScenario::earlier_result(const UserLine& line) const {
   if (history_.empty()) return nullptr;
   const auto found = history_.back()->results.find(line.id);
   return found == history_.back()->results.end() ? nullptr : &found->second;
 }
 
-Result<void> Scenario::undo(script::Interpreter& run, const ProgressCallback& progress) {
+Result<void> EditableScenario::undo(script::Interpreter& run, const ProgressCallback& progress) {
   if (history_.empty()) return fail(Errc::InvalidState, "there is no edit to undo");
   const auto before = history_.back();
-  Lines lines = before->scenario.lines();
-  for (const Line& line : this->lines()) {
+  UserLines lines = before->scenario.lines();
+  for (const UserLine& line : this->lines()) {
     if (line.id >= before->next_id) lines.push_back(line);
   }
   const bool has_gone_on = lines.size() != before->scenario.lines().size() ||
@@ -186,11 +187,11 @@ Result<void> Scenario::undo(script::Interpreter& run, const ProgressCallback& pr
   return {};
 }
 
-Result<void> Scenario::open(script::Interpreter& run, Lines lines,
-                            const ProgressCallback& progress) {
+Result<void> EditableScenario::open(script::Interpreter& run, UserLines lines,
+                                    const ProgressCallback& progress) {
   const auto config = config_of(lines.front().text, server::kServerModel);
   if (!config) return fail(config.error());
-  Player player(*config, Player::Use::Shown);
+  LinePlayer player(*config, LinePlayer::Use::Shown);
   if (!player.play_all(lines, progress)) return fail(Errc::Budget, "opening was stopped");
   run.adopt(sim::Timeline(*config));
   start_over(run);

@@ -12,10 +12,10 @@ namespace orrery::scenario {
 namespace {
 
 // Plays the lines. Returns nothing unless they give exactly the steps of the timeline's branch.
-std::optional<Player> repeating(const sim::Timeline& timeline, const sim::WorldConfig& config,
-                                Lines& lines, const ProgressCallback& progress) {
+std::optional<LinePlayer> repeating(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                                    UserLines& lines, const ProgressCallback& progress) {
   const std::size_t length = timeline.branches()[timeline.branch()].length();
-  Player player(config, Player::Use::Trial);
+  LinePlayer player(config, LinePlayer::Use::Trial);
   player.stop_after(length);
   if (!player.play_all(lines, progress) || player.position() != length) return std::nullopt;
   for (std::size_t at = 1; at <= length; ++at) {
@@ -26,22 +26,22 @@ std::optional<Player> repeating(const sim::Timeline& timeline, const sim::WorldC
   return player;
 }
 
-bool stops_a_script(const Line& line) {
-  return !line.error.empty() && line.kind != Line::Kind::Check;
+bool stops_a_script(const UserLine& line) {
+  return !line.error.empty() && line.kind != UserLine::Kind::Check;
 }
 
 }  // namespace
 
-Result<std::vector<std::string>> Scenario::script_lines(const script::Interpreter& run,
-                                                        const ProgressCallback& progress) {
+Result<std::vector<std::string>> EditableScenario::script_lines(const script::Interpreter& run,
+                                                                const ProgressCallback& progress) {
   const sim::Timeline& timeline = run.timeline();
   const auto canceled = [] {
     return fail(Errc::Budget, "saving the run as a script was canceled");
   };
   if (!follow(run, progress)) return canceled();
-  Lines lines;
+  UserLines lines;
   std::multimap<std::size_t, std::string> comments;  // by the index of the next line
-  for (Line line : this->lines()) {
+  for (UserLine line : this->lines()) {
     line.is_spelled = false;
     if (!stops_a_script(line)) {
       lines.push_back(std::move(line));
@@ -58,7 +58,7 @@ Result<std::vector<std::string>> Scenario::script_lines(const script::Interprete
   // A rewind into the middle of a fault can leave steps that only the fault's single actions describe.
   if (!is_exact) {
     comments.clear();
-    lines = {{.text = script::cluster_line(timeline.config()), .kind = Line::Kind::Cluster}};
+    lines = {{.text = script::cluster_line(timeline.config()), .kind = UserLine::Kind::Cluster}};
     if (!spell_steps(timeline, {0, this->lines().back().end}, lines, progress)) return canceled();
   }
   std::vector<std::string> out;
@@ -71,15 +71,16 @@ Result<std::vector<std::string>> Scenario::script_lines(const script::Interprete
   return out;
 }
 
-std::vector<script::RecordedProbe> Scenario::saved_lines(const script::Interpreter& run) {
-  const auto says_more = [](const Line& line) {
-    return !line.is_recorded && line.kind != Line::Kind::Cluster && line.kind != Line::Kind::Check;
+std::vector<script::RecordedProbe> EditableScenario::saved_lines(const script::Interpreter& run) {
+  const auto says_more = [](const UserLine& line) {
+    return !line.is_recorded && line.kind != UserLine::Kind::Cluster &&
+           line.kind != UserLine::Kind::Check;
   };
   // A lab's run has lines of its author, which may tell its answer.
   if (run.campaigns_alone() || std::ranges::none_of(enter_branch(run).lines, says_more)) return {};
   follow(run);
   std::vector<script::RecordedProbe> out;
-  for (const Line& line : lines()) {
+  for (const UserLine& line : lines()) {
     const bool shows_password = !line.is_recorded && script::names_a_password(line.text) &&
                                 run.world().config().version >= server::Version::V3_5;
     if (!refusal_.empty() || shows_password || line.text.find('\n') != std::string::npos) return {};
@@ -89,14 +90,15 @@ std::vector<script::RecordedProbe> Scenario::saved_lines(const script::Interpret
   return out;
 }
 
-bool Scenario::restore(script::Interpreter& run, const std::vector<script::RecordedProbe>& saved,
-                       const ProgressCallback& progress) {
+bool EditableScenario::restore(script::Interpreter& run,
+                               const std::vector<script::RecordedProbe>& saved,
+                               const ProgressCallback& progress) {
   start_over(run);
-  Lines lines;
+  UserLines lines;
   for (const script::RecordedProbe& probe : saved) {
     if (probe.kind != script::RecordedProbe::Kind::ScenarioLine) continue;
     auto line = parse_line(probe.text);
-    if (!line || (line->kind == Line::Kind::Cluster) != lines.empty()) return false;
+    if (!line || (line->kind == UserLine::Kind::Cluster) != lines.empty()) return false;
     lines.push_back(*std::move(line));
   }
   if (lines.empty()) return true;

@@ -28,9 +28,9 @@ class StepSpeller {
       : timeline_(timeline), steps_(steps), at_(steps.begin), world_(timeline_.world_at(at_)) {}
 
   // `waits_from` is where the wait begins that the first steps would extend.
-  std::optional<Lines> spell(std::size_t waits_from, const ProgressCallback& progress) {
+  std::optional<UserLines> spell(std::size_t waits_from, const ProgressCallback& progress) {
     waits_from_ = waits_from;
-    const Lines commands = recorded_lines(timeline_, steps_.begin, steps_.end);
+    const UserLines commands = recorded_lines(timeline_, steps_.begin, steps_.end);
     auto command = commands.begin();
     while (at_ < steps_.end) {
       if (!progress.lasts(at_, steps_.end)) return std::nullopt;
@@ -52,10 +52,10 @@ class StepSpeller {
   }
 
   // Plays the command, to see whether it still gives its steps. A rewind may have cut it short.
-  bool take_command(const Line& recorded, const ProgressCallback& progress) {
+  bool take_command(const UserLine& recorded, const ProgressCallback& progress) {
     auto command = script::parse_command_text("", recorded.text);
     const auto kind = command ? kind_of(command->body) : std::nullopt;
-    if (!kind || kind == Line::Kind::Cluster) return false;
+    if (!kind || kind == UserLine::Kind::Cluster) return false;
     // The end of a timed fault is among the later steps, and gets its own line.
     const script::PlainCommand plain =
         script::without_duration(get<script::PlainCommand>(command->body));
@@ -91,7 +91,7 @@ class StepSpeller {
     }
     const auto* submit = get_if<sim::Submit>(&action);
     add_line(submit == nullptr ? "perform " + sim::to_text(action) : sent_only(*submit, action),
-             submit == nullptr ? Line::Kind::Fault : Line::Kind::Request, at_ + 1);
+             submit == nullptr ? UserLine::Kind::Fault : UserLine::Kind::Request, at_ + 1);
   }
 
   static std::string sent_only(const sim::Submit& submit, const sim::Action& action) {
@@ -104,7 +104,7 @@ class StepSpeller {
     return script::to_text(out);
   }
 
-  void add_line(std::string text, Line::Kind kind, std::size_t end) {
+  void add_line(std::string text, UserLine::Kind kind, std::size_t end) {
     add_wait();
     out_.push_back({.text = std::move(text), .kind = kind, .begin = at_, .end = end});
     out_.back().is_recorded = true;
@@ -155,7 +155,7 @@ class StepSpeller {
 
   void add_spelled(std::string text, std::size_t end) {
     out_.push_back(
-        {.text = std::move(text), .kind = Line::Kind::Wait, .begin = waits_from_, .end = end});
+        {.text = std::move(text), .kind = UserLine::Kind::Wait, .begin = waits_from_, .end = end});
     out_.back().is_spelled = out_.back().is_recorded = true;
     waits_from_ = end;
   }
@@ -165,13 +165,13 @@ class StepSpeller {
   std::size_t at_;
   sim::World world_;
   std::size_t waits_from_ = 0;
-  Lines out_;
+  UserLines out_;
 };
 
 }  // namespace
 
-Lines recorded_lines(const sim::Timeline& timeline, std::size_t begin, std::size_t end) {
-  Lines out;
+UserLines recorded_lines(const sim::Timeline& timeline, std::size_t begin, std::size_t end) {
+  UserLines out;
   for (sim::BranchId id = timeline.branch(); end > begin; id = timeline.branches()[id].parent) {
     const sim::Branch& branch = timeline.branches()[id];
     for (std::size_t i = branch.commands.size(); i > 0 && end > begin; --i) {
@@ -186,7 +186,7 @@ Lines recorded_lines(const sim::Timeline& timeline, std::size_t begin, std::size
   return out;
 }
 
-bool spell_steps(const sim::Timeline& timeline, const StepsToSpell& steps, Lines& lines,
+bool spell_steps(const sim::Timeline& timeline, const StepsToSpell& steps, UserLines& lines,
                  const ProgressCallback& progress) {
   std::size_t kept = lines.size();
   while (kept > 0 && lines[kept - 1].is_spelled) --kept;

@@ -21,10 +21,10 @@ struct StepsToSpell {
 };
 
 // Appends to `lines`, whose last waits it may extend. Returns false if it was canceled, and then changes nothing.
-bool spell_steps(const sim::Timeline& timeline, const StepsToSpell& steps, Lines& lines,
+bool spell_steps(const sim::Timeline& timeline, const StepsToSpell& steps, UserLines& lines,
                  const ProgressCallback& progress);
 
 // The commands that the current branch has recorded between two positions, with the steps of each.
-Lines recorded_lines(const sim::Timeline& timeline, std::size_t begin, std::size_t end);
+UserLines recorded_lines(const sim::Timeline& timeline, std::size_t begin, std::size_t end);
 
 }  // namespace orrery::scenario

@@ -63,7 +63,8 @@ Json layout_answer(PageSession& session, const Json& question) {
           {"has_program", has_program},
           {"focus", focus},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(layout.granularity))},
-          {"text_percent", layout.text_percent}};
+          {"width_with_scenario", layout.width_with_scenario},
+{"text_percent", layout.text_percent}};
 }
 
 }  // namespace orrery::browser

@@ -114,6 +114,7 @@ class PanelHost {
     this.resized = new ResizeObserver(() => this.refresh());
     for (const event of ['stand', 'chosen']) run.addEventListener(event, () => this.refresh());
     run.addEventListener('fit', () => this.render());
+    addEventListener('resize', () => this.hasScenario && this.render());
     run.addEventListener('stand', () => this.followRun());
   }
 
@@ -278,8 +279,8 @@ class PanelHost {
     if (!this.isMaximized && !classList.contains('wide') && classList.contains('tall') && side.panels.includes('lab')) {
       return { ...root, kind: 'column', parts: [stack(PanelHost.namesIn(main), 2), stack(side.panels, 3)] };
     }
-    // Source needs the whole width, and a lecture has one picture.
-    const hasRoom = this.featured.length || this.opened.has('scenario') || !['source', 'lecture'].includes(this.layout?.name ?? '');
+    const leastWidth = this.layout?.width_with_scenario || Infinity;
+    const hasRoom = this.featured.length || this.opened.has('scenario') || innerWidth >= leastWidth;
     const lines = this.hasScenario && hasRoom ? [stack(['scenario'], main.share * kScenarioShare)] : [];
     if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side, ...lines] });
     const fits = classList.contains('roomy') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;

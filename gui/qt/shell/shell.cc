@@ -98,7 +98,10 @@ void WindowShell::connect_parts() {
     if (why_->hasFocus())
       QMetaObject::invokeMethod(this, &WindowShell::keep_focus_of_why, Qt::QueuedConnection);
   });
-  on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit_bars(); });
+  on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] {
+    fit_bars();
+    if (shows_scenario_ != wants_scenario()) follow_explainer();
+  });
   // Queued, because hiding the console inside a change of focus would start another.
   connect(qApp, &QApplication::focusChanged, this, &WindowShell::fit_bars, Qt::QueuedConnection);
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/shell.h"
@@ -116,14 +117,13 @@ DockLayout WindowShell::own_plan() const {
   return plan;
 }
 
-// Why? takes its column. Source needs the whole width, and a lecture has one picture.
+// Why? takes its column. Unasked, it appears only where the layout's own panels stay legible.
 bool WindowShell::wants_scenario() const {
   const ScenarioPanels& panels = session_->scenario_panels();
   const Explainer& explainer = session_->explainer();
-  if (!panels.shows_lines() || explainer.is_open() || !explainer.featured_panels().empty())
-    return false;
-  return panels.shows_map() || is_scenario_asked_for_ ||
-         (layout_->name != "source" && layout_->name != "lecture");
+  if (!panels.shows_lines() || explainer.is_open() || !explainer.featured_panels().empty()) return false;
+  const int least_width = layout_->width_with_scenario;
+  return panels.shows_map() || is_scenario_asked_for_ || (least_width > 0 && width() >= whole(*theme_, least_width));
 }
 
 void WindowShell::follow_explainer() {

@@ -6,13 +6,13 @@
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/scroll_list.h"
-#include "gui/scene/scenario/flow.h"
 #include "gui/scene/scenario/scenario_views.h"
+#include "gui/scene/scenario/text_flow.h"
 
 namespace orrery::scene {
 namespace {
 
-using outcomes::Verdict;
+using outcomes::CellVerdict;
 
 // units: pixels at 100 %
 constexpr double kMapMargin = 12;
@@ -26,7 +26,7 @@ struct VerdictLook {
   std::string_view meaning;
 };
 
-// In the order of Verdict.
+// In the order of CellVerdict.
 constexpr std::array kVerdictLooks{
     VerdictLook{Color::Card, Color::Line, Color::Muted, "not tried"},
     VerdictLook{Color::Faint, Color::None, Color::Muted, "not possible"},
@@ -41,7 +41,7 @@ constexpr std::array kVerdictLooks{
     VerdictLook{Color::Bad, Color::None, Color::OnAccent, "breaks a guarantee"},
 };
 
-const VerdictLook& look_of(Verdict verdict) {
+const VerdictLook& look_of(CellVerdict verdict) {
   return kVerdictLooks.at(static_cast<std::size_t>(verdict));
 }
 
@@ -80,7 +80,7 @@ class MapGrid {
     std::set<std::size_t> edges{0, model_.moments.size()};
     for (const outcomes::MapRow& row : model_.rows) {
       for (const outcomes::Band& band : row.bands) {
-        if (band.outcome.verdict == Verdict::Untried) continue;
+        if (band.outcome.verdict == CellVerdict::Untried) continue;
         edges.insert(band.first);
         if (band.first > 0) edges_.insert(band.first);
       }
@@ -153,7 +153,7 @@ class MapGrid {
       Item item{.area = at,
                 .name = text("{}, from \"{}\": {}", row.title, model_.moments[band.first],
                              outcomes::band_label(band))};
-      if (!row.is_fixed && band.outcome.verdict != Verdict::NotPossible) {
+      if (!row.is_fixed && band.outcome.verdict != CellVerdict::NotPossible) {
         item.view_action = text("outcomes try {} {}", index, band.first);
         item.drag = "outcomes drag";
         item.drop = text("{} {} {}", index, band.first, band.last);
@@ -164,7 +164,7 @@ class MapGrid {
 
   void draw_band(const outcomes::Band& band, const Rect& at, std::size_t row) {
     const VerdictLook& look = look_of(band.outcome.verdict);
-    canvas_.outline(at, look.fill, look.pen, 1, band.outcome.verdict <= Verdict::Open);
+    canvas_.outline(at, look.fill, look.pen, 1, band.outcome.verdict <= CellVerdict::Open);
     Rect room = at.adjusted(px(5), 0, -px(2), 0);
     const auto& tried = model_.tried;
     if (tried && tried->row == row && tried->column >= band.first && tried->column <= band.last) {
@@ -191,7 +191,7 @@ class MapGrid {
   std::set<std::size_t> edges_;  // the columns at which a band begins, without the first
 };
 
-void add_map_heading(Flow& flow, const OutcomesModel& model) {
+void add_map_heading(TextFlow& flow, const OutcomesModel& model) {
   flow.new_line(6);
   flow.button("with " + model.subject, "outcomes menu subject", model.menu == "subject", true);
   flow.button(model.during == model.subject ? "if a fault strikes during it"
@@ -202,7 +202,7 @@ void add_map_heading(Flow& flow, const OutcomesModel& model) {
   flow.new_line(4);
 }
 
-void add_map_menu(Flow& flow, const OutcomesModel& model) {
+void add_map_menu(TextFlow& flow, const OutcomesModel& model) {
   if (model.menu == "find") {
     flow.field({.verb = "outcomes find", .placeholder = "Paste an error, or write a condition"},
                false);
@@ -220,26 +220,26 @@ void add_map_menu(Flow& flow, const OutcomesModel& model) {
   }
 }
 
-void add_map_legend(Flow& flow, const OutcomesModel& model) {
-  std::set<Verdict> seen;
+void add_map_legend(TextFlow& flow, const OutcomesModel& model) {
+  std::set<CellVerdict> seen;
   for (const outcomes::MapRow& row : model.rows) {
     for (const outcomes::Band& band : row.bands) seen.insert(band.outcome.verdict);
   }
   flow.words("Outcomes seen:", Color::Text, Face::DenseStrong);
-  for (const Verdict verdict : seen)
+  for (const CellVerdict verdict : seen)
     flow.swatch(look_of(verdict).fill, look_of(verdict).pen, std::string(look_of(verdict).meaning));
-  flow.say(model.judgment, seen.contains(Verdict::Broken) ? Color::Bad : Color::Muted);
+  flow.say(model.judgment, seen.contains(CellVerdict::Broken) ? Color::Bad : Color::Muted);
   if (!model.breach.empty()) flow.link(model.breach, model.breach, "outcomes breach");
   flow.new_line(4);
 }
 
-void add_band_edge(Flow& flow, const std::string& words, const outcomes::BandEdge& edge) {
+void add_band_edge(TextFlow& flow, const std::string& words, const outcomes::BandEdge& edge) {
   flow.say(words + edge.sentence, Color::Text);
   if (!edge.source.empty())
     flow.link(edge.source, "Show the code at " + edge.source, "outcomes source " + edge.source);
 }
 
-void add_map_footer(Flow& flow, const OutcomesModel& model) {
+void add_map_footer(TextFlow& flow, const OutcomesModel& model) {
   if (model.story) {
     add_band_edge(flow, "This band begins: ", model.story->begins);
     if (model.story->ends) add_band_edge(flow, "It ends: ", *model.story->ends);
@@ -269,12 +269,12 @@ Picture draw_outcomes(const OutcomesModel& model, const Scene& scene) {
   canvas.forbid_zoom();
   if (model.rows.empty()) return canvas.finish({});
   const double margin = canvas.px(kMapMargin);
-  Flow above(scene, canvas, margin, canvas.width() - margin);
+  TextFlow above(scene, canvas, margin, canvas.width() - margin);
   add_map_heading(above, model);
   model.menu.empty() ? add_map_legend(above, model) : add_map_menu(above, model);
   above.place(canvas, 0, canvas.height());
   if (!model.menu.empty()) return canvas.finish({});
-  Flow below(scene, canvas, margin, canvas.width() - margin);
+  TextFlow below(scene, canvas, margin, canvas.width() - margin);
   add_map_footer(below, model);
   const double bottom = std::max(above.height(), canvas.height() - below.height());
   MapGrid(model, scene, canvas, Rect(0, above.height(), canvas.width(), bottom - above.height()))

@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "gui/scene/base/scroll_list.h"
-#include "gui/scene/scenario/flow.h"
 #include "gui/scene/scenario/scenario_views.h"
+#include "gui/scene/scenario/text_flow.h"
 
 namespace orrery::scene {
 namespace {
@@ -39,7 +39,7 @@ class ScenarioList {
         blocks_.size() - last_page, blocks_.size());
     double top = window.top();
     for (std::size_t i = first; i < blocks_.size() && top < window.bottom(); ++i) {
-      Flow flow = laid_out(blocks_[i]);
+      TextFlow flow = laid_out(blocks_[i]);
       flow.place(canvas_, top, window.bottom());
       top += flow.height();
     }
@@ -76,14 +76,14 @@ class ScenarioList {
     return last;
   }
 
-  Flow laid_out(const Block& block) const {
+  TextFlow laid_out(const Block& block) const {
     return block.is_draft ? draft_line(block.index) : row(block.index);
   }
 
-  Flow draft_line(std::size_t index) const {
+  TextFlow draft_line(std::size_t index) const {
     const scenario::PastedLine& line = model_.draft->lines[index];
     const bool has_focus = index == draft_focus();
-    Flow flow(scene_, canvas_, px(kScenarioMargin), canvas_.width() - px(kScenarioMargin + 2));
+    TextFlow flow(scene_, canvas_, px(kScenarioMargin), canvas_.width() - px(kScenarioMargin + 2));
     flow.new_line(4);
     flow.field({.verb = text("scenario fix {}", index + 1),
                 .text = line.text,
@@ -97,7 +97,7 @@ class ScenarioList {
     return flow;
   }
 
-  void add_tools(Flow& flow, std::size_t number) const {
+  void add_tools(TextFlow& flow, std::size_t number) const {
     const auto action = [&](std::string_view verb) { return text("scenario {} {}", verb, number); };
     flow.new_line(2);
     flow.link("Edit", "Edit this line", action("edit"));
@@ -108,7 +108,7 @@ class ScenarioList {
     if (number > 1) flow.icon_link(Icon::Cross, "Delete this line", action("delete"));
   }
 
-  void add_result(Flow& flow, std::size_t index) const {
+  void add_result(TextFlow& flow, std::size_t index) const {
     const ScenarioRow& one = model_.rows[index];
     flow.new_line();
     flow.struck(one.earlier);
@@ -129,10 +129,10 @@ class ScenarioList {
     }
   }
 
-  Flow row(std::size_t index) const {
+  TextFlow row(std::size_t index) const {
     const ScenarioRow& one = model_.rows[index];
     const double left = px(kScenarioNumbers + (one.is_waiting ? 10 : 0));
-    Flow flow(scene_, canvas_, left, canvas_.width() - px(kScenarioMargin + 2));
+    TextFlow flow(scene_, canvas_, left, canvas_.width() - px(kScenarioMargin + 2));
     flow.new_line(5);
     flow.words(one.text, one.is_fault ? Color::Bad : Color::Text, Face::MonoDense);
     add_result(flow, index);
@@ -171,8 +171,9 @@ class ScenarioList {
   std::size_t followed_ = 0;
 };
 
-Flow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canvas& canvas) {
-  Flow flow(scene, canvas, canvas.px(kScenarioMargin), canvas.width() - canvas.px(kScenarioMargin));
+TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canvas& canvas) {
+  TextFlow flow(scene, canvas, canvas.px(kScenarioMargin),
+                canvas.width() - canvas.px(kScenarioMargin));
   flow.new_line(5);
   flow.say(model.notice, model.is_editable ? Color::Bad : Color::Muted);
   flow.new_line();
@@ -195,7 +196,7 @@ Flow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canva
 Picture draw_scenario(const ScenarioModel& model, const Scene& scene) {
   Canvas canvas(scene);
   canvas.forbid_zoom();
-  Flow footer = scenario_footer(model, scene, canvas);
+  TextFlow footer = scenario_footer(model, scene, canvas);
   const double bottom = std::max(0.0, canvas.height() - footer.height());
   ScenarioList(model, scene, canvas).draw(Rect(0, 0, canvas.width(), bottom));
   canvas.rule(bottom);

@@ -22,13 +22,15 @@ TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
   ASSERT_EQ(window().view(), WindowView::Debugger);
   // Without a key and a watcher, three of the views are empty and fold.
   run({"until leader != none", "put a 1", "watch a --prefix"});
-  for (const QSize size : {QSize(1280, 800), QSize(1440, 900), QSize(1920, 1080)}) {
+  for (const QSize size : {QSize(1280, 800), QSize(1366, 768), QSize(1440, 900), QSize(1920, 1080)}) {
     window().resize(size);
     user_.settle();
     ASSERT_EQ(window().size(), size);
+    const bool has_scenario = view(u"scenario"_s).isVisible();
+    EXPECT_EQ(has_scenario, size.width() >= 1366);
     for (const QString& name : kFourViews) {
       EXPECT_TRUE(view(name).isVisible());
-      EXPECT_GE(view(name).width(), 480) << name.toStdString();
+      EXPECT_GE(view(name).width(), has_scenario ? 430 : 480) << name.toStdString();
       EXPECT_GE(view(name).height(), 215) << name.toStdString();
     }
     for (const QWidget* widget : window().findChildren<QAbstractButton*>()) {

@@ -50,7 +50,8 @@ TEST_F(QuietWindow, TheExampleClusterHasAtMost151WordsInItsPanels) {
   rest();
   std::size_t words = 0;
   for (const auto& [name, face] : shell().dock_area()->faces()) {
-    if (!face.widget->isVisible()) continue;
+    // Scenario has the user's own words.
+    if (!face.widget->isVisible() || name == u"scenario"_s) continue;
     words += split_fields(text("{} {} {}", face.title.toStdString(), face.subtitle.toStdString(),
                                face.link.text.toStdString()))
                  .size();
@@ -88,7 +89,7 @@ TEST_F(QuietWindow, ToolsComeWithTheKeyboardOrATouchAndMoveNothing) {
     rest();
     const std::vector<Item> items = view(name).picture().items;
     EXPECT_FALSE(draws(name, prompt) || card(name).is_in_use());
-    for (int i = 0; i < 8 && !view(name).hasFocus(); ++i) user_.press(Qt::Key_F6);
+    for (int i = 0; i < 9 && !view(name).hasFocus(); ++i) user_.press(Qt::Key_F6);
     EXPECT_TRUE(draws(name, prompt) && card(name).is_in_use());
     for (const Item& item : items) {
       EXPECT_GT(std::ranges::count(view(name).picture().items, item.area, &Item::area), 0)

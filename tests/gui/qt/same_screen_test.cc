@@ -9,6 +9,7 @@
 #include "course/lab_catalog.h"
 #include "explain/replay_source.h"
 #include "gui/qt/panels/checks_model.h"
+#include "gui/session/scenario_panels.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
 namespace orrery::gui {
@@ -66,7 +67,10 @@ std::map<QString, std::string> texts_on_screen(testing::WindowDriver& user) {
   shell.leave_overlay();
   for (const QString& name : shell.panel_names()) {
     QWidget* panel = shell.panel(name);
-    if (auto* picture = qobject_cast<PicturePanel*>(panel)) {
+    // An opened run has the same lines, but no edits to undo.
+    if (name == q(kScenarioPanel)) {
+      out[name] = user.session().scenario_panels().script();
+    } else if (auto* picture = qobject_cast<PicturePanel*>(panel)) {
       out[name] = text_of_picture(*picture);
     } else if (name != q(kGuidePanel)) {
       panel->setFixedWidth(500);

@@ -144,7 +144,7 @@ TEST_F(Forms, TheAuthFormGrantsARangeThatExcludesItsEnd) {
 }
 
 TEST_F(Forms, PartitionsIntoGroupsOrOneWay) {
-  EXPECT_EQ(commands("partition", {{"first", "n2"}}).value(), CommandLines{"partition n2 | n1 n3"});
+  EXPECT_EQ(commands("partition", {{"first", "n2"}}).value(), CommandLines{"partition n2"});
   EXPECT_EQ(commands("partition", {{"first", "n2"}, {"second", "n3"}}).value(),
             CommandLines{"partition n2 | n3 | n1"});
   EXPECT_EQ(commands("partition", {{"first", "n2"}, {"direction", "in"}}).value(),

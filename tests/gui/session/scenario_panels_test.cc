@@ -33,7 +33,7 @@ class ScenarioPanelsTest : public ::testing::Test {
     return out;
   }
   // Tries the first cell with this verdict.
-  void try_band(outcomes::Verdict verdict) {
+  void try_band(outcomes::CellVerdict verdict) {
     const std::vector<outcomes::MapRow> map = panels().map_model().rows;
     for (std::size_t row = 0; row < map.size(); ++row) {
       for (const outcomes::Band& band : map[row].bands) {
@@ -89,9 +89,9 @@ TEST_F(ScenarioPanelsTest, ManyTriesAreOneEditWhichDiscardTakesBack) {
   apply("scenario line 3");
   apply("outcomes open");
   EXPECT_TRUE(rows()[4].can_differ);
-  try_band(outcomes::Verdict::Fails);
+  try_band(outcomes::CellVerdict::Fails);
   EXPECT_THAT(on.cursor_narration().telling.sentence.text, HasSubstr("no effect"));
-  try_band(outcomes::Verdict::TakesEffect);
+  try_band(outcomes::CellVerdict::TakesEffect);
   EXPECT_EQ(panels().lines_model().tried, 2U);
   EXPECT_THAT(rows()[3].result, HasSubstr("takes effect"));
   EXPECT_EQ(rows()[3].earlier, "OK");
@@ -106,7 +106,7 @@ TEST_F(ScenarioPanelsTest, ManyTriesAreOneEditWhichDiscardTakesBack) {
 TEST_F(ScenarioPanelsTest, AKeptFaultIsSavedAndHasItsWhy) {
   on.type("cluster 3|settle|put a 1|run 3s");
   apply("outcomes open");
-  try_band(outcomes::Verdict::TakesEffect);
+  try_band(outcomes::CellVerdict::TakesEffect);
   apply("scenario keep");
   apply("outcomes close");
   const std::vector<std::string> kept = texts();
@@ -125,7 +125,7 @@ TEST_F(ScenarioPanelsTest, EscapeStopsTheMapAndLeavesItsCellsUntried) {
   EXPECT_TRUE(panels().escape());
   EXPECT_FALSE(panels().has_work());
   EXPECT_EQ(panels().map_model().rows.back().bands.back().outcome.verdict,
-            outcomes::Verdict::Untried);
+            outcomes::CellVerdict::Untried);
   EXPECT_TRUE(panels().escape());
   EXPECT_FALSE(panels().shows_map());
 }

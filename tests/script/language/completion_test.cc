@@ -41,7 +41,7 @@ TEST(Completion, OffersTheWordsThatAreValidAtTheCursor) {
   EXPECT_EQ(completions("deliver n1"), (Completions{"n1->c1", "n1->n2"}));
   EXPECT_EQ(completions("deliver n1->n2 "), (Completions{"MsgApp", "MsgVote"}));
   EXPECT_EQ(completions("hold n1 "), (Completions{"apply", "raft"}));
-  EXPECT_EQ(completions("crash n1 "), (Completions{"at", "keep"}));
+  EXPECT_EQ(completions("crash n1 "), (Completions{"at", "for", "keep"}));
   EXPECT_EQ(completions("crash n1 keep "), (Completions{"all", "none", "torn"}));
   EXPECT_EQ(completions("crash n1 at raftB"), Completions{"raftBeforeSave"});
   EXPECT_EQ(completions("switch "), (Completions{"main", "what-if"}));

@@ -67,8 +67,8 @@ TEST(ParserErrors, EachErrorGivesTheLineTheColumnAndWhatWasExpected) {
       {"crash n2 at",
        "t.crank:1:12: expected a failpoint (e.g. raftBeforeSave), found the end of the "
        "line"},
-      {"crash n2 at walBeforeSync torn 1", "t.crank:1:27: expected keep, found \"torn\""},
-      {"crash n2 keep all keep none", "t.crank:1:19: expected at, found \"keep\""},
+      {"crash n2 at walBeforeSync torn 1", "t.crank:1:27: expected keep or for, found \"torn\""},
+      {"crash n2 keep all keep none", "t.crank:1:19: expected at or for, found \"keep\""},
       {"fire c1 tick", "t.crank:1:6: expected a member (e.g. n1, n2), found \"c1\""},
       {"partition n1 |",
        "t.crank:1:15: expected groups of members (e.g. n1 | n2 n3), found the end of the "

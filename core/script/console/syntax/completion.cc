@@ -67,6 +67,7 @@ Completions candidates_for(std::string_view placeholder, const CompletionNames& 
     const auto presets = server::preset_names();
     return {presets.begin(), presets.end()};
   }
+  if (placeholder == "EVENT") return {"committed", "elected", "proposed", "received"};
   if (placeholder == "BUGS") return bug_names();
   if (placeholder == "COMMAND") return command_names();
   Completions out;
@@ -86,8 +87,7 @@ Completions named(std::string_view command, const CompletionNames& names) {
 }
 
 bool has_expression(const CommandRow& row) {
-  return row.usage.ends_with("CONDITION") ||
-         row.usage.find("CONDITION ") != std::string_view::npos ||
+  return row.usage.find("CONDITION") != std::string_view::npos ||
          row.usage.find("ASSERTION") != std::string_view::npos || row.usage == "EXPR";
 }
 
@@ -140,7 +140,7 @@ Completion complete_arguments(std::string_view line, const CommandRow& row, std:
   Completions words = expected.words;
   bool in_expression = has_expression(row);
   for (const std::string& placeholder : expected.placeholders) {
-    in_expression = in_expression && is_expression(placeholder);
+    in_expression = in_expression && (is_expression(placeholder) || placeholder == "EVENT");
     add(words, placeholder == "NAME" ? named(row.name, names) : candidates_for(placeholder, names));
   }
   if (!in_expression) return finish(line, begin, std::move(words), to_text(expected));

@@ -1,5 +1,5 @@
-// Flow lays out words, links and buttons from left to right, and wraps them. The Scenario panel and the map draw their
-// text with it, each block into a picture of its own that is placed once its height is known.
+// TextFlow lays out words, links and buttons from left to right, and wraps them. The Scenario panel and the map draw
+// their text with it, each block into a picture of its own that is placed once its height is known.
 #pragma once
 
 #include <string>
@@ -8,9 +8,9 @@
 
 namespace orrery::scene {
 
-class Flow {
+class TextFlow {
  public:
-  Flow(const Scene& scene, const Canvas& canvas, double left, double right);
+  TextFlow(const Scene& scene, const Canvas& canvas, double left, double right);
 
   Picture& picture() { return picture_; }
   double height() const { return y_ + line_height_; }

@@ -1,4 +1,4 @@
-#include "gui/scene/scenario/flow.h"
+#include "gui/scene/scenario/text_flow.h"
 
 #include <algorithm>
 #include <utility>
@@ -15,20 +15,20 @@ constexpr double kFlowGap = 7;
 
 }  // namespace
 
-Flow::Flow(const Scene& scene, const Canvas& canvas, double left, double right)
+TextFlow::TextFlow(const Scene& scene, const Canvas& canvas, double left, double right)
     : measurer_(*scene.metrics.measurer),
       canvas_(canvas),
       left_(left),
       right_(std::max(right, left + canvas.px(30))),
       x_(left) {}
 
-void Flow::new_line(double gap) {
+void TextFlow::new_line(double gap) {
   y_ += std::exchange(line_height_, 0) + px(gap);
   x_ = left_;
 }
 
 // What follows a button on its line is centered beside it.
-Rect Flow::take(double width, double height) {
+Rect TextFlow::take(double width, double height) {
   if (x_ > left_ && x_ + width > right_) new_line(height > px(kFlowLine) ? 3 : 0);
   line_height_ = std::max(line_height_, height);
   const Rect out(x_, y_ + (line_height_ - height) / 2, std::min(width, right_ - x_), height);
@@ -36,7 +36,7 @@ Rect Flow::take(double width, double height) {
   return out;
 }
 
-Rect Flow::words(const std::string& text, Color color, Face face) {
+Rect TextFlow::words(const std::string& text, Color color, Face face) {
   Rect all;
   if (text.empty()) return all;
   for (const std::string& line : wrapped(measurer_, text, face, right_ - left_ - 2)) {
@@ -48,11 +48,11 @@ Rect Flow::words(const std::string& text, Color color, Face face) {
   return all;
 }
 
-void Flow::say(const std::string& text, Color color, Face face) {
+void TextFlow::say(const std::string& text, Color color, Face face) {
   if (!text.empty()) picture_.item({.area = words(text, color, face), .name = text});
 }
 
-void Flow::struck(const std::string& text) {
+void TextFlow::struck(const std::string& text) {
   const std::size_t first = picture_.shapes.size();
   words(text, Color::Muted);
   for (std::size_t i = first, end = picture_.shapes.size(); i < end; ++i) {
@@ -61,20 +61,20 @@ void Flow::struck(const std::string& text) {
   }
 }
 
-void Flow::link(const std::string& label, const std::string& name, const std::string& action) {
+void TextFlow::link(const std::string& label, const std::string& name, const std::string& action) {
   picture_.item({.area = words(label, Color::Accent, Face::DenseStrong),
                  .name = name,
                  .view_action = action});
 }
 
-void Flow::icon_link(Icon icon, const std::string& name, const std::string& action) {
+void TextFlow::icon_link(Icon icon, const std::string& name, const std::string& action) {
   const Rect at = take(px(kFlowLine), px(kFlowLine));
   picture_.icon(icon, at.centre(), px(12), Color::Accent, 1.8);
   picture_.item({.area = at, .name = name, .view_action = action});
 }
 
-void Flow::button(const std::string& label, const std::string& action, bool is_on,
-                  bool opens_menu) {
+void TextFlow::button(const std::string& label, const std::string& action, bool is_on,
+                      bool opens_menu) {
   const double arrow = opens_menu ? px(14) : 0;
   const Rect at = take(canvas_.text_width(label, Face::Dense) + px(18) + arrow, px(kFlowButton));
   const Color ink = is_on ? Color::OnAccent : Color::Text;
@@ -85,13 +85,13 @@ void Flow::button(const std::string& label, const std::string& action, bool is_o
   picture_.item({.area = at, .name = label, .view_action = action});
 }
 
-void Flow::swatch(Color fill, Color pen, const std::string& label) {
+void TextFlow::swatch(Color fill, Color pen, const std::string& label) {
   const Rect at = take(canvas_.text_width(label, Face::Dense) + px(24), px(kFlowLine));
   picture_.round(Rect(at.left(), at.centre().y() - px(6), px(12), px(12)), fill, pen, 1, px(2));
   picture_.text(from_x(at, at.left() + px(17)), label, Color::Text, Face::Dense);
 }
 
-void Flow::field(TextField field, bool is_wrong) {
+void TextFlow::field(TextField field, bool is_wrong) {
   field.area = take(right_ - left_, px(kFlowButton));
   field.takes_sentence = true;
   picture_.round(field.area, Color::Page, is_wrong ? Color::Bad : Color::Line, 1, px(4));
@@ -102,7 +102,7 @@ void Flow::field(TextField field, bool is_wrong) {
 }
 
 // Painters do not clip, so a line of text is shown whole or not at all.
-void Flow::place(Canvas& canvas, double top, double bottom) {
+void TextFlow::place(Canvas& canvas, double top, double bottom) {
   const auto fits = [&](Rect& area, bool may_be_cut) {
     area.translate(0, top);
     if (may_be_cut && area.top() < bottom && area.bottom() > bottom)

@@ -1,0 +1,42 @@
+#!/usr/bin/env python3
+"""Checks what Scenario says that a client got, for each kind of result.
+
+usage: client_result_test.py ORRERY
+"""
+
+import json
+import subprocess
+import sys
+import unittest
+
+ORRERY = sys.argv[1]
+
+
+def result_of(number, *lines):
+    """The result of one of the lines, counted from 0. They follow a put in a settled cluster that n3 leads."""
+    typed = f"cluster 3\nscenario insert 2 {json.dumps(chr(10).join(['settle', 'put a 1', *lines]))}\n"
+    printed = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=True).stdout
+    return next(line for line in printed.splitlines() if line.startswith(f"{number + 4:>3}  "))
+
+
+class ClientResult(unittest.TestCase):
+    def test_a_failed_write_says_whether_it_took_effect(self):
+        self.assertIn("takes effect", result_of(1, "when committed crash n1 for 1s", "put a 2 --endpoints=n1", "run 2s"))
+        self.assertIn("no effect", result_of(1, "when n1:received crash n1 for 1s", "put a 2 --endpoints=n1", "run 2s"))
+
+    def test_a_read_is_stale_only_if_it_lacks_a_write_to_its_keys(self):
+        lagging = ["partition n1", "put a 2 --endpoints=n3"]
+        self.assertIn("stale", result_of(2, *lagging, "get a --consistency=s --endpoints=n1"))
+        self.assertNotIn("stale", result_of(2, *lagging, "get b --consistency=s --endpoints=n1"))
+
+    def test_a_watch_says_why_it_ended(self):
+        self.assertIn("compacted", result_of(2, "put a 2", "compact 3", "watch a --rev=2", "run 1s"))
+
+    def test_a_paused_holder_shares_its_lock(self):
+        lines = ["as c2: lock job --name A --ttl 2", "as c3: lock job --name B --ttl 2 &", "run 1s"]
+        self.assertIn("waits", result_of(1, *lines))
+        self.assertIn("same time as A", result_of(1, *lines, "pause A", "run 5s"))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

@@ -98,6 +98,14 @@ def render(gui: str, folder: Path, name: str, script: str, options: list[str]) -
     subprocess.run([gui, "--render", str(DOCS / f"{name}.png"), "--scenario", str(scenario), *options], check=True)
 
 
+def render_outcomes(gui: str, folder: Path) -> None:
+    """Takes the picture after the drag of tests/gui/qt/scenario_test.cc."""
+    test = "DragsAFaultAlongARowAndKeepsIt"
+    env = os.environ | {"ORRERY_PICTURES": str(folder)}
+    subprocess.run([str(Path(gui).with_name("window_test")), f"--gtest_filter=*.{test}"], env=env, check=True)
+    shutil.copy(folder / f"{test}-03.png", DOCS / "outcomes.png")
+
+
 def render_go_raft(gui: str, folder: Path) -> None:
     """Plants a deadlock in the bridge's fixture, which only elects leaders, and renders what the fuzzer finds."""
     lab = shutil.copytree(DOCS.parent / "core/host/go_raft/testdata/lab", folder / "6.5840")
@@ -182,6 +190,7 @@ def main() -> None:
         render(gui, folder, "requests", REQUESTS, ["--view", "requests", "--size", "1440x900"])
         render(gui, folder, "source", SOURCE, ["--view", "source", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
+        render_outcomes(gui, folder)
         render_go_raft(gui, folder)
 
 

@@ -120,6 +120,15 @@ Result<void> leave_to_lab(const script::Guidance& guidance, const script::Interp
   return {};
 }
 
+// requires: the outcome's demand is an AskScenario
+Result<void> answer_about(scenario::EditableScenario& lines, script::Interpreter& run,
+                          script::Outcome& outcome) {
+  const auto asked = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
+  return asked.row->name == "outcomes"
+             ? outcomes::run_outcomes_command(lines, run, asked.arguments, outcome)
+             : scenario::run_scenario_command(lines, run, asked.arguments, outcome);
+}
+
 }  // namespace
 
 Result<sim::Timeline> read_and_replay(const std::string& file) {
@@ -189,7 +198,9 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
   program_gate_->end_command();
   scenario().record(interpreter_, start, command.body, typed, outcome);
   const std::vector<script::Piece> own = outcome.pieces;
-  const auto done = do_demand(outcome, command.place);
+  const auto done = holds_alternative<script::AskScenario>(outcome.demand)
+                        ? answer_about(scenario(), interpreter_, outcome)
+                        : do_demand(outcome, command.place);
   if (!done) {
     outcome.error =
         script::place_of(done.error())
@@ -334,11 +345,6 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
           },
           [&](const script::FuzzWithoutRule& one) {
             return fuzz_without(one, interpreter_, outcome);
-          },
-          [&](const script::AskScenario& one) {
-            const auto run = one.command.row->name == "outcomes" ? outcomes::run_outcomes_command
-                                                                 : scenario::run_scenario_command;
-            return run(scenario(), interpreter_, one.command.arguments, outcome);
           },
           [&](const script::Guidance& guidance) {
             return leave_to_lab(guidance, interpreter_, outcome);

@@ -55,7 +55,7 @@ void add_fault_entries(const std::vector<outcomes::FaultChoice>& chosen,
     std::vector<Nanos> durations{kind.duration, seconds(1), seconds(3), seconds(8), seconds(20)};
     if (kind.kind == outcomes::FaultKind::Compact) durations.resize(1);
     std::ranges::sort(durations);
-    durations.erase(std::unique(durations.begin(), durations.end()), durations.end());
+    durations.erase(std::ranges::unique(durations).begin(), durations.end());
     for (const Nanos duration : durations) {
       const outcomes::FaultChoice choice{kind.kind, duration};
       out.push_back(
@@ -120,14 +120,15 @@ void ScenarioPanels::follow_lines() {
       outcomes::request_near(lines, wanted > 0 ? wanted : lines_.selected.value_or(lines.size()));
   during_ = index_with_id(lines, during_id_);
   if (lines[during_].begin == lines[during_].end) during_ = subject_;
-  if (outcomes_.problem.empty() && subject_ == 0)
+  if (outcomes_.problem.empty() && subject_ == 0) {
     outcomes_.problem =
         "Send a request first, such as put a 1. The map then tries a fault at each of its steps.";
+  }
   if (!outcomes_.problem.empty()) return;
   host_.work("Playing the scenario.", [&](const ProgressCallback& progress) {
     auto baseline = outcomes::Baseline::play(scenario().config(), lines, {}, progress);
-    if (baseline) map_.emplace(*std::move(baseline), choices_);
     if (!baseline) outcomes_.problem = baseline.error().detail;
+    if (baseline) map_.emplace(*std::move(baseline), choices_);
   });
   unmapped_ = lines.size();
   outcomes_.is_working = map_.has_value();
@@ -159,9 +160,10 @@ void ScenarioPanels::describe_map() {
     outcomes_.moments.push_back(moment.label);
   outcomes_.judgment = outcomes::judgment_of(outcomes_.rows, baseline);
   outcomes_.coverage = outcomes::tried_text(*map_, during_);
-  if (map_->tried(during_) == map_->cells(during_) && unmapped_ > 0)
+  if (map_->tried(during_) == map_->cells(during_) && unmapped_ > 0) {
     outcomes_.coverage +=
         outcomes_.is_working ? " Trying the other lines." : " Some other lines are untried.";
+  }
   const auto& breach = map_->first_breach();
   outcomes_.breach = !breach || (breach->during == during_ && breach->subject == subject_)
                          ? ""
@@ -169,9 +171,10 @@ void ScenarioPanels::describe_map() {
                                 narration::invariant_text(breach->violation.invariant));
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::size_t row = tried_ && i >= tried_->line ? i + 1 : i;
-    if (row < lines_.rows.size())
+    if (row < lines_.rows.size()) {
       lines_.rows[row].can_differ =
           i != subject_ && is_mapped(lines[i]) && map_->can_end_otherwise(i);
+    }
   }
   outcomes_.tried.reset();
   outcomes_.story.reset();
@@ -209,37 +212,45 @@ void ScenarioPanels::list_menu() {
   }
 }
 
+void ScenarioPanels::show_map(bool is_shown) {
+  shows_map_ = is_shown;
+  is_stale_ = true;
+  if (is_shown) host_.explainer().close();
+  if (is_shown && map_ && lines_.selected) choose_sheet("subject", *lines_.selected);
+  outcomes_.is_working = is_shown && map_;
+  outcomes_.is_stopped = false;
+  for (scene::ScenarioRow& row : lines_.rows) row.can_differ = false;
+}
+
 void ScenarioPanels::apply_to_map(std::string_view verb, const Words& words,
                                   std::string_view rest) {
-  const auto number = [&](std::size_t word) {
-    return word < words.size() ? leading_number<std::size_t>(words[word]) : 0;
-  };
-  if (verb == "open" || verb == "close") {
-    shows_map_ = is_stale_ = verb == "open";
-    if (shows_map_) host_.explainer().close();
-    if (shows_map_ && map_ && lines_.selected) choose_sheet("subject", *lines_.selected);
-    outcomes_.is_working = shows_map_ && map_;
-    outcomes_.is_stopped = false;
-    for (scene::ScenarioRow& row : lines_.rows) row.can_differ = false;
-  }
+  if (verb == "open" || verb == "close") return show_map(verb == "open");
   if (!map_ || !shows_map_) return;
   if (verb == "stop" || verb == "resume") {
     outcomes_.is_working = verb == "resume";
     outcomes_.is_stopped = !outcomes_.is_working;
   }
   if (verb == "menu") outcomes_.menu = outcomes_.menu == rest ? "" : rest;
-  if (verb == "subject" || verb == "during" || verb == "breach") choose_sheet(verb, number(2) - 1);
+  if (verb == "subject" || verb == "during" || verb == "breach")
+    choose_sheet(verb, leading_number<std::size_t>(rest) - 1);
   if (verb == "fault") toggle_fault(rest);
-  if (verb == "try") try_cell(number(2), number(3));
+  if (verb == "find") find(rest);
+  point_at_cell(verb, words);
+  describe_map();
+}
+
+void ScenarioPanels::point_at_cell(std::string_view verb, const Words& words) {
+  const auto number = [&](std::size_t word) { return leading_number<std::size_t>(words[word]); };
+  if (verb == "try" && words.size() == 4) try_cell(number(2), number(3));
   // "outcomes drag over ROW FIRST LAST X"
-  if (verb == "drag" && number(5) >= number(4))
-    try_cell(number(3), number(4) + (number(5) - number(4) + 1) *
-                                        std::min<std::size_t>(number(6), 999) / 1000);
-  if (outcomes_.tried && (verb == "earlier" || verb == "later"))
+  if (verb == "drag" && words.size() == 7 && number(5) >= number(4)) {
+    const std::size_t columns = number(5) - number(4) + 1;
+    try_cell(number(3), number(4) + columns * std::min<std::size_t>(number(6), 999) / 1000);
+  }
+  if (outcomes_.tried && (verb == "earlier" || verb == "later")) {
     try_fault(outcomes::AddedFault(tried_->fault),
               verb == "later" ? tried_->column + 1 : tried_->column - 1);
-  if (verb == "find") return find(rest);
-  describe_map();
+  }
 }
 
 // `index` counts the lines as the panel shows them, with the tried fault.

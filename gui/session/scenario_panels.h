@@ -103,6 +103,8 @@ class ScenarioPanels {
   void describe_map();
   void list_menu();
   void apply_to_map(std::string_view verb, const Words& words, std::string_view rest);
+  void show_map(bool is_shown);
+  void point_at_cell(std::string_view verb, const Words& words);
   void choose_sheet(std::string_view verb, std::size_t index);
   void toggle_fault(std::string_view choice);
   void try_cell(std::size_t row, std::size_t column);

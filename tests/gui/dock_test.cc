@@ -160,7 +160,8 @@ TEST_F(SavedLayout, ACustomLayoutOfAnEarlierReleaseOpensWithTodaysPanels) {
   WindowShell& shell = window->shell();
   EXPECT_TRUE(shell.cluster()->isVisible() && shell.panel(u"metrics"_s)->isVisible());
   EXPECT_EQ(shell.dock_area()->card_of(u"disk"_s), shell.dock_area()->card_of(u"metrics"_s));
-  EXPECT_EQ(stacks_in(shell.dock_area()->plan().root).size(), 2U);
+  EXPECT_EQ(stacks_in(shell.dock_area()->plan().root).size(),
+            shell.has_place_for(u"scenario"_s) ? 3U : 2U);
 }
 
 TEST_F(SavedLayout, APresetOfAnEarlierReleaseOpensAsTheDebuggerLayout) {

@@ -15,19 +15,23 @@ namespace {
 
 constexpr std::size_t kMostExpected = 3;
 
+void add_stream_terms(const client::Client& client, std::vector<std::string>& out) {
+  for (const auto& [number, watch] : client.watches()) {
+    if (watch.name.empty()) continue;
+    out.insert(out.end(), {text("{}.canceled", watch.name), text("events({})", watch.name)});
+  }
+  for (const auto& [number, program] : client.programs()) {
+    if (holds_alternative<client::LockHold>(program.work))
+      out.push_back(text("holds({})", program.name));
+  }
+}
+
 // Terms about everything that the scenario's clients have touched.
 std::vector<std::string> visible_terms(const sim::World& world) {
   std::vector<std::string> out;
   std::set<std::string> keys;
   for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, watch] : client->watches()) {
-      if (watch.name.empty()) continue;
-      out.insert(out.end(), {text("{}.canceled", watch.name), text("events({})", watch.name)});
-    }
-    for (const auto& [number, program] : client->programs()) {
-      if (holds_alternative<client::LockHold>(program.work))
-        out.push_back(text("holds({})", program.name));
-    }
+    add_stream_terms(*client, out);
     for (const auto& [number, call] : client->calls()) {
       const auto* read = get_if<rpc::RangeRequest>(&call.request);
       if (read != nullptr && read->range_end.empty() && call.program == 0)

@@ -120,9 +120,10 @@ std::string sending_label(const sim::World& before, const sim::World& after, std
     const auto* message = get_if<raftpb::Message>(&channel.queue.back().payload);
     if (message == nullptr) continue;
     if (message->type == raftpb::MessageType::Prop) return text("n{} forwards it", actor);
-    if (message->type == raftpb::MessageType::App)
+    if (message->type == raftpb::MessageType::App) {
       return text("n{} {}", actor,
                   message->entries.empty() ? "announces the commit" : "sends the entry");
+    }
     return text("n{} sends {}", actor, server::describe(channel.queue.back().payload));
   }
   return {};

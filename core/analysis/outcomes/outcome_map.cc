@@ -138,9 +138,10 @@ OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
   const sim::World world =
       sim::Timeline(baseline_.player().run().timeline()).world_at(baseline_.lines()[during].end);
   for (const FaultChoice& choice : choices_) {
-    for (std::string& target : targets_of(choice.kind, world))
+    for (std::string& target : targets_of(choice.kind, world)) {
       out.rows.push_back(
           {.fault = {choice, std::move(target)}, .cells = std::vector<Cell>(columns)});
+    }
   }
   // A member's rows stand together.
   std::ranges::stable_sort(out.rows, {}, [](const Row& row) {

@@ -14,8 +14,8 @@ namespace orrery::outcomes {
 namespace {
 
 constexpr std::size_t kFirstFaults = 160;
-constexpr std::size_t kSecondFaults = 60;  // for each first one
-constexpr Nanos kBriefHold = millis(300);  // shorter than an election timeout
+constexpr std::size_t kSecondFaults = 60;   // for each first one
+constexpr Nanos kBriefFault = millis(300);  // shorter than an election timeout
 constexpr Nanos kAftermath = seconds(1);
 
 // Outlasts the scenario's timeouts and leases, and the election that may restart a lease's time.
@@ -59,7 +59,7 @@ class FaultLister {
       const bool is_aimed_at = no == moment.actor || (moment.failpoint && no == moment.next_member);
       if (!moment.event || is_aimed_at || (is_landmark && no == moment.leader))
         add_member_faults(no, is_landmark);
-      if (!moment.event) add_holds(no);
+      if (!moment.event) add_faults_between_lines(no);
     }
     if (moment.event) add_next_step_faults(moment);
     if (!is_landmark) return;
@@ -71,7 +71,7 @@ class FaultLister {
     if (moment.revision > 1) add(FaultKind::Compact, "");
   }
 
-  // Within a group, candidates far apart come first.
+  // Within a group, candidates far apart come first. Within a turn, those between two lines do.
   std::vector<FaultCandidate> in_turns() const {
     std::vector<std::tuple<std::size_t, std::size_t, std::size_t, const FaultCandidate*>> ranked;
     for (const auto& [key, group] : groups_) {
@@ -82,8 +82,8 @@ class FaultLister {
         ranked.emplace_back(turn, size, ranked.size(), &group[(size - 1 + turn * stride) % size]);
     }
     std::ranges::sort(ranked, {}, [](const auto& one) {
-      return std::tuple(std::get<0>(one), std::get<3>(one)->fault.choice.kind, std::get<1>(one),
-                        std::get<2>(one));
+      return std::tuple(std::get<0>(one), std::get<3>(one)->moment > 0,
+                        std::get<3>(one)->fault.choice.kind, std::get<1>(one), std::get<2>(one));
     });
     std::vector<FaultCandidate> out;
     out.reserve(ranked.size());
@@ -103,7 +103,9 @@ class FaultLister {
     add(FaultKind::Freeze, member, long_);
   }
 
-  void add_holds(std::uint32_t no) {
+  void add_faults_between_lines(std::uint32_t no) {
+    add(FaultKind::Crash, text("n{}", no), kBriefFault);
+    if (members_ > 1) add(FaultKind::Isolate, text("n{}", no), kBriefFault);
     for (const char* lane : {"raft", "apply"})
       add(FaultKind::Hold, text("n{} {}", no, lane), long_);
     for (std::uint32_t to = 1; to <= members_; ++to) {
@@ -114,7 +116,7 @@ class FaultLister {
   void add_next_step_faults(const FaultMoment& moment) {
     if (moment.next_part.empty()) return;
     if (moment.next_part.find(' ') != std::string::npos) {
-      add(FaultKind::Hold, moment.next_part, kBriefHold);
+      add(FaultKind::Hold, moment.next_part, kBriefFault);
       add(FaultKind::Hold, moment.next_part, long_);
       return;
     }

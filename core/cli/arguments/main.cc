@@ -337,6 +337,23 @@ void add_script_search_options(CLI::App* command, FuzzCommand& options) {
   });
 }
 
+void add_campaign_options(CLI::App* command, FuzzCommand& options) {
+  command->add_flag("--all", options.all, "Continue with the next seed after a violation");
+  command->add_flag("--json", options.json, "Print one JSON object per line");
+  command->add_option("--shard", options.shard,
+                      "Split the seeds into N shards and run only shard K, given as K/N. For "
+                      "example, 2/4 runs the 2nd, "
+                      "6th, 10th, ... seed");
+  command->add_option(
+      "--client", options.client,
+      "Run your own client program repeatedly, with different faults, to find a history that is "
+      "not linearizable. The program must connect to $ETCDCTL_ENDPOINTS and print a line when each "
+      "of its operations starts and ends (see docs/clients.md)");
+  command->add_option("--merge", options.merge,
+                      "Merge the --json output of earlier fuzzing runs into one report, with "
+                      "duplicate violations grouped");
+}
+
 void add_fuzz(ProgramCommands& all) {
   const auto [command, options] = all.add(
       "fuzz", fuzz_seeds,
@@ -384,20 +401,7 @@ void add_fuzz(ProgramCommands& all) {
                       "steps, so that fast and slow machines give the same result. One second "
                       "equals 100,000 steps, 10,000 with --program, and 2,000 with --go-raft. A Go "
                       "Raft's run gets five times as long while it has over 25 commands");
-  command->add_flag("--all", options.all, "Continue with the next seed after a violation");
-  command->add_flag("--json", options.json, "Print one JSON object per line");
-  command->add_option("--shard", options.shard,
-                      "Split the seeds into N shards and run only shard K, given as K/N. For "
-                      "example, 2/4 runs the 2nd, "
-                      "6th, 10th, ... seed");
-  command->add_option(
-      "--client", options.client,
-      "Run your own client program repeatedly, with different faults, to find a history that is "
-      "not linearizable. The program must connect to $ETCDCTL_ENDPOINTS and print a line when each "
-      "of its operations starts and ends (see docs/clients.md)");
-  command->add_option("--merge", options.merge,
-                      "Merge the --json output of earlier fuzzing runs into one report, with "
-                      "duplicate violations grouped");
+  add_campaign_options(command, options);
   command->footer("example: orrery fuzz --bug auth_ops_skip_ci_save --seeds 1..5 --save found");
 }
 

@@ -70,11 +70,7 @@ int check_labs(const CheckLabOptions& options) {
     const auto start = std::chrono::steady_clock::now();
     course::LabReport report = course::check_lab(one, options.variants);
     course::check_exercises(one, report);
-    if (options.faults && report.mistakes.empty()) {
-      const auto found = course::single_fault_findings(one);
-      if (!found) return stopped(found.error());
-      report.notes.insert(report.notes.end(), found->begin(), found->end());
-    }
+    if (options.faults) course::note_single_faults(one, report);
     out(text("{:>3}  {:<18} {} parts, {} points, {} wrong answers tried, {}\n", one.number,
              one.name, report.parts, report.points, report.incorrect_answers,
              seconds_since(start)));

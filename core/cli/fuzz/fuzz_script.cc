@@ -45,9 +45,10 @@ Result<void> refuse_seed_options(const FuzzCommand& command) {
           text("{} is for random schedules; with a script, say what to find with --goal", name));
     }
   }
-  if (command.workers && (*command.workers == 0 || *command.workers > kMaxWorkers))
+  if (command.workers && (*command.workers == 0 || *command.workers > kMaxWorkers)) {
     return fail(Errc::InvalidArgument,
                 text("--workers: expected a number from 1 to {}", kMaxWorkers));
+  }
   return platform::check_output_folder(command.save);
 }
 

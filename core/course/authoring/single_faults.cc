@@ -19,9 +19,10 @@ std::vector<std::string> single_faults_in(const sim::World& world) {
   const std::int64_t revision = furthest == nullptr ? 1 : furthest->store.current_revision();
   std::vector<std::string> out;
   for (const outcomes::FaultKindRow& kind : outcomes::fault_kinds()) {
-    for (std::string& target : outcomes::targets_of(kind.kind, world))
+    for (std::string& target : outcomes::targets_of(kind.kind, world)) {
       out.push_back(
           outcomes::command_of({{kind.kind, kind.duration}, std::move(target)}, revision));
+    }
   }
   return out;
 }
@@ -37,8 +38,6 @@ Result<bool> solves_task(TaskStarts& starts, std::size_t part, const script::Com
   }
   return false;
 }
-
-}  // namespace
 
 Result<std::vector<std::string>> single_fault_findings(const Lab& lab) {
   auto course = LabProgress::open(lab.folder);
@@ -57,11 +56,21 @@ Result<std::vector<std::string>> single_fault_findings(const Lab& lab) {
       if (!solves) return fail(solves.error());
       if (*solves) solving.push_back(line);
     }
-    if (!solving.empty())
+    if (!solving.empty()) {
       out.push_back(
           text("part {}: one fault and waiting solve it: {}", part + 1, joined(solving, "; ")));
+    }
   }
   return out;
+}
+
+}  // namespace
+
+void note_single_faults(const Lab& lab, LabReport& report) {
+  if (!report.mistakes.empty()) return;
+  const auto found = single_fault_findings(lab);
+  if (!found) return report.mistakes.push_back(found.error().detail);
+  report.notes.insert(report.notes.end(), found->begin(), found->end());
 }
 
 }  // namespace orrery::course

@@ -2,15 +2,11 @@
 // "What could go wrong?" tries, and are graded as a student's attempt would be.
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "base/result.h"
-#include "course/lab_catalog.h"
+#include "course/authoring/check_lab.h"
 
 namespace orrery::course {
 
-// One sentence for each task that has such a fault. Errors: those of the lab's script.
-Result<std::vector<std::string>> single_fault_findings(const Lab& lab);
+// Adds a note for each task that has such a fault, unless the lab has mistakes.
+void note_single_faults(const Lab& lab, LabReport& report);
 
 }  // namespace orrery::course

@@ -115,12 +115,29 @@ std::int64_t horizon_of(const client::Watch& watch, const sim::World& world) {
   return is_caught_up ? memory->store.current_revision() : out;
 }
 
+using ReceivedEvents = std::set<std::pair<std::int64_t, Blob>>;
+
+std::optional<mvccpb::Event> first_missed(const client::Watch& watch,
+                                          const ReceivedEvents& received, const sim::World& world,
+                                          const RunWitness& witness) {
+  const std::int64_t first = watch.request.start_revision > 0
+                                 ? watch.request.start_revision
+                                 : watch.responses.front().header.revision + 1;
+  const std::int64_t last = world.recovery() ? 0 : horizon_of(watch, world);
+  for (const mvccpb::Event& event : witness.history()) {
+    if (event.kv.mod_revision > last) break;
+    if (event.kv.mod_revision < first || !invariants::wants(watch.request, event)) continue;
+    if (!received.contains({event.kv.mod_revision, event.kv.key})) return event;
+  }
+  return std::nullopt;
+}
+
 void add_watch(const client::Watch& watch, const sim::World& world, const RunWitness& witness,
                ClientResult& out) {
   out.kind = watch.responses.empty() ? ResultKind::Waiting : ResultKind::Ok;
   out.text = watch.responses.empty() ? "not created yet" : "receives nothing";
   if (watch.responses.empty()) return;
-  std::set<std::pair<std::int64_t, Blob>> received;
+  ReceivedEvents received;
   for (const rpc::WatchResponse& response : watch.responses) {
     for (const mvccpb::Event& event : response.events) {
       if (!received.emplace(event.kv.mod_revision, event.kv.key).second) {
@@ -137,17 +154,9 @@ void add_watch(const client::Watch& watch, const sim::World& world, const RunWit
     out.kind = ResultKind::Canceled;
     out.text = "canceled: " + out.error;
   }
-  const std::int64_t first = watch.request.start_revision > 0
-                                 ? watch.request.start_revision
-                                 : watch.responses.front().header.revision + 1;
-  const std::int64_t last = world.recovery() ? 0 : horizon_of(watch, world);
-  for (const mvccpb::Event& event : witness.history()) {
-    if (event.kv.mod_revision > last) break;
-    if (event.kv.mod_revision < first || !invariants::wants(watch.request, event)) continue;
-    if (received.contains({event.kv.mod_revision, event.kv.key})) continue;
+  if (const auto missed = first_missed(watch, received, world, witness)) {
     out.kind = ResultKind::MissedEvent;
-    out.text = "misses " + event_name(event);
-    return;
+    out.text = "misses " + event_name(*missed);
   }
 }
 

@@ -207,9 +207,8 @@ void EventCounter::add_stages(std::vector<StepEvent>& out) const {
       out.push_back({std::move(name), 1, StepEvent::Kind::Request});
   };
   for (const trace::RpcAttempt& attempt : requests_.at(subject_).attempts) {
-    if (!attempt.aside.empty()) continue;
     for (const trace::Milestone& one : attempt.milestones | std::views::reverse) {
-      if (one.step != position_) break;
+      if (!attempt.aside.empty() || one.step != position_) break;
       const auto stage = std::ranges::find(kRequestStages, one.stage, &RequestStage::stage);
       if (stage == kRequestStages.end()) continue;
       const std::string name(stage->name);

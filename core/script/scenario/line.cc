@@ -21,6 +21,12 @@ std::optional<UserLine::Kind> kind_of_nested(const script::Arguments& arguments)
                                                                                  : kind;
 }
 
+bool only_looks(const script::CommandBody& body) {
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  return plain != nullptr &&
+         (plain->row->group == script::Group::Look || plain->row->name == "expect");
+}
+
 std::string first_text(const script::Outcome& outcome, script::Piece::Kind kind) {
   const auto found = std::ranges::find(outcome.pieces, kind, &script::Piece::kind);
   return found == outcome.pieces.end() ? "" : found->text.substr(0, found->text.find('\n'));
@@ -97,14 +103,11 @@ Result<UserLines> lines_of_script(const script::Script& script) {
   bool is_first = true;
   for (const script::ScriptBlock& block : script.blocks) {
     for (const script::Command& command : block.commands) {
-      const auto* plain = get_if<script::PlainCommand>(&command.body);
-      const bool only_looks = plain != nullptr && (plain->row->group == script::Group::Look ||
-                                                   plain->row->name == "expect");
       const auto kind = kind_of(command.body);
       const auto wait = wait_of_continue(command.body);
       if (wait) out.push_back(*wait);
       is_first = is_first && !wait;
-      if (wait || (!kind && only_looks)) continue;
+      if (wait || (!kind && only_looks(command.body))) continue;
       if (!kind || (kind == UserLine::Kind::Cluster && !is_first)) {
         return script::fail_at(command.place,
                                "expected one `cluster` and then only requests, faults, waits (run, "

@@ -41,17 +41,20 @@ Result<UserLines> lines_in_text(std::string typed, std::uint32_t members,
   return out;
 }
 
+Result<UserLines> with_offered_lines(const EditableScenario& scenario) {
+  if (scenario.offered().empty())
+    return fail(Errc::InvalidState, "no lines came later than your last action");
+  UserLines lines = scenario.lines();
+  for (const std::string& text : scenario.offered()) {
+    if (auto line = parse_line(text)) lines.push_back(*std::move(line));
+  }
+  return lines;
+}
+
 Result<UserLines> edited_lines(const EditableScenario& scenario, const script::Arguments& arguments,
                                script::Outcome& outcome) {
   UserLines lines = scenario.lines();
-  if (arguments.has("replay")) {
-    if (scenario.offered().empty())
-      return fail(Errc::InvalidState, "no lines came later than your last action");
-    for (const std::string& text : scenario.offered()) {
-      if (auto line = parse_line(text)) lines.push_back(*std::move(line));
-    }
-    return lines;
-  }
+  if (arguments.has("replay")) return with_offered_lines(scenario);
   const std::vector<std::string> numbers = arguments.texts("N");
   const auto at = index_in(numbers.front(), lines.size() + (arguments.has("insert") ? 1 : 0));
   const auto to = index_in(numbers.back(), lines.size() + (arguments.has("insert") ? 1 : 0));
@@ -106,9 +109,10 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
   };
   if (auto done = catch_up(scenario, run); !done) return done;
   const bool changes = !arguments.captures().empty();
-  if (changes && run.campaigns_alone())
+  if (changes && run.campaigns_alone()) {
     return fail(Errc::InvalidState,
                 "the lines of a lab cannot be edited; `again` restarts its part");
+  }
   if (arguments.has("undo")) {
     if (auto done = scenario.undo(run, run.progress_callback()); !done) return done;
   } else if (changes) {

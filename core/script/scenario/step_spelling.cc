@@ -24,8 +24,11 @@ bool ends_an_instant(const sim::World& world) {
 
 class StepSpeller {
  public:
-  StepSpeller(const sim::Timeline& timeline, const StepsToSpell& steps)
-      : timeline_(timeline), steps_(steps), at_(steps.begin), world_(timeline_.world_at(at_)) {}
+  StepSpeller(sim::Timeline timeline, const StepsToSpell& steps)
+      : timeline_(std::move(timeline)),
+        steps_(steps),
+        at_(steps.begin),
+        world_(timeline_.world_at(at_)) {}
 
   // `waits_from` is where the wait begins that the first steps would extend.
   std::optional<UserLines> spell(std::size_t waits_from, const ProgressCallback& progress) {

@@ -171,7 +171,7 @@ class RevisionPainter {
     if (window_.last_possible() > kShortHistory) return {px(340), px(kRevisionColumn)};
     RevisionWindow all(scene_, links_);
     all.choose(kShortHistory, kShortHistory);
-    double keys = px(canvas_.width() < px(440) ? 64 : 110);
+    double keys = px(canvas_.width() < px(420) ? 64 : 110);
     double values = px(all.job() != nullptr ? kRevisionColumn : 34);
     for (const KeyLine& row : all.rows()) {
       keys = std::max(keys, canvas_.text_width(key_text(row.key), Face::MonoStrong) + px(22));

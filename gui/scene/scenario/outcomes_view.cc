@@ -1,6 +1,7 @@
 // Draws the map of outcomes: a row of bands for each fault, under the events at the bands' edges.
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <set>
 
 #include "base/text.h"
@@ -96,37 +97,45 @@ class MapGrid {
     }
   }
 
-  // Returns the height that the names take. An edge whose name finds no room keeps it as a tooltip.
-  double draw_edges() {
-    struct Name {
-      std::size_t column;
-      std::size_t line;
-      double left;
-      double width;
-    };
-    std::vector<Name> names;
+  struct EdgeName {
+    std::size_t column;
+    std::size_t line;  // from the bottom; kMapEdgeLines if it has found no room
+    double left;
+    double width;
+  };
+
+  // From the right. A name that would reach the next edge goes above it, so that no tick crosses a name.
+  std::vector<EdgeName> place_names() const {
+    std::vector<EdgeName> names;
     std::array<double, kMapEdgeLines> free_until{};
     free_until.fill(right() + px(6));
-    std::size_t lines = 1;
-    // From the right, and a name that would reach the next edge goes above it, so that no tick crosses a name.
-    for (auto edge = edges_.rbegin(); edge != edges_.rend(); ++edge) {
-      const double width = canvas_.text_width(model_.moments[*edge], Face::Dense) + 2;
-      const double x = x_[*edge];
+    for (const std::size_t edge : edges_ | std::views::reverse) {
+      const double width = canvas_.text_width(model_.moments[edge], Face::Dense) + 2;
+      const double x = x_[edge];
       const double left = std::min(x + px(4), right() - width);
       std::size_t line = 0;
       while (line < kMapEdgeLines && left + width + px(4) > free_until[line]) ++line;
-      names.push_back({*edge, line, left, width});
+      names.push_back({edge, line, left, width});
       if (line == kMapEdgeLines) continue;
-      lines = std::max(lines, line + 1);
       for (std::size_t below = 0; below <= line; ++below)
         free_until[below] = std::min(free_until[below], below == line ? std::min(x, left) : x);
+    }
+    return names;
+  }
+
+  // Returns the height that the names take. An edge whose name finds no room keeps it as a tooltip.
+  double draw_edges() {
+    const std::vector<EdgeName> names = place_names();
+    std::size_t lines = 1;
+    for (const EdgeName& name : names) {
+      if (name.line < kMapEdgeLines) lines = std::max(lines, name.line + 1);
     }
     const double bottom = area_.top() + px(kMapEdgeLine) * static_cast<double>(lines) + px(5);
     if (bottom > area_.bottom()) return area_.height();
     canvas_.write(Rect(px(kMapMargin), bottom - px(kMapEdgeLine + 4), left_ - px(kMapMargin),
                        px(kMapEdgeLine)),
                   "If, at this moment,", Color::Muted);
-    for (const Name& name : names) {
+    for (const EdgeName& name : names) {
       const bool is_named = name.line < kMapEdgeLines;
       const double top =
           bottom - px(5) - (is_named ? px(kMapEdgeLine) * static_cast<double>(name.line + 1) : 0);

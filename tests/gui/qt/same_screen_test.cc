@@ -67,9 +67,11 @@ std::map<QString, std::string> texts_on_screen(testing::WindowDriver& user) {
   shell.leave_overlay();
   for (const QString& name : shell.panel_names()) {
     QWidget* panel = shell.panel(name);
-    // An opened run has the same lines, but no edits to undo.
+    // An opened run has the same results, but may spell a line otherwise, and has no edits to undo.
     if (name == q(kScenarioPanel)) {
-      out[name] = user.session().scenario_panels().script();
+      ScenarioPanels& lines = user.session().scenario_panels();
+      lines.script();
+      for (const scene::ScenarioRow& row : lines.lines_model().rows) out[name] += row.result + "\n";
     } else if (auto* picture = qobject_cast<PicturePanel*>(panel)) {
       out[name] = text_of_picture(*picture);
     } else if (name != q(kGuidePanel)) {

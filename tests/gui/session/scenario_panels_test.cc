@@ -92,6 +92,7 @@ TEST_F(ScenarioPanelsTest, ManyTriesAreOneEditWhichDiscardTakesBack) {
   try_band(outcomes::CellVerdict::Fails);
   EXPECT_THAT(on.cursor_narration().telling.sentence.text, HasSubstr("no effect"));
   try_band(outcomes::CellVerdict::TakesEffect);
+  apply("outcomes drag over");
   EXPECT_EQ(panels().lines_model().tried, 2U);
   EXPECT_THAT(rows()[3].result, HasSubstr("takes effect"));
   EXPECT_EQ(rows()[3].earlier, "OK");

@@ -54,13 +54,15 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& condition,
 
 // Such a path has many heartbeats, so its steps are not printed.
 Result<void> take_default_order(Interpreter& on, const std::vector<sim::Action>& path) {
-  if (const auto* crash = get_if<sim::Crash>(&path.front()))
+  if (const auto* crash = get_if<sim::Crash>(&path.front())) {
     on.note(text("reordering did not get there, so the search crashed n{} at once and waited",
                  crash->member));
-  if (holds_alternative<sim::Delay>(path.front()))
+  }
+  if (holds_alternative<sim::Delay>(path.front())) {
     on.note(
         "reordering did not get there, so the search let one message arrive a moment later and "
         "waited");
+  }
   on.note(text(
       "the condition becomes true after {} steps of the default order, which may not be the fewest",
       path.size()));

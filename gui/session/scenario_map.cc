@@ -71,7 +71,7 @@ void add_fault_entries(const std::vector<outcomes::FaultChoice>& chosen,
 std::vector<std::string> ScenarioPanels::featured_panels() const {
   if (!shows_map_) return {};
   const std::vector<std::string_view> words = split_fields(outcomes_.during, " \"");
-  const auto* const found = std::ranges::find_if(kSubjectViews, [&](const SubjectView& one) {
+  const auto found = std::ranges::find_if(kSubjectViews, [&](const SubjectView& one) {
     return std::ranges::count(words, one.word) > 0;
   });
   return {std::string(kOutcomesPanel),

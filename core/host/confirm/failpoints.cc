@@ -57,6 +57,8 @@ constexpr std::array kSourceEdits{
                "case <-time.After(20 * time.Millisecond): holdWatchSend(); "},
     SourceEdit{"compactBeforeSetFinishedCompact", "mvcc/kvstore_compaction.go", "if len(keys) < ",
                "", " compactBeforeSetFinishedCompact();"},
+    SourceEdit{"compactAfterCommitBatch", "mvcc/kvstore_compaction.go", "s.b.ForceCommit()", "",
+               "; compactAfterCommitBatch()"},
     SourceEdit{"defragdbFail", "mvcc/backend/backend.go", "tmptx, err := tmpdb.Begin(true)",
                "if err := defragdbFail(); err != nil { return err }; ", "", true, true},
     SourceEdit{"snapshot-catchup-entries", "etcdmain/config.go",

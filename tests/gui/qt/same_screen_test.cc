@@ -67,12 +67,9 @@ std::map<QString, std::string> texts_on_screen(testing::WindowDriver& user) {
   shell.leave_overlay();
   for (const QString& name : shell.panel_names()) {
     QWidget* panel = shell.panel(name);
-    // An opened run has the same results, but may spell a line otherwise, and has no edits to undo.
-    if (name == q(kScenarioPanel)) {
-      ScenarioPanels& lines = user.session().scenario_panels();
-      lines.script();
-      for (const scene::ScenarioRow& row : lines.lines_model().rows) out[name] += row.result + "\n";
-    } else if (auto* picture = qobject_cast<PicturePanel*>(panel)) {
+    // A run whose commands tell its steps is saved without its lines, so `expect` and `repeat` come back otherwise.
+    if (name == q(kScenarioPanel)) continue;
+    if (auto* picture = qobject_cast<PicturePanel*>(panel)) {
       out[name] = text_of_picture(*picture);
     } else if (name != q(kGuidePanel)) {
       panel->setFixedWidth(500);

@@ -49,8 +49,9 @@ std::string start_own_cluster(course::LabProgress& progress) {
 
 // The guide shows the comments between a script's commands as its text.
 bool is_narrated(const script::Script& script) {
-  return std::ranges::any_of(script.blocks | std::views::drop(1),
-                             [](const script::ScriptBlock& block) { return !block.comments.empty(); });
+  return std::ranges::any_of(
+      script.blocks | std::views::drop(1),
+      [](const script::ScriptBlock& block) { return !block.comments.empty(); });
 }
 
 // Keys as Kubernetes stores them, with updates and a deletion, and watchers whose ranges overlap.
@@ -237,7 +238,8 @@ Result<void> Controller::open_run(const std::string& file) {
 // A script that has only the lines of a scenario opens as one. Any other needs the guide, which reports its errors.
 Result<void> Controller::open_script(const std::string& file, Stepping stepping) {
   const auto script = course::script_in(file);
-  if (!script || is_narrated(*script) || !scenario::lines_of_script(*script)) return open_lab(file, stepping);
+  if (!script || is_narrated(*script) || !scenario::lines_of_script(*script))
+    return open_lab(file, stepping);
   auto run = std::make_unique<course::FileSession>();
   Result<void> opened;
   work("Opening.", [&](const ProgressCallback& progress_callback) {

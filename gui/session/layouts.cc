@@ -81,12 +81,13 @@ std::vector<LayoutSpec> make_layouts() {
       across(kLayoutWidth, {tabs(640, {"cluster"}), tabs(430, {"messages"})});
   const LayoutNode storage = across(
       kLayoutWidth, {tabs(860, {"storage"}), down(550, {tabs(1, {"disk"}), tabs(1, {"pages"})})});
-  return {{"overview", "Overview", overview, "messages", Change, 1000},
-          {"debugger", "Debugger", debugger_tree(), "revisions", Change, 1340},
-          {"requests", "Requests", requests_tree(), "auth", Change, 1600},
-          {"storage", "Storage", storage, "disk", Storage, 1600},
-          {"source", "Source", source_tree(), "variables", Engineer},
-          {"lecture", "Lecture", tabs(kLayoutWidth, {"cluster"}), "cluster", Change, 0, 150, false}};
+  return {
+      {"overview", "Overview", overview, "messages", Change, 1000},
+      {"debugger", "Debugger", debugger_tree(), "revisions", Change, 1340},
+      {"requests", "Requests", requests_tree(), "auth", Change, 1600},
+      {"storage", "Storage", storage, "disk", Storage, 1600},
+      {"source", "Source", source_tree(), "variables", Engineer},
+      {"lecture", "Lecture", tabs(kLayoutWidth, {"cluster"}), "cluster", Change, 0, 150, false}};
 }
 
 struct OldLayout {

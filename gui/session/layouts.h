@@ -34,8 +34,9 @@ struct LayoutSpec {
   LayoutNode root;
   std::string_view host;               // a panel without a place opens as a tab beside this one
   scene::StepGranularity granularity;  // of Step, until the user chooses another
-  int width_with_scenario = 0;  // the least window that has room for Scenario too; 0 = none. units: pixels
-  int text_percent = 100;              // relative to the user's text size
+  int width_with_scenario =
+      0;  // the least window that has room for Scenario too; 0 = none. units: pixels
+  int text_percent = 100;  // relative to the user's text size
   bool is_in_switcher = true;
 };
 

@@ -7,15 +7,15 @@ namespace {
 
 std::vector<PanelGroup> etcd_panel_groups() {
   return {{"Cluster and Raft", {"cluster", "messages", "raft-logs", "metrics", "server-log"}},
-          {"Requests", {"scenario", "events", "request-trace", "clients", "transaction", "leases", "auth"}},
+          {"Requests",
+           {"scenario", "events", "request-trace", "clients", "transaction", "leases", "auth"}},
           {"Watches", {"watchers", "interval-tree", "frames", "old-watch"}},
           {"Storage", {"revisions", "storage", "disk", "pages"}},
           {"Code",
            {"source", "stack", "step-functions", "variables", "goroutines", "safety-rules",
             "counterexample"}},
           {"Debugging",
-           {"next-steps", "breakpoints", "pinned", "inspector", "checks", "evidence",
-            "compare"}}};
+           {"next-steps", "breakpoints", "pinned", "inspector", "checks", "evidence", "compare"}}};
 }
 
 std::vector<PanelGroup> program_panel_groups() {
@@ -23,8 +23,7 @@ std::vector<PanelGroup> program_panel_groups() {
           {"Requests", {"scenario", "events", "request-trace", "clients"}},
           {"Your program",
            {"source", "step-functions", "variables", "event", "goroutines", "storage", "programs"}},
-          {"Debugging",
-           {"next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
+          {"Debugging", {"next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
 }
 
 }  // namespace

@@ -643,7 +643,8 @@ TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) 
     EXPECT_TRUE(driver.window().open(script));
     return driver.session().lab().title;
   };
-  EXPECT_EQ(title_of("# A leader is lost. Then another.\ncluster 3\nsay Hello.\n"), u"A leader is lost"_s);
+  EXPECT_EQ(title_of("# A leader is lost. Then another.\ncluster 3\nsay Hello.\n"),
+            u"A leader is lost"_s);
   EXPECT_EQ(title_of("cluster 3\nsay Hello.\n"), u"mine.crank"_s);
 }
 

@@ -28,6 +28,8 @@ async function timed(what, act) {
 
 async function editLines() {
   await page.explore();
+  // In this window, the Debugger layout has no room for it.
+  await page.click('#layouts button', 'Overview');
   await shows('scenario', /web-1 Running/);
   await screenshot('explore');
   for (const line of ['cluster 3', 'settle', 'put a 1']) await page.type(line);
@@ -62,6 +64,9 @@ async function useTheMap() {
 try {
   await editLines();
   await useTheMap();
+} catch (error) {
+  await screenshot('failure');
+  throw error;
 } finally {
   await page.close();
 }

@@ -64,7 +64,7 @@ Json layout_answer(PageSession& session, const Json& question) {
           {"focus", focus},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(layout.granularity))},
           {"width_with_scenario", layout.width_with_scenario},
-{"text_percent", layout.text_percent}};
+          {"text_percent", layout.text_percent}};
 }
 
 }  // namespace orrery::browser

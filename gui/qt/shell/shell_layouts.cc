@@ -121,9 +121,11 @@ DockLayout WindowShell::own_plan() const {
 bool WindowShell::wants_scenario() const {
   const ScenarioPanels& panels = session_->scenario_panels();
   const Explainer& explainer = session_->explainer();
-  if (!panels.shows_lines() || explainer.is_open() || !explainer.featured_panels().empty()) return false;
+  if (!panels.shows_lines() || explainer.is_open() || !explainer.featured_panels().empty())
+    return false;
   const int least_width = layout_->width_with_scenario;
-  return panels.shows_map() || is_scenario_asked_for_ || (least_width > 0 && width() >= whole(*theme_, least_width));
+  return panels.shows_map() || is_scenario_asked_for_ ||
+         (least_width > 0 && width() >= whole(*theme_, least_width));
 }
 
 void WindowShell::follow_explainer() {

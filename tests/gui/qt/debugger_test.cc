@@ -22,7 +22,8 @@ TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
   ASSERT_EQ(window().view(), WindowView::Debugger);
   // Without a key and a watcher, three of the views are empty and fold.
   run({"until leader != none", "put a 1", "watch a --prefix"});
-  for (const QSize size : {QSize(1280, 800), QSize(1366, 768), QSize(1440, 900), QSize(1920, 1080)}) {
+  for (const QSize size :
+       {QSize(1280, 800), QSize(1366, 768), QSize(1440, 900), QSize(1920, 1080)}) {
     window().resize(size);
     user_.settle();
     ASSERT_EQ(window().size(), size);

@@ -85,7 +85,7 @@ class Map(unittest.TestCase):
         elif band["verdict"] == "fails":
             self.assertRegex(result, "closing|exceeded|timed out|leader|refused")
         else:
-            self.assertEqual(result, band["outcome"].removesuffix(", late"))
+            self.assertEqual(result, band["outcome"].removesuffix(", but late"))
 
 
 class Search(unittest.TestCase):

@@ -10,6 +10,8 @@ namespace orrery::outcomes {
 namespace {
 
 constexpr std::size_t kSinglesInAJob = 16;
+// A long scenario has more single faults than any budget covers, so pairs do not wait for all of them.
+constexpr std::size_t kSinglesBeforePairs = 1024;
 // How many failpoints near a find are tried in its place.
 constexpr std::size_t kNearFailpoints = 24;
 
@@ -69,11 +71,14 @@ Result<FaultSearch> FaultSearch::plan(const sim::WorldConfig& config, scenario::
   FaultSearch out(*std::move(baseline), std::move(goal), std::move(kinds));
   out.singles_ = single_faults(out.baseline_, out.kinds_);
   if (faults > 1) out.firsts_ = first_faults(out.baseline_, out.singles_);
+  std::size_t pair = 0;
+  for (std::size_t single = 0; single < out.singles_.size(); single += kSinglesInAJob) {
+    if (single >= kSinglesBeforePairs && pair < out.firsts_.size())
+      out.jobs_.push_back({.is_pair = true, .first = pair++});
+    out.jobs_.push_back({.first = single});
+  }
+  for (; pair < out.firsts_.size(); ++pair) out.jobs_.push_back({.is_pair = true, .first = pair});
   return out;
-}
-
-std::size_t FaultSearch::single_jobs() const {
-  return (singles_.size() + kSinglesInAJob - 1) / kSinglesInAJob;
 }
 
 Find FaultSearch::simplest(const Baseline& on, const FaultCandidate& found,
@@ -119,13 +124,16 @@ JobResult FaultSearch::run_job(std::size_t job, const ProgressCallback& progress
       out.find = find_of(goal_, baseline_.lines(), trial, std::move(evidence));
     return out;
   }
-  if (job <= single_jobs()) {
-    const std::span<const FaultCandidate> rest =
-        std::span(singles_).subspan((job - 1) * kSinglesInAJob);
-    try_all(baseline_, rest.first(std::min(rest.size(), kSinglesInAJob)), out, progress);
-    return out;
-  }
-  const FaultCandidate& first = firsts_.at(job - 1 - single_jobs());
+  const PlannedJob& planned = jobs_.at(job - 1);
+  if (planned.is_pair) return try_pairs(firsts_[planned.first], progress);
+  const std::span<const FaultCandidate> rest = std::span(singles_).subspan(planned.first);
+  try_all(baseline_, rest.first(std::min(rest.size(), kSinglesInAJob)), out, progress);
+  return out;
+}
+
+JobResult FaultSearch::try_pairs(const FaultCandidate& first,
+                                 const ProgressCallback& progress) const {
+  JobResult out;
   const FaultMoment& struck = baseline_.moments(first.line)[first.moment];
   const std::string line = anchored(struck, command_of(first.fault, struck.revision));
   const auto faulted = Baseline::play(baseline_.config(), baseline_.with_line(first.line, line),
@@ -133,14 +141,24 @@ JobResult FaultSearch::run_job(std::size_t job, const ProgressCallback& progress
   out.is_stopped = !faulted && faulted.error().code == Errc::Budget;
   if (!faulted) return out;
   out.tally.steps = faulted->player().position();
-  try_all(*faulted, second_faults(baseline_, *faulted, struck, first.fault.choice.duration, kinds_),
-          out, progress);
-  if (out.find) out.find->faults.insert(out.find->faults.begin(), line);
+  try_all(*faulted, second_faults(baseline_, *faulted, first, kinds_), out, progress);
+  if (!out.find) return out;
+  out.find->faults.insert(out.find->faults.begin(), line);
+  // The second fault may be a single one whose turn has not come.
+  scenario::UserLines lines = out.find->lines;
+  lines.erase(std::ranges::find(lines, line, &scenario::UserLine::text));
+  const auto alone = Baseline::play(baseline_.config(), lines, goal_.condition, progress);
+  std::string evidence = alone ? evidence_of(goal_, alone->unchanged(), alone->lines()) : "";
+  if (evidence.empty()) return out;
+  const std::string second = out.find->faults.back();
+  out.find = find_of(goal_, std::move(lines), alone->unchanged(), std::move(evidence));
+  out.find->faults.push_back(second);
   return out;
 }
 
 std::string FaultSearch::tried_text(std::size_t next_job, const SearchTally& tally) const {
-  const std::size_t firsts = next_job - std::min(next_job, 1 + single_jobs());
+  const auto done = std::span(jobs_).first(std::clamp<std::size_t>(next_job, 1, job_count()) - 1);
+  const auto firsts = std::ranges::count(done, true, &PlannedJob::is_pair);
   std::string out = text("Tried {}, of a plan of {}", count_text(tally.trials, "run"),
                          count_text(singles_.size(), "single fault"));
   if (!firsts_.empty())

@@ -1,5 +1,6 @@
-// FaultSearch looks for the faults that lead a scenario to a goal: single ones first, and then pairs. Its work is a
-// fixed list of jobs, so workers and shards can share it, and the first find does not depend on their number.
+// FaultSearch looks for the faults that lead a scenario to a goal: the most promising single ones first, and then pairs
+// and the other single ones in turn. Its work is a fixed list of jobs, so workers and shards can share it, and the
+// first find does not depend on their number.
 #pragma once
 
 #include <cstddef>
@@ -46,14 +47,19 @@ class FaultSearch {
 
   const Baseline& baseline() const { return baseline_; }
   const Goal& goal() const { return goal_; }
-  std::size_t job_count() const { return 1 + single_jobs() + firsts_.size(); }
+  std::size_t job_count() const { return 1 + jobs_.size(); }
   JobResult run_job(std::size_t job, const ProgressCallback& progress) const;
   // What the jobs before `next_job` have covered, as a sentence.
   std::string tried_text(std::size_t next_job, const SearchTally& tally) const;
 
  private:
+  struct PlannedJob {
+    bool is_pair = false;
+    std::size_t first = 0;  // an index into singles_ or firsts_
+  };
+
   FaultSearch(Baseline baseline, Goal goal, std::vector<FaultKind> kinds);
-  std::size_t single_jobs() const;
+  JobResult try_pairs(const FaultCandidate& first, const ProgressCallback& progress) const;
   void try_all(const Baseline& on, std::span<const FaultCandidate> candidates, JobResult& out,
                const ProgressCallback& progress) const;
   Find simplest(const Baseline& on, const FaultCandidate& found,
@@ -64,6 +70,7 @@ class FaultSearch {
   std::vector<FaultKind> kinds_;
   std::vector<FaultCandidate> singles_;
   std::vector<FaultCandidate> firsts_;
+  std::vector<PlannedJob> jobs_;  // after the one without a fault
 };
 
 // The find as a script that ends by expecting what its clients see. found_script.cc

@@ -13,7 +13,7 @@
 namespace orrery::outcomes {
 namespace {
 
-constexpr std::size_t kMostExpected = 3;
+constexpr std::size_t kMaxExpectedFacts = 3;
 
 void add_stream_terms(const client::Client& client, std::vector<std::string>& out) {
   for (const auto& [number, watch] : client.watches()) {
@@ -67,7 +67,7 @@ std::string expectation_of(const Find& find, const FaultSearch& search) {
   for (const std::string& term : visible_terms(player.world())) {
     const auto fact = fact_about(term, player.world());
     const bool is_news = fact && fact != fact_about(term, search.baseline().player().world());
-    if (is_news && facts.size() < kMostExpected) facts.push_back(*fact);
+    if (is_news && facts.size() < kMaxExpectedFacts) facts.push_back(*fact);
   }
   if (search.goal().kind == Goal::Kind::BrokenGuarantee) {
     const std::string fact = text("violations({}) > 0", quoted(find.invariant));

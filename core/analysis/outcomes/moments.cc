@@ -140,6 +140,7 @@ FaultMoment moment_after(const sim::World& before, const sim::Action& action,
   if (out.event->kind == script::StepEvent::Kind::Failpoint) out.event = out.failpoint;
   const server::Address place = trace::place_of_action(action);
   out.actor = place.kind == server::Address::Kind::Member ? place.no : 0;
+  out.commits_backend = commits_backend(before, action);
   out.label = stage_label(events);
   if (out.label.empty()) out.label = sending_label(before, after, out.actor);
   if (const auto* run = get_if<sim::RunLane>(&action); run != nullptr && out.label.empty()) {
@@ -185,11 +186,12 @@ std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_
     if (at <= first || events.empty() || is_in_own_fault || std::ranges::any_of(fired, is_in_fault))
       continue;
     const sim::Action action = timeline.action_before(at);
-    narration::Sentence told = narration::narrate(before, action, counter.world()).sentence;
-    const bool is_quiet = told.rank == narration::Rank::Quiet && !commits_backend(before, action);
+    narration::Sentence sentence = narration::narrate(before, action, counter.world()).sentence;
+    const bool is_quiet =
+        sentence.rank == narration::Rank::Quiet && !commits_backend(before, action);
     if (!is_quiet) busy_until = counter.world().now() + kAfterWork.value();
     if (is_quiet && counter.world().now() > busy_until) continue;
-    out.push_back(moment_after(before, action, counter.world(), events, std::move(told.text)));
+    out.push_back(moment_after(before, action, counter.world(), events, std::move(sentence.text)));
     out.back().line = line;
     out.back().position = at;
   }

@@ -23,6 +23,7 @@ struct FaultMoment {
   std::string sentence = {};                        // the same in full
   // -- what a fault can aim at
   std::uint32_t actor = 0;  // the member that took the last step
+  bool commits_backend = false;
   std::uint32_t leader = 0;
   std::uint32_t next_member = 0;
   std::string next_part = {};  // what takes the next step, as `hold` names it: "n1->n2", "n1 apply"

@@ -1,6 +1,7 @@
 #include "analysis/outcomes/search_plan.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <numeric>
 #include <set>
@@ -13,9 +14,12 @@
 namespace orrery::outcomes {
 namespace {
 
-constexpr std::size_t kFirstFaults = 160;
+constexpr std::size_t kTurnsOfFirstFaults = 160;
 constexpr std::size_t kSecondFaults = 60;   // for each first one
 constexpr Nanos kBriefFault = millis(300);  // shorter than an election timeout
+constexpr Nanos kMiddleFault =
+    seconds(2);  // longer than that, and shorter than a request's timeout
+constexpr std::size_t kCrashesOfTheStruck = 12;
 constexpr Nanos kAftermath = seconds(1);
 
 // Outlasts the scenario's timeouts and leases, and the election that may restart a lease's time.
@@ -116,8 +120,8 @@ class FaultLister {
   void add_next_step_faults(const FaultMoment& moment) {
     if (moment.next_part.empty()) return;
     if (moment.next_part.find(' ') != std::string::npos) {
-      add(FaultKind::Hold, moment.next_part, kBriefFault);
-      add(FaultKind::Hold, moment.next_part, long_);
+      for (const Nanos duration : {kBriefFault, kMiddleFault, long_})
+        add(FaultKind::Hold, moment.next_part, duration);
       return;
     }
     add(FaultKind::Delay, moment.next_part);
@@ -149,6 +153,40 @@ class FaultLister {
   std::map<std::tuple<FaultKind, Nanos, std::string, bool>, std::vector<FaultCandidate>> groups_;
 };
 
+// A kill at a failpoint leaves half-written files. While the apply loop waits, a commit may save half of its work.
+// Neither sets off much else, so the only second fault is a crash of that member.
+bool only_marks_the_disk(const FaultMoment& moment, const AddedFault& fault) {
+  const bool stalls_applying =
+      fault.choice == FaultChoice{FaultKind::Hold, kBriefFault} && fault.target.ends_with(" apply");
+  return stalls_applying || (fault.choice.kind == FaultKind::Kill && moment.failpoint);
+}
+
+// What a fault has left on a member's disk shows only when that member starts again.
+std::vector<FaultCandidate> crashes_of_the_struck(const Baseline& faulted,
+                                                  const FaultMoment& struck,
+                                                  const AddedFault& first) {
+  const std::string member = first.target.substr(0, first.target.find(' '));
+  const AddedFault crash{{FaultKind::Crash, row_of(FaultKind::Crash).duration}, member};
+  std::vector<FaultCandidate> out;
+  if (!member.starts_with('n') || first.choice.kind == FaultKind::Pause ||
+      first.choice.kind == FaultKind::Delay) {
+    return out;
+  }
+  for (std::size_t line = struck.line; line < faulted.lines().size(); ++line) {
+    const std::vector<FaultMoment>& moments = faulted.moments(line);
+    for (std::size_t i = 0; i < moments.size() && out.size() < kCrashesOfTheStruck; ++i) {
+      const FaultMoment& one = moments[i];
+      const bool is_at_commit = one.commits_backend && member == text("n{}", one.actor) &&
+                                one.time <= struck.time + first.choice.duration.value();
+      const bool is_after_wait =
+          !one.event && faulted.lines()[line - 1].kind == scenario::UserLine::Kind::Wait;
+      if (one.position > struck.position && (is_at_commit || is_after_wait))
+        out.push_back({line, i, crash});
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<FaultCandidate> single_faults(const Baseline& baseline,
@@ -166,28 +204,45 @@ std::vector<FaultCandidate> single_faults(const Baseline& baseline,
 
 std::vector<FaultCandidate> first_faults(const Baseline& baseline,
                                          const std::vector<FaultCandidate>& singles) {
-  std::vector<FaultCandidate> out;
+  std::vector<FaultCandidate> wide;
+  std::vector<FaultCandidate> narrow;
   for (const FaultCandidate& one : singles) {
     const FaultMoment& moment = baseline.moments(one.line)[one.moment];
     const FaultKind kind = one.fault.choice.kind;
     const bool is_plain = !moment.event || moment.event->name == "committed";
-    const bool leaves_files = kind == FaultKind::Crash && moment.failpoint;
-    if (kind != FaultKind::Compact && (is_plain || leaves_files)) out.push_back(one);
-    if (out.size() == kFirstFaults) break;
+    if (only_marks_the_disk(moment, one.fault)) {
+      narrow.push_back(one);
+    } else if (kind != FaultKind::Compact &&
+               (is_plain || (kind == FaultKind::Crash && moment.failpoint))) {
+      wide.push_back(one);
+    }
+  }
+  // Both sorts get about the same number of trials.
+  constexpr std::size_t kNarrowForAWide = kSecondFaults / kCrashesOfTheStruck;
+  std::vector<FaultCandidate> out;
+  for (std::size_t turn = 0; turn < kTurnsOfFirstFaults; ++turn) {
+    if (turn < wide.size()) out.push_back(wide[turn]);
+    const std::size_t end = std::min(narrow.size(), (turn + 1) * kNarrowForAWide);
+    for (std::size_t i = turn * kNarrowForAWide; i < end; ++i) out.push_back(narrow[i]);
   }
   return out;
 }
 
 std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline& faulted,
-                                          const FaultMoment& struck, Nanos duration,
+                                          const FaultCandidate& first,
                                           const std::vector<FaultKind>& kinds) {
+  const FaultMoment& struck = plain.moments(first.line)[first.moment];
+  std::vector<FaultCandidate> out;
+  if (kinds.empty() || std::ranges::count(kinds, FaultKind::Crash) > 0)
+    out = crashes_of_the_struck(faulted, struck, first.fault);
+  if (only_marks_the_disk(struck, first.fault)) return out;
   std::set<std::string> usual;
   for (std::size_t line = struck.line; line < plain.lines().size(); ++line) {
     for (const FaultMoment& moment : plain.moments(line)) usual.insert(event_class(moment));
   }
   FaultLister unusual(faulted, kinds);
   FaultLister meanwhile(faulted, kinds);
-  const Nanos until = struck.time + duration.value() + kAftermath.value();
+  const Nanos until = struck.time + first.fault.choice.duration.value() + kAftermath.value();
   for (std::size_t line = struck.line; line < faulted.lines().size(); ++line) {
     const std::vector<FaultMoment>& moments = faulted.moments(line);
     for (std::size_t i = 0; i < moments.size(); ++i) {
@@ -199,8 +254,8 @@ std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline&
       }
     }
   }
-  std::vector<FaultCandidate> out = unusual.in_turns();
-  out.resize(std::min(out.size(), kSecondFaults / 2));
+  std::ranges::copy(unusual.in_turns(), std::back_inserter(out));
+  out.resize(std::min(out.size(), kSecondFaults * 2 / 3));
   for (const FaultCandidate& one : meanwhile.in_turns()) {
     const auto& event = faulted.moments(one.line)[one.moment].event;
     const bool is_landmark = !event || event->kind <= script::StepEvent::Kind::Election;

@@ -28,10 +28,10 @@ std::vector<FaultCandidate> single_faults(const Baseline& baseline,
 std::vector<FaultCandidate> first_faults(const Baseline& baseline,
                                          const std::vector<FaultCandidate>& singles);
 
-// Faults in what a first one has set off, such as an election, a recovery or a snapshot. `faulted` is the baseline with
-// that fault, which struck at `struck` and lasts for `duration`.
+// Faults in what a first one has set off, such as an election, a recovery or a snapshot, and a crash of the member that
+// it struck. `faulted` is the baseline with that fault.
 std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline& faulted,
-                                          const FaultMoment& struck, Nanos duration,
+                                          const FaultCandidate& first,
                                           const std::vector<FaultKind>& kinds);
 
 }  // namespace orrery::outcomes

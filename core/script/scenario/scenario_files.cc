@@ -73,8 +73,7 @@ Result<std::vector<std::string>> EditableScenario::script_lines(const script::In
 
 std::vector<script::RecordedProbe> EditableScenario::saved_lines(const script::Interpreter& run) {
   const auto says_more = [](const UserLine& line) {
-    return !line.is_recorded && line.kind != UserLine::Kind::Cluster &&
-           line.kind != UserLine::Kind::Check;
+    return !line.is_recorded && line.kind != UserLine::Kind::Cluster;
   };
   // A lab's run has lines of its author, which may tell its answer.
   if (run.campaigns_alone() || std::ranges::none_of(enter_branch(run).lines, says_more)) return {};

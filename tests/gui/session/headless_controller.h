@@ -75,12 +75,15 @@ class HeadlessController : public Controller {
 
   std::string console;
   int runs_notifications = 0;
+  bool presses_escape = false;  // during long work
 
  private:
   void print(LineKind /*kind*/, const std::string& text) override { console += text + "\n"; }
   void notify(Change change) override { runs_notifications += change == Change::Runs ? 1 : 0; }
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
-  void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}
+  void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {
+    if (presses_escape) stop();
+  }
   Result<std::string> listen(const script::Listen& /*command*/,
                              script::Interpreter& /*run*/) override {
     return fail(Errc::Unsupported, "the tests do not listen");

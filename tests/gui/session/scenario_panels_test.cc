@@ -60,6 +60,25 @@ TEST_F(ScenarioPanelsTest, AnEditShowsTheOldResultAndUndoReturns) {
   EXPECT_EQ(on.world().digest(), before);
 }
 
+TEST_F(ScenarioPanelsTest, EscapeStopsALongEditAndKeepsTheRun) {
+  on.type("cluster 3|settle|put a 1|run 2m");
+  finish();
+  const Digest before = on.world().digest();
+  on.presses_escape = true;
+  apply("scenario edit 3");
+  apply("scenario fix 1 put a 2");
+  on.presses_escape = false;
+  EXPECT_EQ(on.world().digest(), before);
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle", "put a 1", "run 2m"));
+}
+
+TEST_F(ScenarioPanelsTest, ASavedRunKeepsItsExpectations) {
+  on.type("cluster 3|settle|put a 1|expect exists(\"a\")|get a");
+  const std::vector<std::string> before = texts();
+  on.type(text("save {}|cluster 1|load {}", on.path("run.orrery"), on.path("run.orrery")));
+  EXPECT_EQ(texts(), before);
+}
+
 TEST_F(ScenarioPanelsTest, NothingOfAPasteRunsUntilAllOfItIsUnderstood) {
   on.type("cluster 3|settle");
   apply("scenario paste [root@node1 ~]# etcdctl put a 1\nOK\n$ sleep 2\n$ etcdctl gte a");

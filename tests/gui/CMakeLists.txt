@@ -21,7 +21,8 @@ orrery_test(window
           qt/student_function_test.cc qt/quiet_window_test.cc qt/dragging_test.cc qt/scenario_test.cc
   USES gui LINKS Qt6::Test)
 # A newcomer's first tasks, on a laptop's screen.
-orrery_test(journeys SOURCES journeys/debugging_test.cc journeys/learning_test.cc USES gui LINKS Qt6::Test)
+orrery_test(journeys SOURCES journeys/debugging_test.cc journeys/learning_test.cc journeys/own_scenario_test.cc
+  USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
 orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")

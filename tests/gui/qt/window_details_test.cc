@@ -68,6 +68,24 @@ TEST_F(WindowDetails, AFormOpensWithItsLastValuesAndAllRequestsKeepTheirMember) 
   EXPECT_FALSE(form()->preview().contains(u"n1"_s));
 }
 
+TEST_F(WindowDetails, AFormKeepsAPartitionedMemberThatTheUserChose) {
+  run({"settle", "partition n1"});
+  open_form(u"get"_s);
+  set(u"member"_s, u"n1"_s);
+  set(u"background"_s, {});
+  submit();
+  open_form(u"get"_s);
+  EXPECT_TRUE(form()->preview().contains(u"--endpoints=n1"_s));
+}
+
+TEST_F(WindowDetails, TheTimelineNamesAllSidesOfAPartition) {
+  run({"settle", "partition n1 | n2 | n3", "run 10ms"});
+  while (session().branch_summary().ranks().size() < session().position()) user_.settle();
+  user_.settle();
+  const std::string shown = shell().timeline()->landmarks()->picture().text_twin();
+  EXPECT_NE(shown.find("partition n1 | n2 | n3"), std::string::npos) << shown;
+}
+
 TEST_F(WindowDetails, AWatchFromACompactedRevisionRunsUntilItIsCanceled) {
   run({"repeat 4 put hello %", "compact 4", "settle"});
   open_form(u"watch"_s);

@@ -26,6 +26,16 @@ async function timed(what, act) {
   console.log(`${what}: ${Math.round(performance.now() - began)} ms`);
 }
 
+// Timed inside the page, from a button's click to the frame that shows the changed scenario.
+const timeOfClick = (panel, words) => page.ask(`(async () => {
+  const things = (name) => [...document.querySelectorAll('#panel-' + name + ' .things button')];
+  const shown = () => things('scenario').map((one) => one.title).join();
+  const [before, began] = [shown(), performance.now()];
+  things('${panel}').find((one) => one.title.includes('${words}')).click();
+  do await new Promise(requestAnimationFrame); while (shown() === before);
+  return Math.round(performance.now() - began);
+})()`);
+
 async function editLines() {
   await page.explore();
   // In this window, the Debugger layout has no room for it.
@@ -52,6 +62,7 @@ async function useTheMap() {
     await shows('outcomes', /no effect/);
   });
   await timed('the rest of the map', () => shows('outcomes', /Tried \d+ runs/));
+  await dragAFault();
   await click('outcomes', 'takes effect');
   await shows('scenario', /takes effect; was: OK/);
   assert.match(await page.text('#told'), /takes effect/);
@@ -61,9 +72,31 @@ async function useTheMap() {
   await shows('why', /put/);
 }
 
+async function dragAFault() {
+  await click('outcomes', 'no effect');
+  await shows('scenario', /no effect; was: OK/);
+  const moves = [];
+  for (let move = 0; move < 6; ++move) {
+    moves.push(await timeOfClick('outcomes', move % 2 === 0 ? 'one step later' : 'one step earlier'));
+    await page.settle();
+  }
+  console.log(`moves of a fault: ${moves.join(', ')} ms`);
+  await click('scenario', 'Discard');
+}
+
+async function editALongScenario() {
+  for (const line of ['cluster 3', 'settle']) await page.type(line);
+  for (let pair = 0; pair < 9; ++pair) {
+    for (const line of [`repeat 4 put k% ${pair}`, 'run 1500ms']) await page.type(line);
+  }
+  await click('scenario', '19. repeat');
+  console.log(`an edit of 20 lines: ${await timeOfClick('scenario', 'Move this line up')} ms`);
+}
+
 try {
   await editLines();
   await useTheMap();
+  await editALongScenario();
 } catch (error) {
   await screenshot('failure');
   throw error;

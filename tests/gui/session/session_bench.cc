@@ -107,6 +107,19 @@ void edit_scenario(benchmark::State& state) {
   count_run(state, on);
 }
 
+// For its memory: run it alone, under `/usr/bin/time -v`.
+void map_long_scenario(benchmark::State& state) {
+  BenchController on;
+  on.must("settle");
+  for (int line = 2; line < 200; ++line)
+    on.must(line % 2 == 0 ? text("put k{} v", line) : "run 100ms");
+  for (const auto& iteration : state) {
+    benchmark::DoNotOptimize(&iteration);
+    on.scenario_panels().apply("outcomes open");
+    finish_panels(on);
+  }
+}
+
 enum class MapWork : std::uint8_t { FirstBands, WholeSheet, DragMove };
 
 void map_put(benchmark::State& state, MapWork work) {
@@ -140,6 +153,7 @@ BENCHMARK_CAPTURE(map_put, whole_sheet, MapWork::WholeSheet)
 BENCHMARK_CAPTURE(map_put, drag_move, MapWork::DragMove)
     ->Unit(benchmark::kMillisecond)
     ->Iterations(3);
+BENCHMARK(map_long_scenario)->Unit(benchmark::kMillisecond)->Iterations(1);
 BENCHMARK(save_run)->Unit(benchmark::kMillisecond)->Iterations(1);
 BENCHMARK_CAPTURE(open_run, until_usable, false)->Unit(benchmark::kMillisecond)->Iterations(1);
 BENCHMARK_CAPTURE(open_run, with_all_markers, true)->Unit(benchmark::kMillisecond)->Iterations(1);

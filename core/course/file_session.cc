@@ -123,10 +123,10 @@ Result<void> leave_to_lab(const script::Guidance& guidance, const script::Interp
 // requires: the outcome's demand is an AskScenario
 Result<void> answer_about(scenario::EditableScenario& lines, script::Interpreter& run,
                           script::Outcome& outcome) {
-  const auto asked = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
-  return asked.row->name == "outcomes"
-             ? outcomes::run_outcomes_command(lines, run, asked.arguments, outcome)
-             : scenario::run_scenario_command(lines, run, asked.arguments, outcome);
+  const auto command = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
+  return command.row->name == "outcomes"
+             ? outcomes::run_outcomes_command(lines, run, command.arguments, outcome)
+             : scenario::run_scenario_command(lines, run, command.arguments, outcome);
 }
 
 }  // namespace

@@ -79,14 +79,14 @@ std::vector<std::string> ScenarioPanels::featured_panels() const {
 }
 
 bool ScenarioPanels::answers(std::string_view words) const {
-  std::string asked(trimmed(words));
-  std::ranges::transform(asked, asked.begin(), lower_case);
+  std::string question(trimmed(words));
+  std::ranges::transform(question, question.begin(), lower_case);
   const auto is_named = [&](const outcomes::GoalRow& symptom) {
     return std::ranges::all_of(split_fields(symptom.name, "-"), [&](std::string_view word) {
-      return asked.find(word) != std::string::npos;
+      return question.find(word) != std::string::npos;
     });
   };
-  return is_offered() && (asked.starts_with("can ") || asked.starts_with("could ") ||
+  return is_offered() && (question.starts_with("can ") || question.starts_with("could ") ||
                           std::ranges::any_of(outcomes::symptom_rows(), is_named));
 }
 

@@ -90,11 +90,11 @@ class Explorer {
  private:
   // A message that comes last of the simultaneous ones, or a crash if one is allowed.
   std::vector<sim::Action> detours(const sim::World& world) const {
-    constexpr std::size_t kMostDelayed = 16;
+    constexpr std::size_t kMaxDelayedLinks = 16;
     std::vector<sim::Action> out;
     for (const sim::EnabledAction& one : world.enabled()) {
       const auto* arrival = get_if<sim::Deliver>(&one.action);
-      if (arrival != nullptr && !one.held && out.size() < kMostDelayed)
+      if (arrival != nullptr && !one.held && out.size() < kMaxDelayedLinks)
         out.emplace_back(sim::Delay{arrival->message, reach_.moment});
     }
     for (std::uint32_t no = 1; reach_.crashes > 0 && no <= world.member_count(); ++no) {

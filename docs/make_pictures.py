@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """Regenerates the manual's screenshots and its animation from the real debugger.
 
-usage: docs/make_pictures.py [--animation] [PATH_TO_ORRERY_GUI]
+usage: docs/make_pictures.py [--animation | --maps] [PATH_TO_ORRERY_GUI]
 
-Needs Pillow 10.1 or later, and Go unless --animation asks for the animation alone. window_test, which must be beside
-orrery-gui, records the animation and asserts what each frame shows (tests/gui/qt/readme_animation_test.cc).
+Needs Pillow 10.1 or later, and Go unless an option asks for the animation or for docs/outcomes alone. window_test, which
+must be beside orrery-gui, records the animation and asserts what each frame shows (tests/gui/qt/readme_animation_test.cc).
 """
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -21,6 +22,7 @@ DOCS = Path(__file__).resolve().parent
 CAPTION_HEIGHT = 56
 MAX_ANIMATION_BYTES = 2_000_000
 UNCHANGED = 255  # the transparent index of the animation's palette
+MAP_SIZES = {"put-timeout": "860x290", "19179-lost-delete": "1000x200", "11651-three-years": "860x400"}
 
 WORKSPACE = """
 cluster 5
@@ -90,13 +92,11 @@ continue
 back
 """
 
-
 def render(gui: str, folder: Path, name: str, script: str, options: list[str]) -> None:
     """Renders the last step of a script to docs/NAME.png."""
     scenario = folder / f"{name}.crank"
     scenario.write_text(script)
     subprocess.run([gui, "--render", str(DOCS / f"{name}.png"), "--scenario", str(scenario), *options], check=True)
-
 
 def render_outcomes(gui: str, folder: Path) -> None:
     """Takes the picture after the drag of tests/gui/qt/scenario_test.cc."""
@@ -105,6 +105,21 @@ def render_outcomes(gui: str, folder: Path) -> None:
     subprocess.run([str(Path(gui).with_name("window_test")), f"--gtest_filter=*.{test}"], env=env, check=True)
     shutil.copy(folder / f"{test}-03.png", DOCS / "outcomes.png")
 
+def render_maps(gui: str) -> None:
+    """Draws the map of each script's last request, and renews the text that chapter 1 has below its map."""
+    for name, size in MAP_SIZES.items():
+        script = DOCS / "outcomes" / f"{name}.crank"
+        options = ["--scenario", str(script), "--panel", "outcomes", "--size", size]
+        subprocess.run([gui, "--render", str(script.with_suffix(".png")), *options], check=True)
+    console = [str(Path(gui).with_name("orrery")), "console", str(DOCS / "outcomes/put-timeout.crank")]
+    printed = subprocess.check_output(console, input="outcomes --faults crash\n", text=True)
+    # Without the source lines, which move with every edit.
+    rows = re.sub(r" \(.*[mu]s\):", ":", printed[printed.index("What could go wrong") :])
+    # The window's reader cannot show a PNG. With no empty line before the text, it shows the text alone.
+    opening = "put-timeout.png)\n```text\n"
+    chapter = DOCS / "book/01-put.md"
+    before, rest = chapter.read_text().split(opening)
+    chapter.write_text(before + opening + rows + rest[rest.index("```") :])
 
 def render_go_raft(gui: str, folder: Path) -> None:
     """Plants a deadlock in the bridge's fixture, which only elects leaders, and renders what the fuzzer finds."""
@@ -125,14 +140,12 @@ def render_go_raft(gui: str, folder: Path) -> None:
     picture = [str(Path(gui).resolve()), "--render", str(DOCS / "go-raft.png"), "--size", "1440x900", run.name]
     subprocess.run(picture, cwd=folder, env=env, check=True)
 
-
 def with_caption(image: Image.Image, caption: str) -> Image.Image:
     frame = Image.new("RGB", (image.width, image.height + CAPTION_HEIGHT), "#1b1f24")
     frame.paste(image, (0, CAPTION_HEIGHT))
     center = (image.width / 2, CAPTION_HEIGHT / 2)
     ImageDraw.Draw(frame).text(center, caption, fill="white", font=ImageFont.load_default(30), anchor="mm")
     return frame
-
 
 def with_one_palette(frames: list[Image.Image]) -> list[Image.Image]:
     """With a palette for each frame, what stands still would flicker, and would have to be stored again."""
@@ -144,7 +157,6 @@ def with_one_palette(frames: list[Image.Image]) -> list[Image.Image]:
     palette = sheet.quantize(UNCHANGED, Image.Quantize.MAXCOVERAGE)
     return [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames]
 
-
 def changes_only(before: Image.Image, frame: Image.Image) -> Image.Image:
     """Makes the pixels transparent that the frame before already shows."""
     old, new = (Image.frombytes("L", one.size, one.tobytes()) for one in (before, frame))
@@ -152,7 +164,6 @@ def changes_only(before: Image.Image, frame: Image.Image) -> Image.Image:
     changes = frame.copy()
     changes.paste(UNCHANGED, mask=is_same)
     return changes
-
 
 def animate(gui: str, folder: Path) -> None:
     """Writes the animation only if every frame's assertions hold."""
@@ -175,10 +186,13 @@ def animate(gui: str, folder: Path) -> None:
         raise SystemExit(f"the animation has {animation.stat().st_size} bytes; the limit is {MAX_ANIMATION_BYTES}")
     shutil.copy(animation, DOCS)
 
-
 def main() -> None:
-    paths = [word for word in sys.argv[1:] if word != "--animation"]
+    paths = [word for word in sys.argv[1:] if word not in ("--animation", "--maps")]
     gui = paths[0] if paths else str(DOCS.parent / "build/bin/orrery-gui")
+    if "--animation" not in sys.argv:
+        render_maps(gui)
+    if "--maps" in sys.argv:
+        return
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         animate(gui, folder)
@@ -192,7 +206,6 @@ def main() -> None:
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
         render_outcomes(gui, folder)
         render_go_raft(gui, folder)
-
 
 if __name__ == "__main__":
     main()

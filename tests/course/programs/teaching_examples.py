@@ -28,16 +28,13 @@ NAMES = {
     "orrery classroom --graded",
 }
 
-
 def blocks(page, kind):
     found = FENCE.findall((PAGES / page).read_text("utf-8"))
     return [body for one, body in found if one == kind]
 
-
 def inline(program):
     texts = [FENCE.sub("", one.read_text("utf-8")) for one in PAGES.rglob("*.md")]
     return sorted(set(re.findall(rf"`({program} [^`]+)`", "".join(texts))))
-
 
 class Examples(unittest.TestCase):
     def setUp(self):
@@ -72,10 +69,9 @@ class Examples(unittest.TestCase):
     def read(self, name):
         return (self.folder / name).read_text("utf-8")
 
-
 class Quick(Examples):
     def test_no_page_has_a_block_that_the_tests_do_not_know(self):
-        known = {"README.md": {"sh"}, "own-lab.md": {"sh", "text"}, "own-raft.md": {"sh", ""}, "lab-commands.md": {"text"}}
+        known = {"grading.md": {"sh"}, "own-lab.md": {"sh", "text"}, "own-raft.md": {"sh", ""}, "lab-commands.md": {"text"}}
         known["projects.md"] = {"sh"}
         for page in PAGES.rglob("*.md"):
             kinds = [kind for kind, _ in FENCE.findall(page.read_text("utf-8"))]
@@ -126,10 +122,9 @@ class Quick(Examples):
         start = ROOT / "labs/21-it-answers/hand-out/go/start"
         self.assertEqual(blocks("own-raft.md", ""), [start.read_text("utf-8")])
 
-
 class Slow(Examples):
     def test_grading(self):
-        grading, gradebook, _, _ = blocks("README.md", "sh")
+        grading, gradebook, _, _ = blocks("grading.md", "sh")
         work = "answer 1\nput hello world1\nsettle\n"
         self.shell("orrery lab 1 --record anna.record", typed=work)
         # Piped input goes into the student's own record only if it is named.
@@ -148,7 +143,7 @@ class Slow(Examples):
 
     def test_gradescope(self):
         """The container's folders move into the scratch folder, and the line that installs packages is left out."""
-        _, _, *scripts = blocks("README.md", "sh")
+        _, _, *scripts = blocks("grading.md", "sh")
         self.shell(
             "mkdir -p opt orrery autograder/source autograder/results && cp -P build/bin orrery/ && "
             "tar -czf autograder/source/orrery-linux-x86_64.tar.gz orrery && "
@@ -175,6 +170,5 @@ class Slow(Examples):
         (command,) = inline("orrery-gui")
         self.shell(command)
         self.assertTrue((self.folder / "a.png").read_bytes().startswith(b"\x89PNG"))
-
 
 unittest.main()

@@ -4,16 +4,17 @@
 #include <utility>
 
 #include "analysis/outcomes/goal.h"
+#include "analysis/outcomes/outcomes_command.h"
 #include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
+#include "gui/scene/why/why_model.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/scenario_panels.h"
 #include "script/language/text/duration.h"
-#include "script/language/text/scanner.h"
 
 namespace orrery::gui {
 namespace {
@@ -91,6 +92,8 @@ bool ScenarioPanels::answers(std::string_view words) const {
 }
 
 std::string ScenarioPanels::headline() const {
+  if (found_ && found_->position == host_.position() && scenario().edit_count() == found_->edits)
+    return found_->sentence;
   const bool is_there =
       tried_ && tried_->position == host_.position() && scenario().edit_count() == tried_->edits;
   return is_there ? tried_->sentence : "";
@@ -314,7 +317,6 @@ void ScenarioPanels::try_fault(const outcomes::AddedFault& fault, std::size_t co
   if (tried_) scenario().join_last_edits();
   const scenario::UserLines& lines = scenario().lines();
   const scenario::WitnessedRun seen = scenario().witnessed(host_.interpreter());
-  const script::FiredFault* fired = fault_of(lines[moment.line], seen.fired);
   const scenario::UserLine& subject = lines[subject_ + (subject_ >= moment.line ? 1 : 0)];
   tried_ = {.fault = fault,
             .during = during_,
@@ -322,7 +324,7 @@ void ScenarioPanels::try_fault(const outcomes::AddedFault& fault, std::size_t co
             .line = moment.line,
             .texts = texts_of(lines),
             .edits = scenario().edit_count(),
-            .position = fired != nullptr ? fired->at + fired->actions : lines[moment.line].end,
+            .position = moment_of(lines[moment.line]),
             .sentence = text("With \"{}\" here, {} ends: {}.", command, excerpt(subject.text),
                              result_of(subject, seen).text)};
   lines_.selected = static_cast<std::size_t>(&subject - lines.data());
@@ -334,14 +336,27 @@ void ScenarioPanels::try_fault(const outcomes::AddedFault& fault, std::size_t co
 void ScenarioPanels::find(std::string_view goal) {
   if (trimmed(goal).empty()) return;
   if (tried_) run_edit("scenario undo");
-  const bool is_found =
-      host_.execute("outcomes --find " + script::word_text(std::string(trimmed(goal))));
-  outcomes_.notice = is_found ? "" : host_.error_message();
-  if (!is_found) return;
+  Result<outcomes::Find> found;
+  host_.change_run([&](const ProgressCallback& progress) {
+    found = outcomes::find_outcome(scenario(), host_.session().interpreter(),
+                                   std::string(trimmed(goal)), {}, progress);
+    return found && !found->faults.empty();
+  });
+  outcomes_.notice = found ? outcomes::summary_of(*found) : found.error().detail;
+  if (!found || found->faults.empty()) return;
+  const scenario::UserLines& lines = scenario().lines();
+  const auto line = std::ranges::find(lines, found->faults.back(), &scenario::UserLine::text);
+  found_ = {.line = static_cast<std::size_t>(line - lines.begin()),
+            .edits = scenario().edit_count(),
+            .position = moment_of(*line),
+            .sentence = scene::with_quotes(std::exchange(outcomes_.notice, {})),
+            .window = scene::with_quotes(found->window)};
   outcomes_.menu.clear();
   shows_map_ = outcomes_.is_working = false;
   host_.document().shows_scenario = true;
   is_stale_ = true;
+  host_.scrub(found_->position);
+  host_.narrate_again();
 }
 
 }  // namespace orrery::gui

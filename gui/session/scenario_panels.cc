@@ -59,6 +59,7 @@ void ScenarioPanels::reset() {
   shows_map_ = false;
   map_.reset();
   tried_.reset();
+  found_.reset();
   subject_id_ = during_id_ = 0;
 }
 
@@ -114,6 +115,9 @@ void ScenarioPanels::list_lines() {
                            .is_waiting = line.kind == WaitingFault,
                            .has_client = result.client.kind != result::ClientResult::Kind::None});
   }
+  if (found_ && (found_->edits != all.edit_count() || found_->line >= lines_.rows.size()))
+    found_.reset();
+  if (found_ && !found_->window.empty()) lines_.rows[found_->line].result = found_->window;
   if (lines_.selected >= lines_.rows.size()) lines_.selected.reset();
   if (lines_.draft && lines_.draft->at + (lines_.draft->replaces ? 1 : 0) > lines_.rows.size())
     lines_.draft = {.at = lines_.rows.size(), .lines = std::move(lines_.draft->lines)};
@@ -194,11 +198,15 @@ void ScenarioPanels::apply_to_line(std::string_view verb, std::size_t index) {
     lines_.selected = to;
 }
 
-void ScenarioPanels::choose_line(std::size_t index) {
-  const scenario::UserLine& line = scenario().lines()[index];
-  const auto fired = scenario().witnessed(host_.interpreter()).fired;
+// Right after the line, or after its fault has struck.
+std::size_t ScenarioPanels::moment_of(const scenario::UserLine& line) const {
+  const auto fired = host_.interpreter().conditions().fired(host_.timeline(), SIZE_MAX);
   const script::FiredFault* fault = fault_of(line, fired);
-  const std::size_t moment = fault != nullptr ? fault->at + fault->actions : line.end;
+  return fault != nullptr ? fault->at + fault->actions : line.end;
+}
+
+void ScenarioPanels::choose_line(std::size_t index) {
+  const std::size_t moment = moment_of(scenario().lines()[index]);
   lines_.draft.reset();
   if (std::exchange(lines_.selected, index) == index && moment == host_.position())
     return apply_to_line("edit", index);

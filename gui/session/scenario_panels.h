@@ -1,6 +1,5 @@
 // ScenarioPanels is the Scenario panel and "What could go wrong?" for both front ends. An edit is the console's
-// `scenario` command, and Find an outcome is `outcomes --find`. Only the fault that the user tries in the map changes
-// the run without a command, because a drag tries dozens.
+// `scenario` command. The faults that the user tries in the map or lets it find change the run without a command.
 //
 // A front end passes every view action that starts with "scenario" or "outcomes" to apply(), calls advance() between
 // repaints while has_work(), and shows the panels whenever it is notified. Lines count from 1.
@@ -63,7 +62,7 @@ class ScenarioPanels {
   std::vector<std::string> featured_panels() const;
   // Whether these words of a search or a question ask if something can happen, as Find an outcome does.
   bool answers(std::string_view words) const;
-  // What the tried fault does to the map's line, while the cursor is at that fault; otherwise empty.
+  // What the tried or found fault does, while the cursor is at that fault; otherwise empty.
   std::string headline() const;
 
   // -- For the controller
@@ -82,6 +81,13 @@ class ScenarioPanels {
     std::size_t position = 0;        // right after it struck
     std::string sentence = {};
   };
+  struct FoundFault {
+    std::size_t line = 0;
+    std::size_t edits = 0;
+    std::size_t position = 0;
+    std::string sentence;
+    std::string window;
+  };
   using Words = std::vector<std::string_view>;
 
   // -- scenario_panels.cc
@@ -90,6 +96,7 @@ class ScenarioPanels {
   void list_lines();
   void apply_to_lines(std::string_view verb, const Words& words, std::string_view rest);
   void apply_to_line(std::string_view verb, std::size_t index);
+  std::size_t moment_of(const scenario::UserLine& line) const;
   void choose_line(std::size_t index);
   void drag_line(const Words& words);
   void fix_draft(std::size_t index, std::string_view typed);
@@ -126,6 +133,7 @@ class ScenarioPanels {
   std::size_t during_ = 0;
   std::size_t unmapped_ = 0;  // the lines before this index have cells left to try
   std::optional<TriedFault> tried_;
+  std::optional<FoundFault> found_;
 };
 
 }  // namespace orrery::gui

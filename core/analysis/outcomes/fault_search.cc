@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 
@@ -14,6 +15,8 @@ constexpr std::size_t kSinglesInAJob = 16;
 constexpr std::size_t kSinglesBeforePairs = 1024;
 // How many failpoints near a find are tried in its place.
 constexpr std::size_t kNearFailpoints = 24;
+// How many moments on each side of a find are tried for the edges of its window.
+constexpr std::size_t kWindowReach = 80;
 
 Find find_of(const Goal& goal, scenario::UserLines lines, const FaultTrial& trial,
              std::string evidence) {
@@ -48,6 +51,37 @@ std::vector<FaultMoment> real_moments_near(const Baseline& on, const FaultMoment
   points.resize(std::min(points.size(), kNearFailpoints));
   out.insert(out.end(), points.begin(), points.end());
   return out;
+}
+
+std::string moment_text(const Baseline& on, const FaultMoment& moment) {
+  const std::string line = excerpt(on.lines()[moment.line].text);
+  return moment.event ? text("\"{}\" in `{}`", moment.label, line)
+                      : text("the start of `{}`", line);
+}
+
+std::string window_text(const Baseline& on, const Goal& goal, const FaultCandidate& found,
+                        const ProgressCallback& progress) {
+  std::vector<const FaultMoment*> all;
+  std::size_t first = 0;
+  for (std::size_t line = 1; line < on.lines().size(); ++line) {
+    if (line == found.line) first = all.size() + found.moment;
+    for (const FaultMoment& moment : on.moments(line)) all.push_back(&moment);
+  }
+  const auto works = [&](std::size_t at) {
+    const FaultTrial trial =
+        on.try_at(*all[at], command_of(found.fault, all[at]->revision), progress);
+    return !evidence_of(goal, trial, on.lines()).empty();
+  };
+  const std::size_t own = first;
+  std::size_t last = own;
+  while (first > 0 && own - first < kWindowReach && works(first - 1)) --first;
+  while (last + 1 < all.size() && last - own < kWindowReach && works(last + 1)) ++last;
+  if (!progress.lasts(0, 0)) return {};
+  const bool ends = last + 1 < all.size() && last - own < kWindowReach;
+  return text("It works from {}{} until {}.", moment_text(on, *all[first]),
+              own - first == kWindowReach ? " or earlier" : "",
+              ends ? "just before " + moment_text(on, *all[last + 1])
+                   : moment_text(on, *all[last]) + " or later");
 }
 
 }  // namespace
@@ -111,6 +145,7 @@ void FaultSearch::try_all(const Baseline& on, std::span<const FaultCandidate> ca
     if (evidence_of(goal_, trial, on.lines()).empty()) continue;
     if (Find find = simplest(on, one, progress); !find.evidence.empty()) {
       out.find = std::move(find);
+      out.find->window = window_text(on, goal_, one, progress);
       return;
     }
   }

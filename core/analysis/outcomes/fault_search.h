@@ -22,6 +22,7 @@ struct Find {
       faults;  // the added lines; none if the scenario reaches the goal as it is
   std::string evidence;
   std::string invariant = {};  // the first that it breaks, if any
+  std::string window = {};     // between which events the last fault works, as a sentence
 };
 
 struct SearchTally {

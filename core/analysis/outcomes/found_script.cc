@@ -81,6 +81,7 @@ std::string expectation_of(const Find& find, const FaultSearch& search) {
 
 std::string script_of(const Find& find, const FaultSearch& search) {
   std::string out = text("# {}\n", find.evidence.substr(0, find.evidence.find('\n')));
+  if (!find.window.empty()) out += text("# The fault: {}. {}\n", find.faults.back(), find.window);
   scenario::UserLines lines = find.lines;
   scenario::LinePlayer(search.baseline().config(), scenario::LinePlayer::Use::Trial)
       .play_all(lines, {});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
 #include "base/text.h"
@@ -175,6 +176,7 @@ std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_
                                 .sentence = "The line has not begun."}};
   add_targets(counter.world(), out.front());
   Nanos busy_until;
+  std::map<std::string, std::size_t> label_counts;
   while (counter.position() < last) {
     const sim::World before = counter.world();
     const std::vector<script::StepEvent> events = counter.step(timeline);
@@ -192,6 +194,8 @@ std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_
     if (!is_quiet) busy_until = counter.world().now() + kAfterWork.value();
     if (is_quiet && counter.world().now() > busy_until) continue;
     out.push_back(moment_after(before, action, counter.world(), events, std::move(sentence.text)));
+    const std::size_t times = ++label_counts[out.back().label];
+    if (times > 1) out.back().label += text(" (#{})", times);
     out.back().line = line;
     out.back().position = at;
   }

@@ -1,6 +1,5 @@
 #include "analysis/outcomes/outcomes_command.h"
 
-#include "analysis/outcomes/fault_search.h"
 #include "analysis/outcomes/map_report.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -45,33 +44,37 @@ Result<void> print_map(const scenario::EditableScenario& scenario,
   return {};
 }
 
-Result<void> add_find(scenario::EditableScenario& scenario, script::Interpreter& run,
-                      const Find& find, script::Outcome& outcome) {
-  if (find.faults.empty()) {
-    print_freely(outcome, text("This happens without another fault: {}\n", find.evidence));
-    return {};
-  }
-  const auto remark = scenario.edit(run, find.lines, run.progress_callback());
-  if (!remark) return fail(remark.error());
-  if (auto done = catch_up(scenario, run); !done) return done;
-  print_freely(outcome, listing(scenario, run));
-  print_freely(outcome,
-               text("Found with `{}`. {}\n", joined(find.faults, "` and `"), find.evidence));
-  return {};
-}
-
-Result<void> find_outcome(scenario::EditableScenario& scenario, script::Interpreter& run,
-                          const script::Arguments& arguments, script::Outcome& outcome) {
-  if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
-  auto goal = parse_goal(arguments.text("--find"));
-  if (!goal) return fail(goal.error());
+Result<void> print_find(scenario::EditableScenario& scenario, script::Interpreter& run,
+                        const script::Arguments& arguments, script::Outcome& outcome) {
   std::vector<FaultKind> kinds;
   if (arguments.has("--faults")) {
     const auto choices = parse_fault_choices(arguments.text("--faults"));
     if (!choices) return fail(choices.error());
     for (const FaultChoice& one : *choices) kinds.push_back(one.kind);
   }
-  const ProgressCallback progress = run.progress_callback();
+  const auto find =
+      find_outcome(scenario, run, arguments.text("--find"), kinds, run.progress_callback());
+  if (!find) return fail(find.error());
+  if (auto done = catch_up(scenario, run); !done) return done;
+  if (!find->faults.empty()) print_freely(outcome, listing(scenario, run));
+  print_freely(outcome, summary_of(*find) + "\n");
+  if (!find->window.empty()) print_freely(outcome, find->window + "\n");
+  return {};
+}
+
+}  // namespace
+
+std::string summary_of(const Find& find) {
+  if (find.faults.empty()) return "This happens without another fault: " + find.evidence;
+  return text("Found with `{}`. {}", joined(find.faults, "` and `"), find.evidence);
+}
+
+Result<Find> find_outcome(scenario::EditableScenario& scenario, script::Interpreter& run,
+                          const std::string& written_goal, const std::vector<FaultKind>& kinds,
+                          const ProgressCallback& progress) {
+  if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
+  auto goal = parse_goal(written_goal);
+  if (!goal) return fail(goal.error());
   const auto search =
       FaultSearch::plan(scenario.config(), scenario.lines(), *std::move(goal), 2, kinds, progress);
   if (!search) return fail(search.error());
@@ -80,8 +83,12 @@ Result<void> find_outcome(scenario::EditableScenario& scenario, script::Interpre
   for (; job < search->job_count() && tally.steps < kSearchBudget; ++job) {
     const JobResult result = search->run_job(job, progress);
     tally += result.tally;
-    if (result.find) return add_find(scenario, run, *result.find, outcome);
     if (result.is_stopped) break;
+    if (!result.find) continue;
+    if (result.find->faults.empty()) return *result.find;
+    const auto remark = scenario.edit(run, result.find->lines, progress);
+    if (!remark) return fail(remark.error());
+    return *result.find;
   }
   const bool is_whole = job == search->job_count();
   return fail(
@@ -90,13 +97,11 @@ Result<void> find_outcome(scenario::EditableScenario& scenario, script::Interpre
            is_whole ? "" : " before the search was stopped", search->tried_text(job, tally)));
 }
 
-}  // namespace
-
 Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
                                   const script::Arguments& arguments, script::Outcome& outcome) {
   if (!scenario.follow(run, run.progress_callback())) return run.stopped();
   if (!scenario.refusal().empty()) return fail(Errc::Unsupported, scenario.refusal());
-  return arguments.has("--find") ? find_outcome(scenario, run, arguments, outcome)
+  return arguments.has("--find") ? print_find(scenario, run, arguments, outcome)
                                  : print_map(scenario, arguments, run.progress_callback(), outcome);
 }
 

@@ -108,6 +108,20 @@ class Search(unittest.TestCase):
         self.assertIn("crash", one.stdout)
         self.assertEqual(one.stdout, three.stdout)
 
+    def test_a_find_names_the_edges_of_its_band(self):
+        row = next(row for row in map_of(LOST_DELETE, "7 --during 5")["rows"] if row["title"] == "n1 crashes")
+        band = next(band for band in row["bands"] if band["verdict"] == "broken")
+        self.assertNotEqual(band["begins"]["event"], band["ends"]["event"])
+        window = f'from "{band["begins"]["event"]}" in `compact 7` until just before "{band["ends"]["event"]}"'
+        self.assertIn(window, fuzz(LOST_DELETE, "--goal", "missed-event", "--only", "crashes").stdout)
+
+    def test_a_second_fault_finds_what_the_first_left_on_the_disk(self):
+        lines = ["cluster 1 --bug defrag_reuses_tmp_file", "settle", "put a 1", "run 200ms", "defrag", "del a",
+                 "put b 1", "compact 4", "run 200ms", "defrag", "run 200ms", "get a"]  # fmt: skip
+        found = fuzz(lines, "--only", "crashes")
+        self.assertEqual(found.returncode, 1, found.stderr)
+        self.assertRegex(found.stdout, r"(?s)\nwhen n1:defrag.* keep all.*\ncrash n1")
+
     def test_a_paused_client_makes_two_holders(self):
         lines = ["cluster 1", "settle", "as c2: lock job --name A --ttl 5", "as c3: lock job --name B --ttl 5", "run 10s"]
         self.assertIn("pause A", fuzz(lines, "--goal", "holds(A) and holds(B)", "--only", "pauses").stdout)

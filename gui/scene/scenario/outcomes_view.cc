@@ -18,7 +18,8 @@ using outcomes::CellVerdict;
 // units: pixels at 100 %
 constexpr double kMapMargin = 12;
 constexpr double kMapEdgeLine = 16;
-constexpr std::size_t kMapEdgeLines = 3;
+constexpr std::size_t kMapEdgeLines = 5;
+constexpr double kMapLeastRow = 21;
 
 struct VerdictLook {
   Color fill;
@@ -60,7 +61,8 @@ class MapGrid {
   void draw() {
     const double top = area_.top() + draw_edges();
     const double room = area_.bottom() - top;
-    const double pitch = std::clamp(room / static_cast<double>(model_.rows.size()), px(21), px(36));
+    const double pitch =
+        std::clamp(room / static_cast<double>(model_.rows.size()), px(kMapLeastRow), px(36));
     if (room < pitch) return;
     const auto visible = static_cast<std::size_t>(room / pitch + 0.01);
     const std::size_t followed = model_.tried ? model_.tried->row + 1 : 0;
@@ -109,12 +111,18 @@ class MapGrid {
     std::vector<EdgeName> names;
     std::array<double, kMapEdgeLines> free_until{};
     free_until.fill(right() + px(6));
+    // Beyond three lines, the names take only what the rows do not need.
+    const double spare =
+        area_.height() - px(5) - px(kMapLeastRow) * static_cast<double>(model_.rows.size());
+    const auto lines = static_cast<std::size_t>(
+        std::clamp(spare / px(kMapEdgeLine), 3.0, static_cast<double>(kMapEdgeLines)));
     for (const std::size_t edge : edges_ | std::views::reverse) {
       const double width = canvas_.text_width(model_.moments[edge], Face::Dense) + 2;
       const double x = x_[edge];
       const double left = std::min(x + px(4), right() - width);
       std::size_t line = 0;
-      while (line < kMapEdgeLines && left + width + px(4) > free_until[line]) ++line;
+      while (line < lines && left + width + px(4) > free_until[line]) ++line;
+      if (line == lines) line = kMapEdgeLines;
       names.push_back({edge, line, left, width});
       if (line == kMapEdgeLines) continue;
       for (std::size_t below = 0; below <= line; ++below)
@@ -185,9 +193,10 @@ class MapGrid {
                  : Rect(room.left(), room.top(), centre.x() - px(11) - room.left(), room.height());
     }
     const std::string label = outcomes::band_label(band);
-    const std::string shown = canvas_.fitting({label, label.substr(0, label.find_first_of(",;:")),
-                                               label.substr(0, label.find(" after")), ""},
-                                              room.width() - 2);
+    const std::string shown = canvas_.fitting(
+        {label, label.substr(0, label.find_first_of(",;:")), label.substr(0, label.find(" after")),
+         label.substr(0, label.find(" \"")), ""},
+        room.width() - 2);
     if (!shown.empty()) canvas_.picture().text(room, shown, look.ink, Face::Dense);
   }
 

@@ -74,6 +74,15 @@ Result<UserLines> edited_lines(const EditableScenario& scenario, const script::A
   return lines;
 }
 
+std::size_t changed_results(const EditableScenario& scenario, const script::Interpreter& run) {
+  const WitnessedRun seen = scenario.witnessed(run);
+  return static_cast<std::size_t>(
+      std::ranges::count_if(scenario.lines(), [&](const UserLine& line) {
+        const std::string* earlier = scenario.earlier_result(line);
+        return earlier != nullptr && !earlier->empty() && *earlier != result_of(line, seen).text;
+      }));
+}
+
 }  // namespace
 
 Result<void> catch_up(EditableScenario& scenario, script::Interpreter& run) {
@@ -124,6 +133,8 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
   }
   if (auto done = catch_up(scenario, run); !done) return done;
   outcome.add(script::Piece::Kind::Output, listing(scenario, run), script::Piece::Wording::Free);
+  if (changes && !arguments.has("undo"))
+    note(text("{} changed", count_text(changed_results(scenario, run), "result")));
   note(scenario.refusal());
   if (!scenario.offered().empty()) {
     note(text("`scenario replay` adds what came later: {}", joined(scenario.offered(), "; ")));

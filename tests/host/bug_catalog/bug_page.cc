@@ -183,6 +183,12 @@ Result<std::string> bug_page(const CatalogEntry& entry) {
   out +=
       text("![The run with the bug, beside the same run with the fix](../figures/bugs/{}.svg)\n\n",
            entry.name);
+  if (fs::exists(text("{}/docs/outcomes/{}.png", ORRERY_SOURCE_DIR, entry.name))) {
+    out += text(
+        "![The outcome of a crash at each moment, with the bug and with the fix]"
+        "(../outcomes/{}.png)\n\n",
+        entry.name);
+  }
   out += text("## The cause\n\n{}\n{}{}{}\n## In etcd\n\n", row.sentence, lines, kBackgroundHeading,
               background_of(entry));
   const std::string_view pending = pending_fix_of(row.bug);

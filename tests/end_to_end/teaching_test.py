@@ -75,6 +75,14 @@ def test_a_limit_counts_the_faults_of_when(orrery, tmp_path):
     assert "allows at most 0" in orrery("lab", "mine", typed="when true crash leader\nrun 5s\n")
 
 
+@pytest.mark.parametrize(("rule", "is_listed"), [("", True), ("forbid crash\nforbid stop", False)])
+def test_an_author_sees_the_single_faults_that_solve_a_task(orrery, tmp_path, rule, is_listed):
+    write_lab(tmp_path, f"hint Think.\nhint Look.\nhint Cut the leader off.\nforbid rewind\n{rule}")
+    listed = re.search("one fault and waiting solve it.*", " ".join(orrery("lab", "check", "mine", "--faults").split()))[0]
+    assert "partition n3 for 3s" in listed
+    assert ("crash n3 for 2s" in listed) == is_listed
+
+
 def test_the_end_of_a_timed_fault_can_be_forbidden(orrery, tmp_path):
     write_lab(tmp_path, "forbid restart")
     assert "`restart`" in orrery("lab", "mine", typed="when true crash leader for 1s\n", status=2, with_errors=True)

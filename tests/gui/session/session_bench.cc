@@ -97,7 +97,7 @@ void edit_scenario(benchmark::State& state) {
   BenchController on;
   on.must("settle");
   for (std::int64_t line = 2; line < state.range(0); ++line)
-    on.must(line % 2 == 0 ? text("repeat 4 put k% {}", line) : "run 1s");
+    on.must(line % 2 == 0 ? text("repeat 4 put k% {}", line) : "run 2s");
   finish_panels(on);
   for (const auto& iteration : state) {
     benchmark::DoNotOptimize(&iteration);

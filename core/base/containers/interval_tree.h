@@ -72,13 +72,14 @@ class IntervalTree {
     return entry == nullptr ? nullptr : &entry->value;
   }
 
-  // Inserts or replaces. Returns true if the range is new.
-  bool put(Interval range, Value value) {
+  // Inserts or replaces. Returns true if the range is new. For `observe`, see RbStep.
+  template <class Observe = RbUnobserved>
+  bool put(Interval range, Value value, const Observe& observe = {}) {
     const auto way = tree_.way_to(Query(range));
     if (way.found) {
       tree_.edit_at(way).value = std::move(value);
     } else {
-      tree_.insert_at(way, Entry{std::move(range), std::move(value)});
+      tree_.insert_at(way, Entry{std::move(range), std::move(value)}, observe);
     }
     return !way.found;
   }
@@ -91,7 +92,10 @@ class IntervalTree {
     return {there.value, !way.found};
   }
 
-  bool erase(const Interval& range) { return tree_.erase(Query(range)); }
+  template <class Observe = RbUnobserved>
+  bool erase(const Interval& range, const Observe& observe = {}) {
+    return tree_.erase(Query(range), observe);
+  }
 
   void clear() { tree_.clear(); }
 

@@ -12,6 +12,7 @@
 #include <array>
 #include <compare>
 #include <cstddef>
+#include <cstdint>
 #include <iterator>
 #include <string>
 #include <utility>
@@ -21,6 +22,28 @@
 #include "base/digest.h"
 
 namespace orrery {
+
+// The steps of an insertion or a removal. After each, the tree calls observe(step, node) with the highest node that the
+// step touched. The rebalancing steps are named for the case that they repair.
+enum class RbStep : std::uint8_t {
+  Descend,       // past the node; an insertion also raises its summary
+  Link,          // the new leaf
+  Replace,       // the node has taken its successor's item
+  Unlink,        // the node is the child that moved up, or null
+  Summarize,     // an item below the node is gone
+  RedUncle,      // recolors
+  InnerChild,    // rotates at the parent
+  OuterChild,    // rotates at the grandparent
+  RedRoot,       // recolors the root, if it is red
+  RedSibling,    // rotates at the parent
+  BlackNephews,  // recolors
+  NearNephew,    // rotates at the sibling
+  FarNephew,     // rotates at the parent
+};
+
+struct RbUnobserved {
+  void operator()(RbStep /*step*/, const void* /*node*/) const {}
+};
 
 template <class Item, class Rule>
 class RbTree {
@@ -119,44 +142,61 @@ class RbTree {
 
   // Inserts the item and returns it, to be edited as edit_at() allows.
   // requires: the path ends where the item belongs, and no item is there
-  Item& insert_at(const Way& way, Item item) {
+  template <class Observe = RbUnobserved>
+  Item& insert_at(const Way& way, Item item, const Observe& observe = {}) {
     Ptr fresh(new Node(std::move(item)));
     Item& out = fresh->item;
-    Trail trail = own_way(way, [&](Node& node) { node.gains(fresh->summary); });
+    Trail trail = own_way(way, [&](Node& node) {
+      node.gains(fresh->summary);
+      observe(RbStep::Descend, &node);
+    });
     *trail.slots[trail.turns] = std::move(fresh);
-    part_reds(trail);
+    observe(RbStep::Link, trail.slots[trail.turns]->get());
+    part_reds(trail, observe);
     root_->red = false;
+    observe(RbStep::RedRoot, root_.get());
     return out;
   }
 
   // requires: the path ends at an item
-  void erase_at(const Way& way) {
-    Trail trail = own_way(way, [](Node&) {});
+  template <class Observe = RbUnobserved>
+  void erase_at(const Way& way, const Observe& observe = {}) {
+    Trail trail = own_way(way, [&](Node& above) { observe(RbStep::Descend, &above); });
     const std::size_t found = trail.turns;
     Node& node = **trail.slots[found];
     const Summary gone = node.own_summary();
+    const auto summarize = [&](std::size_t from, std::size_t to, const Summary& without) {
+      for (std::size_t i = to; i-- > from;) {
+        (*trail.slots[i])->lost(without);
+        observe(RbStep::Summarize, trail.slots[i]->get());
+      }
+    };
     if (node.left && node.right) {  // replace the item with its successor
       own_first_on_the_right(trail);
       Node& next = **trail.slots[trail.turns];
       const Summary moved = next.own_summary();
       node.take_item(next);
       const bool lacks_black = unlink(*trail.slots[trail.turns]);
-      for (std::size_t i = trail.turns; i-- > found + 1;) (*trail.slots[i])->lost(moved);
-      for (std::size_t i = found + 1; i-- > 0;) (*trail.slots[i])->lost(gone);
-      if (lacks_black) restore_black(trail);
+      observe(RbStep::Replace, &node);
+      observe(RbStep::Unlink, trail.slots[trail.turns]->get());
+      summarize(found + 1, trail.turns, moved);
+      summarize(0, found + 1, gone);
+      if (lacks_black) restore_black(trail, observe);
     } else {
       const bool lacks_black = unlink(*trail.slots[found]);
-      for (std::size_t i = found; i-- > 0;) (*trail.slots[i])->lost(gone);
-      if (lacks_black) restore_black(trail);
+      observe(RbStep::Unlink, trail.slots[found]->get());
+      summarize(0, found, gone);
+      if (lacks_black) restore_black(trail, observe);
     }
     if (root_) root_->red = false;
+    observe(RbStep::RedRoot, root_.get());
   }
 
   // Returns false if there was no such item.
-  template <class Q>
-  bool erase(const Q& key) {
+  template <class Q, class Observe = RbUnobserved>
+  bool erase(const Q& key, const Observe& observe = {}) {
     const Way way = way_to(key);
-    if (way.found) erase_at(way);
+    if (way.found) erase_at(way, observe);
     return way.found;
   }
 
@@ -276,7 +316,8 @@ class RbTree {
 
   // Restores the red-black invariants after an insertion. The node at the end of the trail is red, and its parent may
   // be too.
-  static void part_reds(Trail& trail) {
+  template <class Observe>
+  static void part_reds(Trail& trail, const Observe& observe) {
     for (std::size_t at = trail.turns; at >= 2; at -= 2) {
       Ptr& parent = *trail.slots[at - 1];
       Ptr& grand = *trail.slots[at - 2];
@@ -284,43 +325,57 @@ class RbTree {
       const bool left = trail.left[at - 2];  // is the parent the left child?
       Ptr& uncle = grand->side(!left);
       if (!Node::is_red(uncle)) {
-        if (trail.left[at - 1] != left) raise(parent, !left);
-        return raise(grand, left);
+        if (trail.left[at - 1] != left) {
+          raise(parent, !left);
+          observe(RbStep::InnerChild, parent.get());
+        }
+        raise(grand, left);
+        return observe(RbStep::OuterChild, grand.get());
       }
       Node::own(uncle);
       parent->red = uncle->red = false;
       grand->red = true;  // the fix-up continues two levels up
+      observe(RbStep::RedUncle, grand.get());
     }
   }
 
   // Restores them after a removal. The paths through the slot at the end of the trail lack one black node.
-  static void restore_black(Trail& trail) {
+  template <class Observe>
+  static void restore_black(Trail& trail, const Observe& observe) {
     for (std::size_t at = trail.turns; at > 0; --at) {
       const bool left = trail.left[at - 1];  // is the short side the left one?
       Ptr* above = trail.slots[at - 1];
       if ((*above)->side(!left)->red) {  // the sibling goes up; its child on our side is black
         raise(*above, !left);
+        observe(RbStep::RedSibling, above->get());
         above = &(*above)->side(left);
       }
       Node& parent = **above;
       Ptr& sibling = parent.side(!left);
       Node::own(sibling);
       if (Node::is_red(sibling->left) || Node::is_red(sibling->right)) {
-        return lend_black(*above, left);
+        return lend_black(*above, left, observe);
       }
       sibling->red = true;  // now both sides are short
-      if (std::exchange(parent.red, false)) return;
+      const bool was_red = std::exchange(parent.red, false);
+      observe(RbStep::BlackNephews, &parent);
+      if (was_red) return;
     }
   }
 
   // Rotates the parent down to the side that lacks a black node. A red child of the sibling turns black to keep the
   // other side's count.
-  static void lend_black(Ptr& parent, bool left) {
+  template <class Observe>
+  static void lend_black(Ptr& parent, bool left, const Observe& observe) {
     Ptr& sibling = parent->side(!left);
-    if (!Node::is_red(sibling->side(!left))) raise(sibling, left);
+    if (!Node::is_red(sibling->side(!left))) {
+      raise(sibling, left);
+      observe(RbStep::NearNephew, sibling.get());
+    }
     raise(parent, !left);
     Node::own(parent->side(!left));
     parent->left->red = parent->right->red = false;
+    observe(RbStep::FarNephew, parent.get());
   }
 
   // Rotates the child on that side up. It takes the node's place and color, and the node becomes its red child.

@@ -14,7 +14,7 @@ add_library(orrery_scene STATIC
   views/v2_watch_view.cc views/view_registry.cc
   views/external_nodes_view.cc views/metrics_view.cc
   changes/change_marks.cc changes/change_text.cc cluster/draw_changes.cc debugger/revision_marks.cc
-  changes/shown_changes.cc changes/tree_marks.cc
+  changes/shown_changes.cc changes/tree_edit.cc changes/tree_marks.cc changes/tree_nodes.cc
   cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
   cluster/cluster_view.cc cluster/draw_clients.cc cluster/draw_links.cc cluster/draw_members.cc cluster/draw_messages.cc
   cluster/fault_lines.cc

@@ -11,8 +11,9 @@
 #include <variant>
 #include <vector>
 
+#include "base/containers/interval_tree.h"
 #include "explain/narration/entry_durability.h"
-#include "explain/narration/tree_edit.h"
+#include "watch/watcher_key_set.h"
 
 namespace orrery::narration {
 
@@ -85,6 +86,8 @@ struct WatchDelivered {
   mvccpb::Event last = {};
   std::int64_t revision = 0;  // of the last event, or of the notification
 };
+
+using WatchTree = IntervalTree<watch::WatcherKeySet>;
 
 // A range joined or left a watcher group's interval tree. The trees share their nodes with the member's.
 struct TreeChanged {

@@ -75,9 +75,10 @@ class PicturePanel extends Panel {
     const isUnchanged = drawn.every((one, i) => one === this.drawn[i]);
     Object.assign(this, { drawnStand: now, drawn });
     if (isUnchanged && !picture.moves && !this.motion) return;
-    const mayMove = Boolean(picture.moves) && !document.hidden && !viewAction && was?.generation === now.generation;
+    const isMove = viewAction.startsWith('move ');
+    const mayMove = Boolean(picture.moves) && !document.hidden && (!viewAction || isMove) && was?.generation === now.generation;
     const isStep = was?.step !== now.step || was.branch !== now.branch;
-    const begins = mayMove && isStep;
+    const begins = mayMove && (isStep || isMove);
     if (!mayMove) this.motion = null;
     Object.assign(this, { picture, isEmpty: Boolean(picture.empty) });
     this.board.showPicture(painter, picture, width, !begins && !this.motion);

@@ -141,6 +141,8 @@ void PicturePanel::change_view(std::string_view action) {
   const bool has_changed = apply_view_action(view_, action);
   if (!given.isEmpty()) Q_EMIT view_action_given(given);
   if (!has_changed) return;
+  // The moves of a change are animated like steps.
+  cursor_moved_ = cursor_moved_ || given.startsWith(u"move ");
   fresh_ = false;
   viewport()->update();
 }

@@ -69,7 +69,10 @@ constexpr std::array kParts{
             "One member's MVCC history, with a row per key and a column per revision."},
     PartRow{"watchers",
             "One member's watchers in their three groups: synced, unsynced and victims."},
-    PartRow{"interval-tree", "The interval tree that finds the range watchers for a key."},
+    PartRow{
+        "interval-tree",
+        "The interval tree that finds the range watchers for a key. After a range joins or leaves, "
+        "its footer steps through the moves."},
     PartRow{"frames",
             "One member's HTTP/2 connections: streams, flow-control windows and frames in flight."},
     PartRow{"old-watch",

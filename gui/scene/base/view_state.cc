@@ -21,6 +21,10 @@ std::optional<std::int64_t> action_number(std::string_view text) {
 void apply_numeric_action(ViewState& state, std::string_view verb, std::int64_t number) {
   if (verb == "row") state.row = std::max<std::int64_t>(0, number);
   if (verb == "column") state.column = std::max<std::int64_t>(0, number);
+  if (verb == "move") {
+    state.move = static_cast<std::size_t>(std::max<std::int64_t>(0, number));
+    state.row = std::nullopt;
+  }
   if (verb == "zoom") {
     state.zoom = static_cast<int>(std::clamp<std::int64_t>(number, kMinZoom, kMaxZoom));
   }
@@ -47,6 +51,7 @@ bool apply_view_action(ViewState& state, std::string_view action) {
     if (!argument.empty()) state.opened.insert(argument);
     state.row = std::nullopt;
   } else if (verb == "follow") {
+    state.move = std::nullopt;
     state.row = state.column = std::nullopt;
   } else if (verb == "reset") {
     state = {};

@@ -3,6 +3,7 @@
 // debugger and the web app need no code for any particular view.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -22,6 +23,8 @@ struct ViewState {
   // The first row and column shown. While they are unset, the view follows the last step.
   std::optional<std::int64_t> row = {};
   std::optional<std::int64_t> column = {};
+  // How many moves of the last change are shown. While it is unset, the view shows their result.
+  std::optional<std::size_t> move = {};
 
   // The size of the content relative to zoom 0.
   double zoom_factor() const;
@@ -34,8 +37,9 @@ struct ViewState {
 //   toggle NAME                open or close a fold
 //   only NAME                  open this fold and close all others; without NAME, close all
 //   row N, column N            scroll
+//   move N                     show the last change after N of its moves
 //   zoom N                     set the zoom level
-//   follow                     forget the scroll position; hosts apply it when the cursor moves
+//   follow                     forget the scroll position and the move; hosts apply it when the cursor moves
 //   reset                      forget everything; hosts apply it when another run is opened
 bool apply_view_action(ViewState& state, std::string_view action);
 

@@ -10,6 +10,7 @@
 #include "explain/narration/list_format.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/changes/tree_edit.h"
 #include "gui/scene/queries/entry_effects.h"
 
 namespace orrery::scene {
@@ -220,10 +221,10 @@ ChangeSentences describe_delivery(const WatchDelivered& delivered) {
 class TreeDescriber {
  public:
   explicit TreeDescriber(const TreeChanged& tree)
-      : edit_(narration::edit_between(tree.before, tree.after)) {
+      : edit_(replay_edit(tree.before, tree.after).whole) {
     std::vector<Interval> ranges = edit_.added.empty() ? edit_.removed : edit_.added;
-    for (const narration::Rotation& one : edit_.rotations) ranges.push_back(one.down);
-    for (const narration::NodeEdit& one : edit_.nodes) {
+    for (const TreeRotation& one : edit_.rotations) ranges.push_back(one.down);
+    for (const NodeEdit& one : edit_.nodes) {
       ranges.push_back(one.range);
       for (const Blob& end : {one.old_max, one.max}) {
         if (!end.empty()) ranges.push_back(Interval::of_key(end));
@@ -258,16 +259,16 @@ class TreeDescriber {
   std::string describe_repair() const {
     std::vector<std::string> turns;
     turns.reserve(edit_.rotations.size());
-    for (const narration::Rotation& one : edit_.rotations)
-      turns.push_back(text("{} at {}", one.is_left() ? "left" : "right", name_of(one.down)));
+    for (const TreeRotation& one : edit_.rotations)
+      turns.push_back(text("{} at {}", one.direction(), name_of(one.down)));
     if (!turns.empty()) return "rotates the tree " + joined(turns, ", then ");
-    const auto count = static_cast<std::uint64_t>(
-        std::ranges::count(edit_.nodes, true, &narration::NodeEdit::is_recolored));
+    const auto count =
+        static_cast<std::uint64_t>(std::ranges::count(edit_.nodes, true, &NodeEdit::is_recolored));
     return count == 0 ? "" : "recolors " + count_text(count, "node");
   }
 
   std::string describe_max() const {
-    const auto differs = [](const narration::NodeEdit& one) { return one.old_max != one.max; };
+    const auto differs = [](const NodeEdit& one) { return one.old_max != one.max; };
     const auto found = std::ranges::find_if(edit_.nodes, differs);
     if (found == edit_.nodes.end()) return {};
     const auto others = static_cast<std::uint64_t>(std::ranges::count_if(edit_.nodes, differs) - 1);
@@ -282,7 +283,7 @@ class TreeDescriber {
                                    count_text(others, "other max changes", "others change")));
   }
 
-  narration::TreeEdit edit_;
+  TreeEdit edit_;
   Bytes prefix_;
 };
 

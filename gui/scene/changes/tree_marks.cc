@@ -13,22 +13,18 @@ namespace {
 
 constexpr std::size_t kTagRangeCharacters = 18;
 
-const char* direction_of(const narration::Rotation& rotation) {
-  return rotation.is_left() ? "left" : "right";
-}
-
 class TreeMarker {
  public:
-  TreeMarker(Canvas& canvas, const narration::TreeEdit& edit, DrawnTree tree)
+  TreeMarker(Canvas& canvas, const TreeEdit& edit, DrawnTree tree)
       : canvas_(canvas), edit_(edit), tree_(std::move(tree)) {}
 
   void draw() {
     if (edit_.removed.size() == 1) draw_ghost(edit_.removed.front());
-    for (const narration::Rotation& rotation : edit_.rotations) draw_rotation(rotation);
-    for (const narration::NodeEdit& node : edit_.nodes) {
+    for (const TreeRotation& rotation : edit_.rotations) draw_rotation(rotation);
+    for (const NodeEdit& node : edit_.nodes) {
       if (node.is_recolored) draw_recoloring(node);
     }
-    for (const narration::Rotation& rotation : edit_.rotations) {
+    for (const TreeRotation& rotation : edit_.rotations) {
       if (rotation.up == edit_.rotations.back().up && &rotation != &edit_.rotations.back())
         continue;
       tag(rotation.up, {"was below " + name_of(rotation.down), "moved up"});
@@ -88,7 +84,7 @@ class TreeMarker {
   }
 
   // The arrow follows the node that went down, from the place that the other one has taken.
-  void draw_rotation(const narration::Rotation& rotation) {
+  void draw_rotation(const TreeRotation& rotation) {
     const Rect* down = box_of(rotation.down);
     const Rect* up = box_of(rotation.up);
     if (down != nullptr && up != nullptr && down->top() > up->bottom()) {
@@ -101,10 +97,10 @@ class TreeMarker {
         tree_.taken.push_back(Rect(from, to).normalized().adjusted(-px(4), 0, px(4), 0));
       }
     }
-    tag(rotation.down, {text("rotated {}", direction_of(rotation))});
+    tag(rotation.down, {text("rotated {}", rotation.direction())});
   }
 
-  void draw_recoloring(const narration::NodeEdit& node) {
+  void draw_recoloring(const NodeEdit& node) {
     tag(node.range, node.is_red ? std::vector<std::string>{"black \u2192 red", "now red"}
                                 : std::vector<std::string>{"red \u2192 black", "now black"});
   }
@@ -148,25 +144,24 @@ class TreeMarker {
   }
 
   Canvas& canvas_;
-  const narration::TreeEdit& edit_;
+  const TreeEdit& edit_;
   DrawnTree tree_;
 };
 
 }  // namespace
 
-const narration::NodeEdit* node_edit_of(const narration::TreeEdit& edit, const Interval& range) {
-  const auto found =
-      std::ranges::lower_bound(edit.nodes, range, std::less<>(), &narration::NodeEdit::range);
+const NodeEdit* node_edit_of(const TreeEdit& edit, const Interval& range) {
+  const auto found = std::ranges::lower_bound(edit.nodes, range, std::less<>(), &NodeEdit::range);
   return found != edit.nodes.end() && found->range == range ? &*found : nullptr;
 }
 
-std::string describe_node_edit(const narration::TreeEdit& edit, const Interval& range) {
+std::string describe_node_edit(const TreeEdit& edit, const Interval& range) {
   std::string out = std::ranges::binary_search(edit.added, range, std::less<>()) ? "; new" : "";
-  for (const narration::Rotation& rotation : edit.rotations) {
-    if (rotation.down == range) out += text("; rotated {}", direction_of(rotation));
+  for (const TreeRotation& rotation : edit.rotations) {
+    if (rotation.down == range) out += text("; rotated {}", rotation.direction());
     if (rotation.up == range) out += "; was below " + range_label(rotation.down);
   }
-  const narration::NodeEdit* node = node_edit_of(edit, range);
+  const NodeEdit* node = node_edit_of(edit, range);
   if (node == nullptr) return out;
   if (node->is_recolored) out += node->is_red ? "; was black" : "; was red";
   if (node->old_max != node->max) out += "; its max was " + range_end_label(node->old_max, {});
@@ -178,7 +173,7 @@ void draw_color_dot(Canvas& canvas, Point centre, bool is_red) {
                           is_red ? Color::Bad : Color::Muted);
 }
 
-void draw_tree_marks(Canvas& canvas, const narration::TreeEdit& edit, DrawnTree tree) {
+void draw_tree_marks(Canvas& canvas, const TreeEdit& edit, DrawnTree tree) {
   TreeMarker(canvas, edit, std::move(tree)).draw();
 }
 

@@ -7,15 +7,15 @@
 #include <string>
 #include <vector>
 
-#include "explain/narration/tree_edit.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/changes/tree_edit.h"
 
 namespace orrery::scene {
 
 // The part of a node's name that says what the edit did to it: "; rotated left, below [q, z); was black".
-std::string describe_node_edit(const narration::TreeEdit& edit, const Interval& range);
+std::string describe_node_edit(const TreeEdit& edit, const Interval& range);
 // Null unless the node's color or max has changed.
-const narration::NodeEdit* node_edit_of(const narration::TreeEdit& edit, const Interval& range);
+const NodeEdit* node_edit_of(const TreeEdit& edit, const Interval& range);
 
 // In both themes a red dot is much lighter than a black one, so that hue is not the only sign.
 void draw_color_dot(Canvas& canvas, Point centre, bool is_red);
@@ -27,6 +27,6 @@ struct DrawnTree {
   Bytes prefix = {};                    // that the labels leave out
 };
 
-void draw_tree_marks(Canvas& canvas, const narration::TreeEdit& edit, DrawnTree tree);
+void draw_tree_marks(Canvas& canvas, const TreeEdit& edit, DrawnTree tree);
 
 }  // namespace orrery::scene

@@ -1,6 +1,7 @@
 #include "gui/scene/debugger/folded_tree.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -88,26 +89,6 @@ class TreeFolder {
 };
 
 }  // namespace
-
-std::vector<TreeNode> flatten(const RangeTree& tree) {
-  std::vector<TreeNode> nodes;
-  nodes.reserve(tree.size());
-  tree.draw([&](const RangeTree::Entry& entry, const RangeTree::Place& place) {
-    nodes.push_back(
-        {.entry = &entry, .place = place, .first = place.order, .end = place.order + 1});
-  });
-  // A left child comes before its parent and a right child after it, so one pass each way suffices.
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    const auto parent = nodes[i].place.parent;
-    if (parent) nodes[*parent].children[i < *parent ? 0 : 1] = i;
-    if (parent && i < *parent) nodes[*parent].first = nodes[i].first;
-  }
-  for (std::size_t i = nodes.size(); i > 0; --i) {
-    const auto parent = nodes[i - 1].place.parent;
-    if (parent && *parent < i - 1) nodes[*parent].end = nodes[i - 1].end;
-  }
-  return nodes;
-}
 
 FoldedTree fold_tree(const std::vector<TreeNode>& nodes, std::size_t root,
                      const std::vector<std::size_t>& required_nodes, const TreeSpace& space) {

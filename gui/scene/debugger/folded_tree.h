@@ -3,27 +3,13 @@
 // two shown ones become a count on their edge, so every node is accounted for exactly once.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <optional>
 #include <vector>
 
-#include "explain/narration/tree_edit.h"
+#include "gui/scene/changes/tree_nodes.h"
 
 namespace orrery::scene {
-
-using RangeTree = narration::WatchTree;
-
-// Nodes are named by their position in key order, so a subtree is a contiguous run of positions.
-struct TreeNode {
-  const RangeTree::Entry* entry = nullptr;
-  RangeTree::Place place;
-  std::array<std::optional<std::size_t>, 2> children = {};
-  std::size_t first = 0;  // the subtree is [first, end)
-  std::size_t end = 0;
-};
-
-std::vector<TreeNode> flatten(const RangeTree& tree);
 
 struct TreeBox {
   std::size_t node = 0;

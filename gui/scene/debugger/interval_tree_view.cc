@@ -1,6 +1,7 @@
 // The Interval tree view: the red-black tree of a watcher group's ranges, the path of a lookup through
 // it, and the reason why each subtree beside the path was skipped. A folded subtree opens in place of
-// the whole tree: ViewState::row holds its root.
+// the whole tree: ViewState::row holds its root. While ViewState::move is set, it shows the last insertion or removal
+// after so many moves.
 #include <algorithm>
 #include <cmath>
 #include <deque>
@@ -9,6 +10,8 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/base/word_wrap.h"
 #include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/changes/tree_marks.h"
 #include "gui/scene/debugger/debugger_views.h"
@@ -24,7 +27,10 @@ namespace {
 constexpr double kTreeBoxWidth = 136;
 constexpr double kTreeBoxGap = 10;
 constexpr double kTreeLevelGap = 17;  // has room for the count of a hidden path
-constexpr double kWholeTreeGap = 12;
+constexpr double kWholeTreeGap = 6;
+constexpr double kNarrowTreeBox = 80;  // has room for "start > key"
+constexpr double kNarrowestTreeBox = 60;
+constexpr double kMoveLine = 17;
 constexpr double kTreeFooter = 25;
 constexpr double kSingleKeyMap = 150;
 constexpr std::size_t kCandidateNodes = 160;
@@ -44,6 +50,26 @@ struct SkipReason {
 
   bool empty() const { return whole.empty(); }
 };
+
+// How much of the tree a layout shows, in ascending order.
+enum class TreeFit : std::uint8_t { HidesChanges, ChangesWithoutMax, Changes, Whole };
+
+// Does not break a line at the space within a range such as "[a, d)".
+std::vector<std::string> wrapped_between_ranges(const TextMeasurer& measurer, std::string sentence,
+                                                double width) {
+  constexpr std::string_view kGlue = "\u00a0";
+  for (std::size_t at = sentence.find('['); at != std::string::npos;
+       at = sentence.find('[', at + 1)) {
+    const std::size_t comma = sentence.find(", ", at);
+    if (comma < sentence.find(')', at)) sentence.replace(comma + 1, 1, kGlue);
+  }
+  std::vector<std::string> out = wrapped(measurer, sentence, Face::Dense, width);
+  for (std::string& line : out) {
+    for (std::size_t at = line.find(kGlue); at != std::string::npos; at = line.find(kGlue))
+      line.replace(at, kGlue.size(), " ");
+  }
+  return out;
+}
 
 class TreePainter {
  public:
@@ -77,13 +103,11 @@ class TreePainter {
     }
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
-    // A lookup and an edit would each draw their own path through the tree.
-    const auto* change = main_change(shown_changes(scene_, ChangeView::Tree));
-    if (change != nullptr &&
-        (lookup_.source != TreeLookup::Source::Write || scene_.evidence.items.empty()))
-      edit_ = narration::edit_between(change->as<narration::TreeChanged>()->before, *lookup_.tree);
-    const double axis = px(axis_height());
-    const Rect area(px(6), 0, canvas_.width() - px(12), footer - axis);
+    find_edit();
+    if (move_) return draw_move(footer);
+    double axis = px(axis_height());
+    if (axis > 0 && !nodes_.empty() && needs_room_of_axis(footer, axis)) axis = 0;
+    const Rect area = tree_area(footer - axis);
     if (nodes_.empty()) {
       canvas_.empty_state(
           area, text("No {} watcher on n{} watches a range.", group_name(), scene_.member),
@@ -91,9 +115,6 @@ class TreePainter {
     } else {
       draw_tree(area);
     }
-    drawn_.area = area;
-    drawn_.prefix = prefix_;
-    if (!nodes_.empty()) draw_tree_marks(canvas_, edit_, drawn_);
     if (axis > 0) canvas_.rule(area.bottom());
     if (axis > 0) draw_lower_part(canvas_.line_at(area.bottom() + px(6), axis - px(6)));
     draw_footer(canvas_.line_at(footer + px(1), px(22)));
@@ -106,6 +127,69 @@ class TreePainter {
   const char* group_name() const { return lookup_.is_unsynced ? "unsynced" : "synced"; }
   const Interval& range_of(std::size_t node) const { return nodes_[node].entry->range; }
   std::size_t size_of(std::size_t node) const { return nodes_[node].end - nodes_[node].first; }
+
+  Rect tree_area(double height) const { return {px(6), 0, canvas_.width() - px(12), height}; }
+
+  void find_edit() {
+    const auto* change = main_change(shown_changes(scene_, ChangeView::Tree));
+    // A lookup and an edit would each draw their own path through the tree.
+    if (change == nullptr ||
+        (lookup_.source == TreeLookup::Source::Write && !scene_.evidence.items.empty()))
+      return;
+    const RangeTree& before = change->as<narration::TreeChanged>()->before;
+    ReplayedEdit replayed = replay_edit(before, *lookup_.tree);
+    edit_ = std::move(replayed.whole);
+    moves_ = std::move(replayed.moves);
+    if (moves_.empty() || !scene_.view.move) return;
+    move_ = std::min(*scene_.view.move, moves_.size());
+    const bool adds = edit_.removed.empty();
+    edit_name_ = text("{} {}", adds ? "adding" : "removing",
+                      range_label(adds ? edit_.added.front() : edit_.removed.front()));
+    nodes_ = nodes_after_moves(before, *lookup_.tree, moves_, *move_);
+    edit_ = *move_ == 0 ? TreeEdit() : moves_[*move_ - 1].edit;
+    if (*move_ > 0) passed_ = moves_[*move_ - 1].passed;
+    lookup_ = {.is_unsynced = lookup_.is_unsynced, .group = lookup_.group, .tree = lookup_.tree};
+  }
+
+  // The sentence gets the room that the longest one needs, so that the tree holds still.
+  Picture draw_move(double footer) {
+    // They are the first items, so that the keyboard's focus stays on them from move to move.
+    draw_move_buttons(canvas_.line_at(footer + px(1), px(22)));
+    Rect line = canvas_.line_at(0, px(kMoveLine));
+    const auto lines_of = [&](const std::string& sentence) {
+      return wrapped_between_ranges(*scene_.metrics.measurer, sentence, line.width() - 2);
+    };
+    const std::string sentence =
+        *move_ == 0 ? text("This is the tree before {}.", edit_name_) : moves_[*move_ - 1].sentence;
+    const std::vector<std::string> lines = lines_of(sentence);
+    std::size_t most = lines.size();
+    for (const TreeMove& move : moves_) most = std::max(most, lines_of(move.sentence).size());
+    const double top = std::max(px(24), footer - px(kMoveLine) * static_cast<double>(most) - px(4));
+    canvas_.rule(top);
+    canvas_.picture().item({.area = canvas_.line_at(top, footer - top), .name = sentence});
+    line.translate(0, top + px(3));
+    for (std::size_t i = 0; i < lines.size() && line.bottom() <= footer; ++i) {
+      canvas_.write(line, lines[i]);
+      line.translate(0, line.height());
+    }
+    if (!nodes_.empty()) draw_tree(tree_area(top));
+    return canvas_.finish(truncate_text(edit_name_, 40));
+  }
+
+  // "Next" lies where the link that began the moves was, so that repeated clicks go through them.
+  void draw_move_buttons(Rect line) {
+    const auto button = [&](const char* label, const char* name, std::size_t to) {
+      const std::size_t shapes = canvas_.picture().shapes.size();
+      canvas_.link(line, label, {.name = name, .view_action = text("move {}", to)});
+      if (to == *move_ && canvas_.picture().shapes.size() > shapes)
+        canvas_.picture().shapes.back().pen = Color::Muted;
+    };
+    button("Next move", "Next move", std::min(*move_ + 1, moves_.size()));
+    button("Previous", "Previous move", std::max<std::size_t>(*move_, 1) - 1);
+    canvas_.link(line, "Done", {.name = "Show the result of all moves", .view_action = "follow"});
+    const std::string count = text("{} of {}", *move_, moves_.size());
+    canvas_.write(line, canvas_.fitting({"Move " + count, count, ""}, line.width()), Color::Muted);
+  }
 
   Picture draw_down(double footer) {
     canvas_.empty_state(
@@ -155,15 +239,12 @@ class TreePainter {
   }
 
   std::optional<std::size_t> node_of(const Interval& range) const {
-    const auto found = std::ranges::lower_bound(
-        nodes_, range, std::less<>(),
-        [](const TreeNode& one) -> const Interval& { return one.entry->range; });
-    if (found == nodes_.end() || found->entry->range != range) return std::nullopt;
-    return found->place.order;
+    const std::size_t node = position_of_range(nodes_, range);
+    return node < nodes_.size() && range_of(node) == range ? std::optional(node) : std::nullopt;
   }
 
   bool is_edited(std::size_t node) const {
-    return !describe_node_edit(edit_, range_of(node)).empty();
+    return passed_ == range_of(node) || !describe_node_edit(edit_, range_of(node)).empty();
   }
 
   Highlight highlight_of(std::size_t node) const {
@@ -203,19 +284,6 @@ class TreePainter {
     return out;
   }
 
-  // A small tree is shown whole if it fits. Otherwise a subtree that the lookup skipped stays folded,
-  // because the fold gives the reason.
-  FoldedTree lay_out(const TreeSpace& space) const {
-    if (size_of(root_) < kCandidateNodes / 8) {
-      std::vector<std::size_t> all(size_of(root_));
-      std::iota(all.begin(), all.end(), nodes_[root_].first);
-      std::ranges::stable_sort(all, {}, [&](std::size_t node) { return nodes_[node].place.depth; });
-      FoldedTree whole = fold_tree(nodes_, root_, all, space);
-      if (whole.boxes.size() == all.size()) return whole;
-    }
-    return fold_tree(nodes_, root_, candidates(), space);
-  }
-
   template <class Add>
   void add_notable_nodes(const Add& add) const {
     const bool is_queried = has_lookup() && lookup_.source != TreeLookup::Source::Write;
@@ -230,7 +298,6 @@ class TreePainter {
     }
     if (count == 0) add(deepest_on_path());
     if (is_queried) add_changed_nodes(add);
-    for (const narration::NodeEdit& one : edit_.nodes) add(node_of(one.range));
   }
 
   template <class Add>
@@ -238,10 +305,12 @@ class TreePainter {
     if (!lookup_.added.empty()) add(node_of(lookup_.added.back()));
     if (!lookup_.shrunk.empty()) add(node_of(lookup_.shrunk.back()));
     if (!edit_.added.empty()) add(node_of(edit_.added.back()));
-    for (const narration::Rotation& rotation : edit_.rotations) {
+    for (const TreeRotation& rotation : edit_.rotations) {
       add(node_of(rotation.up));
       add(node_of(rotation.down));
     }
+    if (passed_) add(node_of(*passed_));
+    for (const NodeEdit& one : edit_.nodes) add(node_of(one.range));
     if (edit_.parent_of_removed) add(node_of(*edit_.parent_of_removed));
   }
 
@@ -263,23 +332,81 @@ class TreePainter {
     }
   }
 
-  // A tree that has to be folded needs longer edges, on which the counts of its hidden nodes lie.
-  void choose_boxes(const Rect& area) {
+  // The width that the labels of these nodes need.
+  double narrowest_box(const std::vector<std::size_t>& shown) const {
+    std::vector<Interval> ranges;
+    ranges.reserve(shown.size());
+    for (const std::size_t node : shown) ranges.push_back(range_of(node));
+    const Bytes prefix = shared_prefix(ranges);
+    double out = px(kNarrowestTreeBox);
+    for (const Interval& range : ranges)
+      out =
+          std::max(out, canvas_.text_width(range_label(range, prefix), Face::MonoStrong) + px(14));
+    return out;
+  }
+
+  void lay_out(const std::vector<std::size_t>& wanted, const Rect& area, Size box, double gap) {
+    const double levels = std::max(1.0, std::floor((area.height() - px(3)) / (box.height() + gap)));
+    box_ = box;
+    layout_ = fold_tree(
+        nodes_, root_, wanted,
+        {box.width() + px(kTreeBoxGap), area.width() + 1e-6, static_cast<std::size_t>(levels)});
+  }
+
+  bool fits_whole(const Rect& area, Size box) {
+    if (size_of(root_) >= kCandidateNodes / 8) return false;
+    std::vector<std::size_t> all(size_of(root_));
+    std::iota(all.begin(), all.end(), nodes_[root_].first);
+    std::ranges::stable_sort(all, {}, [&](std::size_t node) { return nodes_[node].place.depth; });
+    lay_out(all, area, box, px(kWholeTreeGap));
+    return layout_.boxes.size() == all.size();
+  }
+
+  bool shows_changed_nodes() const {
+    bool out = true;
+    // The user has opened a subtree, or several edits have changed too much to follow.
+    if (scene_.view.row || moves_.empty()) return out;
+    add_changed_nodes([&](std::optional<std::size_t> node) {
+      out = out && (!node || std::ranges::any_of(layout_.boxes, [&](const TreeBox& box) {
+              return box.node == *node && !box.is_fold;
+            }));
+    });
+    return out;
+  }
+
+  // Boxes shrink before a small tree is folded, and before a node that changed is.
+  TreeFit choose_boxes(const Rect& area) {
     const double natural =
         std::clamp(area.width() / 4.6, px(kTreeBoxWidth - 26), px(kTreeBoxWidth + 50));
-    box_.set_width(
-        std::min(natural * scene_.view.zoom_factor(), area.width() / 2 - px(kTreeBoxGap)));
-    box_.set_height(px(area.height() >= px(104) && scene_.view.zoom > -2 ? 32 : 18));
-    const auto lay_out_with = [&](double gap) {
-      const double levels =
-          std::max(1.0, std::floor((area.height() - px(3)) / (box_.height() + gap)));
-      layout_ = lay_out(
-          {box_.width() + px(kTreeBoxGap), area.width() + 1e-6, static_cast<std::size_t>(levels)});
-    };
-    const bool is_small = size_of(root_) < kCandidateNodes / 8;
-    if (is_small) lay_out_with(px(kWholeTreeGap));
-    const bool is_whole = layout_.boxes.size() == size_of(root_);
-    if (!is_whole) lay_out_with(px(area.height() >= px(180) ? kTreeLevelGap + 12 : kTreeLevelGap));
+    const double wide =
+        std::min(natural * scene_.view.zoom_factor(), area.width() / 2 - px(kTreeBoxGap));
+    const double high = px(area.height() >= px(104) && scene_.view.zoom > -2 ? 32 : 18);
+    const std::vector<std::size_t> wanted = candidates();
+    const bool may_shrink =
+        scene_.view.zoom <= 0 && (wanted.size() < kCandidateNodes / 8 || !moves_.empty());
+    const double tight = may_shrink ? std::min(wide, narrowest_box(wanted)) : wide;
+    const double narrow = std::clamp(px(kNarrowTreeBox), tight, wide);
+    for (const double width : {wide, (wide + narrow) / 2, narrow}) {
+      if (fits_whole(area, {width, high})) return TreeFit::Whole;
+    }
+    // A folded tree needs longer edges, on which the counts of its hidden nodes lie.
+    lay_out(wanted, area, {wide, high}, px(kTreeLevelGap + (area.height() >= px(180) ? 12 : 0)));
+    if (shows_changed_nodes()) return TreeFit::Changes;
+    for (const double height : {high, px(18)}) {
+      const Size box(std::min(tight, px(kTreeBoxWidth - 26)), height);
+      if (!fits_whole(area, box)) lay_out(wanted, area, box, px(kTreeLevelGap));
+      if (shows_changed_nodes())
+        return height == high ? TreeFit::Changes : TreeFit::ChangesWithoutMax;
+    }
+    return TreeFit::HidesChanges;
+  }
+
+  // The bars only repeat the tree, but nothing else shows the map of single keys.
+  bool needs_room_of_axis(double footer, double axis) {
+    choose_root();
+    const TreeFit fit = choose_boxes(tree_area(footer - axis));
+    return fit < (has_single_keys() ? TreeFit::Changes : TreeFit::Whole) &&
+           choose_boxes(tree_area(footer)) > fit;
   }
 
   void draw_tree(const Rect& area) {
@@ -309,6 +436,9 @@ class TreePainter {
       if (box.is_fold) draw_fold(box.node, places_[i]);
       if (!box.is_fold) draw_node(box.node, labels[i], places_[i]);
     }
+    drawn_.area = area;
+    drawn_.prefix = prefix_;
+    draw_tree_marks(canvas_, edit_, drawn_);
   }
 
   void begin(const char* kind, std::size_t node) {
@@ -504,7 +634,8 @@ class TreePainter {
   // A range that only gained or lost a watcher, or was turned by a rotation, has an outline and no tint.
   Color node_fill(std::size_t node, const Highlight& highlight) const {
     const bool is_new = edit_.added.size() == 1 && edit_.added.front() == range_of(node);
-    return matches(node) || highlight.related || is_new ? kTouchedTint : Color::Card;
+    return matches(node) || highlight.related || is_new || (move_ && is_edited(node)) ? kTouchedTint
+                                                                                      : Color::Card;
   }
 
   Color node_pen(std::size_t node, Color fill) const {
@@ -525,7 +656,7 @@ class TreePainter {
   // A node's second line: what the last edit did to its max, or what the lookup found there, or else its max.
   std::string node_detail(std::size_t node, double width) {
     const SkipReason reason = skip_reason(node);
-    const narration::NodeEdit* edit = node_edit_of(edit_, range_of(node));
+    const NodeEdit* edit = node_edit_of(edit_, range_of(node));
     const bool is_new = std::ranges::binary_search(edit_.added, range_of(node), std::less<>());
     const std::string max = max_label(node, width);
     if (edit != nullptr && edit->old_max != edit->max) {
@@ -600,8 +731,16 @@ class TreePainter {
                   has_lookup() && scene_.view.lookup.empty() && !canvas_.is_at_rest()
                       ? key_text(lookup_.key)
                       : "");
-    if (!nodes_.empty()) canvas_.controls(line);
     line = from_x(line, field.right() + px(10));
+    if (!moves_.empty()) {
+      const std::string moves = counted(moves_.size(), "move");
+      canvas_.link(
+          line,
+          canvas_.fitting({"Step through " + moves, moves}, line.width() - px(50),
+                          Face::DenseStrong),
+          {.name = text("Step through the {} of this change", moves), .view_action = "move 0"});
+    }
+    if (!nodes_.empty()) canvas_.controls(line);
     const watch::WatchStore& watches = scene_.running(scene_.member)->watches;
     if ((lookup_.is_unsynced || !watches.unsynced().empty()) && line.width() > px(100)) {
       const std::string other = lookup_.is_unsynced ? "synced" : "unsynced";
@@ -648,7 +787,11 @@ class TreePainter {
   std::vector<Rect> places_;  // of the layout's boxes
   std::vector<AxisRange> axis_;
   std::size_t bars_ = 0;  // that found room on the axis
-  narration::TreeEdit edit_;
+  TreeEdit edit_;         // all of it, or the shown move
+  std::vector<TreeMove> moves_;
+  std::optional<std::size_t> move_;  // how many of them are shown; unset = their result
+  std::optional<Interval> passed_;   // by the shown move
+  std::string edit_name_;
   DrawnTree drawn_;
   Size box_;
   Bytes prefix_;

@@ -74,7 +74,7 @@ class NewStepPlanner {
       if (after.now() <= interval_end_) steps_in_interval_ = steps_;
       const narration::Sentence sentence = narration::narrate(before, *action, after).sentence;
       const bool is_event =
-          sentence.rank <= size_.limit || narration::enters_crash_window(before, *action, after) ||
+          narration::stop_rank(before, *action, after, sentence) <= size_.limit ||
           (size_.stops_at_changes && !narration::find_changes(before, *action, after).empty());
       if (is_event) out = planned_event(sentence, after);
     }

@@ -134,9 +134,7 @@ void BranchSummary::look_at(const sim::Action& action) {
     check(done.has_value(), "a recorded action can be performed again");
   }
   const StepNarration step_narration = narrate(before, action, *world_);
-  const bool can_crash = enters_crash_window(before, action, *world_);
-  ranks_.push_back(can_crash ? std::min(step_narration.sentence.rank, Rank::Story)
-                             : step_narration.sentence.rank);
+  ranks_.push_back(stop_rank(before, action, *world_, step_narration.sentence));
   const std::size_t position = ranks_.size();
   const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {
     if (is_snapshot({.kind = one.kind, .label = {}, .text = {}}))

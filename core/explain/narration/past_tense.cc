@@ -22,7 +22,8 @@ constexpr std::string_view kRegularVerbs =
 
 constexpr std::string_view kIrregularVerbs =
     " applies=applied are=were becomes=became begins=began can=could cannot=could_not"
-    " crashes=crashed drops=dropped finds=found flips=flipped gets=got goes=went has=had have=had"
+    " commits=committed crashes=crashed drops=dropped finds=found flips=flipped gets=got goes=went "
+    "has=had have=had"
     " is=was knows=knew loses=lost may=might missed=missed must=had_to panics=panicked "
     "prefers=preferred"
     " reads=read retries=retried run=ran runs=ran scans=scanned sees=saw sends=sent sets=set"

@@ -43,6 +43,54 @@ bool is_notable_sentence(const Sentence& one) {
   return one.rank == Rank::Landmark || std::ranges::count(kNotableKinds, one.kind) > 0;
 }
 
+using CompactPhase = server::CompactLane::Phase;
+
+// The phases of the compact lane before and after the step, if that lane took it.
+std::optional<std::pair<CompactPhase, CompactPhase>> compact_phases(const sim::World& before,
+                                                                    const sim::Action& action,
+                                                                    const sim::World& after) {
+  const auto* run = get_if<sim::RunLane>(&action);
+  if (run == nullptr || run->lane.kind != server::LaneKind::Compact ||
+      !after.member(run->member).up())
+    return std::nullopt;
+  return std::pair(before.member(run->member).running().compact.phase,
+                   after.member(run->member).running().compact.phase);
+}
+
+bool ends_compaction_stage(const sim::World& before, const sim::Action& action,
+                           const sim::World& after) {
+  const auto phases = compact_phases(before, action, after);
+  return phases && phases->first != phases->second && phases->first != CompactPhase::Sleep;
+}
+
+// Whether the first or the last batch of a compaction comes next.
+bool enters_crash_window(const sim::World& before, const sim::Action& action,
+                         const sim::World& after) {
+  const auto phases = compact_phases(before, action, after);
+  if (!phases || phases->second != CompactPhase::Batch) return false;
+  if (phases->first == CompactPhase::IndexPass) return true;
+  const auto& run = get<sim::RunLane>(action);
+  const auto last_batch = server::find_crash_point("compactBeforeSetFinishedCompact");
+  return server::is_at(after.member(run.member), run.lane, *last_batch,
+                       after.settings_of(run.member));
+}
+
+constexpr auto kReplicationKinds = std::to_array<std::string_view>(
+    {"gets-request", "raft leader-send", "follower-takes", "entries-on-disk", "knows-of-entries",
+     "learns-commit", "holds-value", "holds-key-no-more", "holds-changes"});
+
+bool awaits_only_compaction(const sim::World& world) {
+  bool out = false;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, is_open] : client->open_calls()) {
+      if (!holds_alternative<rpc::CompactionRequest>(client->calls().find(number)->request))
+        return false;
+      out = true;
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 bool is_notable(const StepNarration& step_narration) {
@@ -67,16 +115,13 @@ bool StepPress::stops_at(const StepNarration& step_narration) const {
   return only_notable_ ? is_notable(step_narration) : step_narration.sentence.rank <= limit_;
 }
 
-bool enters_crash_window(const sim::World& before, const sim::Action& action,
-                         const sim::World& after) {
-  using Phase = server::CompactLane::Phase;
-  const auto* run = get_if<sim::RunLane>(&action);
-  if (run == nullptr || run->lane.kind != server::LaneKind::Compact) return false;
-  const server::Member& member = after.member(run->member);
-  if (!member.up() || member.running().compact.phase != Phase::Batch) return false;
-  if (before.member(run->member).running().compact.phase == Phase::IndexPass) return true;
-  const auto last_batch = server::find_crash_point("compactBeforeSetFinishedCompact");
-  return server::is_at(member, run->lane, *last_batch, after.settings_of(member.no()));
+Rank stop_rank(const sim::World& before, const sim::Action& action, const sim::World& after,
+               const Sentence& sentence) {
+  if (ends_compaction_stage(before, action, after)) return std::min(sentence.rank, Rank::Story);
+  const bool is_routine = sentence.rank == Rank::Story &&
+                          std::ranges::count(kReplicationKinds, sentence.kind) > 0 &&
+                          awaits_only_compaction(before);
+  return is_routine ? Rank::Storage : sentence.rank;
 }
 
 std::optional<sim::Action> StepPress::next(const sim::World& world) {

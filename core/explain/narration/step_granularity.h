@@ -15,11 +15,11 @@
 
 namespace orrery::narration {
 
-// Returns whether a step leaves a member at an edge of a compaction's crash window: the compaction is scheduled on disk
-// but not finished, and either its first or its last batch comes next. Step stops there at every granularity, so that
-// the member can be crashed with its records partly deleted (etcd #17780).
-bool enters_crash_window(const sim::World& before, const sim::Action& action,
-                         const sim::World& after);
+// The rank by which the debugger's Step button decides whether to stop. It is the sentence's own, except around a
+// compaction. Step stops after its index pass, each batch and each commit, so that a member can be crashed between any
+// two (etcd #17780). While clients wait for nothing but a compaction, Step passes the routine of replicating it.
+Rank stop_rank(const sim::World& before, const sim::Action& action, const sim::World& after,
+               const Sentence& sentence);
 
 // Whether the step is an election, a commit, a watcher's change of group, a snapshot, a fault, an error, or another
 // landmark of the timeline. A watch's deliveries are not, because one commit can cause hundreds.
@@ -42,7 +42,8 @@ class StepPress {
   // A press that ends at a narrated event or at a state change (state_change.h).
   static StepPress to_change();
 
-  // `step story` and `without` keep the stops of earlier releases, because scripts and lab records depend on them.
+  // Whether to stop before a compaction's first and last batch. `step story` and `without` do not, and `step change`
+  // does. They keep the stops of earlier releases, because scripts and lab records depend on them.
   enum class CrashWindows : std::uint8_t { Stop, Pass };
   void set_crash_windows(CrashWindows windows) { windows_ = windows; }
 

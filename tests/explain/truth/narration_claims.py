@@ -273,7 +273,7 @@ CLIENTS = [
         "{c}'s watch resumes at {n}|had lost its connection|The member has created a watcher", "deliver <n>-><c> .*watch created"
     ),
     step(
-        "{c}'s watch delivers|watches these keys, and they have changed",
+        "{c}'s watch (?:\\S+ )?delivers|watches these keys, and they have changed",
         "deliver n.-><c>",
         lambda s: events(s) > events(before(s)),
     ),

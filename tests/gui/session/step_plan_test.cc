@@ -59,6 +59,59 @@ TEST_F(PlannedSteps, WithAVictimAClickIsOneHeartbeatAndTheBacklogIsOneClick) {
   EXPECT_EQ(on_.position(), synced);
 }
 
+TEST_F(PlannedSteps, ACompactionIsNearAndStepStopsAtItsIndexPassEachBatchAndEachCommit) {
+  on_.type("repeat 163 put a %|compact 164 --batch-limit 40 --via n3 &");
+  const std::size_t sent = on_.position();
+  EXPECT_LE(step_until("n3 compacts its store"), 3);
+  std::vector<std::size_t> stops{on_.position()};
+  std::vector<std::string> said;
+  for (int i = 0; i < 60 && !on_.world().member(3).running().compact.jobs.empty(); ++i) {
+    on_.step();
+    stops.push_back(on_.position());
+    if (headline().text.starts_with("n3 ")) said.push_back(headline().text);
+  }
+  std::vector<std::string> expected{"n3 removes compacted revisions from its key index."};
+  for (int deleted = 40; deleted <= 160; deleted += 40) {
+    expected.emplace_back("n3 deletes 40 records from its backend in one batch of the compaction.");
+    expected.push_back(
+        text("n3 commits a batch of its compaction: {} records deleted so far.", deleted));
+  }
+  expected.emplace_back("n3 deletes 2 records from its backend in the compaction's last batch.");
+  expected.emplace_back("n3 commits the last batch of its compaction at revision 164.");
+  std::erase_if(said,
+                [](const std::string& one) { return one.find("compact") == std::string::npos; });
+  EXPECT_EQ(said, expected);
+  for (std::size_t i = stops.size(); i-- > 0; on_.back()) ASSERT_EQ(on_.position(), stops[i]);
+  on_.jump(sent);
+  EXPECT_LE(step_until("n3 compacts its store"), 3);
+}
+
+TEST_F(PlannedSteps, ACrashUndoesABatchOnlyUntilItIsCommitted) {
+  on_.type("repeat 9 put a %|compact 10 --batch-limit 4 --via n3 &");
+  const auto disk_after_crash = [&](std::string_view stop) {
+    step_until(stop);
+    const std::size_t at = on_.position();
+    on_.type("crash n3");
+    scene::Scene scene = panel_scene(on_, "revisions", {900, 400});
+    scene.member = 3;
+    const std::string out = scene::picture_row("revisions").draw(on_, scene).text_twin();
+    on_.jump(at);
+    on_.type("branch");
+    return out;
+  };
+  EXPECT_THAT(disk_after_crash("n3 deletes 4 records"), HasSubstr("a at revision 2, put 1"));
+  const std::string committed = disk_after_crash("n3 commits a batch");
+  EXPECT_THAT(committed, Not(HasSubstr("a at revision 2, put 1")));
+  EXPECT_THAT(committed, HasSubstr("a at revision 6, put 5"));
+  EXPECT_THAT(committed, HasSubstr("the compaction at 10 is scheduled on disk, not finished"));
+}
+
+TEST_F(PlannedSteps, OverlappingWatchesAreNamedWhenTheyDeliver) {
+  on_.type("watch a f --name wide|watch b d --name narrow|put c 1 &");
+  step_until("c1's watch wide delivers: c = 1");
+  step_until("c1's watch narrow delivers: c = 1");
+}
+
 TEST_F(PlannedSteps, ALeaseExpiresOnlyIfTheUserRunsToItsTimer) {
   on_.type("lease grant 20");
   step_until("for a lease to expire");

@@ -54,8 +54,29 @@ bool writes_pages(const StepScene& s, SentenceValues& v) {
 
 // -- compaction, leases, reads
 
-bool compacts_last_batch(const StepScene& s, SentenceValues& /*v*/) {
-  return s.is->compact.last_batch_done || s.is->compact.jobs.size() < s.was->compact.jobs.size();
+// A last batch that deletes nothing needs no commit.
+bool ends_compaction(const StepScene& s, SentenceValues& v) {
+  if (!s.on_lane(LaneKind::Compact) || s.is->compact.jobs.size() >= s.was->compact.jobs.size())
+    return false;
+  v.set("rev", s.was->compact.jobs.front().revision);
+  return true;
+}
+
+bool compacts_batch(const StepScene& s, SentenceValues& v) {
+  v.set("count", count_text(s.is->compact.jobs.front().job.rows_deleted -
+                                s.was->compact.jobs.front().job.rows_deleted,
+                            "record"));
+  return true;
+}
+
+bool compacts_last_batch(const StepScene& s, SentenceValues& v) {
+  return s.is->compact.last_batch_done && compacts_batch(s, v);
+}
+
+bool commits_batch(const StepScene& s, SentenceValues& v) {
+  if (!s.on_lane(LaneKind::Compact)) return false;
+  v.set("count", count_text(s.was->compact.jobs.front().job.rows_deleted, "record"));
+  return true;
 }
 
 bool proposes_lease_end(const StepScene& s, SentenceValues& v) {
@@ -190,19 +211,34 @@ constexpr auto kOtherWorkRows = std::to_array<SentenceTemplate>({
      "{n} writes bbolt's meta page, which now points to the new backend pages.",
      "Every page that the new meta page refers to is already on disk.",
      "Until the next fsync, a crash can still undo this backend commit."},
+    {"commit: sync-meta", kStorage, kSafe, ends_compaction,
+     "{n} commits the last batch of its compaction at revision {rev}.",
+     "A backend commit takes effect atomically when its meta page reaches the disk.",
+     "The same commit marks the compaction finished, so a restart does not repeat it."},
+    {"commit: sync-meta", kStorage, kSafe, commits_batch,
+     "{n} commits a batch of its compaction: {count} deleted so far.",
+     "A backend commit takes effect atomically when its meta page reaches the disk.",
+     "These deletions survive a crash, and the compaction then resumes after the restart."},
     {"commit: sync-meta", kStorage, kSafe, kAlways,
      "{n} fsyncs bbolt's meta page: the backend commit is durable.",
      "A backend commit takes effect atomically when its meta page reaches the disk."},
     // compaction
     {"compact index-pass", kDetail, kNeutral, kAlways,
      "{n} removes compacted revisions from its key index.",
-     "A compaction was committed, and {n} has applied it."},
+     "A compaction was committed, and {n} has applied it.",
+     "The index is only in memory. The records are still in the backend, and go in batches."},
+    {"compact batch", kStorage, kNeutral, ends_compaction,
+     "{n} finds nothing more to delete for its compaction at revision {rev}.",
+     "The key index no longer refers to the records of the compacted revisions.",
+     "The next backend commit marks the compaction finished on disk."},
     {"compact batch", kStorage, kNeutral, compacts_last_batch,
-     "{n} deletes the last batch of compacted revisions from its backend.",
-     "The key index no longer refers to the records of the compacted revisions."},
-    {"compact batch", kStorage, kNeutral, kAlways,
-     "{n} deletes a batch of compacted revisions from its backend.",
-     "The key index no longer refers to the records of the compacted revisions."},
+     "{n} deletes {count} from its backend in the compaction's last batch.",
+     "The key index no longer refers to the records of the compacted revisions.",
+     "Until the batch is committed, a crash undoes it."},
+    {"compact batch", kStorage, kNeutral, compacts_batch,
+     "{n} deletes {count} from its backend in one batch of the compaction.",
+     "The key index no longer refers to the records of the compacted revisions.",
+     "Until the batch is committed, a crash undoes it."},
     {"compact sleep", kDetail, kNeutral, kAlways, "{n} resumes its compaction.",
      "Some compacted revisions still have to be deleted from the backend.",
      "Compaction pauses between batches so that writes can proceed."},

@@ -2,6 +2,7 @@
 #include "base/strings/plural.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
+#include "explain/narration/watcher_owners.h"
 
 namespace orrery::narration {
 namespace {
@@ -139,8 +140,9 @@ bool gets_part(const StepScene& s, SentenceValues& /*v*/) {
 // The effect of a watch response on its client.
 struct ReceivedResponse {
   const rpc::WatchResponse* response = nullptr;
-  bool unread = false;   // the watch is paused
-  bool resumed = false;  // the watch is being re-established
+  bool unread = false;           // the watch is paused
+  bool resumed = false;          // the watch is being re-established
+  const Watch* watch = nullptr;  // null for an external client
 };
 
 std::optional<ReceivedResponse> received_watch_response(const StepScene& s) {
@@ -153,7 +155,8 @@ std::optional<ReceivedResponse> received_watch_response(const StepScene& s) {
                out = ReceivedResponse{.response = &answer->response,
                                       .unread = is->unread.size() + is->buffered.size() >
                                                 was->unread.size() + was->buffered.size(),
-                                      .resumed = was->state == Watch::State::Resuming};
+                                      .resumed = was->state == Watch::State::Resuming,
+                                      .watch = is};
              });
   if (!out && !s.after.external_responses().empty())
     out = ReceivedResponse{.response = &answer->response};
@@ -165,6 +168,15 @@ bool hears_events(const StepScene& s, SentenceValues& v) {
   if (!what || what->unread || what->response->events.empty()) return false;
   v.set("what", describe_events(what->response->events));
   return true;
+}
+
+// Overlapping watches deliver the same event, which without their names would look like a duplicate.
+bool one_of_several_hears(const StepScene& s, SentenceValues& v) {
+  const auto what = received_watch_response(s);
+  if (!what || what->watch == nullptr || s.client_is->watches().size() < 2) return false;
+  const std::string& name = watch_name(*s.client_is, *what->watch);
+  v.set("w", name);
+  return !name.empty() && hears_events(s, v);
 }
 
 bool reads_nothing(const StepScene& s, SentenceValues& v) {
@@ -266,9 +278,12 @@ constexpr auto kClientOutcomeRows = std::to_array<SentenceTemplate>({
                "{c} times out at {m}, and goes on to its next endpoint.",
                "No response arrived from {m} in time. Each endpoint has a deadline of its own.", "",
                "{c} times out"}),
-    {"hears-events", kMark, kNeutral, hears_events, "{c}'s watch delivers: {what}.",
+    {"hears-events", kMark, kNeutral, one_of_several_hears, "{c}'s watch {w} delivers: {what}.",
      "{c} watches these keys, and they have changed.",
-     "A watch delivers every event exactly once, in revision order.", "{c} gets event"},
+     "Each watch that covers a key delivers its event once, in revision order.", "{c} gets event"},
+    otherwise({"hears-events", kMark, kNeutral, hears_events, "{c}'s watch delivers: {what}.",
+               "{c} watches these keys, and they have changed.",
+               "A watch delivers every event exactly once, in revision order.", "{c} gets event"}),
     otherwise({"reads-nothing", kStory, kNeutral, reads_nothing,
                "{c}'s watch is paused, so the event of revision {rev} stays unread.",
                "{c} has stopped reading, so events accumulate in its buffer."}),

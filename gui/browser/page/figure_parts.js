@@ -33,8 +33,8 @@ class FigurePane {
     const place = make('div', { className: 'board', tabIndex: 0, role: 'group' });
     this.heading = make('p', {}, this.title, this.subtitle);
     this.element = make('div', { className: 'pane' }, this.heading, place);
-    // A figure does not scroll, so it shrinks as far as it must.
-    this.board = new Board(place, (item) => figure.act({ do: 'click', pane, item: this.items.indexOf(item) }), 0);
+    // A drawing that is wider than a phone scrolls sideways, because its smallest labels cannot shrink.
+    this.board = new Board(place, (item) => figure.act({ do: 'click', pane, item: this.items.indexOf(item) }), 100);
     this.controls = new ViewControls(this.board, (action) => figure.act({ do: 'view', pane, action }));
   }
 

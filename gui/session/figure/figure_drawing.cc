@@ -14,7 +14,7 @@ namespace {
 // On a phone, Cluster needs a row for its client's card above the ring, or else it gives up the members' logs.
 constexpr double kPhoneWidth = 420;
 constexpr int kCardRow = 70;
-// A narrower map would lose its labels, so a phone scales it down.
+// A narrower map would lose its labels, so a phone scrolls it sideways.
 constexpr double kNarrowestMap = 680;
 
 // A block that fails has no frame. The reader gets its error on using it.

@@ -18,6 +18,15 @@ struct FrameHeights {
   double stacked = 0;
 };
 
+bool cuts_a_label(const std::vector<scene::Picture>& pictures, const scene::Metrics& metrics) {
+  return std::ranges::any_of(pictures, [&](const scene::Picture& picture) {
+    return std::ranges::any_of(picture.shapes, [&](const scene::Shape& one) {
+      return one.kind == scene::Shape::Kind::Text &&
+             metrics.measurer->width(one.text, one.face) > one.at.width() + 0.5;
+    });
+  });
+}
+
 }  // namespace
 
 double drawing_width(std::size_t count, double width, const scene::Metrics& metrics) {
@@ -31,15 +40,20 @@ std::vector<FigurePane> lay_out_frame(std::span<const FigureFrame> frames, const
   const std::size_t sides = frames.back().diagrams.size();
   const bool has_code =
       std::ranges::any_of(frames, [](const FigureFrame& one) { return !one.listings.empty(); });
-  const bool is_beside =
-      has_code && sides == 1 && width * 100 >= kNarrowestWithCodeBeside * metrics.percent;
-  const double left = is_beside ? std::ceil(kDiagramBesideCode * metrics.percent / 100)
-                                : drawing_width(sides, width, metrics);
-  const double right = is_beside ? std::floor(width - left - kPaneGap) : width;
   std::vector<scene::Diagram> diagrams;
   for (const FigureFrame& one : frames)
     diagrams.insert(diagrams.end(), one.diagrams.begin(), one.diagrams.end());
+  bool is_beside =
+      has_code && sides == 1 && width * 100 >= kNarrowestWithCodeBeside * metrics.percent;
+  double left = is_beside ? std::ceil(kDiagramBesideCode * metrics.percent / 100)
+                          : drawing_width(sides, width, metrics);
   std::vector<scene::Picture> pictures = scene::draw_diagrams(diagrams, left, metrics);
+  if (is_beside && cuts_a_label(pictures, metrics)) {
+    is_beside = false;
+    left = width;
+    pictures = scene::draw_diagrams(diagrams, left, metrics);
+  }
+  const double right = is_beside ? std::floor(width - left - kPaneGap) : width;
 
   FrameHeights most;
   std::vector<CodePaneRow> rows;

@@ -17,6 +17,7 @@
 #include "tests/gui/figure/figure_check.h"
 #include "tests/gui/figure/figure_markdown.h"
 #include "tests/gui/figure/figure_still.h"
+#include "tests/gui/scene/legibility_check.h"
 
 namespace orrery::gui {
 namespace {
@@ -107,6 +108,10 @@ void expect_to_hold_still(const Figure& figure, FigureScreen screen) {
     frames.back() = frame;
     const std::vector<FigurePane> panes = lay_out_frame(frames, "", false, screen.width, metrics);
     ASSERT_EQ(height_of_panes(panes, screen.width), first) << frame.caption;
+    if (screen.width == kLaptopScreen.width) {
+      EXPECT_EQ(scene::LegibilityCheck(panes.front().picture, *metrics.measurer).elided(),
+                scene::Flaws());
+    }
     const double code = panes.back().code.empty() ? 0 : panes.back().picture.size.height();
     const auto lines = scene::wrapped(*metrics.measurer, frame.caption, scene::Face::BodyMedium,
                                       screen.width - 32);

@@ -11,6 +11,7 @@
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/start_page/story_page.h"
 
 namespace orrery::gui {
 
@@ -50,17 +51,21 @@ void ask_about_unsaved(QWidget* window, const UnsavedQuestion& question,
 void MainWindow::refresh_title() {
   const OpenRun run = session_->current_run();
   const std::size_t count = session_->open_runs().size();
-  const QString mark = run.is_edited ? u"*"_s : QString();
   const bool has_own_run =
       view_ == WindowView::Start || view_ == WindowView::BugStory || view_ == WindowView::Book;
   const bool has_run = !has_own_run || count > 1 || run.is_edited;
+  // On a page with runs of its own, the name of an open run would pass for the page's.
+  QString name = view_ == WindowView::BugStory ? story().title() : QString();
+  if (!has_own_run) name = q(run.name) + (run.is_edited ? u"*"_s : QString());
   // Qt reads "[*]" in a title as a placeholder, unless it is doubled.
-  const QString name = q(run.name).replace(u"[*]"_s, u"[*][*]"_s);
-  setWindowTitle(has_run ? QString(name + mark + u" \u2014 Orrery"_s) : u"Orrery"_s);
+  name.replace(u"[*]"_s, u"[*][*]"_s);
+  setWindowTitle(name.isEmpty() ? u"Orrery"_s : QString(name + u" \u2014 Orrery"_s));
   const int name_width = run.is_lab ? width() * 2 / 5 : kRunNameWidth;
   QString label =
       run_label(run, fontMetrics().elidedText(q(run.name), Qt::ElideMiddle, name_width));
   if (count > 1) label += phrase(" (%1 runs open)").arg(count);
+  if (view_ == WindowView::BugStory || view_ == WindowView::Book)
+    label = phrase("Open runs (%1)").arg(count);
   if (label != runs_->text()) runs_->set_label(Icon::None, label);
   runs_->setVisible(has_run);
   place_notices();

@@ -47,6 +47,18 @@ TEST_F(BugGalleryTest, ListsEverythingUnclippedAndTypingNarrowsIt) {
   EXPECT_TRUE(gallery().heading().startsWith(u"Nothing matches"_s));
 }
 
+TEST_F(BugGalleryTest, ASecondBugHasItsOwnTitle) {
+  search(u"19179"_s);
+  driver_.click(gallery().hits().front());
+  driver_.click(driver_.window().story().debugger());
+  driver_.window().show_view(WindowView::Symptoms);
+  WindowDriver::settle();
+  search(u"18667"_s);
+  driver_.click(gallery().hits().front());
+  EXPECT_TRUE(driver_.window().windowTitle().startsWith(u"A transaction fails on one member"_s))
+      << driver_.window().windowTitle().toStdString();
+}
+
 TEST_F(BugGalleryTest, ABugOpensOnItsStoryAndTheDebuggerIsOneClickAway) {
   search(u"single member lost a write 3.5.4"_s);
   ASSERT_EQ(gallery().hits().front()->entry().issue, "#14370");

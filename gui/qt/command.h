@@ -25,6 +25,7 @@ struct WindowCommand {
   // Both are asked whenever the menu opens. Without them, the item has no tick, and is always there.
   std::function<bool()> is_ticked = {};
   std::function<bool()> is_offered = {};
+  bool is_in_menu = true;  // otherwise only its keys run it, and Help > Keyboard shortcuts lists it
 };
 
 // Adds commands to one menu or submenu.
@@ -35,6 +36,11 @@ struct MenuPart {
 
   void add(const char* label, const QStringList& keys, std::function<void()> act) const {
     all.push_back({menu, group, phrase(label), keys, std::move(act)});
+  }
+
+  void add_key(const char* label, const QString& key, std::function<void()> act) const {
+    add(label, {key}, std::move(act));
+    all.back().is_in_menu = false;
   }
 
   void add_choice(const char* label, const QStringList& keys, std::function<bool()> is_ticked,

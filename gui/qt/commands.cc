@@ -70,7 +70,7 @@ void MainWindow::make_commands() {
 void MainWindow::fill_menu(QMenu* menu, Menu which) {
   std::map<QString, QMenu*> groups;
   for (const WindowCommand& command : commands_) {
-    if (command.menu != which) continue;
+    if (command.menu != which || !command.is_in_menu) continue;
     if (command.label.isEmpty()) {
       menu->addSeparator();
       continue;
@@ -120,12 +120,12 @@ void MainWindow::make_menus() {
 void MainWindow::fill_faults(QMenu* menu) {
   menu->clear();
   for (QMenu* old : menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly)) old->deleteLater();
+  fill_menu(menu, Menu::Faults);
+  menu->addSeparator();
   add_choices(*menu, fault_choices(session_->world()), theme_, [this](const scene::Choice& choice) {
     leave_start_for(Menu::Faults);
     session_->take(choice);
   });
-  menu->addSeparator();
-  fill_menu(menu, Menu::Faults);
 }
 
 void MainWindow::add_view_commands() {

@@ -115,51 +115,46 @@ void MainWindow::add_every_command(QMenu* menu) {
 
 void MainWindow::add_run_commands() {
   const MenuPart run{commands_, Menu::Run};
-  const auto line = [&](const char* label, const QStringList& keys, const QString& text) {
-    run.add(label, keys, [this, text] { run_by_hand(text); });
+  const auto line_or = [this](const QString& how, auto elsewhere) {
+    return [this, how, elsewhere] {
+      shell().steps_by_line() ? shell().act_in_source(u"line "_s + how) : elsewhere();
+    };
   };
-  run.add("Continue", {u"F5"_s, u"F8"_s}, [this] { tools_->continue_button()->click(); });
-  run.add("Reverse continue", {u"Shift+F5"_s, u"Shift+F8"_s},
-          [this] { tools_->reverse()->click(); });
   run.add("Step", {u"Right"_s}, [this] { step(); });
   run.add("Back", {u"Left"_s}, [this] { step_back(); });
-  const auto step_key = [&](const char* label, const QString& key, const QString& how,
-                            auto elsewhere) {
-    run.add(label, {key}, [this, how, elsewhere] {
-      shell().steps_by_line() ? shell().act_in_source(u"line "_s + how) : elsewhere();
-    });
-  };
-  step_key("Step over: a step, or a line in Source", u"F10"_s, u"over"_s, [this] { step(); });
-  step_key("Step back: a step, or a line in Source", u"Ctrl+F10"_s, u"back"_s,
-           [this] { step_back(); });
-  step_key("Step into: one phase, or a call in Source", u"F11"_s, u"into"_s,
-           [this] { step_one_phase(); });
-  step_key("Step out: to the next notable event, or the caller in Source", u"Shift+F11"_s, u"out"_s,
-           [this] {
-             player_->stop();
-             session_->step_notable();
-           });
+  run.add_key("Step over: a step, or a line in Source", u"F10"_s,
+              line_or(u"over"_s, [this] { step(); }));
+  run.add_key("Step back: a step, or a line in Source", u"Ctrl+F10"_s,
+              line_or(u"back"_s, [this] { step_back(); }));
+  run.add("Step into: one phase, or a call in Source", {u"F11"_s},
+          line_or(u"into"_s, [this] { step_one_phase(); }));
+  run.add("Step out: to the next notable event, or the caller in Source", {u"Shift+F11"_s},
+          line_or(u"out"_s, [this] {
+            player_->stop();
+            session_->step_notable();
+          }));
   run.add("Step size\u2026", {}, [this] { show_granularity_menu(); });
-  run.add("Play and pause", {u"Space"_s, u"Ctrl+Space"_s}, [this] { player_->toggle(); });
-  run.add("Run to", {u"Ctrl+F5"_s}, [this] { show_goals(); });
-  commands_.back().more = goals_;
-  run.add("Slower", {u"Ctrl+["_s}, [this] { player_->set_speed(player_->speed() - 1); });
-  run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_speed(player_->speed() + 1); });
-  run.add_line();
-  line("Settle: run until all requests are answered and applied", {}, u"settle"_s);
-  line("Step one event: all of a member's work for one input", {}, u"step event"_s);
-  line("Step one round: everything due at the current time", {}, u"step round"_s);
-  run.add_line();
   const auto line_step = [&](const char* label, const QString& key, const QString& how) {
-    run.add(label, {key}, [this, how] { shell().act_in_source(u"line "_s + how); });
+    run.add_key(label, key, [this, how] { shell().act_in_source(u"line "_s + how); });
   };
   line_step("Source: next line", u"Alt+Down"_s, u"over"_s);
   line_step("Source: previous line", u"Alt+Up"_s, u"back"_s);
   line_step("Source: into the call", u"Alt+Shift+Down"_s, u"into"_s);
   line_step("Source: out of the function", u"Alt+Shift+Up"_s, u"out"_s);
   run.add_line();
-  add_breakpoint_commands();
+  run.add("Continue", {u"F5"_s, u"F8"_s}, [this] { tools_->continue_button()->click(); });
+  run.add("Reverse continue", {u"Shift+F5"_s, u"Shift+F8"_s},
+          [this] { tools_->reverse()->click(); });
+  run.add("Run to", {u"Ctrl+F5"_s}, [this] { show_goals(); });
+  commands_.back().more = goals_;
+  run.add("Settle: run until all requests are answered and applied", {},
+          [this] { run_by_hand(u"settle"_s); });
+  run.add("Play and pause", {u"Space"_s, u"Ctrl+Space"_s}, [this] { player_->toggle(); });
+  run.add_key("Play slower", u"Ctrl+["_s, [this] { player_->set_speed(player_->speed() - 1); });
+  run.add_key("Play faster", u"Ctrl+]"_s, [this] { player_->set_speed(player_->speed() + 1); });
+  run.add_line();
   add_lab_commands();
+  add_breakpoint_commands();
   add_past_commands();
 }
 
@@ -169,10 +164,9 @@ void MainWindow::step_one_phase() {
 }
 
 void MainWindow::add_breakpoint_commands() {
-  const MenuPart run{commands_, Menu::Run};
+  const MenuPart run{commands_, Menu::Run, phrase("Breakpoints")};
   run.add("Add a breakpoint\u2026", {u"F9"_s}, [this] { draft(u"break leader != none"_s); });
   run.add("Delete all breakpoints", {}, [this] { session_->execute(u"delete"_s); });
-  run.add_line();
 }
 
 void MainWindow::show_form(const QString& id) {
@@ -250,14 +244,9 @@ void MainWindow::add_fault_commands() {
   faults.add("Crash a member\u2026", {}, [this] { show_form(u"crash"_s); });
   faults.add("Restart a member\u2026", {}, [this] { show_form(u"restart"_s); });
   faults.add("Partition\u2026", {}, [this] { show_form(u"partition"_s); });
-  faults.add("Isolate the shown member", {},
-             [this] { session_->execute(u"partition n"_s + q(session_->shown_member())); });
   faults.add("Heal all links", {}, [this] { session_->execute(u"heal"_s); });
   faults.add("Crash just before the selected step", {}, [this] { crash_before_selected(); });
   faults.add("Delay a message\u2026", {}, [this] { draft(u"delay n1->n2 MsgApp 200ms"_s); });
-  faults.add("Save an etcd snapshot\u2026", {}, [this] { draft(u"snapshot save backup.db"_s); });
-  faults.add("Restore an etcd snapshot\u2026", {},
-             [this] { draft(u"snapshot restore backup.db"_s); });
   faults.add("Downgrade the cluster\u2026", {}, [this] { draft(u"downgrade enable 3.5"_s); });
   faults.add("New cluster with a small backend quota\u2026", {},
              [this] { draft(u"cluster 3 --quota-backend-bytes=200000"_s); });

@@ -6,8 +6,10 @@
 
 #include <QApplication>
 #include <QFontMetricsF>
+#include <QPainter>
+#include <QProxyStyle>
 #include <QStringList>
-#include <QStyleFactory>
+#include <QStyleOption>
 
 #include "gui/qt/paint/font_measurer.h"
 
@@ -41,6 +43,24 @@ constexpr std::array<RoleColor, 18> kRoles{{
     {QPalette::Midlight, Color::Faint},
     {QPalette::Dark, Color::Frame},
 }};
+
+// Fusion outlines a check box in a darker shade of the window's color, which cannot be seen in the dark theme.
+class OutlinedFusion : public QProxyStyle {
+ public:
+  OutlinedFusion() : QProxyStyle(u"Fusion"_s) {}
+
+  void drawPrimitive(PrimitiveElement element, const QStyleOption* option, QPainter* painter,
+                     const QWidget* widget) const override {
+    QProxyStyle::drawPrimitive(element, option, painter, widget);
+    if (element != PE_IndicatorCheckBox || !option->state.testFlag(State_Enabled)) return;
+    const bool has_focus = option->state.testFlag(State_HasFocus);
+    painter->save();
+    painter->setPen(option->palette.color(has_focus ? QPalette::Link : QPalette::PlaceholderText));
+    painter->setBrush(Qt::NoBrush);
+    painter->drawRect(QRectF(option->rect).adjusted(0.5, 0.5, -0.5, -0.5));
+    painter->restore();
+  }
+};
 
 }  // namespace
 
@@ -89,7 +109,7 @@ QPalette Theme::palette() const {
 }
 
 void apply_theme(const Theme& theme) {
-  QApplication::setStyle(QStyleFactory::create(u"Fusion"_s));
+  QApplication::setStyle(new OutlinedFusion);
   QApplication::setPalette(theme.palette());
   QApplication::setFont(theme.font(Face::Normal));
 }

@@ -174,28 +174,6 @@ std::vector<Choice> select_choices(const SelectedItem& chosen) {
   return out;
 }
 
-struct Fault {
-  const char* label;
-  const char* key;  // of the row that does it
-  Icon icon;
-};
-
-constexpr std::array kFaults{Fault{"Crash", "X", Icon::Bolt}, Fault{"Restart", "R", Icon::Restart},
-                             Fault{"Partition or heal", "K", Icon::Scissors},
-                             Fault{"Clock", "", Icon::Clock},
-                             Fault{"Disk, process and link faults", "", Icon::Warn}};
-
-// Adds this fault's action for the member, if it is currently possible.
-void add_fault(const Fault& fault, const Choices& member, std::vector<Choice>& out) {
-  for (const Choice& row : member.rows) {
-    if (fault.key[0] == '\0') {
-      if (!row.more.empty() && row.icon == fault.icon) out.push_back(row);
-    } else if (row.key == fault.key) {
-      out.push_back(row);
-    }
-  }
-}
-
 // A member or a client as a whole changes in nearly every step.
 bool has_changing_line(const sim::World& world, const Ref& ref) {
   constexpr std::array kKinds{On::Entry,   On::Revision, On::Watcher, On::Lease,
@@ -265,9 +243,13 @@ std::vector<Choice> fault_choices(const sim::World& world) {
     members.push_back(choices_for(world, {.kind = On::Member, .member = no}));
   }
   std::vector<Choice> out;
-  for (const Fault& fault : kFaults) {
-    Choice row{.icon = fault.icon, .label = fault.label, .key = fault.key};
-    for (const Choices& member : members) add_fault(fault, member, row.more);
+  for (Choice row : {Choice{.icon = Icon::Clock, .label = "Clock"},
+                     Choice{.icon = Icon::Warn, .label = "Disk, process and link faults"}}) {
+    for (const Choices& member : members) {
+      for (const Choice& own : member.rows) {
+        if (!own.more.empty() && own.icon == row.icon) row.more.push_back(own);
+      }
+    }
     if (!row.more.empty()) out.push_back(std::move(row));
   }
   return out;

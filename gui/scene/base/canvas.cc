@@ -233,8 +233,8 @@ void Canvas::controls(Rect& line) {
     button(line, Icon::Back, "left", "Show earlier columns");
   }
   if (can("page-up") || can("page-down")) {
-    button(line, Icon::Down, "page-down", "Next page");
-    button(line, Icon::Up, "page-up", "Previous page");
+    button(line, Icon::Down, "page-down", kNextPage);
+    button(line, Icon::Up, "page-up", kPreviousPage);
   }
   line.set_right(line.right() - px(6));
   if (can("home") && line.width() >= px(100)) {
@@ -272,6 +272,10 @@ void Canvas::restart_link(Rect& line) {
 
 Picture Canvas::finish(std::string subtitle) {
   picture_.subtitle = std::move(subtitle);
+  // The arrow keys go through the items in order, and must reach the content before its scroll bar.
+  std::ranges::stable_partition(picture_.items, [](const Item& one) {
+    return one.name != kPreviousPage && one.name != kNextPage;
+  });
   if (width() < px(kSmallestPanel.width()) || height() < px(kSmallestPanel.height())) {
     const Rect bounds(0, 0, width(), height());
     const auto is_outside = [&](const Rect& at) {

@@ -21,6 +21,9 @@ inline constexpr Color kRelatedTint = Color::SelectedTint;
 // Item names end with these, so that the highlights reach screen readers and copied text.
 inline constexpr const char* kTouchedSuffix = "; touched by this step";
 inline constexpr const char* kRelatedSuffix = "; in the selection";
+// The names of the items that scroll by a page.
+inline constexpr const char* kPreviousPage = "Previous page";
+inline constexpr const char* kNextPage = "Next page";
 
 struct Highlight {
   bool touched = false;  // by the last step

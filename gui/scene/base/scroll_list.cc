@@ -31,8 +31,8 @@ std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t requested
          .name = name,
          .view_action = gestures[gesture]});
   };
-  paging_item("page-up", "Previous page", area.top(), thumb.top());
-  paging_item("page-down", "Next page", thumb.bottom(), area.bottom());
+  paging_item("page-up", kPreviousPage, area.top(), thumb.top());
+  paging_item("page-down", kNextPage, thumb.bottom(), area.bottom());
   return static_cast<std::size_t>(first);
 }
 

@@ -1,5 +1,6 @@
 // Tests the window's small conveniences: forms that remember, the focus, the menus' ticks and letters, what is said
 // about another run, and what the File menu writes for other people.
+#include <QCheckBox>
 #include <QTemporaryDir>
 
 #include "gui/qt/start_page/start_figure.h"
@@ -115,6 +116,55 @@ TEST_F(WindowDetails, WhyTakesTheFocusAndGivesItBackAndTheFocusedPanelIsFramed) 
     visited << framed_part();
   }
   EXPECT_EQ(visited.size(), 4);
+}
+
+TEST_F(WindowDetails, TheRunAndFaultsMenusAreShortAndNameEachFaultOnce) {
+  run({"until leader != none", "crash n1"});
+  EXPECT_LE(items_of(u"Run"_s).size(), 13);
+  const QStringList faults = labels_of(items_of(u"Faults"_s));
+  EXPECT_LE(faults.size(), 10);
+  for (const QString& fault : {u"Restart"_s, u"Partition"_s, u"Heal"_s})
+    EXPECT_EQ(faults.filter(fault, Qt::CaseInsensitive).size(), 1) << fault.toStdString();
+}
+
+TEST_F(WindowDetails, ClicksInOnePlaceGoThroughTheMovesOfTheIntervalTree) {
+  window().resize(1366, 768);
+  run({"until leader != none", "watch m p", "watch c f", "watch g z"});
+  PicturePanel& tree = view(u"interval-tree"_s);
+  const auto link = std::ranges::find(tree.picture().items, "move 0", &Item::view_action);
+  ASSERT_NE(link, tree.picture().items.end());
+  const QPoint place =
+      in_window(u"interval-tree"_s, link->area.adjusted(link->area.width() - 40, 0, 0, 0));
+  const std::size_t position = session().position();
+  QStringList screens;
+  for (int move = 0; move <= 10; ++move) {
+    user_.click_at(place);
+    screens << text_of(u"interval-tree"_s);
+  }
+  EXPECT_EQ(screens.filter(u"rotation at"_s).size(), 2);
+  EXPECT_EQ(screens.removeDuplicates(), 0);
+  EXPECT_EQ(session().position(), position);
+}
+
+TEST_F(WindowDetails, AnEmptyCheckBoxStandsOutInTheDarkTheme) {
+  window().set_theme(Theme(Theme::Mode::Dark, 100));
+  QCheckBox box;
+  const QImage image = box.grab().toImage();
+  int lightest = 0;
+  for (int x = 0; x < image.width(); ++x)
+    lightest = std::max(lightest, qGray(image.pixel(x, image.height() / 2)));
+  window().set_theme(Theme(Theme::Mode::Light, 100));
+  EXPECT_GT(lightest, 128);
+}
+
+TEST_F(WindowDetails, TheArrowKeysReachTheAnswerOfWhyBeforeItsScrollBar) {
+  run({"until leader != none", "crash leader", "until leader != none"});
+  user_.press(Qt::Key_F4);
+  shell().why()->setFixedHeight(200);
+  user_.settle();
+  ASSERT_TRUE(shell().why()->picture().items.back().name.ends_with(" page"));
+  user_.press(Qt::Key_Down);
+  EXPECT_FALSE(shell().why()->accessibleDescription().endsWith(u" page"_s));
 }
 
 TEST_F(WindowDetails, MenuItemsHaveDistinctAccessLetters) {

@@ -31,7 +31,7 @@ std::string short_cluster_line(const sim::WorldConfig& config) {
 
 // The ways to expect the violation, the best first.
 std::vector<std::string> expectations_of(const FuzzFind& find) {
-  const auto& [invariant, sentence] = find.violation;
+  const auto& [invariant, sentence, about] = find.violation;
   if (invariant == kOwnInvariant) {
     std::string out;
     for (const script::Expression& own : find.invariants.own) {
@@ -116,7 +116,7 @@ std::vector<ScenarioLine> stopping_at_violation(const FuzzFind& find,
 
 WrittenScript write_script(const FuzzFind& find) {
   const std::string cluster_line = short_cluster_line(find.scenario.config);
-  const auto& [invariant, sentence] = find.violation;
+  const auto& [invariant, sentence, about] = find.violation;
   const std::vector<std::string> expectations = expectations_of(find);
   for (const bool stops : {false, true}) {
     const auto lines = stops ? stopping_at_violation(find, cluster_line) : find.scenario.lines;

@@ -89,9 +89,11 @@ Violations first_order_violation(const linearizability::HistoryVerdict& verdict)
   for (const linearizability::KeyVerdict& key : verdict.keys) {
     if (key.order_violations.empty()) continue;
     const linearizability::OrderViolation& first = key.order_violations.front();
-    out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, first.operation.process,
-                                             linearizability::what_text(first.operation),
-                                             linearizability::reason_text(first))});
+    out.push_back(
+        {"LinearizableReads",
+         text("{}: c{} {}: {}", key.key, first.operation.process,
+              linearizability::what_text(first.operation), linearizability::reason_text(first)),
+         {.keys = {key.key}}});
     break;
   }
   return out;
@@ -162,9 +164,10 @@ Violations ExternalNodeInvariants::observe(const server::Member& now) {
     if (known == nullptr) {
       entries_.put(entry.index, std::pair(now.no(), entry.value));
     } else if (known->second != entry.value) {
-      out.push_back(
-          {"State Machine Safety", text("n{} applies {} as entry {}, but n{} applied {}", now.no(),
-                                        entry.value, entry.index, known->first, known->second)});
+      out.push_back({"State Machine Safety",
+                     text("n{} applies {} as entry {}, but n{} applied {}", now.no(), entry.value,
+                          entry.index, known->first, known->second),
+                     {.members = {now.no(), known->first}}});
     }
   }
   return out;

@@ -19,7 +19,8 @@ Violations order_violations(const sim::World& world) {
          text("n{} has applied index {}, commit index {} and last index {}; its "
               "consistent index is {} on disk and {} in memory",
               no, memory.applied.value(), log.committed().value(), log.last_index().value(),
-              memory.consistent_on_disk.value(), memory.consistent.value())});
+              memory.consistent_on_disk.value(), memory.consistent.value()),
+         {.members = {no}}});
   }
   return out;
 }

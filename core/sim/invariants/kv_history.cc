@@ -40,8 +40,10 @@ void compare_chains(const MemberHistory& a, const MemberHistory& b, Violations& 
   if (last < first || a.chain.link(last) == b.chain.link(last)) return;
   const std::int64_t at = first_difference(a.chain, b.chain, first, last);
   const char* where = at == first ? "at or before" : "at";
-  out.push_back({"MembersAgree", text("{} and {} have different histories {} revision {}", a.member,
-                                      b.member, where, at)});
+  out.push_back(
+      {"MembersAgree",
+       text("n{} and n{} have different histories {} revision {}", a.member, b.member, where, at),
+       {.members = {a.member, b.member}}});
 }
 
 // A history, to be asked for events by revision and key.
@@ -137,8 +139,9 @@ Violations durability_violations(std::span<const AcknowledgedWrite> writes,
       for (const mvccpb::Event& event : write.events) {
         if (!index.lacks(event)) continue;
         out.push_back({"AcknowledgedWriteSurvives",
-                       text("{} was acknowledged at revision {}, but {} does not have it",
-                            write.call, event.kv.mod_revision, history.member)});
+                       text("{} was acknowledged at revision {}, but n{} does not have it",
+                            write.call, event.kv.mod_revision, history.member),
+                       {.members = {history.member}, .keys = {std::string(event.kv.key.view())}}});
       }
     }
   }

@@ -76,7 +76,7 @@ class RevisionChain {
 };
 
 struct MemberHistory {
-  std::string member;
+  std::uint32_t member = 0;
   RevisionChain chain;
 };
 
@@ -94,7 +94,7 @@ struct AcknowledgedWrite {
 
 // All events that a member knows to have happened, from `from_revision` on (below it: compacted, unknown).
 struct FinalHistory {
-  std::string member;
+  std::uint32_t member = 0;
   std::int64_t from_revision = 1;
   std::vector<mvccpb::Event> events;
 };

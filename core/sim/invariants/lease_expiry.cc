@@ -112,9 +112,11 @@ Violations overdue_violations(const World& world, const Member& member) {
   for (const auto& [id, lease] : lessor.leases()) {
     if (!lease.expiry || *lease.expiry + time_limit >= now) continue;
     if (is_about_to_be_found(world, member.no(), id)) continue;
-    out.push_back({"LeaseEnds", text("n{}: lease {:x} expired at {} ms but still exists at {} ms",
-                                     member.no(), id.value(), lease.expiry->value() / kMillisecond,
-                                     now.value() / kMillisecond)});
+    out.push_back(
+        {"LeaseEnds",
+         text("n{}: lease {:x} expired at {} ms but still exists at {} ms", member.no(), id.value(),
+              lease.expiry->value() / kMillisecond, now.value() / kMillisecond),
+         {.members = {member.no()}, .leases = {id}}});
   }
   return out;
 }
@@ -141,11 +143,12 @@ void LeaseEnds::observe(const PreviousState& before, const World& after, Violati
   for (const auto& [id, lease] : primary->running().lessor.leases()) {
     const Nanos* known = ends_.find(id);
     if (is_new && known != nullptr && *lease.expiry > *known + more) {
-      out.push_back(
-          {"LeaseEnds", text("the new leader n{} extends lease {:x} to {} s, but it was due to "
-                             "expire at {} s: its remaining TTL was lost",
-                             primary->no(), id.value(), lease.expiry->value() / 1000 / kMillisecond,
-                             known->value() / 1000 / kMillisecond)});
+      out.push_back({"LeaseEnds",
+                     text("the new leader n{} extends lease {:x} to {} s, but it was due to "
+                          "expire at {} s: its remaining TTL was lost",
+                          primary->no(), id.value(), lease.expiry->value() / 1000 / kMillisecond,
+                          known->value() / 1000 / kMillisecond),
+                     {.members = {primary->no()}, .leases = {id}}});
     }
     if (known == nullptr || *known != *lease.expiry) ends_.put(id, *lease.expiry);
   }

@@ -72,9 +72,11 @@ void MemberRecord::check_batch(const PreviousMemberState& then, const Member& no
                                                           : text("a record of revision {}", at);
     found(now,
           {.compacted = at,
-           .what = {"WatchResumable", text("n{}: the compaction at {} removed {}; a watch may "
-                                           "start at {} and would miss that event",
-                                           now.no(), at, what, at)}},
+           .what = {"WatchResumable",
+                    text("n{}: the compaction at {} removed {}; a watch may "
+                         "start at {} and would miss that event",
+                         now.no(), at, what, at),
+                    {.members = {now.no()}}}},
           out);
   }
 }
@@ -86,10 +88,12 @@ void MemberRecord::compare_revisions(const Member& now, Violations& out) {
   if (known == nullptr) {
     revisions_.put(memory.applied, {now.no(), revision});
   } else if (known->member != now.no() && known->revision != revision) {
-    out.push_back({"StateEq", text("n{} and n{} have applied the same entries, up to {}, but n{} "
-                                   "reached revision {} and n{} reached {}",
-                                   known->member, now.no(), memory.applied.value(), known->member,
-                                   known->revision, now.no(), revision)});
+    out.push_back({"StateEq",
+                   text("n{} and n{} have applied the same entries, up to {}, but n{} "
+                        "reached revision {} and n{} reached {}",
+                        known->member, now.no(), memory.applied.value(), known->member,
+                        known->revision, now.no(), revision),
+                   {.members = {known->member, now.no()}}});
   }
 }
 
@@ -102,12 +106,13 @@ void MemberRecord::compare_with_last(const Member& now, Violations& out) {
   const bool is_new_life = same_disk && last->restarts != rest.restarts;
   if (is_new_life && rest.applied < last->applied) return;
   if (is_new_life && rest.revision < last->revision) {
-    found(
-        now,
-        {.what = {"RevMonotone", text("n{}: its revision was {} before the restart and is {} now, "
-                                      "with the same entries applied: revisions will be reused",
-                                      now.no(), last->revision, rest.revision)}},
-        out);
+    found(now,
+          {.what = {"RevMonotone",
+                    text("n{}: its revision was {} before the restart and is {} now, "
+                         "with the same entries applied: revisions will be reused",
+                         now.no(), last->revision, rest.revision),
+                    {.members = {now.no()}}}},
+          out);
   }
   last_.put(now.no(), rest);
 }
@@ -133,10 +138,12 @@ void MemberRecord::follow_changes(const PreviousMemberState& then, const Member&
                                  : text("keys (revision {})", after.store.current_revision());
     found(now,
           {.counted = change->entry,
-           .what = {"CiCoupled", text("n{}: its backend contains entry {}'s changes to {}, but its "
-                                      "consistent index is {}: a restart will apply entry {} again",
-                                      now.no(), change->entry.value(), what,
-                                      after.consistent_on_disk.value(), change->entry.value())}},
+           .what = {"CiCoupled",
+                    text("n{}: its backend contains entry {}'s changes to {}, but its "
+                         "consistent index is {}: a restart will apply entry {} again",
+                         now.no(), change->entry.value(), what, after.consistent_on_disk.value(),
+                         change->entry.value()),
+                    {.members = {now.no()}}}},
           out);
   }
   changes_.erase(now.no());
@@ -172,10 +179,12 @@ Violations MemberRecord::standing(const sim::World& world) const {
     const Reached* known = revisions_.find(rest.applied);
     if (known == nullptr || known->member == no || known->revision == rest.revision) continue;
     if (known->member > world.member_count() || was_removed(world.member(known->member))) continue;
-    out.push_back({"StateEq", text("n{} and n{} have applied the same entries, up to {}; n{} "
-                                   "reached revision {} and n{} reached {}",
-                                   known->member, no, rest.applied.value(), known->member,
-                                   known->revision, no, rest.revision)});
+    out.push_back({"StateEq",
+                   text("n{} and n{} have applied the same entries, up to {}; n{} "
+                        "reached revision {} and n{} reached {}",
+                        known->member, no, rest.applied.value(), known->member, known->revision, no,
+                        rest.revision),
+                   {.members = {known->member, no}}});
   }
   return out;
 }

@@ -1,5 +1,7 @@
 #include "sim/invariants/member_names.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 
 namespace orrery::invariants {
@@ -20,6 +22,15 @@ std::string with_member_names(std::string sentence, const sim::World& world) {
     }
   }
   return sentence;
+}
+
+std::vector<std::uint32_t> members_of(const Violation& violation, const sim::World& world) {
+  std::vector<std::uint32_t> out = violation.about.members;
+  for (const NodeId id : violation.about.nodes) {
+    const std::uint32_t no = world.number_of(id);
+    if (no != 0 && std::ranges::count(out, no) == 0) out.push_back(no);
+  }
+  return out;
 }
 
 }  // namespace orrery::invariants

@@ -103,7 +103,14 @@ std::optional<Violation> recorded_failure(const sim::Timeline& run) {
       colon == std::string::npos) {
     return std::nullopt;
   }
-  return Violation{last.line.substr(2, colon - 2), last.line.substr(colon + 2)};
+  Violation out{last.line.substr(2, colon - 2), last.line.substr(colon + 2)};
+  // A stored run has only the text.
+  for (const std::string_view word : split_fields(out.sentence, " ,.:'")) {
+    const auto no =
+        word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
+    if (no > 0U && no <= run.world().member_count()) out.about.members.push_back(*no);
+  }
+  return out;
 }
 
 std::string misnamed_field_hint(const sim::World& world) {

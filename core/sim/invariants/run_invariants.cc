@@ -41,18 +41,22 @@ bool has_omitted_a_liveness_rule(const World& world) {
   });
 }
 
-// Returns what an established leader has left undone, or an empty string. `committed` is its earlier commit index.
-std::string work_left_by(const World& world, const Member& leader, Index committed) {
+// Returns what an established leader has left undone, if anything. `committed` is its earlier commit index.
+Violation work_left_by(const World& world, const Member& leader, Index committed) {
   const raft::Raft& own = leader.running().raft;
   if (own.log().term_or_zero(own.log().committed()) != own.term()) {
-    return text("n{} is the leader of term {} but commits no entry of that term", leader.no(),
-                own.term().value());
+    return {"Progress",
+            text("n{} is the leader of term {} but commits no entry of that term", leader.no(),
+                 own.term().value()),
+            {.members = {leader.no()}}};
   }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
     if (!member.up() || !own.cluster().is_member(member.id())) continue;
     if (member.running().raft.log().committed() >= committed) continue;
-    return text("n{} does not catch up with the leader n{}", no, leader.no());
+    return {"Progress",
+            text("n{} does not catch up with the leader n{}", no, leader.no()),
+            {.members = {no, leader.no()}}};
   }
   return {};
 }
@@ -60,7 +64,9 @@ std::string work_left_by(const World& world, const Member& leader, Index committ
 }  // namespace
 
 Violation panic_of(const Member& member) {
-  return {"NobodyPanics", text("n{}: {}", member.no(), member.panic_text())};
+  return {"NobodyPanics",
+          text("n{}: {}", member.no(), member.panic_text()),
+          {.members = {member.no()}}};
 }
 
 Violations panic_violations(const World& world) {
@@ -92,7 +98,7 @@ Violations stability_violations(const World& world) {
   if (!must_make_progress(world)) return {};
   const std::int64_t timeout = world.config().settings.raft.election_timeout().value();
   World later = world;
-  std::string problem = "no leader is elected";
+  Violation problem{"Progress", "no leader is elected"};
   Term term;
   Index committed;
   std::int64_t stable_for = 0;
@@ -109,14 +115,15 @@ Violations stability_violations(const World& world) {
       term = leader.running().raft.term();
       committed = leader.running().raft.log().committed();
       stable_for = 0;
-      problem = "leaders keep changing";
+      problem = {"Progress", "leaders keep changing"};
     } else if (++stable_for >= kStableFor) {
       problem = work_left_by(later, leader, committed);
-      if (problem.empty()) return {};
+      if (problem.sentence.empty()) return {};
     }
   }
-  return {{"Progress", text("{} in the next {} s, although a quorum is up and connected", problem,
-                            kMaxElectionTimeouts * timeout / 1'000'000'000)}};
+  problem.sentence += text(" in the next {} s, although a quorum is up and connected",
+                           kMaxElectionTimeouts * timeout / 1'000'000'000);
+  return {problem};
 }
 
 }  // namespace orrery::invariants

@@ -44,8 +44,10 @@ void check_leases(const World& after, const PreviousMemberState& then, const Mem
     if (new_leases.contains(id)) continue;
     // A revocation detaches each key as it deletes it, and erases the lease last.
     if (then.applies == server::ApplyLane::Phase::Change && !lease.keys.empty()) {
-      out.push_back({"LeaseKeysGone", text("n{} revoked lease {:x} but kept its key {}", now.no(),
-                                           id.value(), quoted(lease.keys.begin()->first.view()))});
+      out.push_back({"LeaseKeysGone",
+                     text("n{} revoked lease {:x} but kept its key {}", now.no(), id.value(),
+                          quoted(lease.keys.begin()->first.view())),
+                     {{now.no()}, {std::string(lease.keys.begin()->first.view())}, {id}}});
     }
     if (was_revoked_by_a_client(after, id)) continue;
     Violations found = early_end_violations(id, after.now(), promises_of(after, id));
@@ -149,7 +151,8 @@ void check_permission(const PreviousMemberState::Permissions& before, const Memb
       {"NothingWithoutPermission",
        text("n{} applies entry {} of user {}, {}, although no role of that user permits it",
             now.no(), now.running().applying.value(), request.username,
-            server::name_of(request.request))});
+            server::name_of(request.request)),
+       {.members = {now.no()}}});
 }
 
 // Reads bypass the log, so they are checked while their response waits to be sent. A range may be covered by several
@@ -167,7 +170,8 @@ void check_served_reads(const Member& now, Violations& out) {
       continue;
     out.push_back({"NothingWithoutPermission",
                    text("n{} reads {} for user {}, although no role of that user permits it",
-                        now.no(), quoted(range->key.view()), user.username)});
+                        now.no(), quoted(range->key.view()), user.username),
+                   {.members = {now.no()}, .keys = {std::string(range->key.view())}}});
   }
 }
 
@@ -253,24 +257,30 @@ Violations early_end_violations(LeaseId lease, Nanos now, std::span<const LeaseP
         {"LeaseNeverEarly",
          text("lease {:x} is gone at {} ms, but {} was sent at {} ms and returned a TTL of {} s",
               lease.value(), now.value() / 1'000'000, promise.call,
-              promise.requested_at.value() / 1'000'000, promise.ttl)});
+              promise.requested_at.value() / 1'000'000, promise.ttl),
+         {.leases = {lease}}});
   }
   return out;
 }
 
-Violations attachment_violations(const std::string& member, std::span<const AttachedKey> keys) {
+Violations attachment_violations(std::uint32_t member, std::span<const AttachedKey> keys) {
   Violations out;
   for (const AttachedKey& one : keys) {
+    const auto about = [&] {
+      return Involved{{member}, {std::string(one.key.view())}, {one.lease}};
+    };
     if (!one.lease_exists) {
-      out.push_back(
-          {"LeaseKeysGone", text("{}: key {} is attached to lease {:x}, which no longer exists",
-                                 member, quoted(one.key.view()), one.lease.value())});
+      out.push_back({"LeaseKeysGone",
+                     text("n{}: key {} is attached to lease {:x}, which no longer exists", member,
+                          quoted(one.key.view()), one.lease.value()),
+                     about()});
     } else if (one.lease_in_store != one.lease) {
       out.push_back(
           {"LeaseKeysGone",
-           text(
-               "{}: key {} is attached to lease {:x} in the lessor, but to lease {:x} in the store",
-               member, quoted(one.key.view()), one.lease.value(), one.lease_in_store.value())});
+           text("n{}: key {} is attached to lease {:x} in the lessor, but to lease {:x} in the "
+                "store",
+                member, quoted(one.key.view()), one.lease.value(), one.lease_in_store.value()),
+           about()});
     }
   }
   return out;
@@ -316,7 +326,7 @@ Violations lease_violations(const Member& member) {
     if (found && found->has_value()) one.lease_in_store = (*found)->lease;
     keys.push_back(std::move(one));
   }
-  return attachment_violations(text("n{}", member.no()), keys);
+  return attachment_violations(member.no(), keys);
 }
 
 void ServiceRecord::observe_auth(const PreviousMemberState& then, const Member& now,
@@ -340,7 +350,8 @@ void ServiceRecord::observe_auth(const PreviousMemberState& then, const Member& 
         {"AuthRevEq",
          text("n{} has applied the entries up to {} and has auth revision {}, but the same entries "
               "earlier produced auth revision {}: an auth change was applied twice",
-              now.no(), index, memory.auth.revision(), *known)});
+              now.no(), index, memory.auth.revision(), *known),
+         {.members = {now.no()}}});
   }
 }
 
@@ -372,7 +383,8 @@ void ServiceRecord::observe_request(const PreviousMemberState& then, const Membe
         {"NoStaleCredentials",
          text("n{} applies entry {} of user {}, authenticated at auth revision {}, although "
               "that user's password became invalid at auth revision {}",
-              now.no(), memory.applying.value(), user, request->auth_revision, revision)});
+              now.no(), memory.applying.value(), user, request->auth_revision, revision),
+         {.members = {now.no()}}});
   }
 }
 
@@ -385,7 +397,8 @@ Violations ServiceRecord::standing(const World& world) const {
     out.push_back({"AuthRevEq",
                    text("n{} has auth revision {}, but the auth revision was {} when the entries "
                         "up to {} were first applied: the member applied an auth change twice",
-                        no, rest.revision, *known, rest.applied)});
+                        no, rest.revision, *known, rest.applied),
+                   {.members = {no}}});
   }
   return out;
 }

@@ -48,7 +48,7 @@ struct AttachedKey {
   LeaseId lease_in_store = {};  // 0 = the key is gone, or has none
 };
 
-Violations attachment_violations(const std::string& member, std::span<const AttachedKey> keys);
+Violations attachment_violations(std::uint32_t member, std::span<const AttachedKey> keys);
 
 // -- users
 

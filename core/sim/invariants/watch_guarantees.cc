@@ -72,12 +72,17 @@ const mvccpb::KeyValue* value_before(const WatchHistory& history, const Event& e
   return out;
 }
 
+Involved key_of(const Event& event) {
+  return {.keys = {std::string(event.kv.key.view())}};
+}
+
 void report_missing(const char* invariant, const WatchRecord& watch,
                     std::span<const Event> expected, const std::set<EventName>& got,
                     Violations& out) {
   for (const Event& event : expected) {
     if (got.contains(name_of(event))) continue;
-    out.push_back({invariant, text("{} never received {}", watch.name, to_text(event))});
+    out.push_back(
+        {invariant, text("{} never received {}", watch.name, to_text(event)), key_of(event)});
   }
 }
 
@@ -96,7 +101,8 @@ Violations watch_ordered(const WatchRecord& watch, const WatchHistory& history) 
         known ? first <= second : before.kv.mod_revision <= after.kv.mod_revision;
     if (ascending) continue;
     out.push_back({"WatchOrdered",
-                   text("{} received {} after {}", watch.name, to_text(after), to_text(before))});
+                   text("{} received {} after {}", watch.name, to_text(after), to_text(before)),
+                   key_of(after)});
   }
   return out;
 }
@@ -109,7 +115,8 @@ Violations watch_unique(const WatchRecord& watch, const WatchHistory& history) {
     if (++times[name] == 1) continue;
     const auto happened = std::ranges::count(history.events, name, name_of);
     if (times[name] <= static_cast<std::size_t>(happened)) continue;
-    out.push_back({"WatchUnique", text("{} received {} twice", watch.name, to_text(event))});
+    out.push_back(
+        {"WatchUnique", text("{} received {} twice", watch.name, to_text(event)), key_of(event)});
   }
   return out;
 }
@@ -125,7 +132,8 @@ Violations watch_atomic(const WatchRecord& watch, const WatchHistory&) {
       out.push_back(
           {"WatchAtomic",
            text("{} received events of revision {} in two responses; the second contains {}",
-                watch.name, revision, to_text(event))});
+                watch.name, revision, to_text(event)),
+           key_of(event)});
     }
     if (!response.fragment) ++message;
   }
@@ -178,9 +186,10 @@ Violations watch_bookmarkable(const WatchRecord& watch, const WatchHistory& hist
     for (const Event& event : response.events) {
       got.insert(name_of(event));
       if (event.kv.mod_revision > bookmark) continue;
-      out.push_back(
-          {"WatchBookmarkable", text("{} received {} after a progress notification for revision {}",
-                                     watch.name, to_text(event), bookmark)});
+      out.push_back({"WatchBookmarkable",
+                     text("{} received {} after a progress notification for revision {}",
+                          watch.name, to_text(event), bookmark),
+                     key_of(event)});
     }
     if (!is_progress(response)) continue;
     const std::int64_t revision = response.header.revision;
@@ -200,11 +209,15 @@ Violations watch_filter(const WatchRecord& watch, const WatchHistory&) {
   Violations out;
   for (const Event& event : received(watch)) {
     if (!wants(watch.request, event)) {
-      out.push_back({"WatchFilter", text("{} received an event that it did not ask for: {}",
-                                         watch.name, to_text(event))});
+      out.push_back(
+          {"WatchFilter",
+           text("{} received an event that it did not ask for: {}", watch.name, to_text(event)),
+           key_of(event)});
     } else if (event.kv.mod_revision < first_revision(watch)) {
-      out.push_back({"WatchFilter", text("{} starts at revision {} but received {}", watch.name,
-                                         first_revision(watch), to_text(event))});
+      out.push_back({"WatchFilter",
+                     text("{} starts at revision {} but received {}", watch.name,
+                          first_revision(watch), to_text(event)),
+                     key_of(event)});
     }
   }
   return out;
@@ -234,7 +247,8 @@ Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history) 
       const auto what = prev_kv_fault(history, event, is_requested, may_lack);
       if (what.empty()) continue;
       out.push_back({"WatchPrevKv",
-                     text("{} received {} with {} in prev_kv", watch.name, to_text(event), what)});
+                     text("{} received {} with {} in prev_kv", watch.name, to_text(event), what),
+                     key_of(event)});
     }
   }
   return out;
@@ -245,8 +259,10 @@ Violations watch_true(const WatchRecord& watch, const WatchHistory& history) {
   for (const Event& event : received(watch)) {
     const Event* stored = find_in(history, event);
     if (stored != nullptr && stored->kv == event.kv) continue;
-    out.push_back({"WatchTrue", text("{} received {}, which is not in the store's history",
-                                     watch.name, to_text(event))});
+    out.push_back(
+        {"WatchTrue",
+         text("{} received {}, which is not in the store's history", watch.name, to_text(event)),
+         key_of(event)});
   }
   return out;
 }

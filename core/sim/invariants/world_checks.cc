@@ -26,8 +26,10 @@ void add(Violations& out, Violations more) {
 }
 
 void add_for(Violations& out, const Member& member, const Violations& more) {
-  for (const Violation& violation : more) {
-    out.push_back({violation.invariant, text("n{}: {}", member.no(), violation.sentence)});
+  for (Violation violation : more) {
+    violation.sentence = text("n{}: {}", member.no(), violation.sentence);
+    violation.about.members = {member.no()};
+    out.push_back(std::move(violation));
   }
 }
 
@@ -76,7 +78,7 @@ Violations equal_histories(const World& world) {
   for (const auto& [start, members] : by_start) {
     if (members.size() < 2) continue;
     std::vector<MemberHistory> histories;
-    for (const Member* one : members) histories.push_back({text("n{}", one->no()), chain_of(*one)});
+    for (const Member* one : members) histories.push_back({one->no(), chain_of(*one)});
     add(out, agreement_violations(histories));
   }
   return out;
@@ -105,10 +107,11 @@ Violations equal_hashes(const World& world) {
         expected = hash->hash;
       }
       if (hash->hash == expected) continue;
-      out.push_back(
-          {"HashesAgree", text("n{} and n{} are both at revision {}, but their stores hash "
-                               "to {} and {}",
-                               first->no(), one->no(), at.first, expected, hash->hash)});
+      out.push_back({"HashesAgree",
+                     text("n{} and n{} are both at revision {}, but their stores hash "
+                          "to {} and {}",
+                          first->no(), one->no(), at.first, expected, hash->hash),
+                     {.members = {first->no(), one->no()}}});
     }
   }
   return out;
@@ -202,9 +205,11 @@ void check_read(const World& world, const std::vector<mvccpb::Event>& events,
   const std::int64_t revision = is_current ? response.header.revision : range->revision;
   const std::int64_t highest_revision = highest_revision_before(world, call.invoked);
   if (is_current && !range->serializable && revision < highest_revision) {
-    out.push_back({"LinearizableReads", text("`{}` returned revision {}, but a client had seen "
-                                             "revision {} before the request began",
-                                             call.line, revision, highest_revision)});
+    out.push_back({"LinearizableReads",
+                   text("`{}` returned revision {}, but a client had seen "
+                        "revision {} before the request began",
+                        call.line, revision, highest_revision),
+                   {.keys = {std::string(range->key.view())}}});
   }
   if (range->count_only || range->keys_only) return;
   const mvccpb::KeyValue* expected = state_at(events, range->key.view(), revision);
@@ -212,8 +217,9 @@ void check_read(const World& world, const std::vector<mvccpb::Event>& events,
                          ? response.kvs.empty()
                          : response.kvs.size() == 1 && remembered(response.kvs[0]) == *expected;
   if (!equal) {
-    out.push_back({"ReadsTellTheTruth", text("`{}` returned data that does not match revision {}",
-                                             call.line, revision)});
+    out.push_back({"ReadsTellTheTruth",
+                   text("`{}` returned data that does not match revision {}", call.line, revision),
+                   {.keys = {std::string(range->key.view())}}});
   }
 }
 
@@ -265,8 +271,10 @@ Violations list_violations(const Member& member) {
   Violations out;
   const auto check = [&](NodeId id, bool of_raft, bool of_list, std::string_view what) {
     if (of_raft == of_list) return;
-    out.push_back({"MemberEq", text("n{}: {:x} is {} only according to {}", member.no(), id.value(),
-                                    what, of_raft ? "Raft's configuration" : "the member list")});
+    out.push_back({"MemberEq",
+                   text("n{}: {:x} is {} only according to {}", member.no(), id.value(), what,
+                        of_raft ? "Raft's configuration" : "the member list"),
+                   {.members = {member.no()}, .nodes = {id}}});
   };
   const server::Membership& list = member.running().membership;
   for (const NodeId id : config.members()) {
@@ -293,7 +301,8 @@ Violations forced_cluster_violations(const sim::Recovery& recovery, const Previo
     if (id == now.id()) continue;
     out.push_back({"ForcedClusterIsAlone",
                    text("n{}: {:x} is still a {} after --force-new-cluster", now.no(), id.value(),
-                        memory.raft.cluster().is_learner(id) ? "learner" : "voter")});
+                        memory.raft.cluster().is_learner(id) ? "learner" : "voter"),
+                   {.members = {now.no()}, .nodes = {id}}});
   }
   return out;
 }
@@ -414,7 +423,7 @@ Violations WorldChecks::run_violations(const World& world, Index least) const {
         world, std::max<std::int64_t>(member.running().store.compact_revision() + 1, 1));
     if (writes.empty()) continue;
     const std::int64_t from = first_revision_of(writes);
-    const FinalHistory history{text("n{}", no), from, events_of(member, from)};
+    const FinalHistory history{no, from, events_of(member, from)};
     add(out, durability_violations(writes, std::span(&history, 1)));
   }
   if (!has_pending_request(world)) return out;

@@ -317,7 +317,7 @@ TEST(CorruptedState, LeasesThatDisagreeWithTheirKeysAreDetected) {
   expect_each_is_named(faults, sound, [](const Lessor& l) { return violations(l); });
 
   const std::vector<AttachedKey> orphan{{.key = Blob("a"), .lease = LeaseId(7)}};
-  EXPECT_THAT(broken(attachment_violations("n1", orphan)), Contains(std::string("LeaseKeysGone")));
+  EXPECT_THAT(broken(attachment_violations(1, orphan)), Contains(std::string("LeaseKeysGone")));
 }
 
 TEST(CorruptedState, UsersThatDisagreeWithTheirRecordsAreDetected) {

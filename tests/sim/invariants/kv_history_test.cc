@@ -104,15 +104,14 @@ RevisionChain chain_of(const std::vector<std::string>& values) {
 }
 
 TEST(RevisionChain, ALaggingMemberWithAPrefixOfTheHistoryIsNoViolation) {
-  const std::vector<MemberHistory> members = {{"n1", chain_of({"x", "y", "z"})},
-                                              {"n2", chain_of({"x"})}};
+  const std::vector<MemberHistory> members = {{1, chain_of({"x", "y", "z"})}, {2, chain_of({"x"})}};
 
   EXPECT_TRUE(agreement_violations(members).empty());
 }
 
 TEST(RevisionChain, TheViolationNamesTheFirstRevisionAtWhichHistoriesDiffer) {
-  const std::vector<MemberHistory> members = {{"n1", chain_of({"a", "b", "c", "d", "e", "f"})},
-                                              {"n2", chain_of({"a", "b", "X", "d", "e"})}};
+  const std::vector<MemberHistory> members = {{1, chain_of({"a", "b", "c", "d", "e", "f"})},
+                                              {2, chain_of({"a", "b", "X", "d", "e"})}};
 
   const Violations broken = agreement_violations(members);
 
@@ -126,7 +125,7 @@ TEST(RevisionChain, ARevisionMissingOnOneMemberCountsAsADivergence) {
   gap.append({});
   const mvccpb::Event event = put("a", gap.last_revision() + 1, "c");
   gap.append(std::span(&event, 1));
-  const std::vector<MemberHistory> members = {{"n1", chain_of({"a", "b", "c"})}, {"n2", gap}};
+  const std::vector<MemberHistory> members = {{1, chain_of({"a", "b", "c"})}, {2, gap}};
   const Violations found = agreement_violations(members);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].sentence, "n1 and n2 have different histories at revision 3");
@@ -142,7 +141,7 @@ TEST(RevisionChain, ContinuesFromASnapshot) {
   EXPECT_EQ(installed.link(4), whole.link(4));
   EXPECT_FALSE(installed.link(2));
   installed.begin_at(4, Digest{1});
-  const std::vector<MemberHistory> members = {{"n1", whole}, {"n2", installed}};
+  const std::vector<MemberHistory> members = {{1, whole}, {2, installed}};
   EXPECT_EQ(agreement_violations(members)[0].sentence,
             "n1 and n2 have different histories at or before revision 4");
 }
@@ -157,8 +156,8 @@ TEST(RevisionChain, AppendingANonconsecutiveRevisionViolatesThePrecondition) {
 TEST(Durability, AnAcknowledgedWriteMissingFromAMembersFinalHistoryIsAViolation) {
   const std::vector<AcknowledgedWrite> writes = {{"put a by c1", {put("a", 2)}},
                                                  {"put b by c1", {put("b", 3)}}};
-  std::vector<FinalHistory> finals = {{"n1", 1, {put("a", 2), put("b", 3)}},
-                                      {"n2", 1, {put("a", 2), put("b", 3)}}};
+  std::vector<FinalHistory> finals = {{1, 1, {put("a", 2), put("b", 3)}},
+                                      {2, 1, {put("a", 2), put("b", 3)}}};
   EXPECT_TRUE(durability_violations(writes, finals).empty());
 
   finals[1].events[1] = put("b", 3, "other");
@@ -171,7 +170,7 @@ TEST(Durability, AnAcknowledgedWriteMissingFromAMembersFinalHistoryIsAViolation)
 
 TEST(Durability, AnAcknowledgedWriteThatWasCompactedAwayIsNoViolation) {
   const std::vector<AcknowledgedWrite> writes = {{"put a by c1", {put("a", 2)}}};
-  const std::vector<FinalHistory> finals = {{"n1", 3, {put("b", 3)}}};
+  const std::vector<FinalHistory> finals = {{1, 3, {put("b", 3)}}};
 
   EXPECT_TRUE(durability_violations(writes, finals).empty());
 }

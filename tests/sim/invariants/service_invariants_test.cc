@@ -53,7 +53,7 @@ AttachedKey attached(bool lease_exists, LeaseId in_store) {
 TEST(LeaseKeysGone, AKeyThatOutlivesItsLeaseIsAViolation) {
   const std::vector<AttachedKey> keys{attached(false, kLease)};
 
-  const Violations found = attachment_violations("n2", keys);
+  const Violations found = attachment_violations(2, keys);
 
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].sentence, "n2: key \"a\" is attached to lease 70cc, which no longer exists");
@@ -61,9 +61,9 @@ TEST(LeaseKeysGone, AKeyThatOutlivesItsLeaseIsAViolation) {
 
 TEST(LeaseKeysGone, LessorAndStoreMustAgree) {
   const std::vector<AttachedKey> keys{attached(true, LeaseId(0))};
-  EXPECT_EQ(attachment_violations("n2", keys).size(), 1U);
+  EXPECT_EQ(attachment_violations(2, keys).size(), 1U);
   const std::vector<AttachedKey> well{attached(true, kLease)};
-  EXPECT_TRUE(attachment_violations("n2", well).empty());
+  EXPECT_TRUE(attachment_violations(2, well).empty());
 }
 
 class Roles {

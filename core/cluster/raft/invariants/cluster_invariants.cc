@@ -37,9 +37,10 @@ Violations election_safety(Members members) {
   Violations out;
   each_pair(members, [&](const Raft& a, const Raft& b) {
     if (a.is_leader() && b.is_leader() && a.term() == b.term()) {
-      out.push_back(
-          {kElectionSafety, text("{} and {} are both leaders of term {}", node_text(a.id()),
-                                 node_text(b.id()), a.term().value())});
+      out.push_back({kElectionSafety,
+                     text("{} and {} are both leaders of term {}", node_text(a.id()),
+                          node_text(b.id()), a.term().value()),
+                     {.nodes = {a.id(), b.id()}}});
     }
   });
   return out;
@@ -55,7 +56,8 @@ Violations log_matching(Members members) {
       const raftpb::Entry& theirs = b.log().at(index);
       agrees = agrees || ours.term == theirs.term;
       if (agrees && ours != theirs) {
-        out.push_back({kLogMatching, place(a, index) + ", " + place(b, index)});
+        out.push_back(
+            {kLogMatching, place(a, index) + ", " + place(b, index), {.nodes = {a.id(), b.id()}}});
         return;
       }
     }
@@ -78,7 +80,8 @@ Violations leader_completeness(Members members) {
           {kLeaderCompleteness,
            text("{} is the leader of term {} but lacks entry {}/{}, which is committed on {}",
                 node_text(leader->id()), leader->term().value(), term->value(), committed.value(),
-                node_text(member->id()))});
+                node_text(member->id())),
+           {.nodes = {leader->id(), member->id()}}});
     }
   }
   return out;
@@ -91,7 +94,9 @@ Violations state_machine_safety(Members members) {
     const Index end = std::min({last, a.log().committed(), b.log().committed()});
     for (Index index = first; index <= end; ++index) {
       if (a.log().at(index) == b.log().at(index)) continue;
-      out.push_back({kStateMachineSafety, place(a, index) + ", " + place(b, index)});
+      out.push_back({kStateMachineSafety,
+                     place(a, index) + ", " + place(b, index),
+                     {.nodes = {a.id(), b.id()}}});
       return;
     }
   });
@@ -120,9 +125,10 @@ Violations ClusterRecord::observe(const PreviousRaftState& before, const Raft& a
 void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
   const NodeId* other = leaders_.find(after.term());
   if (other != nullptr && *other != after.id()) {
-    out.push_back(
-        {kElectionSafety, text("{} and {} were both elected in term {}", node_text(*other),
-                               node_text(after.id()), after.term().value())});
+    out.push_back({kElectionSafety,
+                   text("{} and {} were both elected in term {}", node_text(*other),
+                        node_text(after.id()), after.term().value()),
+                   {.nodes = {*other, after.id()}}});
   }
   leaders_.put(after.term(), after.id());
   // By Log Matching, checking the last entry committed by then covers all earlier ones.
@@ -131,10 +137,11 @@ void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
     if (committed == nullptr || index < after.log().first_index()) return;
     if (committed->at > after.term()) continue;
     if (!after.log().has({committed->term, index})) {
-      out.push_back(
-          {kLeaderCompleteness, text("{} was elected in term {} without the committed entry {}/{}",
-                                     node_text(after.id()), after.term().value(),
-                                     committed->term.value(), index.value())});
+      out.push_back({kLeaderCompleteness,
+                     text("{} was elected in term {} without the committed entry {}/{}",
+                          node_text(after.id()), after.term().value(), committed->term.value(),
+                          index.value()),
+                     {.nodes = {after.id()}}});
     }
     return;
   }
@@ -154,9 +161,10 @@ void ClusterRecord::observe_entries(const PreviousRaftState& before, const Raft&
     if (known == nullptr) {
       entries_.put({index, entry.term}, digest);
     } else if (*known != digest) {
-      out.push_back(
-          {kLogMatching, place(after, index) +
-                             ", which differs from an earlier entry with the same index and term"});
+      out.push_back({kLogMatching,
+                     place(after, index) +
+                         ", which differs from an earlier entry with the same index and term",
+                     {.nodes = {after.id()}}});
     }
   }
 }
@@ -172,9 +180,10 @@ void ClusterRecord::observe_commit(const PreviousRaftState& before, const Raft& 
     if (known == nullptr) {
       committed_.put(index, now);
     } else if (known->digest != now.digest) {
-      out.push_back(
-          {kStateMachineSafety, text("{}, but entry {}/{} was already committed at that index",
-                                     place(after, index), known->term.value(), index.value())});
+      out.push_back({kStateMachineSafety,
+                     text("{}, but entry {}/{} was already committed at that index",
+                          place(after, index), known->term.value(), index.value()),
+                     {.nodes = {after.id()}}});
     }
   }
   last_committed_ = std::max(last_committed_, log.committed());

@@ -15,8 +15,9 @@ class ViolationCollector {
   void holds(bool condition, std::string_view invariant, FormatString<Formatted<Args>...> format,
              const Args&... args) {
     if (condition) return;
-    out_.push_back(
-        {std::string(invariant), text("{}: {}", node_text(id_), text(format, node_text(args)...))});
+    out_.push_back({std::string(invariant),
+                    text("{}: {}", node_text(id_), text(format, node_text(args)...)),
+                    {.nodes = {id_}}});
   }
 
   void add(Violations more) { out_.insert(out_.end(), more.begin(), more.end()); }

@@ -162,12 +162,22 @@ bool holds_for_request(const FilterTerm& term, const TracedRequest& request, std
   return false;
 }
 
+// A step that works on a batch is an event of every request in it.
+bool has_milestone_at(const TracedRequest& request, std::size_t step) {
+  return std::ranges::any_of(request.attempts, [&](const RpcAttempt& attempt) {
+    return std::ranges::binary_search(attempt.milestones, step, {}, &Milestone::step);
+  });
+}
+
 bool holds_for_event(const FilterTerm& term, const TraceEvent& event, const RequestLog& requests,
                      std::size_t position) {
   const bool is_request = event.kind == EventKind::Request;
   if (term.type == TermType::Kind) return event.kind == static_cast<EventKind>(term.number);
   if (term.type == TermType::Party) return event.at == term.party || event.from == term.party;
   if (term.type == TermType::Text && !is_request) return contains_folded(event.text, term.text);
+  if (term.type == TermType::Request && !is_request && term.number <= requests.all().size() &&
+      has_milestone_at(requests.at(static_cast<RequestNumber>(term.number)), event.step))
+    return true;
   const bool is_outcome = term.type == TermType::Failed || term.type == TermType::Waiting;
   if (event.request == 0 || (is_outcome && !is_request)) return false;
   return holds_for_request(term, requests.at(event.request), position);

@@ -5,6 +5,7 @@
 
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/request_text.h"
+#include "explain/trace/step_subject.h"
 
 namespace orrery::trace {
 namespace {
@@ -52,7 +53,14 @@ const LeaseHistory::Renewal* LeaseHistory::last_renewal(std::size_t position) co
 RequestNumber RequestLog::observe(const narration::StepScene& scene, std::size_t step) {
   step_ = step;
   now_ = scene.after.now();
-  concerned_ = 0;
+  const StepSubject subject = subject_of(scene.before, scene.action);
+  concerned_ = subject.has_entry() ? of_entry(subject.entry.index, subject.entry.term)
+                                   : of_call(subject.client, subject.call);
+  if (concerned_ == 0 && subject.watcher) {
+    concerned_ = request_in(
+        watchers_,
+        key_on(scene.before, subject.member, subject.watcher->stream.value(), subject.watcher->id));
+  }
   if (scene.client != 0) observe_client(scene);
   if (scene.was != nullptr) observe_member(scene);
   return concerned_;

@@ -30,6 +30,13 @@ std::size_t CausalChain::logged(std::size_t position, std::uint32_t member, raft
                  [&](const VolatileState& memory) { return memory.raft.log().has(entry); });
 }
 
+std::size_t CausalChain::logged_of_batch(std::size_t position, std::uint32_t member,
+                                         const raftpb::Entry& last) {
+  const trace::StepSubject& subject = current_.subject;
+  const std::size_t own = subject.has_entry() ? logged(position, member, subject.entry) : 0;
+  return own != 0 ? own : logged(position, member, {last.term, last.index});
+}
+
 std::size_t CausalChain::committed(std::size_t position, std::uint32_t member, Index entry) {
   return earlier(position, member, [&](const VolatileState& memory) {
     return memory.raft.log().committed() >= entry;
@@ -113,6 +120,11 @@ CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::Mess
       return !memory.raft.cluster().is_voter(removed) && !memory.raft.cluster().is_learner(removed);
     })};
   }
+  const auto* raft_message =
+      in_flight == nullptr ? nullptr : get_if<raftpb::Message>(&in_flight->payload);
+  if (raft_message != nullptr && raft_message->type == raftpb::MessageType::Prop &&
+      !raft_message->entries.empty())
+    current_.proposal = raft_message->entries.front().data;
   const std::size_t sent = of_message(position, message);
   if (no == 0 && in_flight != nullptr) {
     return {sent, of_client_notification(position, in_flight->payload, message.to.no)};
@@ -147,8 +159,13 @@ CausalChain::Steps CausalChain::of_step(std::size_t position) {
 }
 
 std::vector<std::size_t> CausalChain::causes_of(std::size_t position) {
-  Steps out = position == 0 ? Steps{} : of_step(position);
+  if (position == 0) return {};
+  current_ = carried_[position];
+  const trace::StepSubject own = trace::subject_of(at(position - 1), action(position));
+  if (own.has_entry() || own.client != 0) current_ = {own, {}};
+  Steps out = of_step(position);
   std::erase(out, 0U);
+  for (const std::size_t cause : out) carried_.try_emplace(cause, current_);
   return out;
 }
 

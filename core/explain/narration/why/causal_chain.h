@@ -6,12 +6,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
 #include "explain/narration/step_context.h"
 #include "explain/trace/request_trace.h"
 #include "explain/trace/run_past.h"
+#include "explain/trace/step_subject.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::narration {
@@ -23,7 +25,8 @@ class CausalChain {
   // `past` must outlive this object.
   explicit CausalChain(trace::RunPast& past) : past_(past) {}
 
-  // Returns the direct causes of a step. There are none for most user actions and timers.
+  // Returns the direct causes of a step. There are none for most user actions and timers. In a batch, it stays with
+  // the subject of the later step that had this one as its cause.
   std::vector<std::size_t> causes_of(std::size_t position);
   // Returns the fact behind the error or failed compare that the step carries, if it carries one. deciding_fact.cc
   std::optional<trace::DecidingFact> deciding_fact(std::size_t position);
@@ -43,6 +46,8 @@ class CausalChain {
     return past_.since_on(member, position - 1, fact);
   }
   std::size_t logged(std::size_t position, std::uint32_t member, raft::EntryId entry);
+  std::size_t logged_of_batch(std::size_t position, std::uint32_t member,
+                              const raftpb::Entry& last);
   std::size_t committed(std::size_t position, std::uint32_t member, Index entry);
   std::size_t compacted(std::size_t position, std::uint32_t member, std::int64_t revision);
   std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey watcher_key);
@@ -53,6 +58,7 @@ class CausalChain {
   std::size_t last_message(std::size_t position, const server::Address& from,
                            const server::Address& to) const;
   Steps of_lane(std::size_t position, const sim::RunLane& run);
+  Steps of_read_lane(std::size_t position, std::uint32_t member);
   std::size_t of_raft_lane(std::size_t position, std::uint32_t member);
   std::size_t back_since(std::size_t position, std::uint32_t member, std::uint32_t other);
   std::size_t ready_before(std::size_t position, std::uint32_t member);
@@ -76,7 +82,14 @@ class CausalChain {
   std::optional<trace::DecidingFact> fact_of_request(std::size_t begun, std::size_t position);
   std::optional<trace::DecidingFact> fact_on_member(const StepScene& scene, std::size_t position);
 
-  trace::RunPast& past_;  // not state
+  struct Carried {
+    trace::StepSubject subject;
+    Blob proposal;  // the entry's data, while it is on its way to the leader
+  };
+
+  trace::RunPast& past_;                    // not state
+  std::map<std::size_t, Carried> carried_;  // by step
+  Carried current_;
 };
 
 }  // namespace orrery::narration

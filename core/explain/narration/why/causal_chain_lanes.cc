@@ -55,8 +55,7 @@ std::size_t CausalChain::of_message_to_send(std::size_t position, std::uint32_t 
     return last_message(position, server::member_address(to), server::member_address(member));
   };
   if (message.type == MessageType::App && !message.entries.empty()) {
-    const raftpb::Entry& last = message.entries.back();
-    return logged(position, member, {last.term, last.index});
+    return logged_of_batch(position, member, message.entries.back());
   }
   if (message.type == MessageType::App) {
     // An empty AppendEntries either announces a new commitIndex or follows up on a reply.
@@ -87,6 +86,17 @@ std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member
   const VolatileState* after = memory(position, member);
   if (!is_taken && after == nullptr) return 0;
   const raft::Ready ready = is_taken ? *lane.ready : *after->raft_lane.ready;
+  const auto is_own = [&](const raftpb::Message& one) {
+    return one.type == MessageType::Prop && !one.entries.empty() &&
+           one.entries.front().data == current_.proposal;
+  };
+  if (std::ranges::any_of(ready.messages, is_own)) {
+    const std::size_t taken =
+        is_taken ? past_.lately(position - 1, of_member(member, is_at_work)) : position;
+    return earlier(std::max<std::size_t>(taken, 1), member, [&](const VolatileState& memory) {
+      return std::ranges::any_of(memory.raft.state().messages, is_own);
+    });
+  }
   const raftpb::HardState& saved = memory(position - 1, member)->raft.storage().hard_state();
   const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
                                              ready.hard_state->vote != saved.vote);
@@ -95,10 +105,7 @@ std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member
                           return memory.raft_lane.phase > RaftPhase::WalSync;
                         }));
   }
-  if (!ready.entries.empty()) {
-    const raftpb::Entry& last = ready.entries.back();
-    return logged(position, member, {last.term, last.index});
-  }
+  if (!ready.entries.empty()) return logged_of_batch(position, member, ready.entries.back());
   if (has_vote) {
     return earlier(position, member, [&](const VolatileState& memory) {
       return memory.raft.term() == ready.hard_state->term &&
@@ -243,20 +250,10 @@ CausalChain::Steps CausalChain::of_watch_lane(std::size_t position, const sim::R
 
 // Uses the watcher that the step served, or the first one of a round that the step began.
 CausalChain::Steps CausalChain::of_watcher_behind(std::size_t position, std::uint32_t member) {
-  const auto served = [](const VolatileState& memory) -> std::optional<watch::WatcherKey> {
-    const watch::SyncRound& round = memory.sync.round;
-    if (!round.notices.empty()) return round.notices.front();
-    if (!round.sends.empty()) return round.sends.front().who;
-    if (!round.chosen.empty()) return round.chosen.front();
-    const watch::VictimRound& victims = memory.victims.round;
-    if (!victims.to_try.empty()) return victims.to_try.begin()->first;
-    if (!victims.delivered.empty()) return victims.delivered.begin()->first;
-    return std::nullopt;
-  };
   const VolatileState* was = memory(position - 1, member);
   const VolatileState* is = memory(position, member);
-  auto watcher_key = served(*was);
-  if (!watcher_key && is != nullptr) watcher_key = served(*is);
+  auto watcher_key = trace::watcher_in_turn(*was);
+  if (!watcher_key && is != nullptr) watcher_key = trace::watcher_in_turn(*is);
   const watch::Watcher* watcher = watcher_key ? was->watches.find(*watcher_key) : nullptr;
   if (watcher == nullptr) return {};
   const server::StreamLane* stream = was->streams.find(watcher_key->stream.value());
@@ -265,6 +262,24 @@ CausalChain::Steps CausalChain::of_watcher_behind(std::size_t position, std::uin
   return {watched(position, member, *watcher_key),
           compacted(position, member, watcher->min_revision + 1),
           is_aside ? stopped_reading(position - 1, client) : 0};
+}
+
+CausalChain::Steps CausalChain::of_read_lane(std::size_t position, std::uint32_t member) {
+  const VolatileState& was = *memory(position - 1, member);
+  const auto& readers = was.read.round.empty() ? was.read.waiting : was.read.round;
+  const auto own = std::ranges::find_if(readers, [&](std::uint64_t no) {
+    const server::HandlerLane* handler = was.handlers.find(no);
+    return handler != nullptr && handler->call == current_.subject.call &&
+           handler->client == server::client_address(current_.subject.client);
+  });
+  if (readers.empty()) return {};
+  const std::uint64_t reader = own == readers.end() ? readers.front() : *own;
+  if (!was.handlers.contains(reader)) return {};
+  Steps out{earlier(position, member,
+                    [&](const VolatileState& then) { return then.handlers.contains(reader); })};
+  const bool waits = was.read.phase == server::ReadLane::Phase::WaitIndex;
+  if (waits || was.read.error) append(out, hindrances(position - 1, member));
+  return out;
 }
 
 CausalChain::Steps CausalChain::of_lane(std::size_t position, const sim::RunLane& run) {
@@ -279,16 +294,7 @@ CausalChain::Steps CausalChain::of_lane(std::size_t position, const sim::RunLane
     case LaneKind::Handler: return of_handler(position, member, run.lane.no);
     case LaneKind::StreamRecv:
     case LaneKind::StreamSend: return of_watch_lane(position, run);
-    case LaneKind::Read: {
-      const auto& readers = was->read.round.empty() ? was->read.waiting : was->read.round;
-      if (readers.empty() || !was->handlers.contains(readers.front())) return {};
-      const std::uint64_t reader = readers.front();
-      Steps out{earlier(position, member,
-                        [&](const VolatileState& then) { return then.handlers.contains(reader); })};
-      const bool waits = was->read.phase == server::ReadLane::Phase::WaitIndex;
-      if (waits || was->read.error) append(out, hindrances(position - 1, member));
-      return out;
-    }
+    case LaneKind::Read: return of_read_lane(position, member);
     case LaneKind::Lease: {
       const auto& found = was->lease_lane.expired.empty() && is != nullptr
                               ? is->lease_lane.expired

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "explain/trace/backward_search.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::flow {
 namespace {
@@ -56,11 +57,22 @@ std::optional<HandOver> main_input(RunFlow& run, std::size_t step, const Cargoes
   return HandOver{candidates.front(), 0};
 }
 
-std::optional<HandOver> input_of(RunFlow& run, std::size_t step, const Cargoes& wanted,
-                                 const Trail* trail) {
-  const bool is_on_trail =
-      trail != nullptr && trail->steps().contains(step) && trail->steps().at(step).cause;
-  return is_on_trail ? trail->steps().at(step).cause : main_input(run, step, wanted);
+const TrailStep* step_on(const Trail* trail, std::size_t step) {
+  return trail != nullptr && trail->steps().contains(step) ? &trail->steps().at(step) : nullptr;
+}
+
+// The call of a real client is in no list of the simulator, so its first step is not known.
+std::optional<Followed> subject_at(RunFlow& run, std::size_t step) {
+  const trace::StepSubject subject = run.at(step).subject;
+  if (subject.has_entry())
+    return followed_entry(run, step - 1, subject.member, subject.entry.index);
+  if (subject.client == 0) return std::nullopt;
+  const std::size_t first = trace::first_step_since(run, step - 1, [&](const sim::World& world) {
+    const client::Client* caller = sim::find_client(world, subject.client);
+    return caller != nullptr && caller->calls().contains(subject.call);
+  });
+  if (first == 0) return std::nullopt;
+  return Followed{Followed::Kind::Call, subject.client, subject.call, first};
 }
 
 // Whether `step` only goes on with what its goroutine did at `from`, or had from the start.
@@ -95,6 +107,16 @@ bool is_due_by_timer(RunFlow& run, std::size_t step) {
   return lane == nullptr || readiness_in(run.world_at(step - 1), *lane).due != Nanos(0);
 }
 
+// Returns the step that gave this one its input.
+std::size_t add_hop(RunFlow& run, std::size_t step, const std::optional<HandOver>& input,
+                    std::vector<Hop>& hops, Cargoes& wanted) {
+  const std::size_t from = input ? input->put_step : waking_step(run, step, 0);
+  if (stays_in_goroutine(run, from, step, input)) return from;
+  Hop& hop = hops.emplace_back(Hop{{}, from, step});
+  if (input) hop.item = input->item, wanted = input->item.cargo;
+  return from;
+}
+
 }  // namespace
 
 std::size_t waking_step(RunFlow& run, std::size_t step, std::size_t since) {
@@ -124,19 +146,46 @@ std::size_t previous_step(RunFlow& run, const Goroutine& goroutine, std::size_t 
 CauseChain causes_of(RunFlow& run, std::size_t step, Cargoes wanted, const Trail* trail,
                      std::size_t max_hops) {
   std::vector<Hop> hops;
-  const auto ending = [&](Origin origin) { return CauseChain{std::move(hops), origin, step}; };
+  std::optional<Followed> subject;
+  bool has_kept_subject = false;
+  const auto ending = [&](Origin origin) {
+    const bool is_lost = !has_kept_subject && origin != Origin::Start;
+    return CauseChain{std::move(hops), origin, step, is_lost ? subject : std::nullopt};
+  };
   for (;;) {
-    if (const auto origin = origin_at(run, step, hops.empty())) return ending(*origin);
+    if (!subject && step != 0) subject = subject_at(run, step);
+    has_kept_subject = has_kept_subject || (subject && subject->first_step == step);
+    const std::optional<Origin> origin = origin_at(run, step, hops.empty());
+    const TrailStep* known = step_on(trail, step);
+    const bool resends = known != nullptr && known->resends && origin != Origin::Start;
+    if (origin && !resends) return ending(*origin);
     if (hops.size() == max_hops) return ending(Origin::TooFar);
-    const std::optional<HandOver> input = input_of(run, step, wanted, trail);
-    if (!input && is_due_by_timer(run, step)) return ending(Origin::Timer);
-    const std::size_t from = input ? input->put_step : waking_step(run, step, 0);
-    if (!stays_in_goroutine(run, from, step, input)) {
-      Hop& hop = hops.emplace_back(Hop{{}, from, step});
-      if (input) hop.item = input->item, wanted = input->item.cargo;
+    if (resends) {
+      hops.push_back({{}, known->previous, step, true});
+      step = known->previous;
+      continue;
     }
-    step = from;
+    const std::optional<HandOver> input =
+        known != nullptr && known->cause ? known->cause : main_input(run, step, wanted);
+    if (!input && is_due_by_timer(run, step)) return ending(Origin::Timer);
+    step = add_hop(run, step, input, hops, wanted);
   }
+}
+
+std::string watch_served_at(RunFlow& run, std::size_t step) {
+  const trace::StepSubject subject = run.at(step).subject;
+  if (!subject.watcher) return {};
+  const sim::World world = run.world_at(step - 1);
+  const server::StreamLane* stream =
+      world.member(subject.member).running().streams.find(subject.watcher->stream.value());
+  const client::Client* owner =
+      stream == nullptr ? nullptr : sim::find_client(world, stream->client.no);
+  if (owner == nullptr) return {};
+  for (const auto& [number, watch] : owner->watches()) {
+    if (watch.stream == stream->client_stream && watch.watch_id == subject.watcher->id)
+      return watch.name;
+  }
+  return {};
 }
 
 std::optional<Followed> begun_at(RunFlow& run, std::size_t step) {

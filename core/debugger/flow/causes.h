@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "debugger/flow/trail.h"
@@ -17,6 +18,7 @@ struct Hop {
   std::optional<WorkItem> item;
   std::size_t put_step = 0;
   std::size_t take_step = 0;
+  bool is_resend = false;  // the subject was kept until something else let it be sent
 };
 
 struct CauseChain {
@@ -24,6 +26,8 @@ struct CauseChain {
   std::vector<Hop> hops = {};  // the latest first
   Origin origin = Origin::Start;
   std::size_t origin_step = 0;
+  // The subject of the chain's latest step that has one, if the chain does not pass the step at which that began.
+  std::optional<Followed> lost_subject = {};
 };
 
 // Where a batch has several causes, this takes the one on `trail`, which may be null, or else the one that has the
@@ -38,6 +42,8 @@ std::size_t previous_step(RunFlow& run, const Goroutine& goroutine, std::size_t 
 
 // The call or watch that a client began in this step.
 std::optional<Followed> begun_at(RunFlow& run, std::size_t step);
+// The name of the watch whose watcher the step serves. Empty if it has none.
+std::string watch_served_at(RunFlow& run, std::size_t step);
 // The entry with this index, as the log of `member`, or with 0 of any member, has it at `position`.
 std::optional<Followed> followed_entry(RunFlow& run, std::size_t position, std::uint32_t member,
                                        Index index);

@@ -5,7 +5,9 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/blocker.h"
+#include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::flow {
@@ -98,6 +100,8 @@ std::string reason_text(const Loss& loss) {
       return text("is lost: the connection from {} to {} is closed", from, to);
     case LossReason::MemberStopped: return text("is lost from {0}'s memory: {0} stops", from);
     case LossReason::OtherProcess: return text("goes to {}, which runs in another process", to);
+    case LossReason::Overwritten:
+      return text("loses its place in {}'s log to a later leader's entries", from);
   }
   return {};
 }
@@ -211,7 +215,11 @@ std::string followed_name(RunFlow& run, const Followed& followed) {
     return watch == nullptr || watch->name.empty() ? "the watch" : watch->name;
   }
   const client::Call* call = client == nullptr ? nullptr : client->calls().find(followed.number);
-  return text("the {}", call == nullptr ? "call" : call_name(call->request));
+  if (call == nullptr) return "the call";
+  const std::vector<trace::KeyRange> keys = trace::keys_in(call->request);
+  if (keys.size() != 1) return text("the {}", call_name(call->request));
+  return text("the {} of {}", call_name(call->request),
+              narration::cut(narration::shown_key(keys.front().key)));
 }
 
 std::string origin_text(RunFlow& run, const CauseChain& chain) {

@@ -49,6 +49,24 @@ std::string_view payload_name(const server::Payload& payload) {
   return holds_alternative<CopyOnWrite<server::SnapshotPost>>(payload) ? "MsgSnap" : "a message";
 }
 
+WorkItem handler_item(const server::Address& at, std::uint64_t no,
+                      const server::HandlerLane& handler) {
+  return {is_parked(handler) ? Queue::Waiters : Queue::Handlers,
+          at,
+          0,
+          no,
+          no,
+          {call_cargo(handler.client, handler.call), call_cargo(at, no)},
+          call_name(handler.request)};
+}
+
+void add_open_call(const client::Client& client, std::uint64_t no, std::vector<WorkItem>& out) {
+  const server::Address at = server::client_address(client.no());
+  if (const client::Call* call = client.calls().find(no))
+    out.push_back(
+        {Queue::OpenCalls, at, 0, no, no, {call_cargo(at, no)}, call_name(call->request)});
+}
+
 class MemberQueues {
  public:
   MemberQueues(const sim::World& world, const QueueScope& scope, std::vector<WorkItem>& out)
@@ -95,8 +113,8 @@ class MemberQueues {
   }
 
   // Raft fills a message in after it has queued it, so its place identifies it.
-  void add_messages(Queue queue, const std::vector<raftpb::Message>& messages) {
-    for (std::size_t i = 0; i < messages.size(); ++i) {
+  void add_messages(Queue queue, const std::vector<raftpb::Message>& messages, std::size_t first) {
+    for (std::size_t i = first; i < messages.size(); ++i) {
       WorkItem& item = add(queue, 0, i);
       add_cargo(world_, messages[i], item.cargo);
       item.name = raftpb::to_text(messages[i].type);
@@ -112,8 +130,8 @@ class MemberQueues {
                   log.last_index().value());
     add_log_range(Queue::CommittedEntries, std::max(log.applying() + 1, log.first_index()).value(),
                   log.committed().value());
-    add_messages(Queue::RaftMessages, raft.messages);
-    add_messages(Queue::RaftReplies, raft.after_append);
+    add_messages(Queue::RaftMessages, raft.messages, scope_.first_message);
+    add_messages(Queue::RaftReplies, raft.after_append, scope_.first_reply);
     for (const raft::ReadState& one : raft.read_states)
       add(Queue::ReadStates, 0, one.context.digest(), {read_cargo(one.context)});
     if (memory_.raft.has_ready()) add(Queue::RaftChanges, 0, 0);
@@ -135,12 +153,15 @@ class MemberQueues {
   }
 
   void read_calls() {
-    for (const auto& [no, handler] : memory_.handlers) {
-      add(is_parked(handler) ? Queue::Waiters : Queue::Handlers, 0, no,
-          {call_cargo(handler.client, handler.call), call_cargo(scope_.at, no)})
-          .name = call_name(handler.request);
+    for (const std::uint64_t no : scope_.calls) {
+      if (const server::HandlerLane* handler = memory_.handlers.find(no))
+        out_.push_back(handler_item(scope_.at, no, *handler));
     }
-    for (const std::uint64_t no : memory_.read.waiting)
+    // A handler joins the readers in its own step, at their end.
+    const std::span<const std::uint64_t> readers = memory_.read.waiting;
+    if (runs(LaneKind::Handler) && !readers.empty() && readers.back() == scope_.lane->no)
+      add(Queue::Readers, 0, readers.back(), {call_cargo(scope_.at, readers.back())});
+    for (const std::uint64_t no : readers.first(runs(LaneKind::Read) ? readers.size() : 0))
       add(Queue::Readers, 0, no, {call_cargo(scope_.at, no)});
     for (const raft::ReadState& one : memory_.read_states)
       add(Queue::ReadIndexes, 0, one.context.digest(), {read_cargo(one.context)});
@@ -269,17 +290,8 @@ class MemberQueues {
 
 void read_client(const client::Client& client, const QueueScope& scope,
                  std::vector<WorkItem>& out) {
-  for (const auto& [no, is_open] : client.open_calls()) {
-    const client::Call* call = client.calls().find(no);
-    if (call != nullptr) {
-      out.push_back({Queue::OpenCalls,
-                     scope.at,
-                     0,
-                     no,
-                     no,
-                     {call_cargo(scope.at, no)},
-                     call_name(call->request)});
-    }
+  for (const std::uint64_t no : scope.calls) {
+    if (client.open_calls().contains(no)) add_open_call(client, no, out);
   }
   if (!scope.has_watches) return;
   for (const auto& [no, watch] : client.watches()) {
@@ -342,13 +354,45 @@ QueueScope scope_of(const sim::World& before, const sim::Action& action) {
     out.stream = known == nullptr ? memory->next_stream : *known;
   }
   const auto* run = get_if<sim::RunLane>(&action);
+  if (deliver != nullptr || (run != nullptr && run->lane.kind != LaneKind::Raft)) {
+    out.first_message = memory->raft.state().messages.size();
+    out.first_reply = memory->raft.state().after_append.size();
+  }
   if (run == nullptr) return out;
   out.lane = run->lane;
+  if (run->lane.kind == LaneKind::Handler) out.calls = {run->lane.no};
   out.watchers = watchers_in_turn(*memory, run->lane.kind);
   if (!out.watchers.empty()) out.stream = out.watchers.front().stream.value();
   if (run->lane.kind == LaneKind::StreamRecv || run->lane.kind == LaneKind::StreamSend)
     out.stream = run->lane.no;
   return out;
+}
+
+CallsBefore::CallsBefore(const sim::World& world, const server::Address& at) {
+  if (const server::VolatileState* memory = memory_at(world, at)) handlers_ = memory->handlers;
+  if (at.kind != server::Address::Kind::Client) return;
+  if (const client::Client* client = sim::find_client(world, at.no)) calls_ = client->open_calls();
+}
+
+void CallsBefore::add_changed(const sim::World& after, QueueScope& scope,
+                              std::vector<WorkItem>& before) const {
+  const std::size_t known = before.size();
+  if (const server::VolatileState* memory = memory_at(after, scope.at)) {
+    difference(handlers_, memory->handlers,
+               [&](std::uint64_t no, const server::HandlerLane* was, const server::HandlerLane*) {
+                 if (scope.lane == server::LaneId{LaneKind::Handler, no}) return;
+                 scope.calls.push_back(no);
+                 if (was != nullptr) before.push_back(handler_item(scope.at, no, *was));
+               });
+  }
+  const bool is_client = scope.at.kind == server::Address::Kind::Client;
+  if (const client::Client* client = is_client ? sim::find_client(after, scope.at.no) : nullptr) {
+    difference(calls_, client->open_calls(), [&](std::uint64_t no, const bool* was, const bool*) {
+      scope.calls.push_back(no);
+      if (was != nullptr) add_open_call(*client, no, before);
+    });
+  }
+  if (before.size() > known) std::ranges::stable_sort(before, {}, order_of);
 }
 
 std::vector<WorkItem> items_in(const sim::World& world, const QueueScope& scope) {
@@ -379,6 +423,13 @@ std::vector<WorkItem> without(const std::vector<WorkItem>& all,
     ++other;
   }
   return out;
+}
+
+bool has_part_of(const std::vector<WorkItem>& all, const WorkItem& item) {
+  const auto first = std::ranges::partition_point(all, [&](const WorkItem& one) {
+    return std::tuple(one.queue, one.group, one.last) < order_of(item);
+  });
+  return first != all.end() && first->overlaps(item);
 }
 
 bool is_held_by(const WorkItem& item, const server::LaneId& lane) {

@@ -64,13 +64,29 @@ struct WorkItem {
   bool only_waits() const { return queue >= Queue::Waiters; }
 };
 
-// The queues that one step can change. Reading no others keeps a step cheap among thousands of watchers.
+// The queues that one step can change. Reading no others keeps a step cheap among thousands of watchers or calls.
 struct QueueScope {
   server::Address at;
   std::optional<server::LaneId> lane = {};
   std::uint64_t stream = 0;  // the member's number for it
   std::vector<watch::WatcherKey> watchers = {};
-  bool has_watches = false;  // for a client
+  bool has_watches = false;               // for a client
+  std::vector<std::uint64_t> calls = {};  // a member's handlers, or a client's calls
+  // Any goroutine but the Raft loop only appends to Raft's outgoing messages.
+  std::size_t first_message = 0;
+  std::size_t first_reply = 0;
+};
+
+// The handlers or open calls before a step. Only afterward is it known which of them the step has changed.
+class CallsBefore {
+ public:
+  CallsBefore(const sim::World& world, const server::Address& at);
+  // Adds the changed ones to the scope, and their former items to `before`.
+  void add_changed(const sim::World& after, QueueScope& scope, std::vector<WorkItem>& before) const;
+
+ private:
+  OrderedMap<std::uint64_t, server::HandlerLane> handlers_;
+  OrderedMap<std::uint64_t, bool> calls_;
 };
 
 QueueScope scope_of(const sim::World& before, const sim::Action& action);
@@ -79,6 +95,8 @@ std::vector<WorkItem> items_in(const sim::World& world, const QueueScope& scope)
 // The items of `all`, or the parts of their ranges, that `others` lacks. requires: both are sorted
 std::vector<WorkItem> without(const std::vector<WorkItem>& all,
                               const std::vector<WorkItem>& others);
+// requires: `all` is sorted
+bool has_part_of(const std::vector<WorkItem>& all, const WorkItem& item);
 // Whether the item stands for the lane itself, whose every phase takes it and, unless it is the last, puts it again.
 bool is_held_by(const WorkItem& item, const server::LaneId& lane);
 // Whether the lane has begun some work that it has not finished.

@@ -1,6 +1,7 @@
 #include "debugger/flow/run_flow.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/assert.h"
 #include "sim/armed_crash.h"
@@ -45,11 +46,19 @@ bool RunFlow::follow(const sim::Timeline& timeline) {
   return true;
 }
 
-bool RunFlow::shares_past(const sim::Timeline& timeline, std::size_t step) const {
+std::size_t RunFlow::shared_steps(const sim::Timeline& timeline) const {
   const sim::Branch& branch = timeline.branches()[timeline.branch()];
-  if (step > recorded_) return false;
-  return timeline.branch() == timeline_.branch() ||
-         (branch.parent == timeline_.branch() && branch.fork >= step);
+  if (timeline.branch() == timeline_.branch()) return recorded_;
+  return branch.parent == timeline_.branch() ? std::min(recorded_, branch.fork) : 0;
+}
+
+// The callback may paint, and a view that reads this object then must not be interrupted.
+void RunFlow::report() {
+  constexpr std::size_t kCallsBetweenReports = 256;
+  if (progress_.go_on == nullptr || ++calls_ % kCallsBetweenReports != 0) return;
+  const ProgressCallback progress = std::exchange(progress_, {});
+  if (!progress.lasts(0, 0)) throw Interrupted();
+  progress_ = progress;
 }
 
 bool RunFlow::reaches(std::size_t step) {
@@ -76,6 +85,7 @@ sim::World RunFlow::world_at(std::size_t position) {
 }
 
 const StepFlow& RunFlow::at(std::size_t step) {
+  report();
   const std::size_t number = (step - 1) / kStepsInBlock;
   if (blocks_.size() == kMaxBlocks && !blocks_.contains(number)) blocks_.clear();
   std::vector<StepFlow>& block = blocks_[number];

@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/progress_callback.h"
 #include "debugger/flow/step_flow.h"
 #include "sim/timeline.h"
 
@@ -22,6 +23,9 @@ struct ItemFate {
   std::optional<LossReason> loss = {};
 };
 
+// Thrown by a RunFlow whose callback has canceled. What it had found by then stays valid.
+struct Interrupted {};
+
 class RunFlow {
  public:
   explicit RunFlow(const sim::Timeline& timeline);
@@ -29,8 +33,9 @@ class RunFlow {
   // Takes over the steps that the user's run has gained. Returns false, and must then be discarded, if that is on
   // another branch or did something else than was foreseen.
   bool follow(const sim::Timeline& timeline);
-  // Whether the timeline's branch has the same steps up to this one.
-  bool shares_past(const sim::Timeline& timeline, std::size_t step) const;
+  // How many of the recorded steps the timeline's branch is known to have too.
+  std::size_t shared_steps(const sim::Timeline& timeline) const;
+  void report_to(const ProgressCallback& progress) { progress_ = progress; }
 
   // The length of the user's run.
   std::size_t recorded() const { return recorded_; }
@@ -45,6 +50,10 @@ class RunFlow {
   ItemFate fate_of(const WorkItem& item, std::size_t put_step);
 
  private:
+  void report();
+
+  ProgressCallback progress_;
+  std::size_t calls_ = 0;   // of report()
   sim::Timeline timeline_;  // its cursor is at its end, once it has run on
   std::size_t recorded_;
   std::size_t length_;

@@ -163,9 +163,10 @@ std::optional<LossReason> StepFlow::loses(const WorkItem& item) const {
 }
 
 std::optional<StepFlow> perform_with_flow(sim::World& world, const sim::Action& action) {
-  StepFlow out{.goroutine = goroutine_of(action)};
-  const QueueScope scope = scope_of(world, action);
-  const std::vector<WorkItem> before = items_in(world, scope);
+  StepFlow out{.goroutine = goroutine_of(action), .subject = trace::subject_of(world, action)};
+  QueueScope scope = scope_of(world, action);
+  std::vector<WorkItem> before = items_in(world, scope);
+  const CallsBefore calls(world, scope.at);
   const sim::Network network = world.network();
   const server::Address member = server::member_address(member_at_risk(action, scope));
   const bool was_up = !is_down(world, member);
@@ -181,6 +182,7 @@ std::optional<StepFlow> perform_with_flow(sim::World& world, const sim::Action& 
   if (begins_entry && has_applied_at_once(world, scope)) out.work = PhaseWork::Apply;
   if (!had_failed && has_failed(world, scope)) out.work = PhaseWork::Refuse;
   PacketFlow(world, action, out).add(network, sent);
+  calls.add_changed(world, scope, before);
   const std::vector<WorkItem> after = items_in(world, scope);
   add_moved(before, out.stopped == 0 ? after : before, scope, out.taken);
   add_moved(after, before, scope, out.put);

@@ -8,6 +8,7 @@
 
 #include "debugger/flow/goroutines.h"
 #include "debugger/flow/queues.h"
+#include "explain/trace/step_subject.h"
 
 namespace orrery::flow {
 
@@ -18,7 +19,8 @@ enum class LossReason : std::uint8_t {
   Dropped,
   ConnectionClosed,
   MemberStopped,
-  OtherProcess
+  OtherProcess,
+  Overwritten,  // in a log
 };
 
 struct Loss {
@@ -31,6 +33,7 @@ enum class PhaseWork : std::uint8_t { None, Fsync, Apply, Read, CheckPassword, R
 
 struct StepFlow {
   Goroutine goroutine;
+  trace::StepSubject subject = {};
   Nanos when = {};
   PhaseWork work = PhaseWork::None;
   std::vector<WorkItem> taken = {};

@@ -41,16 +41,22 @@ Trail::Trail(const Followed& subject)
 }
 
 void Trail::read_to(RunFlow& run, std::size_t step) {
-  while (read_ < step && last_step_ == 0 && run.reaches(read_ + 1)) read(run.at(++read_));
+  while (read_ < step && last_step_ == 0 && run.reaches(read_ + 1)) {
+    const StepFlow& flow = run.at(read_ + 1);
+    ++read_;
+    read(flow);
+  }
 }
 
-// Every later acknowledgment and commit index covers the entry too. They count only while they are news.
+// Every later acknowledgment and commit index covers the entry too. They count only while they are news, and only
+// from a member that has the entry: another one means a later leader's entry at that index.
 bool Trail::carries(const WorkItem& item) const {
   const Cargo* entry = find_cargo(cargo_, Cargo::Kind::Entries);
   return std::ranges::any_of(item.cargo, [&](const Cargo& one) {
     if (one.kind != Cargo::Kind::Ack && one.kind != Cargo::Kind::Commit)
       return std::ranges::any_of(cargo_, [&](const Cargo& own) { return own.overlaps(one); });
-    if (entry == nullptr || one.last < entry->first || committed_on_.contains(one.scope))
+    if (entry == nullptr || one.last < entry->first || committed_on_.contains(one.scope) ||
+        !holders_.contains(item.at.no))
       return false;
     return one.kind == Cargo::Kind::Ack || subject_.kind == Followed::Kind::Entry ||
            handled_on_.contains(one.scope);
@@ -95,6 +101,7 @@ void Trail::learn(const WorkItem& item, const TrailStep& step) {
   if (item.queue != Queue::NewEntries) return;
   forget(Entries);  // of the login before the call, or of an earlier attempt
   committed_on_.clear();
+  holders_.clear();
   learn(item, Entries);
 }
 
@@ -132,11 +139,32 @@ std::size_t Trail::previous_of(const TrailStep& step, bool has_taken) const {
   return steps_.empty() ? 0 : steps_.rbegin()->first;
 }
 
+// New entries at or before the entry's index replace it, unless it is among them.
+void Trail::follow_logs(const StepFlow& flow, TrailStep& step) {
+  const Cargo* entry = find_cargo(cargo_, Cargo::Kind::Entries);
+  if (entry == nullptr) return;
+  for (const WorkItem& item : flow.put) {
+    const bool has_it =
+        std::ranges::any_of(item.cargo, [&](const Cargo& one) { return one.overlaps(*entry); });
+    if (has_it) {
+      holders_.insert(item.at.no);
+    } else if (item.queue == Queue::NewEntries && item.first <= entry->first &&
+               holders_.erase(item.at.no) > 0 && item.group > entry->scope) {
+      step.loss = {{Queue::NewEntries, item.at, entry->scope, entry->first, entry->first, {*entry}},
+                   LossReason::Overwritten};
+    }
+    if (item.queue == Queue::EventChannel && !first_event_ &&
+        flow.subject.entry == raft::EntryId{Term(entry->scope), Index(entry->first)})
+      first_event_ = {read_, item};
+  }
+}
+
 void Trail::read(const StepFlow& flow) {
   TrailStep step{flow.goroutine};
   const bool has_taken = take(flow, step);
   if (has_taken) step.work = flow.work;
   for (const WorkItem& item : flow.put) learn(item, step);
+  follow_logs(flow, step);
   const Cargo* entry = find_cargo(cargo_, Cargo::Kind::Entries);
   for (const WorkItem& item : flow.put) {
     if (item.queue == Queue::CommittedEntries && entry != nullptr && item.last >= entry->first)
@@ -150,7 +178,7 @@ void Trail::read(const StepFlow& flow) {
     open_.push_back(waits_.size());
     waits_.push_back({{step.put.back(), read_}});
   }
-  if (!has_taken && step.put.empty()) return;
+  if (!has_taken && step.put.empty() && !step.loss) return;
   // A real client's call is in no list of the simulator.
   if (subject_.kind == Followed::Kind::Call && step.cause &&
       step.goroutine.kind == Goroutine::Kind::Client &&
@@ -158,6 +186,8 @@ void Trail::read(const StepFlow& flow) {
     last_step_ = read_;
   }
   step.previous = previous_of(step, has_taken);
+  step.resends = !has_taken && !step.put.empty() && step.previous != 0 &&
+                 subject_.kind != Followed::Kind::Watch;
   if (step.previous != 0) step.gaps = steps_.at(step.previous).gaps + (step.cause ? 0U : 1U);
   steps_.emplace(read_, std::move(step));
 }
@@ -196,6 +226,8 @@ std::vector<Waypoint> Trail::route(RunFlow& run, std::size_t step) {
         std::ranges::find_if(steps_, [](const auto& one) { return one.second.loss.has_value(); });
     if (!add_way_to(steps_.rbegin()->first, way) && lost != steps_.end())
       add_way_to(lost->first, way);
+    if (first_event_ && steps_.contains(first_event_->step))
+      way.insert_or_assign(first_event_->step, *first_event_);
     for (auto& [number, point] : way) out.push_back(std::move(point));
     return out;
   }

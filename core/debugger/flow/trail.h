@@ -39,6 +39,8 @@ struct TrailStep {
   std::size_t gaps = 0;      // the steps without a cause on that way
   std::vector<WorkItem> put = {};
   std::optional<Loss> loss = {};
+  // It sends what its member or client had kept. Whatever set it off just then is no cause of the subject.
+  bool resends = false;
 };
 
 // A step at which Follow stops.
@@ -72,6 +74,7 @@ class Trail {
 
   bool carries(const WorkItem& item) const;
   void read(const StepFlow& flow);
+  void follow_logs(const StepFlow& flow, TrailStep& step);
   bool is_better_cause(const HandOver& one, const HandOver& other) const;
   bool take(const StepFlow& flow, TrailStep& step);
   void learn(const WorkItem& item, const TrailStep& step);
@@ -83,10 +86,12 @@ class Trail {
   Followed subject_;
   Cargoes cargo_;
   std::set<std::uint64_t> handled_on_;    // members
+  std::set<std::uint64_t> holders_;       // members whose logs have the latest entry
   std::set<std::uint64_t> committed_on_;  // members, for the latest entry
   std::map<std::size_t, TrailStep> steps_;
   std::vector<Wait> waits_;
-  std::vector<std::size_t> open_;  // places in waits_
+  std::vector<std::size_t> open_;        // places in waits_
+  std::optional<Waypoint> first_event_;  // that applying the entry gave a watcher
   std::size_t read_;
   std::size_t last_step_ = 0;
 };

@@ -58,6 +58,10 @@ std::string waypoint_sentence(flow::RunFlow& run, const flow::Trail& trail,
   std::vector<std::string> parts{deed_sentence(run, trail, waypoint)};
   const std::optional<flow::Loss>& loss = trail.steps().at(waypoint.step).loss;
   if (loss && waypoint.item && loss->item.overlaps(*waypoint.item)) parts = {loss_sentence(*loss)};
+  const bool is_event = waypoint.item && waypoint.item->queue == flow::Queue::EventChannel &&
+                        trail.subject().kind != flow::Followed::Kind::Watch;
+  if (const std::string watch = is_event ? watch_served_at(run, waypoint.step) : ""; !watch.empty())
+    parts.push_back(text("To go on with that event, type `follow {}`.", watch));
   if (waypoint.is_stuck) parts.push_back(what_waits(run, trail, waypoint.step));
   std::erase(parts, "");
   return joined(parts, " ");
@@ -76,9 +80,11 @@ std::vector<FollowStop> stops_on_route(flow::RunFlow& run, flow::Trail& trail, s
     out.clear();
     for (const flow::Waypoint& waypoint : route) {
       const flow::TrailStep& one = trail.steps().at(waypoint.step);
+      const bool is_lost_packet = one.loss && one.loss->reason != flow::LossReason::Overwritten;
       const bool is_fault =
           one.goroutine.kind == flow::Goroutine::Kind::None ||
-          (one.loss && one.goroutine.kind == flow::Goroutine::Kind::Receiver && one.put.empty());
+          (is_lost_packet && one.goroutine.kind == flow::Goroutine::Kind::Receiver &&
+           one.put.empty());
       is_fault && !out.empty() && waypoint.step != trail.last_step()
           ? out.back().then.push_back(waypoint)
           : out.push_back({waypoint});

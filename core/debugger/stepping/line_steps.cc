@@ -166,7 +166,11 @@ LineMove one_into(RunLines& run, LinePoint from) {
   const RunLines::Step lines = run.at(from.step);
   std::vector<flow::WorkItem> own = handed_on(run, from);
   std::erase_if(own, [&](const flow::WorkItem& one) { return lines->put_stop(one) != from.stop; });
-  if (!own.empty()) {
+  const auto to = lines->is_own(from.stop) ? lines->next_line(from.stop) : std::nullopt;
+  // A send is nothing but its hand-over. An append or a commit is a function of the log, which a reader wants to see.
+  const bool enters_log = !own.empty() && own.front().queue <= Queue::CommittedEntries && to &&
+                          lines->trace().out(*to) == from.stop;
+  if (!own.empty() && !enters_log) {
     const auto has_other_taker = [&](const flow::WorkItem& one) {
       return taker_text(one) != taker_text(own.front());
     };
@@ -174,7 +178,6 @@ LineMove one_into(RunLines& run, LinePoint from) {
       return {{}, "This line hands work to several goroutines. Choose one."};
     return go_to_taker(run, from.step, own.front());
   }
-  const auto to = lines->is_own(from.stop) ? lines->next_line(from.stop) : std::nullopt;
   return to ? LineMove{LinePoint{from.step, *to}} : one_over(run, from);
 }
 
@@ -229,13 +232,17 @@ LineMove step_out(RunLines& run, LinePoint from, const flow::Trail* trail) {
     const std::vector<StopIndex> frames = run.at(from.step)->frames(from.stop);
     if (frames.size() > 1) return {LinePoint{from.step, frames[1]}};
   }
-  const flow::CauseChain chain = stack_at(run, from, trail, 1);
+  const flow::CauseChain chain = stack_at(run, from, trail);
   if (chain.hops.empty() || !run.at(chain.hops.front().put_step)->has_code()) {
     return {{},
             text("This is the outermost frame. It began with {}.", origin_text(run.flow(), chain))};
   }
   const flow::Hop& hop = chain.hops.front();
   const RunLines::Step cause = run.at(hop.put_step);
+  if (hop.is_resend) {
+    return {point_of(run, hop),
+            text("{} had it last, and it waited to be sent.", to_text(cause->flow().goroutine))};
+  }
   return {point_of(run, hop),
           text("{} {}.", to_text(cause->flow().goroutine),
                hop.item ? put_text(cause->flow(), *hop.item) : "ends its wait")};

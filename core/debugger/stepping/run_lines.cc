@@ -15,6 +15,12 @@ RunLines::Step RunLines::at(std::size_t step) {
   return lines;
 }
 
+const flow::Trail& RunLines::trail_of(const flow::Followed& subject, std::size_t step) {
+  if (!trail_ || trail_->subject() != subject) trail_.emplace(subject);
+  trail_->read_to(flow_, step);
+  return *trail_;
+}
+
 bool RunLines::is_folded(LinePoint point) {
   const Step step = at(point.step);
   const SourcePlace place = step->trace().place_of(point.stop);

@@ -11,6 +11,7 @@
 #include <string>
 #include <utility>
 
+#include "debugger/flow/trail.h"
 #include "debugger/stepping/step_lines.h"
 
 namespace orrery::debugger {
@@ -42,11 +43,14 @@ class RunLines {
   Step at(std::size_t step);
   // Whether Source leaves the line out, because it only traces, or tests a switch that is off.
   bool is_folded(LinePoint point);
+  // Read up to the step, and valid until the next call. The last one is kept, because a view asks whenever it paints.
+  const flow::Trail& trail_of(const flow::Followed& subject, std::size_t step);
 
  private:
   flow::RunFlow flow_;
   CodeAccess access_;
   std::map<std::size_t, Step> steps_;
+  std::optional<flow::Trail> trail_;
 
   struct ShownLines {
     server::Behavior behavior;

@@ -8,8 +8,7 @@
 
 namespace orrery::debugger {
 
-flow::CauseChain stack_at(RunLines& run, LinePoint point, const flow::Trail* trail,
-                          std::size_t max_hops) {
+flow::CauseChain stack_at(RunLines& run, LinePoint point, const flow::Trail* trail) {
   if (point.step == 0) return {};
   // At a line that hands one item of a batch on, that item's cause is wanted.
   flow::Cargoes wanted;
@@ -17,7 +16,11 @@ flow::CauseChain stack_at(RunLines& run, LinePoint point, const flow::Trail* tra
   for (const flow::WorkItem& item : lines->flow().put) {
     if (wanted.empty() && lines->put_stop(item) == point.stop) wanted = item.cargo;
   }
-  return causes_of(run.flow(), point.step, std::move(wanted), trail, max_hops);
+  flow::CauseChain chain = causes_of(run.flow(), point.step, wanted, trail, kMaxStackHops);
+  if (!chain.lost_subject) return chain;
+  // Reading a trail replays the subject's whole life, so it is done only if the hand-overs lead elsewhere.
+  const flow::Trail& own = run.trail_of(*chain.lost_subject, point.step);
+  return causes_of(run.flow(), point.step, std::move(wanted), &own, kMaxStackHops);
 }
 
 LinePoint point_of(RunLines& run, const flow::Hop& hop) {
@@ -49,7 +52,8 @@ std::string stack_heading(flow::RunFlow& run, std::size_t step) {
 std::string hop_text(flow::RunFlow& run, const flow::Hop& hop) {
   const Nanos put = run.at(hop.put_step).when;
   const Nanos taken = run.at(hop.take_step).when;
-  const std::string what = hop.item ? to_text(*hop.item) : "the end of a wait";
+  std::string what = hop.is_resend ? "a wait to be sent" : "the end of a wait";
+  if (hop.item) what = to_text(*hop.item);
   return put == taken ? what : text("{} \u00b7 {}", what, flow::span_text(put, taken));
 }
 

@@ -20,9 +20,8 @@ struct StackFrame {
   std::string place;  // "commit.cc:32"
 };
 
-// `trail` chooses among the causes of a batch, and may be null.
-flow::CauseChain stack_at(RunLines& run, LinePoint point, const flow::Trail* trail,
-                          std::size_t max_hops = kMaxStackHops);
+// `trail` chooses among the causes of a batch, and may be null. Without it, the step's own subject does.
+flow::CauseChain stack_at(RunLines& run, LinePoint point, const flow::Trail* trail);
 // The line that put the hop's item.
 LinePoint point_of(RunLines& run, const flow::Hop& hop);
 // The innermost first.

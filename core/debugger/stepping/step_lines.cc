@@ -14,7 +14,15 @@ using FoundEvents = std::vector<std::optional<std::uint32_t>>;
 class QueueWatcher {
  public:
   QueueWatcher(const flow::StepFlow& step, flow::QueueScope scope)
-      : step_(step), scope_(std::move(scope)), put_(step.put.size()), taken_(step.taken.size()) {}
+      : step_(step), scope_(std::move(scope)), put_(step.put.size()), taken_(step.taken.size()) {
+    for (const auto* items : {&step.put, &step.taken}) {
+      for (const flow::WorkItem& item : *items) {
+        if (item.queue == flow::Queue::Handlers || item.queue == flow::Queue::Waiters ||
+            item.queue == flow::Queue::OpenCalls)
+          scope_.calls.push_back(item.first);
+      }
+    }
+  }
 
   StepObserver observer() {
     return {[](void* self, const LiveStep& live) { static_cast<QueueWatcher*>(self)->look(live); },
@@ -40,8 +48,7 @@ class QueueWatcher {
                           FoundEvents& found) {
       for (std::size_t i = 0; i < sought.size(); ++i) {
         if (found[i] || !is_in_queue(sought[i])) continue;
-        const auto is_it = [&](const flow::WorkItem& one) { return one.overlaps(sought[i]); };
-        if (std::ranges::any_of(items, is_it) == is_there) found[i] = previous;
+        if (has_part_of(items, sought[i]) == is_there) found[i] = previous;
         is_done_ = is_done_ && found[i];
       }
     };

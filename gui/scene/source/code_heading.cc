@@ -36,8 +36,10 @@ std::vector<LineButton> line_buttons(const std::string& followed) {
 void draw_line_buttons(Canvas& canvas, Rect& line, const std::string& followed) {
   for (const LineButton& button : line_buttons(followed)) {
     const double margin = canvas.px(16);
-    const std::string label = canvas.fitting(
-        {button.label, button.label.substr(0, button.label.find(' '))}, line.width() - margin);
+    const std::string label =
+        canvas.fitting({button.label, button.label.substr(0, button.label.find(" of ")),
+                        button.label.substr(0, button.label.find(' '))},
+                       line.width() - margin);
     const Rect at(line.left(), line.top(), canvas.text_width(label, Face::Dense) + margin,
                   line.height());
     // On a phone, the others leave room for Follow.

@@ -46,6 +46,8 @@ void LineStepper::complete(CodeModel& model, const LineNavigator& lines, const S
   const std::optional<debugger::StopIndex> stop = model.debugger.cursor();
   const bool shows_cursor = stop && model.debugger.trace().place_of(*stop) == model.shown;
   if (shows_cursor && model.sentence.empty()) model.sentence = session.sentence();
+  if (!shows_cursor && model.sentence.empty())
+    model.sentence = debugger::left_out_text(model.debugger.trace().recording());
   if (!stop && model.notice.empty()) model.notice = session.sentence();
   for (const flow::WorkItem& item : handed_on(session.lines(), session.point()))
     model.offers.push_back(debugger::offer_text(item));
@@ -69,6 +71,15 @@ std::string LineStepper::step(const script::Interpreter& run,
   if (how.starts_with("follow")) return session.go(session.follow(how == "follow-back"));
   return session.go(
       session.step(how, words.size() > 1 ? leading_number<std::size_t>(words[1]) : 0));
+}
+
+debugger::LinePoint LineStepper::top_of_stack(const script::Interpreter& run) const {
+  script::LineSession& session = run.lines();
+  if (const auto& other = session.goroutine()) {
+    if (const auto last = last_line_of(session.lines(), *other, run.timeline().position()).to)
+      return *last;
+  }
+  return holds_stack(run) ? top_ : session.point();
 }
 
 std::string LineStepper::go_to_frame(const script::Interpreter& run, debugger::LinePoint frame) {

@@ -26,9 +26,8 @@ class LineStepper {
   bool holds_stack(const script::Interpreter& run) const {
     return frame_ && frame_ == run.lines().cursor();
   }
-  debugger::LinePoint top_of_stack(const script::Interpreter& run) const {
-    return holds_stack(run) ? top_ : run.lines().point();
-  }
+  // For a goroutine that the user has switched to, it is the last line that this ran.
+  debugger::LinePoint top_of_stack(const script::Interpreter& run) const;
 
  private:
   std::uint64_t moves_ = 0;  // of the session, as last shown

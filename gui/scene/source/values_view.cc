@@ -212,6 +212,11 @@ std::span<const std::string_view> code_of_function_at(const debugger::SourcePlac
 Picture draw_values(const CodeModel& model, const Scene& scene) {
   Canvas canvas(scene);
   Rect area(0, canvas.px(5), canvas.width(), canvas.height() - canvas.px(8));
+  if (const auto& other = model.run.lines().goroutine()) {
+    canvas.empty_state(area, to_text(*other) + " is not running.",
+                       "Line back shows its last values.");
+    return canvas.finish({});
+  }
   const std::optional<debugger::StopIndex> cursor = model.debugger.cursor();
   if (!cursor) {
     canvas.empty_state(area, "No code has run here.", "Take a step to see its values.");

@@ -103,7 +103,8 @@ class RandomStepping : public testing::TestWithParam<std::uint64_t> {
     SCOPED_TRACE(text("{} from step {} to {}", to_text(item), put, taken));
     const auto around = [&](std::size_t step) {
       const sim::World before = run_.flow().world_at(step - 1);
-      const flow::QueueScope scope = flow::scope_of(before, run_.flow().action(step));
+      flow::QueueScope scope = flow::scope_of(before, run_.flow().action(step));
+      scope.calls = {item.first};
       return std::pair(is_queued(before, item, scope),
                        is_queued(run_.flow().world_at(step), item, scope));
     };

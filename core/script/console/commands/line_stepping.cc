@@ -26,6 +26,20 @@ Result<void> runs_orrerys_code(const Interpreter& on) {
               "`source` prints your program's lines");
 }
 
+// A move may replay the whole run.
+template <auto kMove>
+Result<void> interruptible(Interpreter& on, const Arguments& arguments) {
+  if (auto runs = runs_orrerys_code(on); !runs) return runs;
+  on.lines().lines().flow().report_to(on.progress_callback());
+  try {
+    Result<void> done = kMove(on, arguments);
+    on.lines().lines().flow().report_to({});
+    return done;
+  } catch (const flow::Interrupted&) {
+    return on.stopped();
+  }
+}
+
 std::string current_line_text(Interpreter& on) {
   LineSession& session = on.lines();
   const debugger::LinePoint point = session.point();
@@ -55,7 +69,6 @@ Result<void> make_move(Interpreter& on, const debugger::LineMove& move) {
 }
 
 Result<void> step_by_line(Interpreter& on, const Arguments& arguments) {
-  if (auto runs = runs_orrerys_code(on); !runs) return runs;
   std::string_view how = "over";
   for (const char* other : {"into", "out", "back"}) {
     if (arguments.has(other)) how = other;
@@ -80,7 +93,6 @@ Result<flow::Followed> followed_by_name(Interpreter& on, const Arguments& argume
 }
 
 Result<void> follow_request(Interpreter& on, const Arguments& arguments) {
-  if (auto runs = runs_orrerys_code(on); !runs) return runs;
   if (arguments.has("entry") || arguments.has("REQUEST")) {
     const auto followed = followed_by_name(on, arguments);
     if (!followed) return fail(followed.error());
@@ -90,7 +102,6 @@ Result<void> follow_request(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> print_stack(Interpreter& on, const Arguments& /*none*/) {
-  if (auto runs = runs_orrerys_code(on); !runs) return runs;
   LineSession& session = on.lines();
   on.say_prose(Piece::Wording::Free, stack_text(session.lines(), session.point(), session.trail()));
   return {};
@@ -133,19 +144,19 @@ constexpr std::array kLineSteppingCommands{
                        "work that the line hands on is taken up; N chooses among several. `out` "
                        "goes to the caller, or to the line that handed the work over",
                .example = "line into",
-               .act = step_by_line},
+               .act = interruptible<step_by_line>},
     CommandRow{.name = "follow",
                .usage = "[back | entry N | REQUEST]",
                .help = "moves with a request, watch or log entry to the next line that decides "
                        "about it or hands it on. Without a name, it stays with the one that it "
                        "follows, or takes the latest request",
                .example = "follow",
-               .act = follow_request},
+               .act = interruptible<follow_request>},
     CommandRow{.name = "bt",
                .help = "prints the stack of the current line, through queues and messages back to "
                        "the client's call or the timer that caused it",
                .example = "bt",
-               .act = print_stack},
+               .act = interruptible<print_stack>},
     CommandRow{.name = "goroutines",
                .usage = "[MEMBER]",
                .help = "prints what each goroutine waits for, and the line at which it stands. "

@@ -178,7 +178,11 @@ Result<void> list_source(Interpreter& on, const Arguments& arguments) {
   const auto counts = count_executions(on);
   if (!counts) return fail(counts.error());
   const std::string calls = arguments.has("PLACE") ? "" : calls_text(debugger);
-  on.say_prose(Piece::Wording::Free, calls + listing_of(debugger, *place, *counts));
+  // Without this, a line that ran late in a large step would look as if it had not.
+  const std::string left_out =
+      calls.empty() ? debugger::left_out_text(debugger.trace().recording()) : "";
+  on.say_prose(Piece::Wording::Free, calls + listing_of(debugger, *place, *counts) +
+                                         (left_out.empty() ? "" : left_out + "\n"));
   return {};
 }
 

@@ -58,11 +58,10 @@ void LineSession::after_command() {
 
 debugger::RunLines& LineSession::lines() {
   const sim::Timeline& timeline = run_.timeline();
-  const std::size_t known = lines_ ? lines_->flow().recorded() : 0;
+  const std::size_t known = lines_ ? lines_->flow().shared_steps(timeline) : 0;
   if (!lines_ || lines_->access() != access_of(run_) || !lines_->flow().follow(timeline)) {
     // After a fault, the same request goes on in another way.
-    const bool survives =
-        trail_ && lines_ && lines_->flow().shares_past(timeline, trail_->subject().first_step);
+    const bool survives = trail_ && lines_ && trail_->subject().first_step <= known;
     trail_ = survives ? std::optional(flow::Trail(trail_->subject())) : std::nullopt;
     lines_.emplace(timeline, access_of(run_));
   }

@@ -47,6 +47,7 @@ class LineSession {
   std::string go(const debugger::LineMove& move);
   // Until the next move, stepping starts from where this goroutine stands.
   void switch_to(std::optional<flow::Goroutine> goroutine) { goroutine_ = goroutine; }
+  const std::optional<flow::Goroutine>& goroutine() const { return goroutine_; }
 
   // `how` is "over", "into", "out" or "back". `taker` counts handed_on() from 1.
   debugger::LineMove step(std::string_view how, std::size_t taker = 0);

@@ -15,6 +15,7 @@
 #include "explain/program_failure.h"
 #include "explain/short_answer.h"
 #include "explain/step_link.h"
+#include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -312,7 +313,12 @@ class ChainBuilder {
     const bool is_background = findings_.faulty && !findings_.violations.empty();
     for (const WhyLink& one : std::span(untested_.links).first(untested_.links.size() - 1)) {
       const bool is_rule = one.role == LinkRole::Rule && one.step != faulty_step();
-      if (was_tested(one.step) || (has_link_at(one.step) && !is_rule)) continue;
+      // A fault's own step can also be the one that decides, as when a crash ends a handler.
+      const bool follows_fault =
+          is_rule && std::ranges::any_of(untested_.links, [&](const WhyLink& other) {
+            return other.step == one.step && other.role == LinkRole::Trigger;
+          });
+      if ((was_tested(one.step) && !follows_fault) || (has_link_at(one.step) && !is_rule)) continue;
       if (is_background && !is_useful_background(one)) continue;
       const LinkWeight weight =
           is_of_crashed_member(one) ? LinkWeight::OfCrashed : LinkWeight::Mechanics;
@@ -425,7 +431,7 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   for (const Intervention& one : cleared) answer.non_causes.push_back({one.step(), one.name});
   if (!cleared.empty()) {
     answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
-                                listed(cleared), plural(cleared.size(), "it", "them")));
+                                listed(cleared), plural(cleared.size(), "it", "any one of them")));
   }
   if (const auto& first = findings.first_violation) {
     answer.notes.push_back(text(
@@ -465,7 +471,7 @@ WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation)
               .sentence = violation_sentence(what, world),
               .label = is_panic ? "panic" : "violation",
               .panel = timeline.config().program.empty() ? panel_for(what.invariant) : ""};
-  out.about.members = narration::members_named_in(out.sentence, world.member_count());
+  out.about.members = invariants::members_of(what, world);
   complete_link(timeline, out);
   // A compaction can break a promise to watchers while there is none to show.
   if (out.panel == "watchers" && panel_for(out.file) == "revisions") out.panel = "revisions";

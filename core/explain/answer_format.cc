@@ -42,6 +42,22 @@ std::string link_json(const WhyLink& link) {
               link.is_tested(), json_quoted(link.test));
 }
 
+std::string subject_json(const WhyQuestion& question) {
+  const RequestTopic* request = request_in(question.topic);
+  const WatchTopic* watch = watch_in(question.topic);
+  const auto name = [](std::uint32_t client, std::uint64_t no) {
+    return text("c{}:{}", client, no);
+  };
+  const Involved& things = question.involved;
+  return text(R"({{"request":"{}","watch":"{}","members":{},"keys":{},"leases":{}}})",
+              request == nullptr ? "" : name(request->client, request->call),
+              watch == nullptr ? "" : name(watch->client, watch->watch),
+              json_array_of(things.members, [](std::uint32_t no) { return text(R"("n{}")", no); }),
+              json_array_of(things.keys, json_quoted), json_array_of(things.leases, [](LeaseId id) {
+                return text(R"("{:x}")", id.value());
+              }));
+}
+
 std::string difference_json(const std::optional<StateDifference>& one) {
   if (!one) return "null";
   return text(R"({{"step":{},"member":{},"path":{},"here":{},"with_fix":{}}})", one->step,
@@ -170,16 +186,16 @@ std::string to_json(const WhyAnswer& answer) {
     return text(R"({{"question":{},"command":{}}})", json_quoted(one.question),
                 json_quoted(one.command));
   };
-  return text(R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
-              R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
-              R"("complete":{},"replays":{},"remedies":{}}})",
-              json_quoted(answer.question.text), answer.question.position,
-              json_quoted(answer.sentence), json_array_of(answer.links, link_json),
-              json_array_of(answer.non_causes, non_cause), json_array_of(answer.notes, json_quoted),
-              json_quoted(answer.bug), json_quoted(answer.rule),
-              difference_json(answer.first_difference), json_array_of(answer.what_if, offer),
-              json_quoted(answer.with_fix ? answer.with_fix->command : ""), answer.is_complete,
-              answer.replays, json_array_of(answer.remedies, remedy_json));
+  return text(
+      R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
+      R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
+      R"("complete":{},"replays":{},"remedies":{},"subject":{}}})",
+      json_quoted(answer.question.text), answer.question.position, json_quoted(answer.sentence),
+      json_array_of(answer.links, link_json), json_array_of(answer.non_causes, non_cause),
+      json_array_of(answer.notes, json_quoted), json_quoted(answer.bug), json_quoted(answer.rule),
+      difference_json(answer.first_difference), json_array_of(answer.what_if, offer),
+      json_quoted(answer.with_fix ? answer.with_fix->command : ""), answer.is_complete,
+      answer.replays, json_array_of(answer.remedies, remedy_json), subject_json(answer.question));
 }
 
 std::string to_markdown(const WhyAnswer& answer, std::string_view script) {

@@ -12,6 +12,7 @@
 #include "explain/narration/invariant_text.h"
 #include "explain/program_failure.h"
 #include "explain/why_job.h"
+#include "sim/invariants/member_names.h"
 
 namespace orrery::explain {
 namespace {
@@ -63,7 +64,9 @@ std::vector<WhyLink> links_before(sim::Timeline timeline, const WhyQuestion& que
   return out;
 }
 
-WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation) {
+WhyQuestion question_of(sim::Timeline timeline, FoundViolation violation) {
+  violation.what.about.members =
+      invariants::members_of(violation.what, timeline.world_at(violation.step));
   const std::string& name = violation.what.invariant;
   const bool is_panic = name == kPanicInvariant;
   WhyQuestion out{.topic = ViolationTopic{name},
@@ -71,7 +74,8 @@ WhyQuestion question_of(sim::Timeline timeline, const FoundViolation& violation)
                   .text = violation_question(violation.what),
                   .about = is_panic ? text("the panic of {}", panic_in(violation.what).member)
                                     : text("the invariant {}", narration::invariant_text(name)),
-                  .position = violation.step};
+                  .position = violation.step,
+                  .involved = violation.what.about};
   std::vector<WhyLink> links;
   const bool runs_etcd = timeline.config().program.empty();
   if (runs_etcd && !violation.is_of_state) links = links_before(timeline, out);

@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/strings/split.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/decision.h"
-#include "explain/trace/lease_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -33,10 +31,9 @@ void add_topic(const WhyQuestion& question, const WhyLink& link, const sim::Worl
   const std::string key = key_in_question(question);
   if (!key.empty() && link_says(link, " " + narration::shown_key(key)))
     out.add({.kind = NamedItem::Kind::Key, .text = key});
-  const auto* lease = get_if<LeaseTopic>(&topic);
-  if (lease != nullptr && link.panel == "leases" && lease->id != LeaseId(0)) {
-    out.add(
-        {.kind = NamedItem::Kind::Lease, .number = static_cast<std::uint64_t>(lease->id.value())});
+  for (const LeaseId id : question.involved.leases) {
+    if (link.panel == "leases")
+      out.add({.kind = NamedItem::Kind::Lease, .number = static_cast<std::uint64_t>(id.value())});
   }
   const WatchTopic* about_watch = watch_in(topic);
   const client::Client* client =
@@ -46,15 +43,6 @@ void add_topic(const WhyQuestion& question, const WhyLink& link, const sim::Worl
   if (watch == nullptr) return;
   if (auto watcher = narration::watcher_item(world, about_watch->client, *watch))
     out.add(*std::move(watcher));
-}
-
-// Answers call a lease by its short name, such as L1.
-void add_short_leases(const WhyLink& link, const sim::World& world, Evidence& out) {
-  for (const std::string_view word : split_fields(link.sentence, " ,.:;'")) {
-    if (!word.starts_with('L') || !whole_number(word.substr(1))) continue;
-    if (const auto id = trace::LeaseNames(world).id_of(word, world))
-      out.add({.kind = NamedItem::Kind::Lease, .number = static_cast<std::uint64_t>(id->value())});
-  }
 }
 
 // Whether the link states the permission check that failed in its step.
@@ -125,7 +113,6 @@ Evidence evidence_of_link(sim::Timeline timeline, const WhyAnswer& answer, const
   }
   narration::add_named_in(rest, after, out);
   if (states_denial(timeline, link)) out.add({.kind = NamedItem::Kind::Permission});
-  add_short_leases(link, after, out);
   add_topic(answer.question, link, after, out);
   if (link.role == LinkRole::FaultyLine && answer.first_difference)
     add_differing_item(*answer.first_difference, out);

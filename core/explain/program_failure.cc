@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "explain/handler_rules.h"
-#include "explain/narration/plain_names.h"
 #include "explain/replay_source.h"
 #include "explain/step_link.h"
 #include "sim/external_node/go_raft.h"
@@ -139,7 +138,7 @@ class FailureSearch {
 
   // The member that failed or, of those that the violation names, the one that has committed least. 0 = none.
   std::uint32_t member_at_fault() const {
-    const auto named = narration::members_named_in(failure_.what.sentence, history_.members);
+    const std::vector<std::uint32_t>& named = failure_.what.about.members;
     if (named.empty()) return 0;
     if (is(kPanicInvariant)) return named.front();
     return std::ranges::min(named, {}, [&](std::uint32_t member) {

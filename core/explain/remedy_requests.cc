@@ -77,6 +77,11 @@ auto* permission_in(Command* command) {
   return grant == nullptr || !grant->permission ? nullptr : &*grant->permission;
 }
 
+template <class Command>
+auto* addition_in(Command* command) {
+  return get_if<rpc::MemberAddRequest>(get_if<rpc::ClusterRequest>(request_in_command(command)));
+}
+
 bool set_consistency(client::ClientCommand& command, bool is_serializable) {
   auto* request = get_if<rpc::RangeRequest>(request_in_command(&command));
   if (request == nullptr) return false;
@@ -166,6 +171,23 @@ std::optional<Bytes> prefix_meant_by(const client::ClientCommand* command) {
   Bytes out(permission->key.view());
   if (out.ends_with('*')) out.pop_back();
   return out.empty() ? std::nullopt : std::optional(out);
+}
+
+bool adds_absent_voter(const client::ClientCommand* command, const sim::World& world) {
+  const rpc::MemberAddRequest* add = addition_in(command);
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (add == nullptr || add->is_learner || memory == nullptr) return false;
+  return std::ranges::any_of(memory->membership.members(), [&](const auto& row) {
+    return row.second.peer_urls == add->peer_urls && world.number_of(row.first) == 0;
+  });
+}
+
+bool add_as_learner(client::ClientCommand& command, std::int64_t /*value*/) {
+  rpc::MemberAddRequest* add = addition_in(&command);
+  if (add == nullptr) return false;
+  add->is_learner = true;
+  set_option(get<client::BeginCall>(command).line, "learner", "");
+  return true;
 }
 
 bool make_linearizable(client::ClientCommand& command, std::int64_t /*value*/) {

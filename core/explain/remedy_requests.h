@@ -16,6 +16,8 @@ const rpc::RangeRequest* range_request_of(const client::ClientCommand* command);
 std::optional<std::int64_t> ttl_of(const client::ClientCommand* command);
 // The prefix that a grant of a single key may have meant: "/app/" for "/app/" and for "/app/*".
 std::optional<Bytes> prefix_meant_by(const client::ClientCommand* command);
+// Whether it adds a voter that has never started.
+bool adds_absent_voter(const client::ClientCommand* command, const sim::World& world);
 
 // -- edits, for RemedyRow::edit
 
@@ -26,6 +28,7 @@ bool require_leader(client::ClientCommand& command, std::int64_t value);
 bool ask_for_progress(client::ClientCommand& command, std::int64_t value);
 bool ask_for_previous_values(client::ClientCommand& command, std::int64_t value);
 bool grant_prefix(client::ClientCommand& command, std::int64_t value);
+bool add_as_learner(client::ClientCommand& command, std::int64_t value);
 
 // -- actions, for RemedyRow::commands
 

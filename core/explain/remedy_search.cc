@@ -141,7 +141,9 @@ void RemedySearch::find_deposed_leader() {
 // A setting of Raft changes as late as it can, because from the start it would elect other leaders. Returns 0 if the
 // row does not apply.
 std::size_t RemedySearch::first_step_for(const RemedyRow& row) const {
-  if (row.bears_on == SymptomKind::DeniedKey && row.edit != nullptr) return grant_step_for(row);
+  const bool edits_setup =
+      row.bears_on == SymptomKind::DeniedKey || row.bears_on == SymptomKind::NoQuorum;
+  if (edits_setup && row.edit != nullptr) return setup_step_for(row);
   if (row.is_about_request()) return request_step_for(row);
   if (!is_about_leadership(row)) return 1;
   const auto origin = std::ranges::find_if(goal_.faults, [&](const Intervention& one) {
@@ -151,8 +153,8 @@ std::size_t RemedySearch::first_step_for(const RemedyRow& row) const {
                                       : std::min(goal_.anchor, origin->steps.front());
 }
 
-// The last command that the row could have made grant the key.
-std::size_t RemedySearch::grant_step_for(const RemedyRow& row) const {
+// The last command that the row applies to, if that is not the one that shows the symptom.
+std::size_t RemedySearch::setup_step_for(const RemedyRow& row) const {
   for (std::size_t step = goal_.question.position; step > 0; --step) {
     const bool is_command = holds_alternative<sim::Submit>(source_->timeline().action_before(step));
     if (is_command && current_value(row, step)) return step;
@@ -356,7 +358,12 @@ Remedy RemedySearch::remedy_of(const Candidate& one) const {
 
 std::vector<Remedy> RemedySearch::remedies() const {
   std::vector<Remedy> out;
+  // Replacing a leader that is down is what Raft is for, and needs no remedy.
+  const auto* changed = get_if<LeaderChangedOutcome>(&goal_.question.outcome);
+  const bool is_healthy =
+      changed != nullptr && sim::find_running(world_, changed->previous) == nullptr;
   for (const Candidate& one : candidates_) {
+    if (is_healthy && one.result.verdict == Remedy::Verdict::NoHelp) continue;
     // Nothing says that the others have to do with a condition.
     const bool is_unrelated =
         !is_helpful(one.result) && holds_alternative<ConditionFalseOutcome>(goal_.question.outcome);

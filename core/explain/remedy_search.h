@@ -61,7 +61,7 @@ class RemedySearch {
   void begin_candidate(std::size_t index);
   void begin_trial(Purpose purpose, const RemedyChange& change);
   std::uint32_t member_concerned() const;
-  std::size_t grant_step_for(const RemedyRow& row) const;
+  std::size_t setup_step_for(const RemedyRow& row) const;
   std::optional<std::int64_t> current_value(const RemedyRow& row, std::size_t step) const;
   Remedy remedy_of(const Candidate& one) const;
 

@@ -92,6 +92,8 @@ std::string value_text(const T& value) {
     return value ? value_text(*value) : "none";
   } else if constexpr (std::is_same_v<T, raftpb::Message> || std::is_same_v<T, server::Payload>) {
     return server::describe(value);
+  } else if constexpr (std::is_same_v<T, Error>) {
+    return narration::describe_error(value);
   } else if constexpr (std::is_same_v<T, mvcc::KeyIndex>) {
     return revisions_text(value);
   } else if constexpr (kIsChoice<T>) {
@@ -192,7 +194,8 @@ std::vector<StatePart> parts_at(const StateRoot& root, const StatePath& path) {
 // A replicated state says more than the bookkeeping that follows from it.
 constexpr auto kPreferredParts = std::to_array<std::string_view>(
     {".status", ".store", ".lessor", ".auth", ".membership", ".consistent", ".consistent_in_tx",
-     ".watches", ".raft", ".current_revision", ".term", ".vote", ".role", ".log", ".committed"});
+     ".watches", ".raft", ".current_revision", ".term", ".vote", ".role", ".log", ".committed",
+     ".error"});
 
 std::size_t rank_of(const StatePart& part) {
   return static_cast<std::size_t>(std::ranges::find(kPreferredParts, part.name) -

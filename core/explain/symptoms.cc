@@ -12,6 +12,7 @@ namespace {
 
 constexpr auto kErrorSymptoms = std::to_array<std::pair<Errc, SymptomKind>>({
     {Errc::Compacted, SymptomKind::Compacted},
+    {Errc::FutureRev, SymptomKind::StaleRead},
     {Errc::InvalidAuthToken, SymptomKind::RejectedToken},
     {Errc::NoSpace, SymptomKind::NoSpace},
     {Errc::RequestTooLarge, SymptomKind::RequestTooLarge},
@@ -45,6 +46,7 @@ void add_lease_symptom(Symptoms& out, const sim::World& world, LeaseId id) {
 void add_wait_symptoms(Symptoms& out) {
   out.add(SymptomKind::LostLeader);
   out.add(SymptomKind::SlowFailover);
+  out.add(SymptomKind::NoQuorum);
 }
 
 void add_error_symptoms(Symptoms& out, const client::Call& call) {

@@ -12,6 +12,7 @@ namespace orrery::explain {
 enum class SymptomKind : std::uint8_t {
   LostLeader,  // only a suspicion, until the run's past confirms it
   SlowFailover,
+  NoQuorum,  // only a suspicion too
   UnansweredCall,
   StaleRead,
   SilentWatch,

@@ -32,9 +32,7 @@ class TriggerSearch {
   TriggerFindings run(const std::vector<std::size_t>& suspects) {
     const Candidates needed = minimized(first_guess(suspects));
     for (const std::size_t one : needed) judge(one, needed);
-    for (const std::size_t one : minus(minus(all_, needed), explained_)) {
-      (has_more_causes_ ? out_.untested : out_.non_causes).push_back(candidates_[one]);
-    }
+    for (const std::size_t one : minus(minus(all_, needed), explained_)) judge_unneeded(one);
     std::ranges::sort(out_.triggers, {}, [](const TestedTrigger& one) { return one.what.step(); });
     return out_;
   }
@@ -102,6 +100,16 @@ class TriggerSearch {
                                   in_short_run));
   }
 
+  // A shorter run has the outcome without it, but this run may still depend on it: a partition can keep a leader from
+  // repairing what an earlier one did.
+  void judge_unneeded(std::size_t one) {
+    const Intervention& candidate = candidates_[one];
+    const OutcomeCheck check = with_only(minus(all_, {one}));
+    if (is_different(check) && candidate.is_fault)
+      return add_trigger(one, without_text(candidate.name, check));
+    (is_same(check) && !has_more_causes_ ? out_.non_causes : out_.untested).push_back(candidate);
+  }
+
   // The outcome stays without this one because others take its place. Leaves those out too until it is gone.
   bool finds_alternatives(std::size_t one, const Candidates& needed) {
     constexpr int kMaxAlternatives = 3;
@@ -124,12 +132,17 @@ class TriggerSearch {
       names.push_back(text("{} (step {})", candidates_[one].name, candidates_[one].step()));
     }
     const std::string_view all = group.size() == 2 ? "both" : "all of them";
+    bool is_any_needed = false;
     for (const std::size_t one : group) {
-      add_trigger(one, text("Another fault is enough too. {}", without_text(all, check)));
+      const OutcomeCheck alone = with_only(minus(all_, {one}));
+      is_any_needed = is_any_needed || !is_same(alone);
+      add_trigger(one, is_different(alone)
+                           ? without_text(candidates_[one].name, alone)
+                           : text("Other faults can take its place. {}", without_text(all, check)));
     }
-    const std::string note =
-        text("More than one fault is enough, so none is needed by itself: {}. {}",
-             narration::format_list(names), without_text(all, check));
+    if (is_any_needed) return;
+    const std::string note = text("None of these faults is needed by itself: {}. {}",
+                                  narration::format_list(names), without_text(all, check));
     if (std::ranges::count(out_.notes, note) == 0) out_.notes.push_back(note);
   }
 

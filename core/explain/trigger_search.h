@@ -2,8 +2,8 @@
 //
 // Leaving out one fault also shifts the timing of everything after it, which alone often makes a rare outcome
 // disappear. So the search first leaves out as many as it can at once while the outcome stays (delta debugging), and
-// only what remains can be a cause. Each of those is then left out of the whole run, to see whether another fault would
-// have been enough too.
+// what remains is a cause. Each fault is then left out of the whole run by itself: only that can clear it, and it shows
+// whether other faults can take its place.
 //   from: Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input
 #pragma once
 

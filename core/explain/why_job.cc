@@ -11,10 +11,10 @@
 #include "explain/answer_chain.h"
 #include "explain/counterfactual_of_replay.h"
 #include "explain/narration/invariant_text.h"
-#include "explain/narration/plain_names.h"
 #include "explain/remedy_search.h"
 #include "explain/step_link.h"
 #include "explain/visible_effect.h"
+#include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -51,7 +51,7 @@ bool is_about_violation(const WhyQuestion& question) {
 FoundViolation violation_in(const WhyQuestion& question) {
   const auto& outcome = get<ViolationOutcome>(question.outcome);
   return {.step = question.position,
-          .what = {invariant_in(question.topic), outcome.sentence},
+          .what = {invariant_in(question.topic), outcome.sentence, question.involved},
           .is_of_state = outcome.is_of_state};
 }
 
@@ -322,7 +322,7 @@ void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
     if (one.step < faulty.link.step || one.step > findings.violations.back().step ||
         one.what.invariant != first.what.invariant)
       return false;
-    const auto named = narration::members_named_in(one.what.sentence, UINT32_MAX);
+    const auto named = invariants::members_of(one.what, source->at_end().world());
     return members.empty() || (!named.empty() && named.front() == members.front());
   });
   if (again == source->violations().end()) {

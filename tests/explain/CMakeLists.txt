@@ -4,4 +4,6 @@ add_test(NAME explain_planted_falsehoods COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tru
 add_test(NAME explain_true_sentences COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/truth/check.py $<TARGET_FILE:orrery> --first 7 --runs 8)
 add_test(NAME explain_worded_questions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/worded_questions.py $<TARGET_FILE:orrery>
   ${CMAKE_CURRENT_SOURCE_DIR}/worded_questions.txt)
-set_tests_properties(explain_planted_falsehoods explain_true_sentences PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+add_test(NAME explain_subjects COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/subject_test.py $<TARGET_FILE:orrery>)
+set_tests_properties(explain_planted_falsehoods explain_true_sentences
+  PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

@@ -41,7 +41,7 @@ TEST(Triggers, TwoFaultsThatAreEachEnoughAreBothNamed) {
   SCOPED_TRACE(to_text(answer));
   EXPECT_EQ(links_of(answer, LinkRole::Trigger).size(), 2U);
   EXPECT_THAT(answer.non_causes, IsEmpty());
-  EXPECT_THAT(answer.notes.at(0), AllOf(HasSubstr("none is needed by itself"),
+  EXPECT_THAT(answer.notes.at(0), AllOf(HasSubstr("None of these faults is needed by itself"),
                                         HasSubstr("Without both, the put succeeds.")));
 }
 

@@ -1,7 +1,6 @@
 #include "explain/narration/plain_names.h"
 
 #include <algorithm>
-#include <array>
 #include <tuple>
 
 #include "base/strings/split.h"
@@ -13,9 +12,6 @@ namespace {
 // A shorter word could be a number, or an ID that the user chose as a name.
 constexpr std::size_t kShortestId = 12;
 constexpr std::string_view kHexDigits = "0123456789abcdef";
-
-constexpr auto kBeforeLeaseId = std::to_array<std::string_view>(
-    {"ease ", "--lease=", "keep-alive ", "revoke ", "timetolive ", "the ID "});
 
 const rpc::LeaseGrantResponse* grant_in(const client::Call& call) {
   if (!call.answer || call.answer->error) return nullptr;
@@ -45,12 +41,10 @@ bool leads_to_user_text(std::string_view before) {
 
 // Empty if the ID has no name.
 std::string name_of_id(std::string_view before, std::uint64_t id, const sim::World& world) {
-  if (std::ranges::any_of(kBeforeLeaseId, [&](auto cue) { return before.ends_with(cue); })) {
-    const std::size_t number = granted_leases(world, LeaseId(static_cast<std::int64_t>(id))).size();
-    if (number != 0) return text("L{}", number);
-  }
-  const std::uint32_t member = leads_to_user_text(before) ? 0 : world.number_of(NodeId(id));
-  return member == 0 ? "" : text("n{}", member);
+  if (leads_to_user_text(before) && !before.ends_with("--lease=")) return {};
+  if (const std::uint32_t member = world.number_of(NodeId(id))) return text("n{}", member);
+  const std::size_t lease = granted_leases(world, LeaseId(static_cast<std::int64_t>(id))).size();
+  return lease == 0 ? "" : text("L{}", lease);
 }
 
 // "n1 has 3/4" and "entry 3/4" both mean the entry with term 3 and index 4.
@@ -119,17 +113,6 @@ std::string plain_violation(std::string sentence, const sim::World& world) {
   if (rest.starts_with(member + " ") || rest.starts_with(member + ":")) return rest;
   if (rest.starts_with("its ")) return text("{}'s {}", member, rest.substr(4));
   return text("on {}, {}", member, rest);
-}
-
-std::vector<std::uint32_t> members_named_in(std::string_view words, std::uint32_t member_count) {
-  std::vector<std::uint32_t> out;
-  for (const std::string_view word : split_fields(words, " ,.:'")) {
-    const std::uint32_t member =
-        word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)).value_or(0) : 0;
-    if (member >= 1 && member <= member_count && std::ranges::count(out, member) == 0)
-      out.push_back(member);
-  }
-  return out;
 }
 
 std::string_view plain_lane_name(server::LaneKind kind) {

@@ -23,9 +23,6 @@ std::string with_plain_names(std::string sentence, const sim::World& world);
 // The same for the sentence of a violation, which also loses its prefix "n1: " and Raft's notation "term/index".
 std::string plain_violation(std::string sentence, const sim::World& world);
 
-// The members whose names are in the text, in that order and each once.
-std::vector<std::uint32_t> members_named_in(std::string_view words, std::uint32_t member_count);
-
 // "Raft loop", "compaction"
 std::string_view plain_lane_name(server::LaneKind kind);
 

@@ -103,7 +103,8 @@ std::optional<narration::EntrySpan> overwritten_in(const narration::StepScene& s
 }
 
 // What kept the leader from committing the entry. It began with the append or a little later.
-std::string explain_stranding(Inquiry& inquiry, const EntryBirth& birth, std::size_t until) {
+std::string explain_stranding(Inquiry& inquiry, const EntryBirth& birth, std::size_t until,
+                              bool with_repair) {
   for (const Nanos later : {Nanos(0), millis(2), millis(100), millis(1000)}) {
     const Nanos time = inquiry.world_at(birth.step).now() + later.value();
     const std::size_t position = std::clamp(inquiry.position_at(time), birth.step, until - 1);
@@ -113,10 +114,74 @@ std::string explain_stranding(Inquiry& inquiry, const EntryBirth& birth, std::si
     if (obstacle.empty())
       obstacle = trace::lane_obstacle(world, birth.leader, {.kind = server::LaneKind::Raft});
     if (obstacle.blockers.empty()) continue;
-    inquiry.add_repair(obstacle.blockers, position, until);
+    if (with_repair) inquiry.add_repair(obstacle.blockers, position, until);
     return inquiry.blame(obstacle.blockers, position);
   }
   return {};
+}
+
+// A leadership that began while an entry was uncommitted.
+struct LaterLeader {
+  std::size_t elected = 0;
+  std::uint32_t member = 0;
+  Term term;
+  bool has_entry = false;
+};
+
+// Those after the entry's own term and up to `last`. A new leader appends an entry at once, so the logs show each term.
+std::vector<LaterLeader> leaders_after(Inquiry& inquiry, raft::EntryId entry, Term last,
+                                       std::size_t until) {
+  std::vector<LaterLeader> out;
+  for (Term term = entry.term + 1; term <= last; term = out.back().term + 1) {
+    const auto has_term = [&](const server::VolatileState* memory) {
+      return memory->raft.log().last_entry().term >= term;
+    };
+    const std::size_t step = inquiry.first_time(until, [&](const sim::World& world) {
+      return std::ranges::any_of(sim::all_running(world), has_term);
+    });
+    const sim::World& then = inquiry.world_at(step);
+    const auto running = sim::all_running(then);
+    const auto leader = std::ranges::find_if(running, has_term);
+    if (step == 0 || leader == running.end() || !(*leader)->raft.is_leader()) break;
+    const raft::Raft& raft = (*leader)->raft;
+    out.push_back({step, then.number_of(raft.id()), raft.term(), raft.log().has(entry)});
+  }
+  return out;
+}
+
+// A member that is down counts with what its disk had when it stopped.
+std::vector<std::string> holders_at(Inquiry& inquiry, raft::EntryId entry, std::size_t position) {
+  std::vector<std::string> out;
+  for (std::uint32_t no = 1; no <= inquiry.world_at(position).member_count(); ++no) {
+    const bool is_up = inquiry.world_at(position).member(no).up();
+    const trace::Blocker down{.at = server::member_address(no)};
+    const std::size_t next =
+        is_up ? position + 1 : trace::step_behind(down, inquiry.run(), position);
+    const auto* memory = next == 0 ? nullptr : sim::find_running(inquiry.world_at(next - 1), no);
+    if (memory == nullptr || !memory->raft.cluster().is_voter(memory->raft.id())) continue;
+    if (is_up ? memory->raft.log().has(entry) : narration::is_on_disk(*memory, entry))
+      out.push_back(text("n{}", no));
+  }
+  return out;
+}
+
+// Empty unless a later leader had brought the entry to a majority when the last of `leaders` was elected.
+std::string explain_lost_majority(Inquiry& inquiry, raft::EntryId entry,
+                                  const std::vector<LaterLeader>& leaders) {
+  const auto spreader =
+      std::ranges::find(leaders.rbegin(), leaders.rend(), true, &LaterLeader::has_entry);
+  if (spreader == leaders.rend()) return {};
+  const LaterLeader& winner = leaders.back();
+  const raft::Raft& raft = inquiry.world_at(winner.elected).member(winner.member).running().raft;
+  const Term last = raft.log().term_or_zero(Index(raft.log().last_index().value() - 1));
+  const std::vector<std::string> holders = holders_at(inquiry, entry, winner.elected);
+  if (last <= entry.term || holders.size() < raft::majority_of(raft.cluster().voters.ids().size()))
+    return {};
+  return text(
+      "By the end of term {}, a majority had it: {}. That does not commit an entry of an earlier "
+      "term (Figure 8 of the Raft paper). n{} could still win, because its log ended with an entry "
+      "of term {}.",
+      spreader->term.value(), narration::format_list(holders), winner.member, last.value());
 }
 
 class EntryInquiry {
@@ -296,21 +361,28 @@ std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index) {
   const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
   const auto lost = overwritten_in(scene);
   if (!lost || index < lost->first || index > lost->last) return {};
+  const raft::EntryId entry{scene.was->raft.log().term_or_zero(index), index};
   const EntryBirth birth = add_birth(inquiry, scene.was->raft.log().at(index), step - 1);
   const std::uint32_t successor = scene.message->from.no;
   const Term term = scene.raft_message->term;
-  const std::size_t elected = inquiry.since(
-      step, [&](const sim::World& world) { return known_leadership(world).term >= term; });
-  if (elected > birth.step && known_leadership(inquiry.world_at(elected)).term == term) {
-    inquiry.add(LinkRole::Spread, elected,
-                text("n{} becomes the leader of term {}.", successor, term.value()),
-                {"raft-logs", successor});
+  const std::vector<LaterLeader> leaders = leaders_after(inquiry, entry, term, step);
+  for (const LaterLeader& one : leaders) {
+    if (one.elected <= birth.step) continue;
+    const std::string_view has = one.has_entry ? ", with the entry" : ", without the entry";
+    inquiry.add(LinkRole::Spread, one.elected,
+                text("n{} becomes the leader of term {}{}.", one.member, one.term.value(),
+                     one.term == term ? "" : has),
+                {"raft-logs", one.member});
   }
   const std::string rule = text(
       "n{} became the leader of term {} without it, and a leader's log replaces its followers'.",
       successor, term.value());
   if (birth.step == 0) return rule;
-  const std::string cause = explain_stranding(inquiry, birth, step);
+  // A chain has no room for both the repair and several elections.
+  const std::string cause = explain_stranding(inquiry, birth, step, leaders.size() < 2);
+  if (const std::string spread = explain_lost_majority(inquiry, entry, leaders); !spread.empty())
+    return text("n{} appended {} as entry {}. {} {}", birth.leader, birth.what, index.value(),
+                spread, rule);
   return text("n{} appended {} as entry {}{}. {}", birth.leader, birth.what, index.value(),
               cause.empty() ? "" : ", but could not replicate it to a quorum, because " + cause,
               rule);

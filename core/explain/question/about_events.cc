@@ -160,7 +160,7 @@ void WatchInquiry::answer_missing(const mvccpb::Event& event) {
     sentence = explain_end(*ended);
     inquiry_.add(LinkRole::Spread, ended->request.last_step,
                  text("{} ends: {}.", name_, ended->request.result), view());
-  } else {
+  } else if (sentence = explain_failed_login(); sentence.empty()) {
     add_write(event);
     const trace::Obstacle found = state();
     inquiry_.add_faults(found.blockers, inquiry_.position());

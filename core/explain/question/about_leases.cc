@@ -48,6 +48,7 @@ class LeaseInquiry {
   LeaseInquiry(Inquiry& inquiry, LeaseId id)
       : inquiry_(inquiry), id_(id), name_(trace::LeaseNames(inquiry.world()).name_of(id)) {
     const server::VolatileState* memory = sim::find_furthest(inquiry.world());
+    inquiry.involve(id);
     exists_ = memory != nullptr && memory->lessor.find(id) != nullptr;
     if (!exists_ && memory != nullptr) end_ = origin_of_step(inquiry, find_end());
   }
@@ -212,6 +213,21 @@ class LeaseInquiry {
     return {};
   }
 
+  // The lease can outlast an outage that its client does not. Empty if no program had given up by `position`.
+  std::string explain_abandonment(std::size_t position) {
+    const FoundCall last = last_call(inquiry_.world_at(position),
+                                     [&](const client::Call& call) { return renews(call, id_); });
+    const client::Client* owner = sim::find_client(inquiry_.world_at(position), last.client);
+    if (!last || last.call->program == 0 || !has_given_up(*owner, last.call->program, position))
+      return {};
+    const auto followed =
+        follow_request(inquiry_, RequestTopic{last.client, last.number}, position);
+    if (!followed) return {};
+    return text(" c{}'s program {} had given up, because its last keep-alive failed: {}",
+                last.client, owner->programs().find(last.call->program)->name,
+                explain_failure(inquiry_, *followed, false));
+  }
+
   std::string explain_missing_renewal(const LeaseTimer& timer, std::size_t expired) {
     if (std::string idle = explain_idle_program(expired); !idle.empty()) return idle;
     const Nanos started = inquiry_.world_at(timer.started).now();
@@ -223,7 +239,7 @@ class LeaseInquiry {
       return text("c{}'s keep-alive was answered, but n{} did not see it.", lost.client,
                   timer.member);
     }
-    if (!lost) return "No client sent a keep-alive in that time.";
+    if (!lost) return "No client sent a keep-alive in that time." + explain_abandonment(expired);
     const auto followed = follow_request(inquiry_, RequestTopic{lost.client, lost.number}, expired);
     if (!followed) return text("c{}'s keep-alive did not get through.", lost.client);
     const trace::RequestTrace& trace = followed->trace;

@@ -8,6 +8,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/lock_wait.h"
 #include "explain/question/topics.h"
+#include "explain/question/watch_inquiry.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/lease_names.h"
 #include "explain/trace/watch_obstacles.h"
@@ -19,7 +20,9 @@ namespace {
 class LockInquiry {
  public:
   LockInquiry(Inquiry& inquiry, const Blob& lock)
-      : inquiry_(inquiry), lock_(lock), name_(narration::shown_key(lock)) {}
+      : inquiry_(inquiry), lock_(lock), name_(narration::shown_key(lock)) {
+    inquiry.involve(lock);
+  }
 
   // About the lock as a whole.
   void answer() {
@@ -45,6 +48,9 @@ class LockInquiry {
 
   void answer_about(const Contender& one) {
     add_start(one);
+    if (!one.believes() || !has_key(one))
+      inquiry_.expect(
+          ContenderOutcome{one.program->name, std::string(standing_of(inquiry_.world(), one))});
     if (one.waits()) return answer_waiting(one);
     if (one.believes()) {
       return conclude(text("Why does {} believe that it holds {}?", one.name(), name_),
@@ -236,11 +242,25 @@ class LockInquiry {
            !has_key(one);
   }
 
+  // The error is that of its watch, of its last call or of its session. The result begins with a space.
+  std::string explain_wait_error(const Contender& one) {
+    if (one.program->stopping) return {};
+    for (const auto& [number, watch] : one.owner->watches()) {
+      if (&watch != one.last_watch()) continue;
+      const WatchTopic topic{one.client, number};
+      const auto ended = follow_request(inquiry_, topic, inquiry_.position());
+      if (ended && ended->request.error)
+        return " " + WatchInquiry(inquiry_, topic, watch).explain_end(*ended);
+    }
+    return has_lost_key(one) ? " " + explain_loss(one.hold->key) : explain_last_call(one);
+  }
+
   std::string explain_exit(const Contender& one) {
     const client::Program& program = *one.program;
     std::string out = text("{} {}.", one.name(), program.over ? "has ended" : "is unlocking");
     if (!program.wait_error.empty())
-      return text("{} gave up waiting: {}.", one.name(), program.wait_error);
+      return text("{} gave up waiting: {}.{}", one.name(), program.wait_error,
+                  explain_wait_error(one));
     return out + (has_lost_key(one) ? " " + explain_loss(one.hold->key) : explain_last_call(one));
   }
 

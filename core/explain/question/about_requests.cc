@@ -135,7 +135,7 @@ std::string explain_no_response(Inquiry& inquiry, const FollowedRequest& followe
   inquiry.add_rule(trace.deciding_step != 0 ? trace.deciding_step : trace.blocked_at, trace.cause,
                    {"request-trace", attempt == nullptr ? 0 : attempt->member});
   if (with_effect && (more.empty() || trace.effect == trace::WriteEffect::Taken)) more = trace.note;
-  return more.empty() ? trace.cause : trace.cause + " " + more;
+  return trace.cause + date_of_cause(inquiry, trace) + (more.empty() ? "" : " " + more);
 }
 
 // -- successes
@@ -357,6 +357,22 @@ std::string deadline_text(const TracedRequest& request, const client::Call* call
               narration::time_text(Nanos(call->deadline - call->invoked)));
 }
 
+// A sentence after a space, if a put took effect only after a later write of its key had.
+std::string explain_late_write(Inquiry& inquiry, const FollowedRequest& followed) {
+  const auto* put = get_if<rpc::PutRequest>(&followed.request.request);
+  if (put == nullptr || followed.trace.outcome != RequestOutcome::TimedOut) return {};
+  const FoundCall later = last_call(inquiry.run().world(), [&](const client::Call& call) {
+    const std::int64_t revision = acknowledged_revision(call);
+    return call.invoked >= followed.request.ended && revision != 0 &&
+           revision < followed.trace.revision && writes_into(call.request, put->key, {});
+  });
+  if (!later) return {};
+  inquiry.note_cause(FoundCause::LateWrite);
+  return text(
+      " It overwrote {}, which was sent later. Only a transaction with a compare rules that out.",
+      add_call_link(inquiry, later, LinkRole::Setup));
+}
+
 void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
   const TracedRequest& request = followed.request;
   const bool is_waiting = followed.trace.outcome == RequestOutcome::Waiting;
@@ -381,12 +397,28 @@ void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
   // The short answer may have had no room for the write's fate.
   const std::string& note = followed.trace.note;
   const std::string fate = is_error || note.empty() || sentence.ends_with(note) ? "" : " " + note;
-  inquiry.conclude(sentence, is_waiting ? LinkRole::Outcome : LinkRole::Harm,
+  inquiry.conclude(sentence + explain_late_write(inquiry, followed),
+                   is_waiting ? LinkRole::Outcome : LinkRole::Harm,
                    is_waiting ? inquiry.position() : request.last_step,
                    is_waiting
                        ? text("c{} has no response yet.", request.client)
                        : text("c{}'s request fails: {}.{}", request.client, request.result, fate),
                    {"request-trace"});
+}
+
+// The lease that the call was granted, if it is gone although no client has revoked it. Otherwise 0.
+LeaseId lease_lost_by(const sim::World& world, const client::Call* call) {
+  if (call == nullptr || !call->answer || call->answer->error) return {};
+  const auto* grant =
+      get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call->answer->response));
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (grant == nullptr || memory == nullptr || memory->lessor.find(grant->id) != nullptr) return {};
+  const FoundCall revocation = last_call(world, [&](const client::Call& other) {
+    const auto* revoke =
+        trace::message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(other.request);
+    return revoke != nullptr && revoke->id == grant->id;
+  });
+  return revocation ? LeaseId() : grant->id;
 }
 
 Result<void> answer_request(Inquiry& inquiry, const RequestTopic& topic, bool asks_for_time) {
@@ -399,6 +431,7 @@ Result<void> answer_request(Inquiry& inquiry, const RequestTopic& topic, bool as
   const RequestOutcome outcome = followed->trace.outcome;
   if (outcome != RequestOutcome::Waiting) inquiry.move_to(followed->request.last_step);
   add_sending(inquiry, followed->request);
+  for (const trace::KeyRange& range : followed->request.keys) inquiry.involve(range.key);
   const bool has_succeeded =
       outcome == RequestOutcome::Ok || outcome == RequestOutcome::CompareFailed;
   if (asks_for_time && (has_succeeded || outcome == RequestOutcome::Error)) {
@@ -438,6 +471,17 @@ std::optional<FollowedRequest> follow_failure(Inquiry& inquiry, const FoundCall&
   return out;
 }
 
+std::string date_of_cause(Inquiry& inquiry, const trace::RequestTrace& trace) {
+  const std::size_t cursor = inquiry.run().position();
+  for (const trace::Blocker& blocker : trace.blockers) {
+    if (const std::size_t ended =
+            trace::step_ending(blocker, inquiry.run(), trace.blocked_at, cursor))
+      return text(" That was the state at step {}; the fault ended at step {}.", trace.blocked_at,
+                  ended);
+  }
+  return {};
+}
+
 void add_sending(Inquiry& inquiry, const TracedRequest& request) {
   inquiry.add(LinkRole::Setup, request.first_step,
               text("c{} sends \"{}\".", request.client, request.text), {"request-trace"});
@@ -456,6 +500,14 @@ std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed, b
 }
 
 Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic) {
+  // What became of a grant is what became of its lease.
+  const LeaseTopic lost{
+      lease_lost_by(inquiry.world(), find_call(inquiry.world(), topic.client, topic.call))};
+  if (lost.id != LeaseId(0) && topic.expected == UserExpects::Unsaid &&
+      ask_about_lease(inquiry, lost)) {
+    inquiry.topic() = lost;
+    return {};
+  }
   return answer_request(inquiry, topic, false);
 }
 

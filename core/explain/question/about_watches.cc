@@ -59,7 +59,9 @@ WatchInquiry::WatchInquiry(Inquiry& inquiry, const WatchTopic& topic, const clie
       topic_(topic),
       watch_(watch),
       name_(name_in_sentence(watch, topic.client)),
-      about_(watch.name.empty() ? name_ : "watch " + watch.name) {}
+      about_(watch.name.empty() ? name_ : "watch " + watch.name) {
+  inquiry.involve(watch.request.key);
+}
 
 std::string WatchInquiry::change_text(const mvccpb::Event& event) {
   const std::string key = narration::shown_key(event.kv.key);
@@ -152,6 +154,21 @@ trace::Obstacle WatchInquiry::state() {
   return out;
 }
 
+// A client logs in for each new stream, and gives the watch up if that is refused. Empty if it was not.
+std::string WatchInquiry::explain_failed_login() {
+  FoundCall login;
+  for (const auto& [number, call] : sim::find_client(inquiry_.world(), topic_.client)->calls()) {
+    if (call.watches_on == topic_.watch) login = {topic_.client, number, &call};
+  }
+  const auto failed =
+      login && login.call->login_failed ? follow_failure(inquiry_, login) : std::nullopt;
+  if (!failed) return {};
+  if (const auto followed = follow_request(inquiry_, topic_, failed->request.first_step))
+    add_reason_for_lag(followed->request);
+  return text("c{} gave up {}, because its login failed. {}", topic_.client, name_,
+              explain_failure(inquiry_, *failed, false));
+}
+
 // A watcher needs old revisions after its client has stopped reading, or has lost its connection.
 void WatchInquiry::add_reason_for_lag(const trace::TracedRequest& request) {
   for (const trace::RpcAttempt& attempt : request.attempts) {
@@ -178,7 +195,8 @@ std::string WatchInquiry::explain_end(const FollowedRequest& followed) {
           return cancel != nullptr && cancel->name == watch_.name;
         }));
   }
-  return explain_refusal(inquiry_, followed);
+  if (const std::string login = explain_failed_login(); !login.empty()) return login;
+  return explain_refusal(inquiry_, followed) + date_of_cause(inquiry_, followed.trace);
 }
 
 void WatchInquiry::answer_canceled() {
@@ -203,9 +221,10 @@ void WatchInquiry::answer_silent() {
       about_);
   add_creation();
   inquiry_.add_faults(found.blockers, inquiry_.position());
+  const std::string login = explain_failed_login();
   inquiry_.conclude(is_idle ? text("No watched key has changed since the start of {}.{}", name_,
                                    progress_text(inquiry_.world(), watch_))
-                            : found.text,
+                            : (login.empty() ? found.text : login),
                     LinkRole::Outcome, inquiry_.position(),
                     text("{} has no event to deliver.", name_), view());
 }

@@ -9,6 +9,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/askable.h"
 #include "explain/question/world_facts.h"
+#include "explain/trace/backward_search.h"
 #include "explain/trace/event_index.h"
 #include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
@@ -385,9 +386,11 @@ void add_request_questions(Askables& out, const sim::Timeline& timeline, const N
   std::vector<MadeCall> calls;
   add_simulated_calls(calls, world, only);
   trace::EventIndex index;
-  bool has_real_clients = false;
-  for (const auto& [no, client] : world.clients())
-    has_real_clients |= !client->external_clients().empty();
+  // The world forgets a real client's call once it has ended.
+  const bool has_real_clients =
+      trace::last_action(timeline, timeline.position(), [](const sim::Action& action) {
+        return sim::submitted<client::ExternalClientCommand>(action) != nullptr;
+      }) != 0;
   if (has_real_clients && (only == nullptr || calls.empty()))
     index.follow(timeline, timeline.position());
   for (const trace::TracedRequest& one : index.requests().all()) {

@@ -78,6 +78,11 @@ bool is_partition_step(Inquiry& inquiry, std::size_t step) {
   return narration_of_step.sentence.kind == "cut-off";
 }
 
+template <class Item>
+void add_once(std::vector<Item>& items, Item item) {
+  if (std::ranges::count(items, item) == 0) items.push_back(std::move(item));
+}
+
 // Drops the oldest links of the least telling roles.
 void shorten(std::vector<WhyLink>& links, std::size_t max_count) {
   for (const LinkRole role :
@@ -121,6 +126,14 @@ std::size_t Inquiry::timeouts_before(std::size_t position, std::int64_t tenths) 
 void Inquiry::ask(std::string text, std::string about) {
   question_.text = std::move(text);
   question_.about = std::move(about);
+}
+
+void Inquiry::involve(const Blob& key) {
+  add_once(question_.involved.keys, std::string(key.view()));
+}
+
+void Inquiry::involve(LeaseId lease) {
+  if (lease != LeaseId(0)) add_once(question_.involved.leases, lease);
 }
 
 void Inquiry::expect(WhyOutcome outcome, Nanos grace) {
@@ -280,7 +293,8 @@ WhyQuestion Inquiry::take_question() {
     const bool is_repeated = !out.empty() && out.back().step == link.step;
     const bool is_last = link.step == last_link_.step && link.role != LinkRole::Rule &&
                          link.role != LinkRole::Trigger;
-    if (is_repeated && link.role == LinkRole::Rule) out.pop_back();
+    if (is_repeated && link.role == LinkRole::Rule && out.back().role != LinkRole::Trigger)
+      out.pop_back();
     if ((is_repeated && link.role != LinkRole::Rule) || is_last || link.step > last_link_.step)
       continue;
     if (link.label.empty()) link.label = label_of_command(run().action_before(link.step));
@@ -291,6 +305,10 @@ WhyQuestion Inquiry::take_question() {
   // Before the first step, there is nothing that a replay could leave out.
   if (last_link_.step == 0) question_.outcome = {};
   if (last_link_.step != 0) out.push_back(std::move(last_link_));
+  for (const WhyLink& link : out | std::views::reverse) {
+    for (const std::uint32_t member : link.about.members)
+      add_once(question_.involved.members, member);
+  }
   return std::move(question_);
 }
 

@@ -63,6 +63,8 @@ class Inquiry : public trace::RunPast {
   void ask(std::string text, std::string about);
   // Names the outcome that replays should look for.
   void expect(WhyOutcome outcome, Nanos grace = {});
+  void involve(const Blob& key);
+  void involve(LeaseId lease);
   // Keeps the remedies that cannot bear on this cause from being offered.
   void note_cause(FoundCause cause) { question_.causes.push_back(cause); }
 

@@ -135,6 +135,13 @@ struct LockWaitOutcome {
   friend bool operator==(const LockWaitOutcome&, const LockWaitOutcome&) = default;
 };
 
+// A contender has failed, or has lost its key.
+struct ContenderOutcome {
+  std::string program;
+  std::string standing;  // its standing_of()
+  friend bool operator==(const ContenderOutcome&, const ContenderOutcome&) = default;
+};
+
 // Both programs believe that they hold the lock.
 struct TwoHoldersOutcome {
   std::string lock;
@@ -205,7 +212,7 @@ using OutcomeKinds =
           LeaseAliveOutcome, LockWaitOutcome, CompactionPendingOutcome, EntryUncommittedOutcome,
           SnapshotSentOutcome, MemberDownOutcome, MemberBehindOutcome, LeaderChangedOutcome,
           LeaderStayedOutcome, NoLeaderOutcome, NotLeaderOutcome, CallAllowedOutcome,
-          EventRepeatedOutcome, TwoHoldersOutcome>;
+          EventRepeatedOutcome, TwoHoldersOutcome, ContenderOutcome>;
 using WhyOutcome = Choice<OutcomeKinds, false>;
 
 }  // namespace orrery::explain

@@ -245,6 +245,17 @@ OutcomeCheck look_for(const LockWaitOutcome& outcome, const WhyTopic& /*topic*/,
   return same_if(10 * waited.value() > 9 * outcome.waited.value(), clause, clause);
 }
 
+OutcomeCheck look_for(const ContenderOutcome& outcome, const WhyTopic& /*topic*/,
+                      const sim::World& world) {
+  for (const Contender& one : contenders_for(world)) {
+    if (one.program->name != outcome.program) continue;
+    const std::string_view standing = standing_of(world, one);
+    const std::string clause = text("{} {}", one.name(), standing);
+    return same_if(standing == outcome.standing, clause, clause);
+  }
+  return unknown(text("{} does not ask for the lock", outcome.program));
+}
+
 // Once the first is about to lose its key unawares, the second's turn is only a matter of time.
 OutcomeCheck look_for(const TwoHoldersOutcome& outcome, const WhyTopic& /*topic*/,
                       const sim::World& world) {

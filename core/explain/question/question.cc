@@ -14,6 +14,7 @@
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/event_index.h"
+#include "explain/trace/step_subject.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -77,6 +78,9 @@ void conclude_step(Inquiry& inquiry, std::size_t step) {
   inquiry.ask(
       what.empty() ? text("Why did step {} happen?", step) : text("Why did this happen? {}", what),
       text("step {}", step));
+  if (step != 0)
+    inquiry.involve(
+        trace::subject_of(inquiry.world_at(step - 1), inquiry.run().action_before(step)).lease);
   inquiry.add_causes_of(step);
   inquiry.conclude(answer.text, LinkRole::Outcome, step, "", {});
 }
@@ -103,7 +107,10 @@ Result<void> answer_topic(Inquiry& inquiry) {
           [&](const AllowedRequestTopic& one) { return ask_about_allowed_request(inquiry, one); },
           [&](const ReceivedEventTopic& one) { return ask_about_received_event(inquiry, one); },
           [&](const LockTopic& one) { return ask_about_lock(inquiry, one); },
-          [&](const KeyTopic& one) { return ask_about_key(inquiry, one); },
+          [&](const KeyTopic& one) {
+            inquiry.involve(Blob(one.key));
+            return ask_about_key(inquiry, one);
+          },
           [&](const LeaseTopic& one) { return ask_about_lease(inquiry, one); },
           [&](const CompactionTopic& one) { return ask_about_compaction(inquiry, one); },
           [&](const FileSizeTopic& one) { return ask_about_file_size(inquiry, one); },

@@ -12,6 +12,7 @@
 
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "base/violation.h"
 #include "explain/question/link.h"
 #include "explain/question/outcome.h"
 #include "explain/question/topic.h"
@@ -34,6 +35,7 @@ enum class FoundCause : std::uint8_t {
   ClientCompaction,  // and not an automatic one
   TokenNotIdle,      // it was lost in another way, or is a JWT
   LeaderTransfer,
+  LateWrite,  // it took effect after its error, on top of a later write
 };
 
 struct WhyQuestion {
@@ -49,6 +51,7 @@ struct WhyQuestion {
   // Wording a question takes most of the work of answering it, so question_about() keeps what it found.
   UntestedAnswer found = {};
   std::vector<FoundCause> causes = {};
+  Involved involved = {};  // the members of its links, and the keys and leases that it is about
 
   friend bool operator==(const WhyQuestion&, const WhyQuestion&) = default;
 };

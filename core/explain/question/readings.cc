@@ -20,6 +20,7 @@
 #include "explain/question/question.h"
 #include "explain/question/typed_words.h"
 #include "explain/question/world_facts.h"
+#include "explain/trace/backward_search.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -173,8 +174,8 @@ struct WordTally {
   }
 };
 
-// A question must use half of the things that the words are about, which are those of the circumstances if the rest
-// names none. Returns the ones that it leaves if it does not.
+// A question must use every thing that the words are about, which are those of the circumstances if the rest names
+// none. Returns the ones that it leaves.
 std::vector<std::string> unused_things(const Vocabulary& vocabulary, const TypedWords& words) {
   for (const bool of_circumstances : {false, true}) {
     WordTally things;
@@ -186,8 +187,7 @@ std::vector<std::string> unused_things(const Vocabulary& vocabulary, const Typed
       if (is_thing) things.add(words[at], own.points() > 0);
       uses_name = uses_name || (!is_thing && own.is_subject);
     }
-    if (things.unused.size() > std::max<std::size_t>(things.used, uses_name ? 1 : 0))
-      return things.unused;
+    if (!things.unused.empty()) return things.unused;
     if (things.used > 0 || uses_name) break;
   }
   return {};
@@ -233,6 +233,22 @@ std::vector<std::string> unused_words(const Askable& question, const TypedWords&
 
 // -- ranking
 
+// A restart leaves no trace of a panic in the world. Each look costs a replay, so it takes only the last few.
+void add_past_panics(Askables& out, sim::Timeline timeline) {
+  constexpr int kMaxRestarts = 8;
+  std::size_t step = timeline.position();
+  for (int i = 0; i < kMaxRestarts; ++i) {
+    step = trace::last_action(timeline, step, [](const sim::Action& action) {
+      return holds_alternative<sim::Restart>(action);
+    });
+    if (step == 0) return;
+    const std::uint32_t no = get<sim::Restart>(timeline.action_before(step)).member;
+    const sim::World before = timeline.world_at(--step);
+    if (before.member(no).status() == server::Status::Panicked && timeline.world().member(no).up())
+      add_member_questions(out, before, no);
+  }
+}
+
 Askables askable_in(const sim::Timeline& timeline, const Names& names) {
   const sim::World& world = timeline.world();
   Askables out{{.topic = ViolationTopic{},
@@ -248,6 +264,7 @@ Askables askable_in(const sim::Timeline& timeline, const Names& names) {
   add_lock_questions(out, world, names);
   add_entry_question(out, world, {});
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) add_member_questions(out, world, no);
+  add_past_panics(out, timeline);
   return out;
 }
 
@@ -255,13 +272,16 @@ Askables askable_in(const sim::Timeline& timeline, const Names& names) {
 void add_reading(std::vector<Reading>& out, const sim::Timeline& timeline, const WhyTopic& topic) {
   // Only replays show what a violation did, and so what its answer is called.
   std::string title = "Why was an invariant violated?";
+  std::string answer;
   if (!holds_alternative<ViolationTopic>(topic)) {
     const auto question = question_about(timeline, topic);
     if (!question) return;
     title = narration::with_plain_names(question->text, timeline.world());
+    answer = narration::with_plain_names(question->found.sentence, timeline.world());
   }
   if (std::ranges::count(out, title, &Reading::text) == 0)
-    out.push_back({topic, std::move(title), "why " + to_text(topic, timeline.world())});
+    out.push_back(
+        {topic, std::move(title), "why " + to_text(topic, timeline.world()), std::move(answer)});
 }
 
 struct ScoredQuestion {
@@ -373,7 +393,7 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
   std::vector<ScoredQuestion> best = best_of(std::move(fitting), has_violation);
   Readings out;
   if (best.empty()) {
-    best = best_of(std::move(notable), has_violation);
+    best = best_of(notable, has_violation);
   } else {
     out.unused = unused_words(*best.front().question, typed);
     const bool is_sure = out.unused.empty() && !has_rival(timeline, best);
@@ -382,6 +402,11 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
   for (const ScoredQuestion& one : best) add_reading(out.all, timeline, one.question->topic);
   if (out.is_sure() && (out.all.empty() || out.all.front().topic != best.front().question->topic))
     out.fit = Readings::Fit::Nothing;
+  if (out.fit != Readings::Fit::Unsure) return out;
+  for (const ScoredQuestion& one : best_of(std::move(notable), has_violation)) {
+    if (out.all.size() < kMaxReadings && one.question->notability >= Notability::Unusual)
+      add_reading(out.all, timeline, one.question->topic);
+  }
   return out;
 }
 

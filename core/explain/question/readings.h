@@ -18,8 +18,9 @@ namespace orrery::explain {
 // One question that could be meant. ask_why() answers its topic.
 struct Reading {
   WhyTopic topic;
-  std::string text;     // "Why did w1 miss the put of shelf?"
-  std::string command;  // "why no event w1", which asks the same in the console
+  std::string text;         // "Why did w1 miss the put of shelf?"
+  std::string command;      // "why no event w1", which asks the same in the console
+  std::string answer = {};  // the short one, before any test
 
   friend bool operator==(const Reading&, const Reading&) = default;
 };
@@ -28,7 +29,7 @@ struct Readings {
   enum class Fit : std::uint8_t {
     Exact,  // the text is a form of `why`. The first reading is it, and has no text.
     Words,  // the first reading is how the words were understood, and the others fit less well
-    Unsure,  // several fit about equally, or the best leaves important words unused. None is answered.
+    Unsure,  // several fit about equally, or the best leaves a word unused. Notable ones fill the list.
     Nothing,  // no question fits, so the readings are the most notable ones, if the run has any
   };
   Fit fit = Fit::Nothing;

@@ -261,7 +261,18 @@ Result<WhyTopic> parse_watch(const sim::Timeline& timeline, const std::string& n
       text("there is no watch {} at this step; `events request` lists the watches", excerpt(name)));
 }
 
+const client::Program* named_program(const sim::World& world, const std::string& name) {
+  for (const auto& [no, client] : world.clients()) {
+    if (const client::Program* program = client->find_program(name)) return program;
+  }
+  return nullptr;
+}
+
 Result<WhyTopic> parse_lease(const sim::World& world, const std::string& name) {
+  const client::Program* program = named_program(world, name);
+  if (const auto* renewer =
+          program == nullptr ? nullptr : get_if<client::KeepAlive>(&program->work))
+    return LeaseTopic{renewer->lease};
   const trace::LeaseNames names(world);
   Result<LeaseId> id =
       fail(Errc::InvalidArgument,
@@ -288,6 +299,11 @@ bool names_member(std::string_view word) {
 const Noun* noun_of_name(const sim::Timeline& timeline, const std::string& word) {
   if (numbered(word, 'n')) return find_noun("member");
   if (!word.empty() && named_watch(timeline, word)) return find_noun("watch");
+  if (const client::Program* program = named_program(timeline.world(), word)) {
+    if (holds_alternative<client::LockHold>(program->work)) return find_noun("lock");
+    if (holds_alternative<client::KeepAlive>(program->work)) return find_noun("lease");
+    if (watch_of_program(timeline.world(), word)) return find_noun("watch");
+  }
   if (numbered(word, 'r')) return find_noun("request");
   if (numbered(word, 'w')) return find_noun("watch");
   return numbered(word, 'L') || word.starts_with("L-") ? find_noun("lease") : nullptr;
@@ -423,6 +439,7 @@ bool continues_sentence(const sim::Timeline& timeline, const TopicForm& form) {
   if (thing == Thing::Lock) return !contender_named(timeline.world(), form.name);
   if (thing == Thing::Watch || thing == Thing::ReceivedEvent || thing == Thing::PreviousValue)
     return !named_watch(timeline, form.name) && !watch_of_program(timeline.world(), form.name);
+  if (thing == Thing::Lease && named_program(timeline.world(), form.name) != nullptr) return false;
   if (thing == Thing::Lease && !is_question_word(form.name)) return !whole_number(form.name, 16);
   if (thing == Thing::Violation) return false;
   if (thing != Thing::Key) return true;

@@ -29,6 +29,8 @@ std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const WatchTopic
                                               std::size_t until);
 // Traces the call if it waits or has failed, unless it has taken effect all the same. `call` may be empty.
 std::optional<FollowedRequest> follow_failure(Inquiry& inquiry, const FoundCall& call);
+// A sentence after a space, if a fault that the trace tells in the present tense has ended by the cursor.
+std::string date_of_cause(Inquiry& inquiry, const trace::RequestTrace& trace);
 void add_sending(Inquiry& inquiry, const trace::TracedRequest& request);
 // Why the request failed or still waits, and with `with_effect`, whether it may still take effect.
 std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed,

@@ -19,6 +19,8 @@ class WatchInquiry {
   void answer_missed(const Blob& key);
   void answer_previous_value(const Blob& key);
   void answer_surprise(const Blob& key, EventSurprise surprise);
+  // requires: the watch has ended
+  std::string explain_end(const FollowedRequest& followed);
 
  private:
   // "the deletion of k1", "the put of k1 = v"
@@ -34,7 +36,7 @@ class WatchInquiry {
 
   // -- about_watches.cc
   trace::Obstacle state();
-  std::string explain_end(const FollowedRequest& followed);
+  std::string explain_failed_login();
   void add_reason_for_lag(const trace::TracedRequest& request);
   void answer_canceled();
   void answer_silent();

@@ -32,6 +32,7 @@ import outside_claims
 import raft_claims
 import refusal_claims
 import replay_claims
+import subject_claims
 import wait_claims
 from claim import Answer, Claim, NoSubject, Said, When
 from console import Console, Refused
@@ -43,7 +44,7 @@ from staged_runs import StagedRun, staged_runs
 
 CLAIMS = fault_claims.CLAIMS + raft_claims.CLAIMS + client_claims.CLAIMS
 CLAIMS += auth_claims.CLAIMS + lock_claims.CLAIMS + refusal_claims.CLAIMS + history_claims.CLAIMS + wait_claims.CLAIMS
-CLAIMS += narration_claims.CLAIMS + outside_claims.CLAIMS + replay_claims.CLAIMS
+CLAIMS += narration_claims.CLAIMS + outside_claims.CLAIMS + replay_claims.CLAIMS + subject_claims.CLAIMS
 KINDS = all_kinds()
 # What follows this is about a replay.
 CHANGE = re.compile(r"(?:Without (?!--)|With the fix)(?:`[^`]*`|[^,])*,")

@@ -112,11 +112,14 @@ void add_deciding_step(std::vector<Found>& found, CausalChain& trail, std::size_
                 .weight = kAlwaysShown});
 }
 
-// Lets a view highlight the members that the answer names.
-void add_named_members(DirectCause& reason, const sim::World& world) {
-  std::vector<std::uint32_t>& members = reason.about.members;
-  for (const std::uint32_t member : members_named_in(reason.text, world.member_count())) {
-    if (std::ranges::count(members, member) == 0) members.push_back(member);
+// Lets a view highlight the members that were in the way.
+void add_blocking_members(About& about, const std::vector<trace::Blocker>& blockers) {
+  for (const trace::Blocker& blocker : blockers) {
+    for (const server::Address& one : {blocker.at, blocker.to}) {
+      const bool is_member = one.kind == server::Address::Kind::Member && one.no != 0;
+      if (is_member && std::ranges::count(about.members, one.no) == 0)
+        about.members.push_back(one.no);
+    }
   }
 }
 
@@ -140,7 +143,7 @@ Answer why(trace::RunPast& past, std::size_t position) {
   const std::optional<trace::DecidingFact> fact = trail.deciding_fact(position);
   if (fact) {
     reason.text = fact->sentence;
-    add_named_members(reason, scene.after);
+    add_blocking_members(reason.about, fact->blockers);
   }
   Answer out{.text = with_plain_names(std::move(reason.text), scene.after), .causes = {}};
   std::vector<Found> found = way_back(past, position);

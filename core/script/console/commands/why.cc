@@ -208,9 +208,11 @@ std::string action_lines(Interpreter& on, const std::string& query) {
 void ask_back(Interpreter& on, const explain::Readings& readings, AnswerFormat format) {
   if (format == AnswerFormat::Json)
     return on.print(with_readings(explain::to_json(explain::WhyAnswer()), readings));
-  say_explanation(
-      on, text("Which question do you mean? {}{}\n",
-               explain::as_sentence(explain::doubt_text(readings)), reading_lines(readings.all)));
+  std::string out =
+      "Which question do you mean? " + explain::as_sentence(explain::doubt_text(readings));
+  for (const explain::Reading& one : readings.all)
+    out += reading_lines(std::span(&one, 1)) + (one.answer.empty() ? "" : "\n    " + one.answer);
+  say_explanation(on, out + "\n");
 }
 
 Result<void> why_question(Interpreter& on, const std::string& words, AnswerFormat format) {
@@ -261,13 +263,8 @@ std::set<std::string> commands_after(const sim::Timeline& run, std::size_t posit
   return out;
 }
 
-Result<void> enter_branch(Interpreter& on, const explain::Counterfactual& other) {
-  const std::set<std::string> unchanged = commands_after(on.timeline(), other.fork);
-  if (const auto gone = on.go_to(other.fork); !gone) return gone;
-  const bool is_taken =
-      std::ranges::count(on.timeline().branches(), other.branch, &sim::Branch::name) > 0;
-  if (const auto begun = on.start_branch(is_taken ? std::string() : other.branch); !begun)
-    return begun;
+Result<void> play_actions(Interpreter& on, const explain::Counterfactual& other,
+                          const std::set<std::string>& unchanged) {
   for (const sim::Action& recorded : other.actions) {
     // The interpreter asks the programs for their replies itself.
     if (holds_alternative<sim::Reply>(recorded)) continue;
@@ -280,6 +277,23 @@ Result<void> enter_branch(Interpreter& on, const explain::Counterfactual& other)
     if (const auto done = on.perform(*action); !done) return done;
   }
   return on.process_program_replies();
+}
+
+Result<void> enter_branch(Interpreter& on, const explain::Counterfactual& other) {
+  const std::set<std::string> unchanged = commands_after(on.timeline(), other.fork);
+  if (const auto gone = on.go_to(other.fork); !gone) return gone;
+  const bool is_taken =
+      std::ranges::count(on.timeline().branches(), other.branch, &sim::Branch::name) > 0;
+  if (const auto begun = on.start_branch(is_taken ? std::string() : other.branch); !begun)
+    return begun;
+  // The replay has the conditional faults and the ends of the timed ones, so they must not fire a second time.
+  Conditions waiting = std::exchange(on.conditions(), {});
+  Result<void> done = play_actions(on, other, unchanged);
+  std::vector<DueFault> played;
+  waiting.endings().take_due(on.world(), played);
+  waiting.checkpoint(on.timeline());
+  on.conditions() = std::move(waiting);
+  return done;
 }
 
 Result<explain::Counterfactual> counterfactual_for(const sim::Timeline& run, std::size_t step,

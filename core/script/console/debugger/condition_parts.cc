@@ -182,6 +182,9 @@ Topics behind_term(const ReadTerm& term, const sim::Timeline& timeline) {
       (subject == Kind::Watch && member_number(timeline.world(), term.argument(0)) != 0))
     return behind_member_term(term, timeline);
   if (subject != Kind::Watch) return {};
+  // A lock's watch is a detail of its contender.
+  Topics named = parsed_topics(timeline, quoted(term.argument(0)));
+  if (!named.empty() && holds_alternative<explain::LockTopic>(named.front())) return named;
   const bool lacks_event =
       term.is_too_low && is_term_among(term.name, "events revision revisions values");
   return parsed_topics(timeline, (lacks_event ? "no event " : "watch ") + quoted(term.argument(0)));

@@ -149,6 +149,8 @@ class Asker {
       for (const std::uint32_t no : one.about.members) known.insert(text("n{}", no));
       known.insert(text("c{}", one.about.client));
     }
+    // The fact behind an error names members that no step of the chain ran on, such as a later leader.
+    if (answer.names_fact) return {};
     for (const std::string& one : named_in(answer.text)) {
       if (!known.contains(one) && !is_crash(position)) return "about something else: " + one;
     }

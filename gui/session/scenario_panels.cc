@@ -106,6 +106,7 @@ void ScenarioPanels::list_lines() {
   for (const scenario::UserLine& line : all.lines()) {
     const scenario::LineResult result = result_of(line, seen);
     const std::string* earlier = all.earlier_result(line);
+    const bool has_client = result.client.kind != result::ClientResult::Kind::None;
     if (line.begin < host_.position() && line.end > line.begin) lines_.current = lines_.rows.size();
     lines_.rows.push_back({.text = line.text,
                            .result = result.text,
@@ -113,7 +114,9 @@ void ScenarioPanels::list_lines() {
                            .is_bad = result.is_bad,
                            .is_fault = line.kind == Fault || line.kind == WaitingFault,
                            .is_waiting = line.kind == WaitingFault,
-                           .has_client = result.client.kind != result::ClientResult::Kind::None});
+                           .has_client = has_client,
+                           .can_follow = has_client && result.client.work.kind !=
+                                                           result::StartedWork::Kind::Program});
   }
   if (found_ && (found_->edits != all.edit_count() || found_->line >= lines_.rows.size()))
     found_.reset();
@@ -190,6 +193,7 @@ void ScenarioPanels::apply_to_lines(std::string_view verb, const Words& words,
 void ScenarioPanels::apply_to_line(std::string_view verb, std::size_t index) {
   if (verb == "line") choose_line(index);
   if (verb == "why") ask_why(index);
+  if (verb == "follow") follow_line(index);
   if (verb == "edit" && lines_.is_editable)
     lines_.draft = {.at = index, .replaces = true, .lines = {{.text = lines_.rows[index].text}}};
   if (verb == "delete" && run_edit(text("scenario delete {}", index + 1))) lines_.selected.reset();
@@ -263,18 +267,29 @@ bool ScenarioPanels::run_edit(const std::string& command) {
   return is_done;
 }
 
-// A result is what became of a line by the end of the run, so the question is asked there.
-void ScenarioPanels::ask_why(std::size_t index) {
+// "r3" or "w1". It leaves the cursor at the run's end.
+std::string ScenarioPanels::name_of_work(std::size_t index) {
   const result::StartedWork work =
       result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter())).client.work;
   host_.scrub(host_.branch().length());
+  if (work.kind != result::StartedWork::Kind::Call) return work.name;
   scene::RequestFacts& facts = host_.requests();
   facts.follow(host_.timeline());
-  const bool is_call = work.kind == result::StartedWork::Kind::Call;
-  host_.explainer().apply(
-      "why words why " +
-      (is_call ? trace::request_name(facts.requests().of_call(work.client, work.call))
-               : work.name));
+  return trace::request_name(facts.requests().of_call(work.client, work.call));
+}
+
+// A result is what became of a line by the end of the run, so the question is asked there.
+void ScenarioPanels::ask_why(std::size_t index) {
+  host_.explainer().apply("why words why " + name_of_work(index));
+}
+
+void ScenarioPanels::follow_line(std::size_t index) {
+  const std::size_t sent =
+      result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter()))
+          .client.work.step;
+  const std::string name = name_of_work(index);
+  host_.scrub(sent);
+  host_.execute("follow " + name);
 }
 
 }  // namespace orrery::gui

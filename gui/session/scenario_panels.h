@@ -11,7 +11,7 @@
 //   outcomes menu NAME, breach         outcomes fault KIND=TIME  switch it on or off
 //   outcomes try ROW COLUMN            outcomes earlier, later, ask, find TEXT
 // Both also take the drags of Item::drag. The front end handles `scenario copy`, with script(), and `outcomes source
-// FILE:LINE` itself.
+// FILE:LINE` itself. It shows Source for `scenario follow N`.
 //   in: scenario_panels.cc (the lines), scenario_map.cc (the map)
 #pragma once
 
@@ -33,6 +33,7 @@ class Controller;
 inline constexpr std::string_view kScenarioPanel = "scenario";
 inline constexpr std::string_view kOutcomesPanel = "outcomes";
 inline constexpr std::string_view kCopyScenarioAction = "scenario copy";
+inline constexpr std::string_view kFollowLineAction = "scenario follow ";
 inline constexpr const char* kFindOutcomeAction = "outcomes ask";
 inline constexpr const char* kFindOutcomeLabel = "Can it happen? Find an outcome in your scenario";
 inline constexpr std::string_view kShowSourceAction = "outcomes source ";
@@ -101,7 +102,9 @@ class ScenarioPanels {
   void drag_line(const Words& words);
   void fix_draft(std::size_t index, std::string_view typed);
   bool run_edit(const std::string& command);
+  std::string name_of_work(std::size_t index);
   void ask_why(std::size_t index);
+  void follow_line(std::size_t index);
   void changed();
 
   // -- scenario_map.cc

@@ -119,6 +119,13 @@ test('the web app opens a lab from its package, and still has it after a reload'
   assert.match(orrery('grade zuyue record.json'), /3 of 3 points/);
 });
 
+test('the web app reports a letter that no font has', async () => {
+  await open(`file://${resolve(site)}/orrery.html`);
+  assert.equal(await page.ask('missingFontNotice("café")'), '');
+  // Hardly any font has the third plane of ideographs.
+  assert.match(await page.ask('missingFontNotice("a \\u{31348}")'), /U\+31348/);
+});
+
 test('a shared script tells its own story, and hides an answer until it is asked for', async () => {
   orrery('share labs/90-zuyue/scenario.crank');
   await open(`file://${folder}/scenario.html`);

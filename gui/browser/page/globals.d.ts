@@ -7,6 +7,7 @@
 /// <reference path="./figure.js" />
 /// <reference path="./figure_parts.js" />
 /// <reference path="./forms.js" />
+/// <reference path="./missing_font.js" />
 /// <reference path="./panel_host.js" />
 /// <reference path="./picture_panel.js" />
 /// <reference path="./program_sheet.js" />

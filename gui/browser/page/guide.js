@@ -193,6 +193,8 @@ class Guide {
     at('guide-body').replaceChildren(make('h2', {}, part.name.charAt(0).toUpperCase() + part.name.slice(1)), ...this.outcome(), ...this.wayShown(),
       ...lab.question && !lab.task ? this.question() : [], ...said, ...lab.task ? this.question() : [], ...this.hints(),
       folded('Earlier text of this part', lab.earlier), folded('Background', part.told), reading, this.ways());
+    const noFont = missingFontNotice(at('guide').textContent);
+    if (noFont) at('guide-body').prepend(make('p', { className: 'card', role: 'status' }, noFont));
     const page = [lab.part, lab.said, lab.task, lab.question?.text].join();
     if (page !== this.page) at('guide-body').scrollTop = 0;
     else if (lab.hints.length > this.hintsShown) [...at('guide-body').querySelectorAll('.hint')].at(-1)?.scrollIntoView({ block: 'nearest' });

@@ -43,6 +43,7 @@ class Scenario {
   async apply(action) {
     const { run } = this.page;
     if (action.startsWith(kShowSourceAction)) return this.showSource(action.slice(kShowSourceAction.length));
+    if (action.startsWith('scenario follow ')) await this.page.toolbar.switchTo('source');
     this.nextMove = this.isApplying && / drag .*over/.test(action) ? action : '';
     if (this.nextMove) return undefined;
     this.isApplying = true;

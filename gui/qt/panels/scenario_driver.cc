@@ -35,6 +35,7 @@ void ScenarioDriver::apply(const std::string& action) {
     return QApplication::clipboard()->setText(q(session_->scenario_panels().script()));
   if (action.starts_with(kShowSourceAction))
     return show_source_(q(action.substr(kShowSourceAction.size())));
+  if (action.starts_with(kFollowLineAction)) show_source_({});
   session_->scenario_panels().apply(action);
 }
 

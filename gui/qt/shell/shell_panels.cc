@@ -112,7 +112,7 @@ void WindowShell::make_scenario_panels() {
   add_panel(q(kOutcomesPanel), "What could go wrong?", {.widget = map});
   const auto show_code = [this](const QString& place) {
     Q_EMIT source_requested();
-    show_source(place);
+    if (!place.isEmpty()) show_source(place);
   };
   new ScenarioDriver(session_, {lines, map}, show_code, this);
 }

@@ -20,6 +20,7 @@ struct ScenarioRow {
   bool is_fault = false;
   bool is_waiting = false;  // a `when`
   bool has_client = false;  // Why? can ask about its result
+  bool can_follow = false;  // it is a call or a watch
   bool can_differ = false;  // the map has seen it end otherwise
 };
 

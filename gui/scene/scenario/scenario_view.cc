@@ -116,6 +116,10 @@ class ScenarioList {
                one.is_bad ? Face::DenseStrong : Face::Dense);
     if (one.has_client && (one.is_bad || model_.selected == index))
       flow.link("Why?", "Why this result?", text("scenario why {}", index + 1));
+    if (one.can_follow && model_.selected == index) {
+      flow.link("Follow", "Follow this request through the code",
+                text("scenario follow {}", index + 1));
+    }
     if (one.can_differ) {
       flow.link("can end otherwise", "Show how this line can end otherwise",
                 text("outcomes subject {}", index + 1));

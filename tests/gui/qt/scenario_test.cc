@@ -84,6 +84,15 @@ TEST_F(ScenarioByHand, DragsAFaultAlongARowAndKeepsIt) {
   EXPECT_TRUE(panel("revisions").isVisible());
 }
 
+TEST_F(ScenarioByHand, FollowsAnEarlierRequestFromItsLine) {
+  click("scenario", "3. put a 1");
+  const std::size_t answered = user.session().position();
+  click("scenario", "Follow this request");
+  EXPECT_LT(user.session().position(), answered);
+  EXPECT_TRUE(panel("source").isVisible());
+  EXPECT_THAT(panel("source").picture().text_twin(), ::testing::HasSubstr("Follow r1"));
+}
+
 TEST_F(ScenarioByHand, FindsAnOutcomeFromTheMenu) {
   user.press(Qt::Key_F4, Qt::ShiftModifier);
   wait();

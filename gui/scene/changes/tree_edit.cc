@@ -229,9 +229,10 @@ class MoveRecorder {
       return text("{} and its parent were both red, with no red uncle, and formed a line below {}",
                   name(*nodes_[up].children[down < up ? 1 : 0]), name(down));
     }
-    if (step == RbStep::NearNephew)
+    if (step == RbStep::NearNephew) {
       return text("The short path's sibling, {}, had a red child only on the inner side",
                   name(down));
+    }
     return text("The {} side of {} was a black node short and {} {}", down < up ? "left" : "right",
                 name(down), name(up),
                 step == RbStep::RedSibling ? "was red" : "had a red outer child");

@@ -339,9 +339,10 @@ class TreePainter {
     for (const std::size_t node : shown) ranges.push_back(range_of(node));
     const Bytes prefix = shared_prefix(ranges);
     double out = px(kNarrowestTreeBox);
-    for (const Interval& range : ranges)
+    for (const Interval& range : ranges) {
       out =
           std::max(out, canvas_.text_width(range_label(range, prefix), Face::MonoStrong) + px(14));
+    }
     return out;
   }
 

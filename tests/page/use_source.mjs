@@ -103,7 +103,7 @@ async function stepAcrossGoroutines() {
   await page.click('#tab-stack');
   for (let i = 0; i < 22 && !/commits entry/.test(await namesIn('source')); ++i) await click('source', 'Follow the put');
   const committed = await step();
-  await page.press('F11');
+  await click('source', 'Go on with entry');
   assert(await step() > committed);
   assert.match(await namesIn('stack'), /raft_loop at [^]*maybe_commit at /);
   await click('goroutines', 'put handler waits');

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "explain/trace/backward_search.h"
 #include "sim/world_lookups.h"
@@ -61,6 +62,18 @@ const TrailStep* step_on(const Trail* trail, std::size_t step) {
   return trail != nullptr && trail->steps().contains(step) ? &trail->steps().at(step) : nullptr;
 }
 
+std::optional<HandOver> input_of(RunFlow& run, std::size_t step, const Cargoes& wanted,
+                                 const Trail* trail) {
+  const TrailStep* known = step_on(trail, step);
+  return known != nullptr && known->cause ? known->cause : main_input(run, step, wanted);
+}
+
+// If the step sends the trail's subject again, the step that had it last. Otherwise 0.
+std::size_t kept_since(const Trail* trail, std::size_t step) {
+  const TrailStep* known = step_on(trail, step);
+  return known != nullptr && known->resends ? known->previous : 0;
+}
+
 // The call of a real client is in no list of the simulator, so its first step is not known.
 std::optional<Followed> subject_at(RunFlow& run, std::size_t step) {
   const trace::StepSubject subject = run.at(step).subject;
@@ -73,6 +86,12 @@ std::optional<Followed> subject_at(RunFlow& run, std::size_t step) {
   });
   if (first == 0) return std::nullopt;
   return Followed{Followed::Kind::Call, subject.client, subject.call, first};
+}
+
+// The first step of a chain that has a subject sets it. Returns whether this step began that subject.
+bool passes_start_of(std::optional<Followed>& subject, RunFlow& run, std::size_t step) {
+  if (!subject && step != 0) subject = subject_at(run, step);
+  return subject && subject->first_step == step;
 }
 
 // Whether `step` only goes on with what its goroutine did at `from`, or had from the start.
@@ -149,24 +168,20 @@ CauseChain causes_of(RunFlow& run, std::size_t step, Cargoes wanted, const Trail
   std::optional<Followed> subject;
   bool has_kept_subject = false;
   const auto ending = [&](Origin origin) {
-    const bool is_lost = !has_kept_subject && origin != Origin::Start;
-    return CauseChain{std::move(hops), origin, step, is_lost ? subject : std::nullopt};
+    if (has_kept_subject || origin == Origin::Start) subject.reset();
+    return CauseChain{std::move(hops), origin, step, subject};
   };
   for (;;) {
-    if (!subject && step != 0) subject = subject_at(run, step);
-    has_kept_subject = has_kept_subject || (subject && subject->first_step == step);
+    has_kept_subject |= passes_start_of(subject, run, step);
     const std::optional<Origin> origin = origin_at(run, step, hops.empty());
-    const TrailStep* known = step_on(trail, step);
-    const bool resends = known != nullptr && known->resends && origin != Origin::Start;
-    if (origin && !resends) return ending(*origin);
+    const std::size_t kept = origin == Origin::Start ? 0 : kept_since(trail, step);
+    if (origin && kept == 0) return ending(*origin);
     if (hops.size() == max_hops) return ending(Origin::TooFar);
-    if (resends) {
-      hops.push_back({{}, known->previous, step, true});
-      step = known->previous;
+    if (kept != 0) {
+      hops.push_back({{}, kept, std::exchange(step, kept), true});
       continue;
     }
-    const std::optional<HandOver> input =
-        known != nullptr && known->cause ? known->cause : main_input(run, step, wanted);
+    const std::optional<HandOver> input = input_of(run, step, wanted, trail);
     if (!input && is_due_by_timer(run, step)) return ending(Origin::Timer);
     step = add_hop(run, step, input, hops, wanted);
   }

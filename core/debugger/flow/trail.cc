@@ -24,6 +24,12 @@ bool begins_work(const std::map<std::size_t, TrailStep>& steps, const TrailStep&
   return step.work != PhaseWork::None && (!step.cause || steps.at(step.previous).work != step.work);
 }
 
+// What a watch gets without a cause is a new event.
+bool is_resend(const TrailStep& step, bool has_taken, const Followed& subject) {
+  return !has_taken && !step.put.empty() && step.previous != 0 &&
+         subject.kind != Followed::Kind::Watch;
+}
+
 }  // namespace
 
 Trail::Trail(const Followed& subject)
@@ -186,8 +192,7 @@ void Trail::read(const StepFlow& flow) {
     last_step_ = read_;
   }
   step.previous = previous_of(step, has_taken);
-  step.resends = !has_taken && !step.put.empty() && step.previous != 0 &&
-                 subject_.kind != Followed::Kind::Watch;
+  step.resends = is_resend(step, has_taken, subject_);
   if (step.previous != 0) step.gaps = steps_.at(step.previous).gaps + (step.cause ? 0U : 1U);
   steps_.emplace(read_, std::move(step));
 }

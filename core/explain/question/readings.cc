@@ -314,6 +314,14 @@ std::vector<ScoredQuestion> best_of(std::vector<ScoredQuestion> scored,
   return out;
 }
 
+void fill_with_notable(std::vector<Reading>& out, const sim::Timeline& timeline,
+                       const std::vector<ScoredQuestion>& notable) {
+  for (const ScoredQuestion& one : notable) {
+    if (out.size() < kMaxReadings && one.question->notability >= Notability::Unusual)
+      add_reading(out, timeline, one.question->topic);
+  }
+}
+
 // Two forms of `why` can lead to one answer, and two calls can fail for one reason.
 bool has_same_answer(const sim::Timeline& timeline, const Askable& one, const Askable& other) {
   const auto first = question_about(timeline, one.topic);
@@ -402,11 +410,8 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
   for (const ScoredQuestion& one : best) add_reading(out.all, timeline, one.question->topic);
   if (out.is_sure() && (out.all.empty() || out.all.front().topic != best.front().question->topic))
     out.fit = Readings::Fit::Nothing;
-  if (out.fit != Readings::Fit::Unsure) return out;
-  for (const ScoredQuestion& one : best_of(std::move(notable), has_violation)) {
-    if (out.all.size() < kMaxReadings && one.question->notability >= Notability::Unusual)
-      add_reading(out.all, timeline, one.question->topic);
-  }
+  if (out.fit == Readings::Fit::Unsure)
+    fill_with_notable(out.all, timeline, best_of(std::move(notable), has_violation));
   return out;
 }
 

@@ -127,6 +127,9 @@ class MoveRecorder {
     for (const Node* one : std::array<const Node*, 3>{node->left.get(), node, node->right.get()}) {
       if (one == node || (one != nullptr && reaches_children)) touched.push_back(state_of(*one));
     }
+    const auto is_outdated = [](const NodeEdit& one) { return one.old_max != one.max; };
+    if (rotates && std::ranges::any_of(touched, is_outdated))
+      moves_.back().sentence += " Max is fixed later.";
     recolor(step, top, touched);
     change_max(step, std::move(touched));
   }
@@ -253,7 +256,8 @@ class MoveRecorder {
   std::string recoloring_reason(RbStep step, std::size_t top) const {
     if (step == RbStep::RedRoot) return "because the root is always black";
     if (step == RbStep::Unlink) return "to make up for the black node that was above it";
-    if (step == RbStep::OuterChild) return "so that no red node has a red child";
+    if (step == RbStep::OuterChild)
+      return "so that no red node has a red child, and all paths have equally many black nodes";
     if (step == RbStep::FarNephew) return "so that all paths have equally many black nodes again";
     if (step == RbStep::RedUncle) {
       const auto& [left, right] = nodes_[top].children;

@@ -55,8 +55,7 @@ std::vector<FaultMoment> real_moments_near(const Baseline& on, const FaultMoment
 
 std::string moment_text(const Baseline& on, const FaultMoment& moment) {
   const std::string line = excerpt(on.lines()[moment.line].text);
-  return moment.event ? text("\"{}\" in `{}`", moment.label, line)
-                      : text("the start of `{}`", line);
+  return moment.event ? text("\"{}\" in {}", moment.label, line) : text("the start of {}", line);
 }
 
 std::string window_text(const Baseline& on, const Goal& goal, const FaultCandidate& found,

@@ -112,13 +112,13 @@ class Search(unittest.TestCase):
         row = next(row for row in map_of(LOST_DELETE, "7 --during 5")["rows"] if row["title"] == "n1 crashes")
         band = next(band for band in row["bands"] if band["verdict"] == "broken")
         self.assertNotEqual(band["begins"]["event"], band["ends"]["event"])
-        window = f'from "{band["begins"]["event"]}" in `compact 7` until just before "{band["ends"]["event"]}"'
+        window = f'from "{band["begins"]["event"]}" in "compact 7" until just before "{band["ends"]["event"]}"'
         self.assertIn(window, fuzz(LOST_DELETE, "--goal", "missed-event", "--only", "crashes").stdout)
 
     def test_a_second_fault_finds_what_the_first_left_on_the_disk(self):
-        lines = ["cluster 1 --bug defrag_reuses_tmp_file", "settle", "put a 1", "run 200ms", "defrag", "del a",
-                 "put b 1", "compact 4", "run 200ms", "defrag", "run 200ms", "get a"]  # fmt: skip
-        found = fuzz(lines, "--only", "crashes")
+        lines = ["cluster 1 --bug defrag_reuses_tmp_file", "settle", "put a 1", "run 200ms", "defrag", "run 2s", "del a",
+                 "put b 1", "compact 4", "run 200ms", "defrag", "run 200ms", "run 5s"]  # fmt: skip
+        found = fuzz(lines, "--only", "crashes", "--goal", 'n1.exists("a") and n1.compacted == 4')
         self.assertEqual(found.returncode, 1, found.stderr)
         self.assertRegex(found.stdout, r"(?s)\nwhen n1:defrag.* keep all.*\ncrash n1")
 

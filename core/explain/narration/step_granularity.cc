@@ -117,7 +117,8 @@ bool StepPress::stops_at(const StepNarration& step_narration) const {
 
 Rank stop_rank(const sim::World& before, const sim::Action& action, const sim::World& after,
                const Sentence& sentence) {
-  if (ends_compaction_stage(before, action, after)) return std::min(sentence.rank, Rank::Story);
+  if (ends_compaction_stage(before, action, after) || enters_crash_window(before, action, after))
+    return std::min(sentence.rank, Rank::Story);
   const bool is_routine = sentence.rank == Rank::Story &&
                           std::ranges::count(kReplicationKinds, sentence.kind) > 0 &&
                           awaits_only_compaction(before);

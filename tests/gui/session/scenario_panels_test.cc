@@ -75,7 +75,8 @@ TEST_F(ScenarioPanelsTest, EscapeStopsALongEditAndKeepsTheRun) {
 TEST_F(ScenarioPanelsTest, ASavedRunKeepsItsExpectations) {
   on.type("cluster 3|settle|put a 1|expect exists(\"a\")|get a");
   const std::vector<std::string> before = texts();
-  on.type(text("save {}|cluster 1|load {}", on.path("run.orrery"), on.path("run.orrery")));
+  on.type(text("save {}|cluster 1", on.path("run.orrery")));
+  ASSERT_TRUE(on.open({on.path("run.orrery")}));
   EXPECT_EQ(texts(), before);
 }
 

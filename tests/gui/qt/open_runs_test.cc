@@ -211,7 +211,9 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
 TEST_P(RandomMenuActions, SavingAndReopeningKeepsBranchesMarksBreakpointsPinsAndTheStep) {
   user_.enter(u"until leader != none"_s);
   QString kinds;
-  for (int i = 0; i < 100; ++i) {
+  const std::array wanted{" from main", "\nmark ", "\nbreak ", "\npin "};
+  const auto is_made = [&](const char* kind) { return kinds.contains(q(kind)); };
+  for (int i = 0; i < 100 || (i < 400 && !std::ranges::all_of(wanted, is_made)); ++i) {
     act(false);
     if (i % 20 != 19) continue;
     SCOPED_TRACE(done_.join(u" | "_s).toStdString());
@@ -225,9 +227,7 @@ TEST_P(RandomMenuActions, SavingAndReopeningKeepsBranchesMarksBreakpointsPinsAnd
     EXPECT_EQ(again.world().digest(), session().world().digest());
     kinds += saved;
   }
-  for (const char* kind : {" from main", "\nmark ", "\nbreak ", "\npin "}) {
-    EXPECT_TRUE(kinds.contains(q(kind))) << "the actions made no" << kind;
-  }
+  for (const char* kind : wanted) EXPECT_TRUE(is_made(kind)) << "the actions made no" << kind;
 }
 
 TEST_P(RandomMenuActions, NoActionMakesAnEarlierStepUnreachableWithoutAConfirmation) {

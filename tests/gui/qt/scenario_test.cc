@@ -90,7 +90,7 @@ TEST_F(ScenarioByHand, FollowsAnEarlierRequestFromItsLine) {
   click("scenario", "Follow this request");
   EXPECT_LT(user.session().position(), answered);
   EXPECT_TRUE(panel("source").isVisible());
-  EXPECT_THAT(panel("source").picture().text_twin(), ::testing::HasSubstr("Follow r1"));
+  EXPECT_THAT(panel("source").picture().text_twin(), ::testing::HasSubstr("Follow the put of a"));
 }
 
 TEST_F(ScenarioByHand, FindsAnOutcomeFromTheMenu) {

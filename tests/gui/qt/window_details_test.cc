@@ -83,7 +83,9 @@ TEST_F(WindowDetails, TheTimelineNamesAllSidesOfAPartition) {
   run({"settle", "partition n1 | n2 | n3", "run 10ms"});
   while (session().branch_summary().ranks().size() < session().position()) user_.settle();
   user_.settle();
-  const std::string shown = shell().timeline()->landmarks()->picture().text_twin();
+  std::string shown;
+  for (const Shape& one : shell().timeline()->landmarks()->picture().shapes)
+    shown += one.text + "\n";
   EXPECT_NE(shown.find("partition n1 | n2 | n3"), std::string::npos) << shown;
 }
 

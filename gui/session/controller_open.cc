@@ -233,7 +233,7 @@ Result<void> Controller::open_run(const std::string& file) {
     document().findings = lines.back().line.substr(2);
   }
   // A longer run would make the user wait while its lines are read.
-  constexpr std::size_t kLongestListed = 20'000;  // units: steps
+  constexpr std::size_t kLongestListed = 100'000;  // units: steps
   const sim::WorldConfig& config = world().config();
   if (document().findings.empty() && config.program.empty() && config.function == nullptr &&
       branch().length() <= kLongestListed) {

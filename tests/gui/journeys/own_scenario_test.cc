@@ -23,7 +23,8 @@ class ScenarioJourney : public Journey {
  protected:
   void SetUp() override {
     Journey::SetUp();
-    Workspace::SetUp();
+    press("Explore a cluster");
+    click(window().notices().act_button());
     wait_for_lines();
   }
 

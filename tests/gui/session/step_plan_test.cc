@@ -76,6 +76,7 @@ TEST_F(PlannedSteps, ACompactionIsNearAndStepStopsAtItsIndexPassEachBatchAndEach
     expected.push_back(
         text("n3 commits a batch of its compaction: {} records deleted so far.", deleted));
   }
+  expected.emplace_back("n3 resumes its compaction.");
   expected.emplace_back("n3 deletes 2 records from its backend in the compaction's last batch.");
   expected.emplace_back("n3 commits the last batch of its compaction at revision 164.");
   std::erase_if(said,

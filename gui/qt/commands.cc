@@ -53,6 +53,10 @@ constexpr std::array kGranularities{
     GranularityLabels{StepGranularity::Engineer, "by phase",
                       "Phase: every step of every goroutine"}};
 
+QString label_with_key(const WindowCommand& command) {
+  return command.keys.isEmpty() ? command.label : QString(command.label + u'\t' + command.keys[0]);
+}
+
 }  // namespace
 
 void MainWindow::make_commands() {
@@ -81,12 +85,11 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
       if (group == nullptr) group = menu->addMenu(command.group);
       place = group;
     }
-    const QString key = command.keys.isEmpty() ? QString() : QString(u"\t"_s + command.keys[0]);
     const auto act = [this, which, what = command.act] {
       leave_start_for(which);
       what();
     };
-    QAction* action = place->addAction(command.label + key, this, act);
+    QAction* action = place->addAction(label_with_key(command), this, act);
     if (command.more != nullptr) action->setMenu(command.more);
     action->setCheckable(command.is_ticked != nullptr);
     connect(menu, &QMenu::aboutToShow, action, [action, &command] {

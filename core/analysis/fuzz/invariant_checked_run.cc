@@ -88,9 +88,10 @@ bool CheckedRun::perform(const sim::Action& action) {
 void CheckedRun::process_program_replies() {
   while (const std::uint32_t no = found_ ? 0 : world_.awaited_program()) {
     const auto reply = invariants_.programs.ask(world_, no);
-    if (!reply)
+    if (!reply) {
       return check_violations(
           {{"NobodyPanics", text("n{}: {}", no, reply.error().detail), {.members = {no}}}});
+    }
     perform_one(*reply);
   }
 }

@@ -45,6 +45,14 @@ std::string event_class(const FaultMoment& moment) {
   return moment.event ? moment.event->name.substr(moment.event->name.find(':') + 1) : "";
 }
 
+std::set<std::string> event_classes_from(const Baseline& baseline, std::size_t first_line) {
+  std::set<std::string> out;
+  for (std::size_t line = first_line; line < baseline.lines().size(); ++line) {
+    for (const FaultMoment& moment : baseline.moments(line)) out.insert(event_class(moment));
+  }
+  return out;
+}
+
 class FaultLister {
  public:
   FaultLister(const Baseline& baseline, const std::vector<FaultKind>& kinds)
@@ -236,10 +244,7 @@ std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline&
   if (kinds.empty() || std::ranges::count(kinds, FaultKind::Crash) > 0)
     out = crashes_of_the_struck(faulted, struck, first.fault);
   if (only_marks_the_disk(struck, first.fault)) return out;
-  std::set<std::string> usual;
-  for (std::size_t line = struck.line; line < plain.lines().size(); ++line) {
-    for (const FaultMoment& moment : plain.moments(line)) usual.insert(event_class(moment));
-  }
+  const std::set<std::string> usual = event_classes_from(plain, struck.line);
   FaultLister unusual(faulted, kinds);
   FaultLister meanwhile(faulted, kinds);
   const Nanos until = struck.time + first.fault.choice.duration.value() + kAftermath.value();

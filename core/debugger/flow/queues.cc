@@ -62,9 +62,10 @@ WorkItem handler_item(const server::Address& at, std::uint64_t no,
 
 void add_open_call(const client::Client& client, std::uint64_t no, std::vector<WorkItem>& out) {
   const server::Address at = server::client_address(client.no());
-  if (const client::Call* call = client.calls().find(no))
+  if (const client::Call* call = client.calls().find(no)) {
     out.push_back(
         {Queue::OpenCalls, at, 0, no, no, {call_cargo(at, no)}, call_name(call->request)});
+  }
 }
 
 class MemberQueues {

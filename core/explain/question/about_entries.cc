@@ -380,9 +380,10 @@ std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index) {
   if (birth.step == 0) return rule;
   // A chain has no room for both the repair and several elections.
   const std::string cause = explain_stranding(inquiry, birth, step, leaders.size() < 2);
-  if (const std::string spread = explain_lost_majority(inquiry, entry, leaders); !spread.empty())
+  if (const std::string spread = explain_lost_majority(inquiry, entry, leaders); !spread.empty()) {
     return text("n{} appended {} as entry {}. {} {}", birth.leader, birth.what, index.value(),
                 spread, rule);
+  }
   return text("n{} appended {} as entry {}{}. {}", birth.leader, birth.what, index.value(),
               cause.empty() ? "" : ", but could not replicate it to a quorum, because " + cause,
               rule);

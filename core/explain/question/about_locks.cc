@@ -48,9 +48,10 @@ class LockInquiry {
 
   void answer_about(const Contender& one) {
     add_start(one);
-    if (!one.believes() || !has_key(one))
+    if (!one.believes() || !has_key(one)) {
       inquiry_.expect(
           ContenderOutcome{one.program->name, std::string(standing_of(inquiry_.world(), one))});
+    }
     if (one.waits()) return answer_waiting(one);
     if (one.believes()) {
       return conclude(text("Why does {} believe that it holds {}?", one.name(), name_),
@@ -258,9 +259,10 @@ class LockInquiry {
   std::string explain_exit(const Contender& one) {
     const client::Program& program = *one.program;
     std::string out = text("{} {}.", one.name(), program.over ? "has ended" : "is unlocking");
-    if (!program.wait_error.empty())
+    if (!program.wait_error.empty()) {
       return text("{} gave up waiting: {}.{}", one.name(), program.wait_error,
                   explain_wait_error(one));
+    }
     return out + (has_lost_key(one) ? " " + explain_loss(one.hold->key) : explain_last_call(one));
   }
 

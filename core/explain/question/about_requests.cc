@@ -475,9 +475,10 @@ std::string date_of_cause(Inquiry& inquiry, const trace::RequestTrace& trace) {
   const std::size_t cursor = inquiry.run().position();
   for (const trace::Blocker& blocker : trace.blockers) {
     if (const std::size_t ended =
-            trace::step_ending(blocker, inquiry.run(), trace.blocked_at, cursor))
+            trace::step_ending(blocker, inquiry.run(), trace.blocked_at, cursor)) {
       return text(" That was the state at step {}; the fault ended at step {}.", trace.blocked_at,
                   ended);
+    }
   }
   return {};
 }

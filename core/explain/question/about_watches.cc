@@ -222,9 +222,10 @@ void WatchInquiry::answer_silent() {
   add_creation();
   inquiry_.add_faults(found.blockers, inquiry_.position());
   const std::string login = explain_failed_login();
+  const std::string& obstacle = login.empty() ? found.text : login;
   inquiry_.conclude(is_idle ? text("No watched key has changed since the start of {}.{}", name_,
                                    progress_text(inquiry_.world(), watch_))
-                            : (login.empty() ? found.text : login),
+                            : obstacle,
                     LinkRole::Outcome, inquiry_.position(),
                     text("{} has no event to deliver.", name_), view());
 }

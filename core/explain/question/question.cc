@@ -78,9 +78,10 @@ void conclude_step(Inquiry& inquiry, std::size_t step) {
   inquiry.ask(
       what.empty() ? text("Why did step {} happen?", step) : text("Why did this happen? {}", what),
       text("step {}", step));
-  if (step != 0)
+  if (step != 0) {
     inquiry.involve(
         trace::subject_of(inquiry.world_at(step - 1), inquiry.run().action_before(step)).lease);
+  }
   inquiry.add_causes_of(step);
   inquiry.conclude(answer.text, LinkRole::Outcome, step, "", {});
 }

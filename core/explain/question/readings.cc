@@ -279,9 +279,10 @@ void add_reading(std::vector<Reading>& out, const sim::Timeline& timeline, const
     title = narration::with_plain_names(question->text, timeline.world());
     answer = narration::with_plain_names(question->found.sentence, timeline.world());
   }
-  if (std::ranges::count(out, title, &Reading::text) == 0)
+  if (std::ranges::count(out, title, &Reading::text) == 0) {
     out.push_back(
         {topic, std::move(title), "why " + to_text(topic, timeline.world()), std::move(answer)});
+  }
 }
 
 struct ScoredQuestion {

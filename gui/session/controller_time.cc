@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "explain/narration/change_log.h"
+#include "explain/narration/lock_holders.h"
 #include "explain/narration/step_granularity.h"
 #include "explain/result/client_harm.h"
 #include "gui/scene/base/canvas.h"
@@ -203,11 +204,20 @@ std::optional<CursorNarration> Controller::narrate_client_harm() const {
       branch_summary().ranks().size() < position()) {
     return std::nullopt;
   }
-  const std::string harm = result::harm_between(base_, world()).sentence;
+  std::string harm = result::harm_between(base_, world()).sentence;
+  auto step = static_cast<std::size_t>(base_.steps() + 1);
+  std::size_t last = position();
+  // A lock may have one holder again by now.
+  const bool is_over = harm.empty();
+  for (const narration::Landmark& mark : branch_summary().landmarks()) {
+    if (!harm.empty() || mark.position > last) break;
+    if (mark.kind != narration::kTwoHoldersMark || mark.position < step) continue;
+    harm = mark.text;
+    step = last = mark.position;
+  }
   if (harm.empty()) return std::nullopt;
   sim::Timeline run = timeline();
-  auto step = static_cast<std::size_t>(base_.steps() + 1);
-  for (std::size_t last = position(); step < last;) {
+  while (step < last) {
     const std::size_t middle = step + (last - step) / 2;
     if (result::harm_between(base_, run.world_at(middle)).sentence == harm) {
       last = middle;
@@ -220,7 +230,7 @@ std::optional<CursorNarration> Controller::narrate_client_harm() const {
   narration::Sentence& sentence = out.telling.sentence;
   sentence.why = std::exchange(sentence.text, harm);
   // The client's card may show a later request by now.
-  if (has_later_call(run.world_at(step), world(), out.evidence)) {
+  if (is_over || has_later_call(run.world_at(step), world(), out.evidence)) {
     sentence.text = "Earlier: " + harm;
     sentence.why.clear();
   }

@@ -6,7 +6,6 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 
 namespace orrery::outcomes {
 namespace {
@@ -80,13 +79,14 @@ std::string window_text(const Baseline& on, const Goal& goal, const FaultCandida
   std::size_t last = own;
   while (first > 0 && own - first < kWindowReach && works(first - 1)) --first;
   while (last + 1 < all.size() && last - own < kWindowReach && works(last + 1)) ++last;
-  if (!progress.lasts(0, 0)) return {};
   const bool ends = last + 1 < all.size() && last - own < kWindowReach;
-  return text("It works from {}{}{}.", moment_text(on, *all[first]),
-              own - first == kWindowReach ? " or earlier" : "",
-              ends ? " until just before " + moment_text(on, *all[last + 1])
-                   : text(", and still at the last moment that was tried, {} later",
-                          narration::time_text(Nanos(all[last]->time - all[first]->time))));
+  const bool lasts = !ends && (last + 1 == all.size() || works(all.size() - 1));
+  if (!progress.lasts(0, 0)) return {};
+  const std::string from = text("It works from {}{}", moment_text(on, *all[first]),
+                                own - first == kWindowReach ? " or earlier" : "");
+  if (ends) return text("{} until just before {}.", from, moment_text(on, *all[last + 1]));
+  return text("{}, and still at {}{}.", from, lasts ? "the scenario's last event, " : "",
+              moment_text(on, lasts ? *all.back() : *all[last]));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "explain/narration/change_log.h"
 #include "explain/narration/invariant_text.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/lock_holders.h"
 #include "explain/narration/recent_sentences.h"
 #include "explain/narration/step_granularity.h"
 #include "sim/branches.h"
@@ -149,7 +150,11 @@ void BranchSummary::look_at(const sim::Action& action) {
   for (const Sentence& one : step_narration.more) keep(one, landmarks_);
   for (StateChange& change : find_changes(before, action, *world_))
     own_changes().add(std::move(change));
-  if (const std::uint32_t client = client_in(action); client != 0) follow_calls(before, client);
+  if (const std::uint32_t client = client_in(action); client != 0) {
+    follow_calls(before, client);
+    if (std::string both = new_holders_text(before, *world_); !both.empty())
+      landmarks_.push_back({position, kTwoHoldersMark, Tone::Lost, "two holders", std::move(both)});
+  }
   if (!sent_into_cuts(before, action).empty()) losses_at_cuts_.push_back(position);
   if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
 }

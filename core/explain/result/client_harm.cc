@@ -5,19 +5,13 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/list_format.h"
+#include "explain/narration/lock_holders.h"
 #include "sim/invariants/acknowledged_writes.h"
 #include "sim/invariants/watch_guarantees.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::result {
 namespace {
-
-const client::LockHold* held_lock(const client::Program& program) {
-  const auto* lock = get_if<client::LockHold>(&program.work);
-  const bool holds = lock != nullptr && lock->phase == client::LockHold::Phase::Held;
-  return holds && !program.over ? lock : nullptr;
-}
 
 bool writes_within(const client::Call& write, const rpc::RangeRequest& read) {
   rpc::WatchCreateRequest keys;
@@ -84,35 +78,8 @@ std::string cancel_reason(const client::Watch& watch) {
   return narration::describe_error({.code = Errc::Canceled, .detail = last.cancel_reason});
 }
 
-std::vector<std::string> holders_with(const sim::World& world, const client::Program& program) {
-  std::vector<std::string> out;
-  const client::LockHold* own = held_lock(program);
-  if (own == nullptr) return out;
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, other] : client->programs()) {
-      const client::LockHold* lock = held_lock(other);
-      if (lock != nullptr && lock->name == own->name) out.push_back(other.name);
-    }
-  }
-  return out;
-}
-
-std::vector<std::string> most_holders(const sim::World& world) {
-  std::vector<std::string> out;
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, program] : client->programs()) {
-      std::vector<std::string> holders = holders_with(world, program);
-      if (holders.size() > out.size()) out = std::move(holders);
-    }
-  }
-  return out;
-}
-
 ClientHarm harm_between(const sim::World& before, const sim::World& after) {
-  const std::vector<std::string> holders = most_holders(after);
-  if (holders.size() > 1 && holders != most_holders(before)) {
-    return {text("{} believe that they hold the same lock.", narration::format_list(holders))};
-  }
+  if (std::string both = narration::new_holders_text(before, after); !both.empty()) return {both};
   const client::Client none;
   std::vector<std::pair<std::uint32_t, const client::Watch*>> canceled;
   for (const auto& [no, client] : after.clients()) {

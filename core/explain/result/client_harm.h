@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <string>
-#include <vector>
 
 #include "sim/world.h"
 
@@ -15,11 +14,6 @@ bool is_stale_read(const sim::World& world, const client::Call& call);
 
 // Why the member ended the watch; empty if it is open, or if its own client canceled it.
 std::string cancel_reason(const client::Watch& watch);
-
-// The names of the clients that believe that they hold this program's lock, itself included. Empty if it does not.
-std::vector<std::string> holders_with(const sim::World& world, const client::Program& program);
-// The largest such group.
-std::vector<std::string> most_holders(const sim::World& world);
 
 struct ClientHarm {
   std::string sentence;

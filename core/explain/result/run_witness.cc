@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "explain/narration/key_and_entry_format.h"
-#include "explain/result/client_harm.h"
+#include "explain/narration/lock_holders.h"
 #include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
@@ -47,7 +47,7 @@ void RunWitness::after_step(const sim::World& world, const sim::Action& action) 
   const client::Client* client = sim::find_client(world, sim::client_reached_by(action));
   if (client == nullptr) return;
   for (const auto& [number, program] : client->programs()) {
-    for (const std::string& other : holders_with(world, program)) {
+    for (const std::string& other : narration::holders_with(world, program)) {
       if (other == program.name) continue;
       other_holders_.put(program.name, other);
       other_holders_.put(other, program.name);

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "explain/narration/lock_holders.h"
 #include "gui/session/explainer.h"
 #include "tests/gui/session/headless_controller.h"
 
@@ -52,8 +53,20 @@ TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth)
   apply("outcomes open");
   apply("outcomes find two-holders");
   ASSERT_THAT(rows()[1].result, HasSubstr("at the same time"));
+  EXPECT_THAT(rows()[2].result, HasSubstr("the scenario's last event"));
   apply("scenario why 2");
   EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("both believe"));
+}
+
+TEST_F(ScenarioPanelsTest, TwoHoldersStayTheNewsAfterTheFirstHasNoticed) {
+  on.type("cluster 3|lock m --ttl=2|as c2: lock m|pause lock1 for 5s|run 8s");
+  finish();
+  ASSERT_EQ(narration::most_holders(on.world()).size(), 1U);
+  EXPECT_EQ(on.cursor_narration().telling.sentence.text,
+            "Earlier: lock1 and lock2 believe that they hold the same lock.");
+  EXPECT_EQ(std::ranges::count(on.branch_summary().landmarks(), narration::kTwoHoldersMark,
+                               &narration::Landmark::kind),
+            1);
 }
 
 TEST_F(ScenarioPanelsTest, AQuestionTypedAtALinkMayBeAboutWhatFollowsIt) {

@@ -9,7 +9,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/result/client_harm.h"
+#include "explain/narration/lock_holders.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/show_program.h"
 #include "script/console/show/stored_log.h"
@@ -269,7 +269,7 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
   if (name == "steps") return count_of(world.steps());
   if (name == "settled") return Value(invariants::is_settled(world));
   if (name == "victims") return victims_term(world);
-  if (name == "holders") return count_of(result::most_holders(world).size());
+  if (name == "holders") return count_of(narration::most_holders(world).size());
   if (name == "messages") return messages_term(world, arguments);
   return std::nullopt;
 }

@@ -378,6 +378,8 @@ void summarize(const client::Client& client, const client::Call* call, ClientCar
   if (!card.brief.empty()) return;
   if (card.lines.empty()) {
     card.brief = "idle";
+    const auto* last = client.calls().last();
+    if (last != nullptr && last->second.program == 0) summarize_call(last->second, card);
     return;
   }
   // The lines describe only the last one.
@@ -387,8 +389,9 @@ void summarize(const client::Client& client, const client::Call* call, ClientCar
     return;
   }
   card.brief = card.lines.front().text;
-  card.status = card.lines.back().text;
-  card.is_harmed = card.lines.back().color == Color::Bad;
+  const bool is_paused = card.lines.back().icon == Icon::Pause;
+  card.status = is_paused ? "paused" : card.lines.back().text;
+  card.is_harmed = is_paused || card.lines.back().color == Color::Bad;
 }
 
 }  // namespace

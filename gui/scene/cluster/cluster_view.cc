@@ -265,9 +265,14 @@ Picture draw_cluster(const Scene& scene) {
   const Rect line = canvas.line_at(area.bottom(), pitch);
   if (faults.empty()) {
     const ClusterHealth health = cluster_health(scene, painter.members);
+    const bool shares_line = !has_legend && canvas.width() >= canvas.px(640);
+    if (shares_line) {
+      const double end = line.left() + canvas.text_width(health.whole, Face::Dense);
+      draw_cluster_legend(painter, from_x(line, std::min(line.right(), end + canvas.px(24))));
+    }
     if (!scene.is_at_rest || !health.is_sound) {
       canvas.write(line, canvas.fitting({health.whole, health.brief}, line.width()), Color::Muted,
-                   Face::Dense, has_legend ? Align::Left : Align::Centre);
+                   Face::Dense, has_legend || shares_line ? Align::Left : Align::Centre);
     }
     canvas.picture().item({.area = line, .name = health.whole});
   } else {

@@ -70,11 +70,10 @@ void write_client_row(ClusterPainter& painter, const ClientCard& card, const Rec
   line = from_x(
       line, std::max(line.left() + canvas.px(26),
                      canvas.write(line, card.name, Color::Text, Face::DenseStrong) + canvas.px(6)));
-  const double status =
-      std::min(canvas.text_width(card.status, Face::Dense) + 1, line.width() * 0.6);
   const Color calm = card.status == "waiting" ? Color::Accent : Color::Muted;
   const std::string shown = canvas.fitting(
-      {card.status, card.status.substr(0, card.status.find_first_of(",:;"))}, status);
+      {card.status, card.status.substr(0, card.status.find_first_of(",:;"))}, line.width() * 0.6);
+  const double status = std::min(canvas.text_width(shown, Face::Dense) + 1, line.width() * 0.6);
   canvas.write(from_x(line, line.right() - status), shown, card.is_harmed ? Color::Bad : calm,
                Face::Dense, Align::Right);
   line.set_width(line.width() - status - canvas.px(6));
@@ -118,7 +117,9 @@ void assign_client_cards(ClusterPainter& painter) {
     if (is_named || !is_idle_client(painter.scene, no)) {
       clients.emplace_back(-2 * client_relevance(painter.scene, no) - (is_named ? 5 : 0), no);
     } else if (has_message_in_flight(painter.scene.now, server::client_address(no))) {
-      clients.emplace_back(1, no);  // after all others
+      clients.emplace_back(1, no);  // after all busy ones
+    } else if (painter.layout.lists_clients) {
+      clients.emplace_back(2, no);
     }
   }
   if (clients.empty()) return;

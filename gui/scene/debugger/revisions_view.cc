@@ -457,8 +457,11 @@ class RevisionPainter {
     if (!is_compaction_interrupted()) {
       return text("n{} is down: these are the records in its database file", scene_.member);
     }
-    return text("n{} is down: the compaction at {} is scheduled on disk, not finished",
-                scene_.member, window_.compacted());
+    const std::size_t left = window_.backend()->range(
+        backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes({1, 0}),
+        mvcc::BucketKeyBytes({window_.compacted() + 1, 0}), 0, [](BytesView, BytesView) {});
+    return text("n{} is down: the compaction at {} is scheduled on disk, not finished; {} left",
+                scene_.member, window_.compacted(), counted(left, "old record"));
   }
 
   // What matters more than any one key: a crash, a compaction, or stores that have diverged.

@@ -196,6 +196,13 @@ TEST_F(ScenarioJourney, AStoryByMouseKeepsItsMeaningThroughEditsAndSaving) {
   EXPECT_EQ(script(), lines);
 }
 
+TEST_F(ScenarioJourney, EveryClientKeepsItsRowWithItsLastResult) {
+  paste("put a 1\nas c2: get a\nas c3: lock m\npause lock1\nrun 1s");
+  choose_line("run 1s");
+  press("Continue");
+  for (const char* client : {"c1", "c2", "c3"}) EXPECT_THAT(items("cluster"), HasSubstr(client));
+}
+
 TEST_F(ScenarioJourney, ASecondClientIsChosenInTheFormAndAnEditLeadsToItsNewResult) {
   paste("put a 1");
   request("get", {{"key", "a"}, {"client", "c2"}});

@@ -123,6 +123,8 @@ bool LabPlayer::look_back(std::size_t part, std::size_t step) {
   host_.arrive(before);
   host_.select({});
   if (goes_on && step > 0) host_.scrub(step);
+  // The hints that were open are open again, and so is their warning of a dead end.
+  if (goes_on && step == 0 && !lab().hints.empty()) check_hints();
   return goes_on;
 }
 

@@ -174,6 +174,10 @@ TEST_F(SmallScreen, AHintInADeadEndOffersTheWayBackAndStaysInViewWithRestart) {
   EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
   student_.enter(u"run 1s"_s);
   EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
+  // This is how a lab is opened again.
+  ASSERT_TRUE(student_.session().lab_player().look_back(student_.lab().part(), 0));
+  WindowDriver::settle();
+  EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
 
   student_.click(student_.guide().task()->to_done());
 

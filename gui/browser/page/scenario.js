@@ -35,6 +35,8 @@ class Scenario {
 
   async toggleMap() {
     const [, map] = this.panels;
+    // The console's output would take the room of the map's rows.
+    if (!map.isVisible) at('hide-said').click();
     await this.apply(map.isVisible ? 'outcomes close' : 'outcomes open');
     Console.offerFocus(map.isVisible ? map.body : at('outcomes'));
   }

@@ -33,12 +33,17 @@ def minutes(since: float, now: float) -> int:
     return max(0, int((now - since) / 60))
 
 
+def has_finished(shown: dict[str, Any]) -> bool:
+    """Many students do the last task and never press Finish."""
+    return bool(shown.get("over")) or all(shown.get("done") or [False])
+
+
 def call_for_help(work: Work, now: float) -> str:
     """Why somebody may need help; empty = nothing speaks for it."""
     shown = work.shown
     if work.trouble:
         return "crashed"
-    if not shown.get("lab") or shown.get("over") or not work.is_here(now):
+    if not shown.get("lab") or has_finished(shown) or not work.is_here(now):
         return ""
     if shown.get("stuck"):
         return str(shown["stuck"])
@@ -60,7 +65,7 @@ def state_words(work: Work, now: float) -> str:
         return "not here"
     if not shown.get("lab"):
         return "no lab" if shown.get("members") else "start page"
-    if shown.get("over"):
+    if has_finished(shown):
         return "done"
     if not work.is_here(now):
         return f"left at part {shown['part']}"
@@ -86,7 +91,7 @@ def tile(student: Student, work: Work, now: float) -> dict[str, Any]:
         "number": shown.get("number", 0),
         "part": shown.get("part", 0),
         "done": shown.get("done", []),
-        "over": bool(shown.get("over")),
+        "over": has_finished(shown),
         "members": shown.get("members", []),
         "told": shown.get("told", ""),
         "here": work.is_here(now),

@@ -330,9 +330,9 @@ class Teaching(Case):
         for name in ("Anna", "Ben", "Carla"):
             await self.look_at(f"{await self.come(name)}screen")
         await until(lambda: all(self.desk(seat).shown for seat in (1, 2, 3)))
-        self.desk(1).tell('show {"over": true, "done": [true]}')
+        self.desk(1).tell('show {"done": [true]}')
         self.desk(3).tell('show {"wrong": 2}')
-        await until(lambda: self.desk(1).shown["over"] and self.desk(3).shown["wrong"])
+        await until(lambda: self.desk(1).shown["done"] == [True] and self.desk(3).shown["wrong"])
         tiles = await self.tiles()
         self.assertEqual([one["name"] for one in tiles], ["Carla", "Ben", "Anna"])
         self.assertEqual([one["help"] for one in tiles], ["wrong twice", "", ""])

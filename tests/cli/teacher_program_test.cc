@@ -317,6 +317,7 @@ TEST_F(Teacher, ARosterGivesARowToEachStudentWhoSubmittedNothing) {
     EXPECT_NE(table.find("has submitted no file", table.find("Ben Li")), std::string::npos)
         << table;
     EXPECT_EQ(table.find("not in the roster"), std::string::npos) << table;
+    EXPECT_EQ(table.find("the submission contains"), std::string::npos) << table;
   }
   EXPECT_EQ(orrery(line + "list").status, 2) << "an output must not replace the roster";
   ASSERT_TRUE(platform::write_file(folder_ + "/list", "Ben Li\n"));

@@ -310,7 +310,9 @@ std::size_t SubmissionGrader::max_points() const {
 
 GradedSubmission SubmissionGrader::grade(const course::StudentSubmission& one) const {
   GradedSubmission out{.row = {.name = one.owner.name}};
-  if (one.is_empty() && options_->program.empty()) {
+  if (one.is_absent) {
+    out.row.error = course::kAbsentRemark;
+  } else if (one.is_empty() && options_->program.empty()) {
     out.row.error = "the submission contains nothing that can be graded";
     if (stage_ != nullptr) {
       out.row.notes =

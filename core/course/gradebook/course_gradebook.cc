@@ -54,6 +54,7 @@ CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vect
   row_.notes += stray_function_notes(all.functions) + unreadable;
   for (const std::string& one : all.unread) row_.notes += one + "\n";
   if (all.is_empty()) row_.error = "the submission contains nothing that can be graded";
+  if (all.is_absent) row_.error = kAbsentRemark;
   if (!unreadable.empty() &&
       std::ranges::all_of(recorded_, [](const auto& one) { return one.empty(); })) {
     row_.error = "the lab record cannot be read";

@@ -218,9 +218,7 @@ Result<std::vector<std::string>> add_roster(Download& download, const std::strin
     assign_submission(*one.first, one.second, roster, has_submitted);
   for (std::size_t i = 0; i < roster.size(); ++i) {
     if (has_submitted[i]) continue;
-    download.students.push_back(
-        {.owner = roster[i].owner,
-         .unread = {"this student is in the roster, but has submitted no file"}});
+    download.students.push_back({.owner = roster[i].owner, .is_absent = true});
   }
   return std::move(table->notes);
 }

@@ -25,12 +25,16 @@ struct SubmittedProgram {
   std::string folder;  // on disk
 };
 
+inline constexpr const char* kAbsentRemark =
+    "this student is in the roster, but has submitted no file";
+
 struct StudentSubmission {
   Owner owner;  // always has a name
   std::vector<SubmittedFile> records = {};
   std::vector<SubmittedFile> functions = {};
   std::vector<SubmittedProgram> programs = {};
   std::vector<std::string> unread = {};  // "report.pdf: it is not a lab record", a sentence each
+  bool is_absent = false;                // only the roster has this student
 
   bool has_code() const { return !functions.empty() || !programs.empty(); }
   bool is_empty() const { return records.empty() && !has_code(); }

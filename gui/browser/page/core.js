@@ -2,6 +2,8 @@
 //   used by: client.js    from: core/exports.cc (room, ask)
 'use strict';
 const fonts = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
+// The page paints without ligatures, and any spacing turns them off here too.
+if (fonts) fonts.letterSpacing = '0.001px';
 const utf8 = new TextDecoder();
 let core = null; // the module's exports
 let lookedUp = 0; // when the page heard last how far it has come

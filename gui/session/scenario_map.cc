@@ -170,7 +170,7 @@ void ScenarioPanels::describe_map() {
   outcomes_.moments.clear();
   for (const outcomes::FaultMoment& moment : baseline.moments(during_))
     outcomes_.moments.push_back(moment.label);
-  outcomes_.judgment = outcomes::judgment_of(outcomes_.rows, baseline);
+  outcomes_.judgment = outcomes::judgment_of(outcomes_.rows, baseline, subject_);
   outcomes_.coverage = outcomes::tried_text(*map_, during_);
   if (map_->tried(during_) == map_->cells(during_) && unmapped_ > 0) {
     outcomes_.coverage +=
@@ -347,6 +347,8 @@ void ScenarioPanels::keep_fault() {
     const auto& bands = outcomes_.rows[outcomes_.tried->row].bands;
     const auto band = std::ranges::lower_bound(bands, tried_->column, {}, &outcomes::Band::last);
     const std::vector<std::string>& moments = outcomes_.moments;
+    const std::string begin =
+        band->first == 0 ? "before " + outcomes_.during : text("\"{}\"", moments[band->first]);
     const std::string end = band->last + 1 < moments.size()
                                 ? text(" until just before \"{}\"", moments[band->last + 1])
                                 : "";
@@ -354,7 +356,7 @@ void ScenarioPanels::keep_fault() {
               .edits = tried_->edits,
               .position = tried_->position,
               .sentence = tried_->sentence,
-              .window = text("It works from \"{}\"{}.", moments[band->first], end)};
+              .window = text("It works from {}{}.", begin, end)};
   }
   tried_.reset();
   is_stale_ = true;

@@ -76,12 +76,15 @@ BandStory story_of(const Band& band, const Baseline& baseline, std::size_t durin
   return out;
 }
 
-std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline) {
+std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline,
+                        std::size_t subject) {
   if (has_verdict(rows, CellVerdict::Broken)) return "A fault here breaks a guarantee of etcd.";
   if (!baseline.unchanged().broken.empty()) {
     return text("Even without a fault, the scenario breaks {}.",
                 narration::invariant_text(baseline.unchanged().broken.front().invariant));
   }
+  if (const scenario::LineResult& usual = baseline.unchanged().results[subject]; usual.is_bad)
+    return text("Without these faults, it already ends so: {}.", usual.text);
   if (!baseline.is_judged())
     return "The scenario does not end idle with all members up, so some guarantees are unchecked.";
   if (has_verdict(rows, CellVerdict::Stuck))
@@ -100,9 +103,13 @@ std::string tried_text(OutcomeMap& map, std::size_t during) {
       faults.back() += " for " + script::duration_text(one.duration);
   }
   const std::size_t all = map.cells(during);
-  return text("Tried {}{} with one fault: {}.",
+  const bool has_fault = std::ranges::any_of(map.baseline().lines(), [](const auto& line) {
+    return line.kind == scenario::UserLine::Kind::Fault ||
+           line.kind == scenario::UserLine::Kind::WaitingFault;
+  });
+  return text("Tried {}{} with one {}fault: {}.",
               map.tried(during) == all ? "" : text("{} of ", map.tried(during)),
-              count_text(all, "run"), joined(faults, ", "));
+              count_text(all, "run"), has_fault ? "more " : "", joined(faults, ", "));
 }
 
 std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {
@@ -125,7 +132,7 @@ std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {
                   narration::time_text(story.lasts), band_label(band));
     }
   }
-  return text("{}{}\n{}\n", out, judgment_of(rows, baseline), tried_text(map, during));
+  return text("{}{}\n{}\n", out, judgment_of(rows, baseline, subject), tried_text(map, during));
 }
 
 std::string map_json(OutcomeMap& map, std::size_t subject, std::size_t during) {

@@ -28,7 +28,8 @@ struct BandStory {
 BandStory story_of(const Band& band, const Baseline& baseline, std::size_t during);
 
 // Whether etcd allows these outcomes, as a sentence.
-std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline);
+std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline,
+                        std::size_t subject);
 // "Tried 366 of 366 runs with one fault: crash for 2s, isolate for 3s."
 std::string tried_text(OutcomeMap& map, std::size_t during);
 

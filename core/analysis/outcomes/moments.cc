@@ -181,7 +181,7 @@ std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_
   std::vector<FaultMoment> out{{.line = line,
                                 .position = counter.position(),
                                 .label = "before it",
-                                .sentence = "The line has not begun."}};
+                                .sentence = "The line is about to start."}};
   add_targets(counter.world(), out.front());
   Nanos busy_until;
   std::map<std::string, std::size_t> label_counts;

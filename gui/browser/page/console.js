@@ -18,9 +18,9 @@ class Console {
     while (Console.isTyping) await new Promise((resolve) => { setTimeout(resolve, 100); });
   }
 
-  constructor(run) {
-    Object.assign(this, { run, typed: [], back: 0, completion: null });
-    run.addEventListener('stand', () => this.print(run.stand.lines));
+  constructor(run, listsResults) {
+    Object.assign(this, { run, listsResults, typed: [], back: 0, completion: null });
+    run.addEventListener('stand', () => this.follow(run.stand));
     run.addEventListener('stand', () => this.complain(run.stand.refused));
     run.addEventListener('trouble', ({ detail }) => this.complain(detail));
     run.addEventListener('output', () => this.showSaid(true));
@@ -35,6 +35,14 @@ class Console {
     at('line').onblur = () => setTimeout(() => { at('offers').hidden = true; }, 200);
     at('hide-said').onclick = () => this.showSaid(false);
     at('show-said').onclick = () => this.showSaid(at('said-box').hidden);
+  }
+
+  follow({ runs, steps, lines }) {
+    const { id, name } = runs.find(({ current }) => current);
+    if (id !== this.runId && at('said').childElementCount) this.print([{ kind: 'note', text: `--- ${name} ---` }]);
+    if (lines.length) this.hasTakenSteps = steps > this.steps;
+    Object.assign(this, { runId: id, steps });
+    this.print(lines);
   }
 
   complain(words) {
@@ -76,7 +84,10 @@ class Console {
     // A refusal stands above the prompt, but etcd's errors do not.
     // The next command that waits would replace it at once.
     const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || this.run.core.inputs.length > 0);
-    if (lines.some((one) => isOutput(one) || isError(one))) this.showSaid(true);
+    const news = lines.filter((one) => isOutput(one) || isError(one));
+    // Scenario has a request's short answer.
+    const isListed = this.hasTakenSteps && this.listsResults() && news.map(({ text }) => text.trim()).join('\n').split('\n').length <= 2;
+    if (news.length && !isListed) this.showSaid(true);
   }
 
   print(lines) {

@@ -9,7 +9,7 @@ class Page {
     const draft = (line) => this.console.draft(line);
     this.run = run;
     this.menu = new Menu(at('menu'));
-    this.console = new Console(run);
+    this.console = new Console(run, () => this.host.panels.get('scenario').isVisible);
     this.queue = new InputQueue(this);
     this.host = new PanelHost(run);
     this.itemMenu = new ItemMenu(this);

@@ -279,6 +279,9 @@ void add_program(const sim::World& world, const client::Client& client, bool is_
       line.text.insert(0, one->name + " ");
       line.shorter = {line.text.substr(0, line.text.find(','))};
     }
+    out.brief = text("{}, {}", other.name, program.name);
+    out.is_harmed = rival->phase == client::LockHold::Phase::Held && hold->phase == rival->phase;
+    out.status = out.is_harmed ? "both hold it" : "contend";
     return;
   }
   out.lines.push_back({.text = request_line(program.line), .is_strong = true});

@@ -182,11 +182,14 @@ class ScenarioList {
 void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
   constexpr std::size_t kMaxLinks = 6;
   std::size_t count = 0;
+  std::string result;
   for (std::size_t i = 0; i < model.rows.size(); ++i) {
     if (model.rows[i].earlier.empty() || ++count > kMaxLinks) continue;
     if (count == 1) flow.say("New result in line", Color::Muted);
     flow.link(text("{}", i + 1), text("Show the new result of line {}", i + 1), text("row {}", i));
+    result = model.rows[i].result;
   }
+  if (count == 1) flow.say(result.substr(0, result.find(';')), Color::Text);
   if (count > kMaxLinks) flow.say(text("and {} more", count - kMaxLinks), Color::Muted);
   if (count > 0) flow.new_line(3);
 }

@@ -59,8 +59,8 @@ bool works_from(LabProgress course, std::size_t position,
 }  // namespace
 
 std::string DeadEnd::sentence() const {
-  return "The solution that the hints describe no longer works from here. " +
-         (way_back ? text("Go back to step {}, where it does.", *way_back) : "Restart this part.");
+  return "The hinted solution no longer works from here. " +
+         (way_back ? text("It does from step {}.", *way_back) : "Restart this part.");
 }
 
 std::string DeadEnd::command() const {

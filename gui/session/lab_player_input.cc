@@ -152,7 +152,7 @@ std::string LabPlayer::struggle() const {
   constexpr std::size_t kManyRestarts = 2;
   constexpr std::size_t kManyLines = 3;
   if (!is_open() || !lab().task || lab().task->may_be_left()) return {};
-  if (lab().task->dead_end) return "in a dead end";
+  if (lab().task->dead_end) return "off the hinted path";
   const course::PartRecord record = lesson().attempts_at(lab().at);
   std::size_t restarts = 0;
   std::size_t since_hint = 0;

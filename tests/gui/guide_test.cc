@@ -171,13 +171,13 @@ TEST_F(SmallScreen, AHintInADeadEndOffersTheWayBackAndStaysInViewWithRestart) {
   save_picture(u"dead-end"_s);
   for (const Button* one : {student_.guide().hints()->next(), student_.guide().task()->again()})
     EXPECT_EQ(seen_of(one), one->rect());
-  EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
+  EXPECT_EQ(student_.session().lab_player().struggle(), "off the hinted path");
   student_.enter(u"run 1s"_s);
-  EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
+  EXPECT_EQ(student_.session().lab_player().struggle(), "off the hinted path");
   // This is how a lab is opened again.
   ASSERT_TRUE(student_.session().lab_player().look_back(student_.lab().part(), 0));
   WindowDriver::settle();
-  EXPECT_EQ(student_.session().lab_player().struggle(), "in a dead end");
+  EXPECT_EQ(student_.session().lab_player().struggle(), "off the hinted path");
 
   student_.click(student_.guide().task()->to_done());
 

@@ -232,7 +232,7 @@ class Lesson {
             {"This part has no hints. `show me` shows a solution, which then earns no points."});
       }
       if (const auto dead_end = course::find_dead_end(course_))
-        say({text("{} `{}` does that.", dead_end->sentence(), dead_end->command())});
+        say({text("{} `{}` goes back.", dead_end->sentence(), dead_end->command())});
       hints_shown_ = std::min(hints_shown_ + 1, hints.size());
       return say({text("Hint {} of {}: {}", hints_shown_, hints.size(), hints[hints_shown_ - 1])});
     }

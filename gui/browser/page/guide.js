@@ -231,9 +231,9 @@ class Guide {
     return hints.map((one, i) => make('p', { className: 'hint' }, make('b', {}, `Hint ${i + 1}: `), ...Words.line(one, this.draft)));
   }
 
-  // Hint and Restart, which never scroll out of sight.
+  // Hint, the way back and Restart, which never scroll out of sight.
   help() {
-    const { hints, hint_count: count, task } = this.lab;
+    const { hints, hint_count: count, task, advice } = this.lab;
     const ask = () => {
       this.hintsShown = 0;
       this.run.dispatchEvent(new Event('hint'));
@@ -242,7 +242,9 @@ class Guide {
     const hint = make('button', { type: 'button', className: 'link hint', title: 'Hints cost no points. Each also checks whether you must go back', onclick: ask },
       hints.length < count ? `Hint ${hints.length + 1} of ${count}` : 'Hint again');
     const restart = make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'again' }) }, 'Restart this part');
-    return [this.hasGoal && task !== 'done' && count ? hint : '', task ? restart : ''];
+    const back = make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, advice);
+    const offersBack = advice && advice !== restart.textContent;
+    return [this.hasGoal && task !== 'done' && count ? hint : '', offersBack ? back : '', task ? restart : ''];
   }
 
   async showFaultyLine() {
@@ -311,14 +313,13 @@ class Guide {
   }
 
   goal() {
-    const { task, given, conditions, worth, why_open: whyOpen, advice } = this.lab;
+    const { task, given, conditions, worth, why_open: whyOpen } = this.lab;
     const done = this.lab.too_much.length ? 'The goal holds, but the exceeded limit costs points.' : 'Task complete.';
     const states = { free: 'This task is not graded. Continue when you are ready.', done };
-    const back = advice ? make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, advice) : '';
     if (!this.hasGoal) return [];
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
       make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
-    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), states[task] || whyOpen ? '. ' : '', states[task] ?? make('b', {}, whyOpen)), back,
+    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), states[task] || whyOpen ? '. ' : '', states[task] ?? make('b', {}, whyOpen)),
       ...Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
   }
 

@@ -95,8 +95,12 @@ for (const flags of [[], ['--graded']]) {
     await page.driver.go(lesson.teacher);
     await shows('body', '1 may need help');
     await picture(`teacher${flags}`);
+    await page.click('#see-results');
+    await shows('#results', '学生乙');
+    await come(lesson.door, '学生丙');
+    await shows('#results', '学生丙');
     const [, ...table] = await (await fetch(`${lesson.teacher}results?lab=zuyue`)).json();
-    assert.deepEqual(table.map((row) => row.slice(1, 4).join()), ['学生甲,3,3', '学生乙,1,3']);
+    assert.deepEqual(table.slice(0, 2).map((row) => row.slice(1, 4).join()), ['学生甲,3,3', '学生乙,1,3']);
     write('roster.csv', '学号,姓名\n7001,学生甲\n7002,学生乙\n');
     orrery('grade zuyue --class class --roster roster.csv --moodle grades.csv');
     for (const row of [/^"7001","学生甲",3,3,/m, /^"7002","学生乙",1,3,/m]) assert.match(readFileSync(join(folder, 'grades.csv'), 'utf8'), row);

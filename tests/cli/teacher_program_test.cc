@@ -76,6 +76,9 @@ TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
               0);
   }
   ASSERT_TRUE(platform::write_file(hand_ins + "/dora.json", "{\"timed-out 1 li"));
+  const std::string own = std::regex_replace(platform::read_file(hand_ins + "/ben.json").value(),
+                                             std::regex("revisions"), "two-tills");
+  ASSERT_TRUE(platform::write_file(hand_ins + "/emil.json", own));
   const auto gradebook = [&](const std::string& labs) {
     const ProcessResult result =
         orrery("grade " + labs + " --class " + hand_ins + " --csv " + folder_ + "/all.csv");
@@ -90,6 +93,7 @@ TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
       << all;
   EXPECT_NE(all.find(R"("dora","",,)"), std::string::npos)
       << "an unreadable record is not zero points";
+  EXPECT_NE(all.find(R"("emil","",,)"), std::string::npos) << "nor is work on an unknown lab";
   EXPECT_NE(gradebook("storage,2,13").find("trouble,Lab 6,of,Lab 13,of,Lab 2,of\r\n"),
             std::string::npos);
   EXPECT_EQ(orrery("grade all").status, 2);

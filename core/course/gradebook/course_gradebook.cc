@@ -35,6 +35,7 @@ std::string stray_function_notes(const std::vector<SubmittedFile>& functions) {
 CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vector<Lab>& known)
     : all_(&all), row_{.name = all.owner.name} {
   std::string unreadable;
+  bool has_known = all.has_code();
   for (const SubmittedFile& file : all.records) {
     std::vector<std::string>& names = recorded_.emplace_back();
     const auto record = read_record(file.path, file.bytes);
@@ -46,11 +47,17 @@ CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vect
     for (const auto& [name, parts] : record->labs) {
       if (parts.empty()) continue;
       names.push_back(name);
-      if (std::ranges::find(known, name, &Lab::name) != known.end()) continue;
-      row_.notes += text("{}: it has work on {}; `orrery grade LAB` grades it\n", file.path,
-                         name.empty() ? "a lab that it does not name" : "the unknown lab " + name);
+      const bool is_known = std::ranges::find(known, name, &Lab::name) != known.end();
+      has_known = has_known || is_known;
+      if (is_known) continue;
+      row_.notes += text("{}: it has work on {}\n", file.path,
+                         name.empty() ? "a lab that it does not name; `orrery grade LAB` grades it"
+                                      : text("the unknown lab {}; your own labs are found in or "
+                                             "below the directory that contains labs/",
+                                             name));
     }
   }
+  if (!has_known && !row_.notes.empty()) row_.error = "none of the recorded labs is known here";
   row_.notes += stray_function_notes(all.functions) + unreadable;
   for (const std::string& one : all.unread) row_.notes += one + "\n";
   if (all.is_empty()) row_.error = "the submission contains nothing that can be graded";

@@ -3,13 +3,14 @@ import { made, tile } from "./tile.js";
 
 const byId = (id) => document.getElementById(id);
 let news = { students: [], door: "", own: "", titles: {} };
+let shownResults = null;
+const progress = () => JSON.stringify(news.students.map(({ seat, name, lab, part, done, over }) => [seat, name, lab, part, done, over]));
 const titleOf = (lab) => news.titles[lab] ?? lab;
 
 function countWords(students) {
   const help = students.filter((one) => one.help).length;
-  const isDone = (one) => one.over || (one.done.length > 0 && one.done.every(Boolean));
-  const done = students.filter((one) => isDone(one) && !one.help).length;
-  const work = students.filter((one) => one.here && !isDone(one) && !one.help).length;
+  const done = students.filter((one) => one.over && !one.help).length;
+  const work = students.filter((one) => one.here && !one.over && !one.help).length;
   const all = `${students.length} student${students.length === 1 ? "" : "s"}`;
   return `${all}: ${help} may need help, ${work} working, ${done} done`;
 }
@@ -40,6 +41,7 @@ function show() {
 async function look() {
   news = await (await fetch("news")).json();
   show();
+  if (shownResults && shownResults.progress !== progress()) await showResults(shownResults.lab);
 }
 
 async function asked(address, options) {
@@ -186,7 +188,10 @@ function plainTable(rows) {
 }
 
 async function showResults(lab) {
+  const isRefresh = shownResults?.lab === lab;
+  const wanted = shownResults = { lab, progress: progress() };
   const rows = await asked(`results?lab=${encodeURIComponent(lab)}`);
+  if (wanted !== shownResults) return "";
   const place = byId("results");
   place.hidden = rows.length === 0;
   if (rows.length === 0) return "Nobody has done anything in a lab yet.";
@@ -203,15 +208,22 @@ async function showResults(lab) {
   file.href = `results.csv?lab=${encodeURIComponent(lab)}`;
   const back = made("button", "", "All labs");
   back.addEventListener("click", () => doing(() => showResults("")));
+  const again = made("button", "", `Refresh (as of ${new Date().toLocaleTimeString()})`);
+  again.addEventListener("click", () => doing(() => showResults(lab)));
   const platforms = [["html", "Report, with similar records"], ["moodle", "For Moodle"], ["canvas", "For Canvas"], ["feedback", "A page for each student"]];
   const ofLab = lab ? [...platforms.map(([way, words]) => forPlatform(way, words, lab)), back] : [];
-  const parts = [made("h2", "", lab ? `Results of ${titleOf(lab)}` : "Results of all labs"), file, ...ofLab, table];
+  const parts = [made("h2", "", lab ? `Results of ${titleOf(lab)}` : "Results of all labs"), file, ...ofLab, again, table];
+  const wasOpen = [...place.querySelectorAll("details")].map((one) => isRefresh && one.open);
   place.replaceChildren(...parts);
-  place.scrollIntoView();
+  place.querySelectorAll("details").forEach((one, i) => { one.open = wasOpen[i] ?? false; });
+  if (!isRefresh) place.scrollIntoView();
   return "";
 }
 
-byId("see-results").addEventListener("click", () => doing(() => showResults("")));
+byId("see-results").addEventListener("click", () => doing(() => {
+  shownResults = null;
+  return showResults("");
+}));
 byId("find").addEventListener("input", show);
 
 const keepLooking = () => look().catch(() => say("The classroom server is not responding. This page will update when it is back."));

@@ -28,7 +28,7 @@ row merged ci - "the member and the simulator compile as one unit each, as in a 
 row benchmarks ci - "the benchmark programs compile" build "$root/build" orrery-bench gui_bench session_bench
 row sanitized ci - "the tests of parsers and memory management, under AddressSanitizer and UndefinedBehaviorSanitizer" test_sanitized
 row threads full - "the tests of the code that starts threads, under ThreadSanitizer" test_threads
-row clang nightly - "every test, Qt's too, in a clang build with the same sanitizers" test_clang
+row clang nightly - "the tests, Qt's too, in a clang build with the same sanitizers" test_clang
 row alone nightly - "each changed source file compiles alone, without merged units or precompiled headers" lint --alone --hours 25
 row projects full - "each stage of labs/projects fails while it is empty, passes with its solution, and notices planted mistakes" \
   "$root/tests/projects/solve.py"

@@ -90,6 +90,8 @@ for (const flags of [[], ['--graded']]) {
     await page.type('run 10s');
     await page.click('#guide-help button', 'Hint');
     if (!flags.length) await shows('#goal', 'no longer works');
+    await page.until(`(() => { const { left, top } = at('guide-body').querySelector('.hint').getBoundingClientRect();
+      return Boolean(document.elementFromPoint(left + 20, top + 8)?.closest('p.hint')); })()`);
     await picture(`astray${flags}`);
     await untilTile('学生乙', (one) => one.help);
     await page.driver.go(lesson.teacher);

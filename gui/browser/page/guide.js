@@ -195,6 +195,7 @@ class Guide {
       folded('Earlier text of this part', lab.earlier), folded('Background', part.told), reading, this.ways());
     const noFont = missingFontNotice(at('guide').textContent);
     if (noFont) at('guide-body').prepend(make('p', { className: 'card', role: 'status' }, noFont));
+    at('guide-help').replaceChildren(...this.help());
     const page = [lab.part, lab.said, lab.task, lab.question?.text].join();
     if (page !== this.page) at('guide-body').scrollTop = 0;
     else if (lab.hints.length > this.hintsShown) [...at('guide-body').querySelectorAll('.hint')].at(-1)?.scrollIntoView({ block: 'nearest' });
@@ -205,7 +206,6 @@ class Guide {
     }
     this.page = page;
     this.hintsShown = lab.hints.length;
-    at('guide-help').replaceChildren(...this.help());
     this.showContinue();
     this.showStrip();
     if (hadFocus) (at('guide-body').querySelector('.choices :is(button, input):enabled') ?? at('continue')).focus({ preventScroll: true });
@@ -242,9 +242,9 @@ class Guide {
     const hint = make('button', { type: 'button', className: 'link hint', title: 'Hints cost no points. Each also checks whether you must go back', onclick: ask },
       hints.length < count ? `Hint ${hints.length + 1} of ${count}` : 'Hint again');
     const restart = make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'again' }) }, 'Restart this part');
-    const back = make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'back' }) }, advice);
+    const back = make('button', { type: 'button', className: 'link back', onclick: () => this.tell({ do: 'back' }) }, advice);
     const offersBack = advice && advice !== restart.textContent;
-    return [this.hasGoal && task !== 'done' && count ? hint : '', offersBack ? back : '', task ? restart : ''];
+    return [offersBack ? back : '', this.hasGoal && task !== 'done' && count ? hint : '', task ? restart : ''];
   }
 
   async showFaultyLine() {

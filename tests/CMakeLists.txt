@@ -43,12 +43,11 @@ get_property(sources GLOBAL PROPERTY ORRERY_TEST_SOURCES)
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/programs.txt "${sources}api tests/api/\n")
 
 if(ORRERY_PYTHON3)
-  add_test(NAME skipped_suites COMMAND ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)
+  orrery_check(skipped_suites ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    add_test(NAME probes_keep_meaning COMMAND ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${ORRERY_PYTHON3} -B
+    orrery_check(probes_keep_meaning ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${ORRERY_PYTHON3} -B
       ${CMAKE_CURRENT_SOURCE_DIR}/lines/same_meaning.py ${ORRERY_PROBED}/add_probes --functions 250)
   endif()
-  add_test(NAME start COMMAND ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/start_test.py)
-  add_test(NAME projects COMMAND ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/projects/working_copy_test.py)
-  set_tests_properties(projects PROPERTIES LABELS projects)
+  orrery_check(start ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/start_test.py)
+  orrery_check(projects ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/projects/working_copy_test.py PROPERTIES LABELS projects)
 endif()

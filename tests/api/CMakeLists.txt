@@ -8,9 +8,8 @@ orrery_unity(api_test)
 gtest_discover_tests(api_test DISCOVERY_TIMEOUT 60 PROPERTIES LABELS api)
 
 set(pytest ${ORRERY_TEST_PYTHON} -B -m pytest -q -p no:cacheprovider)
-add_test(NAME Control.Protocol COMMAND ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/control_test.py)
-add_test(NAME Control.PytestExample COMMAND sh -c [["$0" -c 'import etcd3' || exit 77; exec "$0" "$@"]]
+orrery_check(Control.Protocol ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/control_test.py)
+orrery_check(Control.PytestExample sh -c [["$0" -c 'import etcd3' || exit 77; exec "$0" "$@"]]
   ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples/testing/python)
-set_tests_properties(Control.PytestExample PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(Control.Protocol Control.PytestExample PROPERTIES
   LABELS "api;short" ENVIRONMENT ORRERY=$<TARGET_FILE:orrery>)

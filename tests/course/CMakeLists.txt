@@ -14,15 +14,15 @@ orrery_test(raft_grader SOURCES raft_grader/raft_grader_test.cc USES raft_grader
 # The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.
 if(ORRERY_PYTHON3)
   set(judge ${CMAKE_COMMAND} -E env ORRERY=$<TARGET_FILE:orrery> ${ORRERY_PYTHON3} ${CMAKE_SOURCE_DIR}/labs/11-agent/judge)
-  add_test(NAME lab_agent_mended COMMAND ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/agent.py)
-  add_test(NAME lab_agent_with_a_gap COMMAND ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/wrong/no_revision.py)
+  orrery_check(lab_agent_mended ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/agent.py PROPERTIES TIMEOUT 200)
+  orrery_check(lab_agent_with_a_gap ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/wrong/no_revision.py
+    PROPERTIES TIMEOUT 200 PASS_REGULAR_EXPRESSION "4 of 5 points")
   # Members of students' own: what is handed out elects a leader, the key loses nothing, a typical mistake its rule, and
   # who does nothing has nothing, and what a later lab asks for costs nothing before.
-  set(programs ${CMAKE_CURRENT_SOURCE_DIR}/programs)
   # lab_program_test(NAME SCRIPT ARGUMENT...)
   function(lab_program_test name script)
-    add_test(NAME ${name} COMMAND ${ORRERY_PYTHON3} ${programs}/${script} $<TARGET_FILE:orrery> ${ARGN})
-    set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
+    orrery_check(${name} ${ORRERY_PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/programs/${script} $<TARGET_FILE:orrery> ${ARGN}
+      PROPERTIES TIMEOUT 600)
   endfunction()
   lab_program_test(lab_ladder ladder.py 22-single)
   lab_program_test(lab_idle_programs idle.py 21)
@@ -42,8 +42,6 @@ if(ORRERY_PYTHON3)
     lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep DISABLED $<NOT:$<BOOL:${ORRERY_SWEEPS}>>)
   set_tests_properties(lab_ladder PROPERTIES LABELS short)
   set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
-  # It takes two minutes in a release build, and several times as long under the sanitizers.
+  # It takes two minutes in a release build, and several times as long in a debug build.
   set_tests_properties(teaching_examples PROPERTIES TIMEOUT 3000)
-  set_tests_properties(lab_agent_mended lab_agent_with_a_gap PROPERTIES TIMEOUT 200)
-  set_tests_properties(lab_agent_with_a_gap PROPERTIES PASS_REGULAR_EXPRESSION "4 of 5 points")
 endif()

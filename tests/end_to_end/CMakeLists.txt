@@ -6,9 +6,8 @@ if(ORRERY_GUI)
   list(APPEND suites window)
 endif()
 foreach(suite IN LISTS suites)
-  add_test(NAME EndToEnd.${suite}
-    COMMAND ${ORRERY_TEST_PYTHON} -B -m pytest -q -p no:cacheprovider ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
-  set_tests_properties(EndToEnd.${suite} PROPERTIES LABELS end_to_end ENVIRONMENT "${programs}" COST 60)
+  orrery_check(EndToEnd.${suite} ${ORRERY_TEST_PYTHON} -B -m pytest -q -p no:cacheprovider ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py
+    PROPERTIES LABELS end_to_end ENVIRONMENT "${programs}" COST 60)
   if(suite MATCHES "terminal|window|typed_text")
     set_property(TEST EndToEnd.${suite} APPEND PROPERTY LABELS short)
   endif()

@@ -8,17 +8,12 @@ orrery_test(fuzz
 orrery_test(fuzz_network
   SOURCES network_test.cc ${targets}
   USES base proto disk wal backend mvcc datadir diagnose client sim net net_json)
-add_executable(orrery-fuzz EXCLUDE_FROM_ALL orrery_fuzz.cc ${targets})
-target_include_directories(orrery-fuzz PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
-target_link_libraries(orrery-fuzz PRIVATE orrery_warnings orrery_datadir orrery_net_json)
+orrery_program(orrery-fuzz EXCLUDE_FROM_ALL orrery_fuzz.cc ${targets} USES datadir net_json)
 
 option(ORRERY_LIBFUZZER "one program per parser under clang's libFuzzer" OFF)
 if(ORRERY_LIBFUZZER)
   foreach(name wal snap db snapshot v2store entry archive door wire json)
-    add_executable(fuzz-${name} EXCLUDE_FROM_ALL libfuzzer.cc ${targets})
+    orrery_program(fuzz-${name} EXCLUDE_FROM_ALL libfuzzer.cc ${targets} USES datadir net_json LINKS -fsanitize=fuzzer)
     target_compile_definitions(fuzz-${name} PRIVATE ORRERY_FUZZ_TARGET="${name}")
-    target_include_directories(fuzz-${name}
-      PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
-    target_link_libraries(fuzz-${name} PRIVATE orrery_warnings orrery_datadir orrery_net_json -fsanitize=fuzzer)
   endforeach()
 endif()

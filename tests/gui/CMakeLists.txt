@@ -27,36 +27,26 @@ orrery_test(journeys SOURCES journeys/debugging_test.cc journeys/learning_test.c
 orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")
 # Once on a real X server.
-add_test(NAME gui_under_xvfb
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui> $<TARGET_FILE:window_test>)
-set_tests_properties(gui_under_xvfb PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
-add_test(NAME gui_takes_keys_under_xvfb COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui>)
-set_tests_properties(gui_takes_keys_under_xvfb PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS short)
-add_test(NAME gui_without_a_display
-  COMMAND ${CMAKE_COMMAND} -E env --unset=DISPLAY --unset=WAYLAND_DISPLAY --unset=QT_QPA_PLATFORM
-          $<TARGET_FILE:orrery-gui>)
-set_tests_properties(gui_without_a_display PROPERTIES PASS_REGULAR_EXPRESSION "there is no display")
-add_test(NAME gui_with_a_display_that_is_none
-  COMMAND ${CMAKE_COMMAND} -E env --unset=WAYLAND_DISPLAY --unset=QT_QPA_PLATFORM DISPLAY=none
-          $<TARGET_FILE:orrery-gui>)
-set_tests_properties(gui_with_a_display_that_is_none PROPERTIES
-  PASS_REGULAR_EXPRESSION "^orrery-gui: there is no display [^\n]*\n$")
+set(under_xvfb ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui>)
+orrery_check(gui_under_xvfb ${under_xvfb} $<TARGET_FILE:window_test> PROPERTIES TIMEOUT 600)
+orrery_check(gui_takes_keys_under_xvfb ${under_xvfb} PROPERTIES TIMEOUT 600 LABELS short)
+set(with_x_alone ${CMAKE_COMMAND} -E env --unset=WAYLAND_DISPLAY --unset=QT_QPA_PLATFORM)
+orrery_check(gui_without_a_display ${with_x_alone} --unset=DISPLAY $<TARGET_FILE:orrery-gui>
+  PROPERTIES PASS_REGULAR_EXPRESSION "there is no display")
+orrery_check(gui_with_a_display_that_is_none ${with_x_alone} DISPLAY=none $<TARGET_FILE:orrery-gui>
+  PROPERTIES PASS_REGULAR_EXPRESSION "^orrery-gui: there is no display [^\n]*\n$")
 # A picture is made without a word.
-add_test(NAME gui_render_is_silent
-  COMMAND sh -c "! $<TARGET_FILE:orrery-gui> --render silent.png --scenario first-watch 2>&1 | grep .")
-add_test(NAME gui_renders_the_debugger_by_both_names
-  COMMAND sh -c "for view in debugger engine; do $<TARGET_FILE:orrery-gui> --render $view.svg --scenario first-watch --view $view || exit 1; done; grep -q 'Interval tree' debugger.svg && cmp debugger.svg engine.svg")
-add_test(NAME gui_renders_old_views_and_layouts_as_the_nearest_layout
-  COMMAND sh -c "draw() { $<TARGET_FILE:orrery-gui> --render $1.svg --scenario 9 --part 1 $2 $3; }; draw overview --view overview && draw story --view story && draw requests --view requests && draw services --layout services && grep -q 'Lab guide' overview.svg && cmp overview.svg story.svg && cmp requests.svg services.svg")
+orrery_check(gui_render_is_silent
+  sh -c "! $<TARGET_FILE:orrery-gui> --render silent.png --scenario first-watch 2>&1 | grep .")
+orrery_check(gui_renders_the_debugger_by_both_names
+  sh -c "for view in debugger engine; do $<TARGET_FILE:orrery-gui> --render $view.svg --scenario first-watch --view $view || exit 1; done; grep -q 'Interval tree' debugger.svg && cmp debugger.svg engine.svg")
+orrery_check(gui_renders_old_views_and_layouts_as_the_nearest_layout
+  sh -c "draw() { $<TARGET_FILE:orrery-gui> --render $1.svg --scenario 9 --part 1 $2 $3; }; draw overview --view overview && draw story --view story && draw requests --view requests && draw services --layout services && grep -q 'Lab guide' overview.svg && cmp overview.svg story.svg && cmp requests.svg services.svg")
 # What --scenario names is opened, with a picture or without: what isn't there ends the program.
-add_test(NAME gui_opens_the_scenario COMMAND orrery-gui --scenario no-such-lab)
-set_tests_properties(gui_opens_the_scenario PROPERTIES TIMEOUT 30 ENVIRONMENT QT_QPA_PLATFORM=offscreen
+orrery_check(gui_opens_the_scenario orrery-gui --scenario no-such-lab PROPERTIES TIMEOUT 30 ENVIRONMENT QT_QPA_PLATFORM=offscreen
   PASS_REGULAR_EXPRESSION "^orrery-gui: This can't be opened. [^\n]*no-such-lab")
-add_test(NAME gui_version COMMAND orrery-gui --version)
-set_tests_properties(gui_version PROPERTIES PASS_REGULAR_EXPRESSION "^orrery-gui ${PROJECT_VERSION}\n$")
+orrery_check(gui_version orrery-gui --version PROPERTIES PASS_REGULAR_EXPRESSION "^orrery-gui ${PROJECT_VERSION}\n$")
 if(ORRERY_BENCH)
   find_package(benchmark REQUIRED)
-  add_executable(gui_bench EXCLUDE_FROM_ALL gui_bench.cc)
-  target_include_directories(gui_bench PRIVATE ${PROJECT_BINARY_DIR}/generated)
-  target_link_libraries(gui_bench PRIVATE orrery_gui orrery_warnings Qt6::Test benchmark::benchmark)
+  orrery_program(gui_bench EXCLUDE_FROM_ALL gui_bench.cc USES gui LINKS Qt6::Test benchmark::benchmark)
 endif()

@@ -1,5 +1,5 @@
 find_package(Protobuf REQUIRED MODULE)
-orrery_test(net
+orrery_test(net STARTS_PROGRAMS
   SOURCES external_clients_test.cc live_world_test.cc recipes_test.cc etcdctl_test.cc
           metrics_test.cc paused_test.cc permission_test.cc tls_test.cc grpc_connection_test.cc limits_test.cc jwt_test.cc
           reflection_test.cc json_test.cc api/range_parts_test.cc clients_test.cc ../host/mirror/mirror_test.cc
@@ -11,7 +11,4 @@ orrery_test(net
           ../stock/stock.cc
   USES base proto auth client server sim console platform net net_server net_live net_client cli
   LINKS ${NGHTTP2_LIBRARY} protobuf::libprotobuf)
-target_compile_definitions(net_test PRIVATE
-  ORRERY_PROGRAM="$<TARGET_FILE:orrery>" ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock"
-  ORRERY_NPM_FOLDER="${PROJECT_BINARY_DIR}/npm" ORRERY_JAVA_FOLDER="${PROJECT_BINARY_DIR}/java")
-add_dependencies(net_test orrery)
+target_compile_definitions(net_test PRIVATE ORRERY_NPM_FOLDER="${PROJECT_BINARY_DIR}/npm" ORRERY_JAVA_FOLDER="${PROJECT_BINARY_DIR}/java")

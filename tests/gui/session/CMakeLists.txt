@@ -10,6 +10,5 @@ orrery_test(legibility SOURCES legibility_test.cc sentence_check.cc USES session
 
 if(ORRERY_BENCH)
   find_package(benchmark REQUIRED)
-  add_executable(session_bench EXCLUDE_FROM_ALL session_bench.cc)
-  target_link_libraries(session_bench PRIVATE orrery_session orrery_warnings benchmark::benchmark)
+  orrery_program(session_bench EXCLUDE_FROM_ALL session_bench.cc USES session LINKS benchmark::benchmark)
 endif()

@@ -1,4 +1,3 @@
 orrery_test(node_runner SOURCES go_raft_test.cc node_process_pool_test.cc USES node_runner sim invariants)
 # It runs no C++, so its label keeps the builds with sanitizers from repeating it.
-add_test(NAME GoBridge COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/go_bridge_tests ${CMAKE_CURRENT_BINARY_DIR}/go-raft-cache)
-set_tests_properties(GoBridge PROPERTIES LABELS tidy SKIP_RETURN_CODE 77)
+orrery_check(GoBridge ${CMAKE_CURRENT_SOURCE_DIR}/go_bridge_tests ${CMAKE_CURRENT_BINARY_DIR}/go-raft-cache PROPERTIES LABELS tidy)

@@ -16,7 +16,6 @@ if(ORRERY_CORE_ONLY)
   return()
 endif()
 
-find_program(ORRERY_PYTHON3 python3)
 # The first Python that has the tests' packages: Debian's has those of apt, and a conda environment's has its own.
 function(orrery_has_pytest result python)
   execute_process(COMMAND ${python} -B -c "import pytest" RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
@@ -42,12 +41,10 @@ endforeach()
 get_property(sources GLOBAL PROPERTY ORRERY_TEST_SOURCES)
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/programs.txt "${sources}api tests/api/\n")
 
-if(ORRERY_PYTHON3)
-  orrery_check(skipped_suites ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    orrery_check(probes_keep_meaning ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${ORRERY_PYTHON3} -B
-      ${CMAKE_CURRENT_SOURCE_DIR}/lines/same_meaning.py ${ORRERY_PROBED}/add_probes --functions 250)
-  endif()
-  orrery_check(start ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/start_test.py)
-  orrery_check(projects ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/projects/working_copy_test.py PROPERTIES LABELS projects)
+orrery_check(skipped_suites ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  orrery_check(probes_keep_meaning ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${ORRERY_TEST_PYTHON} -B
+    ${CMAKE_CURRENT_SOURCE_DIR}/lines/same_meaning.py ${ORRERY_PROBED}/add_probes --functions 250)
 endif()
+orrery_check(start ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/start_test.py)
+orrery_check(projects ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/projects/working_copy_test.py PROPERTIES LABELS projects)

@@ -1,5 +1,5 @@
 # Pictures of a world, as plain values. Whoever shows them paints them: the window, or a browser. No Qt here.
-add_library(orrery_scene STATIC
+orrery_library(scene SOURCES
   base/icon.cc base/color.cc base/animation.cc base/panel_help.cc base/picture.cc base/text_measurer.cc base/row_list.cc
   base/utf8_text.cc base/view_state.cc base/word_wrap.cc
   queries/cluster_checks.cc queries/invariant_status.cc queries/labels_and_tooltips.cc queries/disk_and_wal_rows.cc queries/disk_labels.cc queries/search_by_name.cc
@@ -44,10 +44,6 @@ add_library(orrery_scene STATIC
   requests/auth_axis.cc requests/auth_subject.cc requests/auth_view.cc requests/events_view.cc requests/leases_view.cc
   requests/request_facts.cc requests/request_rows.cc requests/request_trace_view.cc requests/transaction_view.cc
   diagram/band_places.cc
-  source/last_student_call.cc)
-orrery_unity(orrery_scene)
+  source/last_student_call.cc
+  USES sim invariants narration explain diagnose robustness console outcomes)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(orrery_scene
-  PUBLIC orrery_sim orrery_invariants orrery_narration orrery_explain orrery_diagnose orrery_robustness orrery_console orrery_outcomes
-  PRIVATE orrery_warnings)
-orrery_precompiled(orrery_scene)

@@ -8,9 +8,13 @@ find_package(benchmark REQUIRED)
 orrery_program(orrery-bench EXCLUDE_FROM_ALL main.cc base_bench.cc world_bench.cc raft_bench.cc mvcc_bench.cc
   watch_bench.cc storage_bench.cc member_bench.cc why_bench.cc source_bench.cc
   USES base raft mvcc watch wal backend sim trace console scene LINKS benchmark::benchmark)
+orrery_program(session_bench EXCLUDE_FROM_ALL ../gui/session/session_bench.cc USES session LINKS benchmark::benchmark)
+if(ORRERY_GUI)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+  orrery_program(gui_bench EXCLUDE_FROM_ALL ../gui/gui_bench.cc USES gui LINKS Qt6::Test benchmark::benchmark)
+endif()
 
 # The same load over gRPC for ours and a stock etcd: tests/bench/compare-door.
-find_library(NGHTTP2_LIBRARY nghttp2 REQUIRED)
 orrery_program(orrery-door-load EXCLUDE_FROM_ALL door_load.cc USES proto LINKS ${NGHTTP2_LIBRARY})
 
 # One test's worth of work through the public library, as a user links it: tests/bench/compare-failover.

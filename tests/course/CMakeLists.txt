@@ -12,36 +12,34 @@ orrery_test(bug_catalog SOURCES ../host/bug_catalog/bug_page.cc ../host/bug_cata
 orrery_test(raft_grader SOURCES raft_grader/raft_grader_test.cc USES raft_grader)
 
 # The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.
-if(ORRERY_PYTHON3)
-  set(judge ${CMAKE_COMMAND} -E env ORRERY=$<TARGET_FILE:orrery> ${ORRERY_PYTHON3} ${CMAKE_SOURCE_DIR}/labs/11-agent/judge)
-  orrery_check(lab_agent_mended ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/agent.py PROPERTIES TIMEOUT 200)
-  orrery_check(lab_agent_with_a_gap ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/wrong/no_revision.py
-    PROPERTIES TIMEOUT 200 PASS_REGULAR_EXPRESSION "4 of 5 points")
-  # Members of students' own: what is handed out elects a leader, the key loses nothing, a typical mistake its rule, and
-  # who does nothing has nothing, and what a later lab asks for costs nothing before.
-  # lab_program_test(NAME SCRIPT ARGUMENT...)
-  function(lab_program_test name script)
-    orrery_check(${name} ${ORRERY_PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/programs/${script} $<TARGET_FILE:orrery> ${ARGN}
-      PROPERTIES TIMEOUT 600)
-  endfunction()
-  lab_program_test(lab_ladder ladder.py 22-single)
-  lab_program_test(lab_idle_programs idle.py 21)
-  lab_program_test(lab_programs_not_yet not_yet.py 22)
-  lab_program_test(lab_starter_points starter_points.py 21)
-  lab_program_test(lab_independent_program independent.py "forward beat=15")
-  lab_program_test(teaching_examples teaching_examples.py Quick)
-  # The same for more labs, languages and programs.
-  lab_program_test(lab_hand_outs hand_outs.py)
-  lab_program_test(lab_ladder_sweep ladder.py key 23-vote 23-saved 24-order-by-any-log 24-order-by-length)
-  lab_program_test(lab_idle_programs_sweep idle.py 23)
-  lab_program_test(lab_programs_not_yet_sweep not_yet.py 25)
-  lab_program_test(lab_starter_points_sweep starter_points.py)
-  lab_program_test(lab_independent_programs_sweep independent.py)
-  lab_program_test(teaching_examples_sweep teaching_examples.py Slow)
-  set_tests_properties(teaching_examples_sweep lab_hand_outs lab_ladder_sweep lab_idle_programs_sweep lab_programs_not_yet_sweep
-    lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep DISABLED $<NOT:$<BOOL:${ORRERY_SWEEPS}>>)
-  set_tests_properties(lab_ladder PROPERTIES LABELS short)
-  set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
-  # It takes two minutes in a release build, and several times as long in a debug build.
-  set_tests_properties(teaching_examples PROPERTIES TIMEOUT 3000)
-endif()
+set(judge ${CMAKE_COMMAND} -E env ORRERY=$<TARGET_FILE:orrery> ${ORRERY_TEST_PYTHON} ${CMAKE_SOURCE_DIR}/labs/11-agent/judge)
+orrery_check(lab_agent_mended ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/agent.py PROPERTIES TIMEOUT 200)
+orrery_check(lab_agent_with_a_gap ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/wrong/no_revision.py
+  PROPERTIES TIMEOUT 200 PASS_REGULAR_EXPRESSION "4 of 5 points")
+# Members of students' own: what is handed out elects a leader, the key loses nothing, a typical mistake its rule, and
+# who does nothing has nothing, and what a later lab asks for costs nothing before.
+# lab_program_test(NAME SCRIPT ARGUMENT...)
+function(lab_program_test name script)
+  orrery_check(${name} ${ORRERY_TEST_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/programs/${script} $<TARGET_FILE:orrery> ${ARGN}
+    PROPERTIES TIMEOUT 600)
+endfunction()
+lab_program_test(lab_ladder ladder.py 22-single)
+lab_program_test(lab_idle_programs idle.py 21)
+lab_program_test(lab_programs_not_yet not_yet.py 22)
+lab_program_test(lab_starter_points starter_points.py 21)
+lab_program_test(lab_independent_program independent.py "forward beat=15")
+lab_program_test(teaching_examples teaching_examples.py Quick)
+# The same for more labs, languages and programs.
+lab_program_test(lab_hand_outs hand_outs.py)
+lab_program_test(lab_ladder_sweep ladder.py key 23-vote 23-saved 24-order-by-any-log 24-order-by-length)
+lab_program_test(lab_idle_programs_sweep idle.py 23)
+lab_program_test(lab_programs_not_yet_sweep not_yet.py 25)
+lab_program_test(lab_starter_points_sweep starter_points.py)
+lab_program_test(lab_independent_programs_sweep independent.py)
+lab_program_test(teaching_examples_sweep teaching_examples.py Slow)
+set_tests_properties(teaching_examples_sweep lab_hand_outs lab_ladder_sweep lab_idle_programs_sweep lab_programs_not_yet_sweep
+  lab_starter_points_sweep lab_independent_programs_sweep PROPERTIES LABELS sweep DISABLED $<NOT:$<BOOL:${ORRERY_SWEEPS}>>)
+set_tests_properties(lab_ladder PROPERTIES LABELS short)
+set_tests_properties(lab_independent_programs_sweep PROPERTIES TIMEOUT 3600)
+# It takes two minutes in a release build, and several times as long in a debug build.
+set_tests_properties(teaching_examples PROPERTIES TIMEOUT 3000)

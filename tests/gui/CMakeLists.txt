@@ -46,7 +46,3 @@ orrery_check(gui_renders_old_views_and_layouts_as_the_nearest_layout
 orrery_check(gui_opens_the_scenario orrery-gui --scenario no-such-lab PROPERTIES TIMEOUT 30 ENVIRONMENT QT_QPA_PLATFORM=offscreen
   PASS_REGULAR_EXPRESSION "^orrery-gui: This can't be opened. [^\n]*no-such-lab")
 orrery_check(gui_version orrery-gui --version PROPERTIES PASS_REGULAR_EXPRESSION "^orrery-gui ${PROJECT_VERSION}\n$")
-if(ORRERY_BENCH)
-  find_package(benchmark REQUIRED)
-  orrery_program(gui_bench EXCLUDE_FROM_ALL gui_bench.cc USES gui LINKS Qt6::Test benchmark::benchmark)
-endif()

@@ -5,7 +5,6 @@ orrery_library(raft
     invariants/cluster_invariants.cc invariants/previous_state.cc invariants/raft_invariants.cc
     quorum/cluster_config.cc quorum/conf_change.cc quorum/conf_change_text.cc quorum/joint.cc quorum/majority.cc
     rules/commit.cc rules/repair.cc rules/vote.cc
-   
     tracker/progress.cc tracker/read_only.cc tracker/roles.cc
   USES base proto)
 orrery_replaceable(rules/commit.cc rules/repair.cc rules/vote.cc)

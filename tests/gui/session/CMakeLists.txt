@@ -7,8 +7,3 @@ orrery_test(controller
           evidence_test.cc named_items_test.cc sentence_check.cc stale_marks_test.cc step_plan_test.cc
   USES session raft_grader)
 orrery_test(legibility SOURCES legibility_test.cc sentence_check.cc USES session)
-
-if(ORRERY_BENCH)
-  find_package(benchmark REQUIRED)
-  orrery_program(session_bench EXCLUDE_FROM_ALL session_bench.cc USES session LINKS benchmark::benchmark)
-endif()

@@ -25,6 +25,7 @@ NAMES = {
     "orrery grade --class",
     "orrery lab starter",
     "orrery fuzz",
+    "orrery classroom",
     "orrery classroom --graded",
 }
 

@@ -31,6 +31,7 @@
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "script/console/password_hashing.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::cli {
 

@@ -30,6 +30,14 @@ std::string stray_function_notes(const std::vector<SubmittedFile>& functions) {
   return notes;
 }
 
+std::string unknown_lab_note(const SubmittedFile& file, const std::string& name) {
+  return text("{}: it has work on {}\n", file.path,
+              name.empty() ? "a lab that it does not name; `orrery grade LAB` grades it"
+                           : text("the unknown lab {}; your own labs are found in or below the "
+                                  "directory that contains labs/",
+                                  name));
+}
+
 }  // namespace
 
 CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vector<Lab>& known)
@@ -47,14 +55,11 @@ CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vect
     for (const auto& [name, parts] : record->labs) {
       if (parts.empty()) continue;
       names.push_back(name);
-      const bool is_known = std::ranges::find(known, name, &Lab::name) != known.end();
-      has_known = has_known || is_known;
-      if (is_known) continue;
-      row_.notes += text("{}: it has work on {}\n", file.path,
-                         name.empty() ? "a lab that it does not name; `orrery grade LAB` grades it"
-                                      : text("the unknown lab {}; your own labs are found in or "
-                                             "below the directory that contains labs/",
-                                             name));
+      if (std::ranges::find(known, name, &Lab::name) == known.end()) {
+        row_.notes += unknown_lab_note(file, name);
+      } else {
+        has_known = true;
+      }
     }
   }
   if (!has_known && !row_.notes.empty()) row_.error = "none of the recorded labs is known here";

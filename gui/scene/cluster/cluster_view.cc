@@ -185,6 +185,22 @@ void draw_cluster_ring(ClusterPainter& painter) {
   for (Item& item : painter.link_items) painter.picture().item(std::move(item));
 }
 
+// Without a row of its own, the legend follows the text where there is room.
+void draw_health_row(ClusterPainter& painter, const Rect& line, bool has_legend_row) {
+  Canvas& canvas = painter.canvas;
+  const ClusterHealth health = cluster_health(painter.scene, painter.members);
+  const bool shares_line = !has_legend_row && canvas.width() >= canvas.px(640);
+  if (shares_line) {
+    const double end = line.left() + canvas.text_width(health.whole, Face::Dense);
+    draw_cluster_legend(painter, from_x(line, std::min(line.right(), end + canvas.px(24))));
+  }
+  if (!painter.scene.is_at_rest || !health.is_sound) {
+    canvas.write(line, canvas.fitting({health.whole, health.brief}, line.width()), Color::Muted,
+                 Face::Dense, has_legend_row || shares_line ? Align::Left : Align::Centre);
+  }
+  canvas.picture().item({.area = line, .name = health.whole});
+}
+
 }  // namespace
 
 std::optional<Point> ClusterPainter::place_of(const server::Address& address) const {
@@ -264,17 +280,7 @@ Picture draw_cluster(const Scene& scene) {
   canvas.picture().begin({.name = "footer", .quiet = true});
   const Rect line = canvas.line_at(area.bottom(), pitch);
   if (faults.empty()) {
-    const ClusterHealth health = cluster_health(scene, painter.members);
-    const bool shares_line = !has_legend && canvas.width() >= canvas.px(640);
-    if (shares_line) {
-      const double end = line.left() + canvas.text_width(health.whole, Face::Dense);
-      draw_cluster_legend(painter, from_x(line, std::min(line.right(), end + canvas.px(24))));
-    }
-    if (!scene.is_at_rest || !health.is_sound) {
-      canvas.write(line, canvas.fitting({health.whole, health.brief}, line.width()), Color::Muted,
-                   Face::Dense, has_legend || shares_line ? Align::Left : Align::Centre);
-    }
-    canvas.picture().item({.area = line, .name = health.whole});
+    draw_health_row(painter, line, has_legend);
   } else {
     draw_fault_row(canvas, line, faults);
   }

@@ -63,13 +63,13 @@ class SequenceNode {
 
   // Prefetches as much of a leaf as a typical one uses. `node` may be null.
   static void prefetch(const SequenceNode* node) {
+    if (node == nullptr) return;
+
     constexpr std::size_t kLine = 64;
-    constexpr std::size_t kTypicalBytes =
-        slots_offset() + std::min<std::size_t>(kLeafSlots, 12) * sizeof(T);
+    constexpr std::size_t kTypicalBytes = std::min<std::size_t>(
+        slots_offset() + std::min<std::size_t>(kLeafSlots, 12) * sizeof(T), 256);
     const auto* memory = reinterpret_cast<const std::byte*>(node);
-    for (std::size_t at = 0; at < std::min<std::size_t>(kTypicalBytes, 256); at += kLine) {
-      __builtin_prefetch(memory + at);
-    }
+    for (std::size_t at = 0; at < kTypicalBytes; at += kLine) __builtin_prefetch(memory + at);
   }
 
   // -- finding elements

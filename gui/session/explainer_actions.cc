@@ -76,6 +76,9 @@ std::string switch_to(const SideBySide* other, Controller& host) {
 }  // namespace
 
 std::string Explainer::apply(std::string_view action) {
+  // It may be a text of the model, which the action replaces.
+  const std::string copy(action);
+  action = copy;
   const std::vector<std::string_view> fields = split_fields(action);
   if (fields.size() < 2 || fields[0] != kWhyPanel || host_.is_busy()) return {};
   const std::string_view verb = fields[1];

@@ -163,6 +163,9 @@ std::string ScenarioPanels::script() {
 }
 
 void ScenarioPanels::apply(std::string_view action) {
+  // It may be a text of a model, which the action replaces.
+  const std::string copy(action);
+  action = copy;
   const Words words = split_fields(action);
   if (words.size() < 2 || host_.is_busy() || !is_offered()) return;
   const bool is_of_lines = words[0] == kScenarioPanel;

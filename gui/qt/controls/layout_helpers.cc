@@ -1,29 +1,42 @@
 #include "gui/qt/controls/layout_helpers.h"
 
 #include <algorithm>
+#include <typeinfo>
 #include <utility>
 
 #include <QAccessible>
 #include <QMenu>
+#include <QPointer>
 #include <QScrollArea>
 #include <QScrollBar>
 
 namespace orrery::gui {
 namespace {
 
+bool is_plain_widget(const QWidget* widget) {
+  return widget != nullptr && typeid(*widget) == typeid(QWidget);
+}
+
 class EventHook : public QObject {
  public:
   EventHook(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act)
-      : QObject(widget), types_(std::move(types)), act_(std::move(act)) {}
+      : QObject(widget), types_(std::move(types)), act_(std::move(act)) {
+    for (QWidget* one = widget; one != nullptr; one = one->parentWidget()) {
+      if (!is_plain_widget(one)) owners_.emplace_back(one);
+    }
+  }
 
   bool eventFilter(QObject* /*watched*/, QEvent* event) override {
-    if (std::ranges::find(types_, event->type()) != types_.end()) act_();
+    if (std::ranges::find(types_, event->type()) == types_.end()) return false;
+    // ~QWidget sends Hide and FocusOut when the derived object, which `act_` uses, is already gone.
+    if (std::ranges::none_of(owners_, is_plain_widget)) act_();
     return false;
   }
 
  private:
   std::vector<QEvent::Type> types_;
   std::function<void()> act_;
+  std::vector<QPointer<QWidget>> owners_;  // the widget and its ancestors of derived classes
 };
 
 }  // namespace

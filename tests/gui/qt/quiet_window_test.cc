@@ -84,6 +84,7 @@ TEST_F(QuietWindow, ToolsComeWithTheKeyboardOrATouchAndMoveNothing) {
                                                {u"watchers"_s, "Filter"},
                                                {u"interval-tree"_s, "red"}};
   QPointingDevice* screen = QTest::createTouchDevice();
+  screen->setParent(qApp);
   for (const auto& [name, prompt] : prompts) {
     SCOPED_TRACE(name.toStdString());
     rest();

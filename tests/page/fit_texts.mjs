@@ -22,12 +22,18 @@ function pagesToOpen() {
 // Runs in the page.
 async function findProblems() {
   const problems = [];
+  // A drawing that the reader can scroll sideways ends with its board.
+  const visibleRight = (one) => {
+    const board = one.closest('.board');
+    const scrolls = board && getComputedStyle(board).overflowX === 'auto';
+    return Math.min(...(scrolls ? [one, board] : [one]).map((box) => box.getBoundingClientRect().right));
+  };
   const { scrollWidth, clientWidth } = document.documentElement;
   if (scrollWidth > clientWidth) problems.push(`the page is ${scrollWidth} px wide`);
   for (const figure of [...document.querySelectorAll('figure.live')].filter((one) => one.offsetParent)) {
     const { path } = JSON.parse(figure.dataset.figure);
     const frame = figure.getBoundingClientRect();
-    const right = Math.max(...[...figure.querySelectorAll('canvas, .listing')].map((one) => one.getBoundingClientRect().right));
+    const right = Math.max(...[...figure.querySelectorAll('canvas, .listing')].map(visibleRight));
     const error = figure.querySelector('.refused')?.textContent;
     if (!figure.matches('.is-live') || error) problems.push(`${path} is not live: ${error}`);
     else if (Math.abs(figure.querySelector('.panes').getBoundingClientRect().right - right) > 3) problems.push(`${path} ends ${frame.right - right} px from its frame`);

@@ -103,14 +103,22 @@ async function readEveryPanel(step, chosen, pinned) {
   return all;
 }
 
-async function compareWithFreshPage(label) {
+// A saved run keeps neither the offer to add the later lines, nor its lab, which hides the scenario and its map.
+function withoutSessionState(shown, isLab) {
+  const { 'panel-scenario': lines, ...rest } = shown;
+  if (isLab) return { ...rest, headline: rest.headline.replace('What could go wrong?\n', '') };
+  return { ...rest, 'panel-scenario': lines.replace(/Add the \d+ lines? that came later \| /, '') };
+}
+
+async function compareWithFreshPage(label, isLab = false) {
   const before = await page.ask('idle().then(screenText)');
   assert.deepEqual(await page.ask('app.run.act("stand").then(idle).then(screenText)'), before, `${label}: the screen was stale`);
   const place = JSON.stringify(await page.ask('[app.run.stand.step, app.run.chosen, app.run.pinned]'));
   const text = await page.ask('app.documents.textOf(app.documents.current.id)');
   await restart(fresh);
   assert(await fresh.ask(`app.loadText('saved.orrery', ${JSON.stringify(text)})`));
-  const [used, expected] = await Promise.all([page, fresh].map((one) => one.ask(`(${readEveryPanel})(...${place})`)));
+  const read = async (one) => withoutSessionState(await one.ask(`(${readEveryPanel})(...${place})`), isLab);
+  const [used, expected] = await Promise.all([page, fresh].map(read));
   const different = Object.keys({ ...used, ...expected }).filter((id) => used[id] !== expected[id]);
   for (const id of different) console.log(`${label}, ${id}:\n  shown: ${used[id]}\n  fresh: ${expected[id]}`);
   if (different.length) process.exitCode = 1;
@@ -132,7 +140,7 @@ async function playSeed(seed) {
     while (!await page.ask('app.guide.lab.task')) await page.ask('app.guide.answer("?").then(() => app.guide.goOn())');
     await typeBurst();
   }
-  await compareWithFreshPage(`seed ${seed}, lab`);
+  await compareWithFreshPage(`seed ${seed}, lab`, true);
 }
 
 try {

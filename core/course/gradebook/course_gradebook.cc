@@ -55,11 +55,9 @@ CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vect
     for (const auto& [name, parts] : record->labs) {
       if (parts.empty()) continue;
       names.push_back(name);
-      if (std::ranges::find(known, name, &Lab::name) == known.end()) {
-        row_.notes += unknown_lab_note(file, name);
-      } else {
-        has_known = true;
-      }
+      const bool is_known = std::ranges::find(known, name, &Lab::name) != known.end();
+      has_known |= is_known;
+      if (!is_known) row_.notes += unknown_lab_note(file, name);
     }
   }
   if (!has_known && !row_.notes.empty()) row_.error = "none of the recorded labs is known here";

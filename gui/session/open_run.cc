@@ -51,14 +51,14 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline) {
 
 RunVersion version_of(const script::Interpreter& run) {
   RunVersion out{
-      .timelines = run.timelines(), .steps = {}, .setup = script::record_setup_without_hits(run)};
+      .edition = run.edition(), .steps = {}, .setup = script::record_setup_without_hits(run)};
   for (const sim::Branch& one : run.timeline().branches()) out.steps.push_back(one.actions.size());
   return out;
 }
 
 bool has_own_work(const script::Interpreter& run, const RunVersion& then) {
   const std::vector<sim::Branch>& branches = run.timeline().branches();
-  if (run.timelines() != then.timelines || branches.size() != then.steps.size()) return true;
+  if (run.edition() != then.edition || branches.size() != then.steps.size()) return true;
   for (sim::BranchId no = 0; no < branches.size(); ++no) {
     const sim::ActionLog& actions = branches[no].actions;
     for (std::size_t at = then.steps[no]; at < actions.size(); ++at) {

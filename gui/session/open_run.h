@@ -51,7 +51,7 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline);
 // Identifies a version of one run. A timeline only grows, so counting its steps and branches is enough. As in an
 // editor, moving the cursor is no edit.
 struct RunVersion {
-  std::uint64_t timelines = 0;
+  std::uint64_t edition = 0;
   std::vector<std::size_t> steps;  // for each branch, the number of steps after its fork
   script::RecordedSetup setup;
 

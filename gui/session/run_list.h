@@ -56,8 +56,8 @@ class RunList {
 
 // A document for a run that starts out unedited.
 RunDocument unedited_document(std::unique_ptr<course::FileSession> run, RunOrigin origin = {});
-// Whether the run has work that is neither in a file nor in a lab's record.
 RunDocument new_cluster_document();
+// Whether the run has work that is neither in a file nor in a lab's record.
 bool is_edited(const RunDocument& one);
 // For autosave: records up to `max_steps` more steps, and returns the run's text once it has caught up. The text is
 // empty if the run is too large.

@@ -88,7 +88,7 @@ Result<void> Interpreter::carry_out(const CommandBody& typed) {
 void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
   if (before_adopt_ != nullptr) before_adopt_(adopt_caller_, *this);
   timeline_ = std::move(timeline);
-  ++timelines_;
+  edition_ = ++timelines_;
   ++adoptions_;
   show_student_file();
   end_live_line();

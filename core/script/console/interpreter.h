@@ -88,6 +88,10 @@ class Interpreter {
   // Goes on where `played` stands, with its pending faults, on a timeline whose current branch has the same steps.
   // Breakpoints, pins and invariants stay.
   void continue_as(const Interpreter& played, sim::Timeline timeline);
+  // The same with the timeline, the marks and the edition() of an earlier copy of this interpreter.
+  void return_to(const Interpreter& earlier);
+  // Like timelines(), but a timeline that comes back has its old number.
+  std::uint64_t edition() const { return edition_; }
 
   // -- external clients (net/server/debugger_api_server.h). Their requests all go to one branch, the live branch.
   // Makes the current branch the live one. If the cursor is in the past, it first starts a new branch there.
@@ -285,6 +289,7 @@ class Interpreter {
 
   sim::Timeline timeline_;
   std::uint64_t timelines_ = 0;
+  std::uint64_t edition_ = 0;
   std::uint64_t adoptions_ = 0;
   BreakpointSet breakpoints_;
   PinSet pins_;

@@ -70,7 +70,7 @@ Result<void> Interpreter::reconfigure(const sim::WorldConfig& config) {
   });
   if (!returned) return returned;
   timeline_ = std::move(replayed);
-  ++timelines_;
+  edition_ = ++timelines_;
   monitor_.log() = {};
   return {};
 }
@@ -82,7 +82,7 @@ void Interpreter::extend(sim::Timeline with_more_branches) {
 
 void Interpreter::continue_as(const Interpreter& played, sim::Timeline timeline) {
   timeline_ = std::move(timeline);
-  ++timelines_;
+  edition_ = ++timelines_;
   conditions_ = played.conditions_;
   if (played.timeline_.branches().size() == 1) conditions_.move_to(timeline_);
   last_request_ = played.last_request_;
@@ -95,6 +95,12 @@ void Interpreter::continue_as(const Interpreter& played, sim::Timeline timeline)
   }
   monitor_ = InvariantMonitor(std::move(invariants));
   on_cursor_moved();
+}
+
+void Interpreter::return_to(const Interpreter& earlier) {
+  continue_as(earlier, earlier.timeline_);
+  marks() = earlier.marks();
+  edition_ = earlier.edition_;
 }
 
 void Interpreter::on_cursor_moved() {

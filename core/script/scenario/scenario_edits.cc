@@ -178,8 +178,7 @@ Result<void> EditableScenario::undo(script::Interpreter& run, const ProgressCall
     history_.pop_back();
     return {};
   }
-  run.continue_as(before->run, before->run.timeline());
-  run.marks() = before->run.marks();
+  run.return_to(before->run);
   auto history = std::move(history_);
   history.pop_back();
   const std::uint64_t next_id = next_id_;  // Redo brings lines back with their IDs

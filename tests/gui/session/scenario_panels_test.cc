@@ -102,6 +102,25 @@ TEST_F(ScenarioPanelsTest, AnEditShowsTheOldResultAndUndoReturns) {
   EXPECT_EQ(on.world().digest(), before);
 }
 
+TEST_F(ScenarioPanelsTest, ARunIsEditedUnlessUndoReturnsToWhatWasSaved) {
+  on.type("cluster 3|settle|put a 1|run 3s|scenario edit 3 put a 2");
+  ASSERT_TRUE(on.save_as(on.path("run.orrery")));
+  on.type("scenario edit 3 put a 3|scenario edit 1 cluster 5|scenario undo");
+  EXPECT_TRUE(on.has_unsaved());
+  apply("scenario undo");
+  EXPECT_FALSE(on.has_unsaved());
+  apply("outcomes open");
+  try_band(outcomes::CellVerdict::TakesEffect);
+  EXPECT_TRUE(on.has_unsaved());
+  apply("scenario discard");
+  EXPECT_FALSE(on.has_unsaved());
+  // These two have as many steps as the saved run.
+  apply("scenario undo");
+  EXPECT_TRUE(on.has_unsaved());
+  on.type("scenario edit 3 put a 4");
+  EXPECT_TRUE(on.has_unsaved());
+}
+
 TEST_F(ScenarioPanelsTest, EscapeStopsALongEditAndKeepsTheRun) {
   on.type("cluster 3|settle|put a 1|run 2m");
   finish();

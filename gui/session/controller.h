@@ -10,7 +10,8 @@
 // LongWork, Explainer (Why? and side by side) and ScenarioPanels.
 //
 // in: controller.cc (commands), controller_time.cc (step, play, undo), controller_open.cc (files),
-// controller_runs.cc (changing the current run), controller_attempt.cc (taking back a failed action) and saved_view.cc.
+// controller_runs.cc (changing the current run), controller_attempt.cc (taking back a failed action), saved_view.cc and
+// timeline_strip.cc.
 #pragma once
 
 #include <functional>
@@ -201,6 +202,10 @@ class Controller : public scene::RunFacts {
   bool has_just_branched() const { return branched_; }
   // Whether the last action was Step, Back, Play or a drag, during which no panel may move.
   bool is_stepping() const { return is_stepping_; }
+  // The timeline gives most room to the events around this step. It is the cursor's, except while the pointer holds
+  // the timeline: a mark must not move away from a click or a drag. A run that grows ends that.
+  std::size_t timeline_center() const;
+  void hold_timeline(bool is_held);
   scene::StepGranularity detail() const { return detail_; }
   const LabState& lab() const { return document().lab; }
   // The item's menu, without the actions that the lab's task forbids.
@@ -399,6 +404,12 @@ class Controller : public scene::RunFacts {
   std::uint64_t run_changes_ = 0;
   std::uint64_t timelines_ = 0;  // the interpreter's count when index_ was started
   bool is_another_run_ = false;  // the run was replaced since the last moved()
+
+  struct HeldScale {
+    std::size_t center = 0;
+    std::size_t length = 0;  // of the branch
+  };
+  std::optional<HeldScale> held_scale_;
 
   sim::World base_;
   bool pinned_ = false;

@@ -39,7 +39,22 @@ scene::Picture draw_timeline(const Controller& controller, const scene::Scene& s
   }
   std::ranges::stable_sort(flags, {}, &scene::TimelineFlag::position);
   return scene::draw_landmarks(controller.timeline(), controller.branch_summary(),
-                               controller.steps(), scene, flags);
+                               controller.steps(), scene, flags, controller.timeline_center());
+}
+
+std::size_t position_on_timeline(const Controller& controller, double x, double width) {
+  return scene::scale_of(controller.timeline(), controller.branch_summary(), controller.steps(),
+                         width, controller.timeline_center())
+      .position_at(x);
+}
+
+void Controller::hold_timeline(bool is_held) {
+  held_scale_ =
+      is_held ? std::optional(HeldScale{timeline_center(), branch().length()}) : std::nullopt;
+}
+
+std::size_t Controller::timeline_center() const {
+  return held_scale_ && held_scale_->length == branch().length() ? held_scale_->center : position();
 }
 
 }  // namespace orrery::gui

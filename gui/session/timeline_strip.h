@@ -9,5 +9,6 @@ class Controller;
 
 // Like the Invariants panel, it shows the violations up to the cursor.
 scene::Picture draw_timeline(const Controller& controller, const scene::Scene& scene);
+std::size_t position_on_timeline(const Controller& controller, double x, double width);
 
 }  // namespace orrery::gui

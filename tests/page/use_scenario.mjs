@@ -101,6 +101,21 @@ async function saveAndReopen() {
   await click('scenario', '2. as c2: put a 1');
 }
 
+// This run has more events than the timeline can tell apart.
+async function clickTheTimeline() {
+  for (let pair = 0; pair < 24; ++pair) {
+    for (const line of ['partition n2 for 100ms', 'run 200ms']) await page.type(line);
+  }
+  const marks = () => page.ask(`[...document.querySelectorAll('#timeline .things button')]
+    .filter((one) => one.title.includes('heal')).map((one) => one.offsetLeft).join()`);
+  const [before, step] = [await marks(), await page.text('#where')];
+  await page.click('#timeline .things button', 'partition');
+  await page.until(async () => await page.text('#where') !== step);
+  assert.equal(await marks(), before);
+  await page.click('#layouts button', 'Overview');
+  await page.until(async () => await marks() !== before);
+}
+
 async function findTwoHolders() {
   for (const line of ['cluster 3', 'lock m', 'lock m']) await page.type(line);
   await page.click('#outcomes');
@@ -127,6 +142,7 @@ try {
   await useTheMap();
   await editALongScenario();
   await saveAndReopen();
+  await clickTheTimeline();
   await findTwoHolders();
 } catch (error) {
   await screenshot('failure');

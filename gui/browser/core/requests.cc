@@ -22,8 +22,8 @@
 #include "gui/browser/core/source_json.h"
 #include "gui/browser/core/views.h"
 #include "gui/browser/core/why_json.h"
-#include "gui/scene/timeline/key_events_line.h"
 #include "gui/session/armed_crash_offers.h"
+#include "gui/session/timeline_strip.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
@@ -211,9 +211,8 @@ Json violation(PageSession& session, const Json& question) {
 
 // Goes to a place on the timeline's picture. Only the first move of a drag is echoed and can be undone.
 Json drag(PageSession& session, const Json& question) {
-  const auto scale = scene::scale_of(session.timeline(), session.branch_summary(), session.steps(),
-                                     question.at("width").get<double>());
-  const std::size_t to = scale.position_at(question.at("x").get<double>());
+  const std::size_t to = gui::position_on_timeline(session, question.at("x").get<double>(),
+                                                   question.at("width").get<double>());
   if (to == session.position()) return stand_json(session);
   if (question.value("begins", false)) {
     session.jump(to);

@@ -75,6 +75,7 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   const auto action = question.value("view_action", std::string());
   if (view == gui::kSideBySidePanel && action.starts_with(kChooseBranch))
     session.explainer().compare_with(action.substr(kChooseBranch.size()));
+  if (view == "timeline") session.hold_timeline(question.value("held", false));
   scene::ViewState& state = session.view_state(view);
   scene::apply_view_action(state, action);
   scene.view = state;

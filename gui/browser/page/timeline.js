@@ -30,7 +30,7 @@ class Timeline {
     if (!width || !this.run.stand) return;
     const { percent } = painter;
     const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.64 * percent, percent,
-      at_rest: !this.place.matches(':hover, :focus-within') }));
+      at_rest: !this.place.matches(':hover, :focus-within'), held: this.place.matches(':hover') }));
     if (!picture?.shapes) return;
     const { step, steps, clock, branch } = this.run.stand;
     const label = /^at-[\d.]+$/.test(branch) ? 'branch' : branch;

@@ -45,14 +45,13 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
 }
 
 std::size_t LandmarksPanel::position_under(QMouseEvent* event) {
-  const LandmarkScale scale = scale_of(session().timeline(), session().branch_summary(),
-                                       session().steps(), viewport()->width());
-  return scale.position_at(on_picture(event->position()).x());
+  return position_on_timeline(session(), on_picture(event->position()).x(), viewport()->width());
 }
 
 // A click on a marker goes to its step. Anywhere else it starts a drag.
 void LandmarksPanel::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
+  session().hold_timeline(true);
   const int item = item_under(event->position());
   dragging_ = item < 0 || !act_on(item);
   if (dragging_) session().scrub(position_under(event));
@@ -67,6 +66,11 @@ void LandmarksPanel::mouseMoveEvent(QMouseEvent* event) {
 void LandmarksPanel::mouseReleaseEvent(QMouseEvent* event) {
   if (dragging_) session().jump(position_under(event));
   dragging_ = false;
+}
+
+void LandmarksPanel::leaveEvent(QEvent* /*event*/) {
+  session().hold_timeline(false);
+  stale();
 }
 
 TimelineBar::TimelineBar(Session* session, const Theme* theme, QWidget* parent)

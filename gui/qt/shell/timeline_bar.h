@@ -16,6 +16,7 @@ class LandmarksPanel : public PicturePanel {
   void mousePressEvent(QMouseEvent* event) override;
   void mouseMoveEvent(QMouseEvent* event) override;
   void mouseReleaseEvent(QMouseEvent* event) override;
+  void leaveEvent(QEvent* event) override;
 
  private:
   std::size_t position_under(QMouseEvent* event);

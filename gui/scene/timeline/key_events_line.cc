@@ -53,8 +53,9 @@ struct FaultGroup {
   }
 };
 
-// Faults, and the other positions around the cursor, get room of their own. What lies farther away shares one stretch.
-LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, double width) {
+// Faults, and the other positions around the center, get room of their own. What lies farther away shares one stretch.
+LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, double width,
+                        std::size_t center) {
   std::vector<std::size_t> points;
   const auto add_ends = [&](const narration::Bar& bar) {
     points.push_back(bar.from);
@@ -75,8 +76,8 @@ LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, 
   std::vector<std::size_t> faults;
   faults.reserve(events.faults.size());
   for (const narration::Landmark& fault : events.faults) faults.push_back(fault.position);
-  keep_nearest(faults, timeline.position(), max_points / 2);
-  keep_nearest(points, timeline.position(), max_points - faults.size());
+  keep_nearest(faults, center, max_points / 2);
+  keep_nearest(points, center, max_points - faults.size());
   points.insert(points.end(), faults.begin(), faults.end());
   return {std::move(points), length_of_branch(timeline), kEdge, std::max(50.0, width - 2 * kEdge)};
 }
@@ -106,12 +107,13 @@ class LandmarkRow {
 
 class LandmarkPainter {
  public:
-  LandmarkPainter(const sim::Timeline& timeline, KeyEvents events, const Scene& scene)
+  LandmarkPainter(const sim::Timeline& timeline, KeyEvents events, const Scene& scene,
+                  std::size_t center)
       : timeline_(timeline),
         events_(std::move(events)),
         scene_(scene),
         measurer_(*scene.metrics.measurer),
-        scale_(scale_for(timeline, events_, scene.viewport_size.width())),
+        scale_(scale_for(timeline, events_, scene.viewport_size.width(), center)),
         factor_(scene.metrics.percent / 100.0),
         middle_(scene.viewport_size.height() / 2),
         has_labels_(scene.viewport_size.height() >= kMinHeightForLabels * factor_),
@@ -712,14 +714,17 @@ bool is_numbered_branch(std::string_view name) {
 
 LandmarkScale scale_of(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
-                       double width) {
-  return scale_for(timeline, key_events_of(branch_summary, steps), width);
+                       double width, std::size_t center) {
+  return scale_for(timeline, key_events_of(branch_summary, steps), width, center);
 }
 
 Picture draw_landmarks(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
-                       const Scene& scene, std::span<const TimelineFlag> flags) {
-  return LandmarkPainter(timeline, key_events_of(branch_summary, steps), scene).draw(flags);
+                       const Scene& scene, std::span<const TimelineFlag> flags,
+                       std::optional<std::size_t> center) {
+  return LandmarkPainter(timeline, key_events_of(branch_summary, steps), scene,
+                         center.value_or(timeline.position()))
+      .draw(flags);
 }
 
 }  // namespace orrery::scene

@@ -3,6 +3,7 @@
 // thousand heartbeats between them.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -27,9 +28,10 @@ class LandmarkScale {
   std::vector<std::pair<std::size_t, double>> knots_;
 };
 
+// In a long run, the events around the position `center` get the most room.
 LandmarkScale scale_of(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
-                       double width);
+                       double width, std::size_t center);
 
 // A step that the user has marked, or the first one that violated an invariant.
 struct TimelineFlag {
@@ -38,10 +40,12 @@ struct TimelineFlag {
   bool is_violation = false;
 };
 
+// The center is the cursor, unless one is given.
 // requires: the flags are ordered by position
 Picture draw_landmarks(const sim::Timeline& timeline,
                        const narration::BranchSummary& branch_summary, const StepIndex& steps,
-                       const Scene& scene, std::span<const TimelineFlag> flags = {});
+                       const Scene& scene, std::span<const TimelineFlag> flags = {},
+                       std::optional<std::size_t> center = {});
 
 // Whether the branch has the name that it got from its fork, such as "at-269".
 bool is_numbered_branch(std::string_view name);

@@ -80,5 +80,20 @@ TEST_F(Workspace, ADragOnTheTimelineEndsWhenTheButtonIsNoLongerHeld) {
   EXPECT_EQ(session().position(), reached);
 }
 
+// This run has more events than the timeline can tell apart.
+TEST_F(Workspace, TheTimelineKeepsItsScaleUntilThePointerLeaves) {
+  for (int i = 0; i < 40; ++i) run({"partition n2", "run 100ms", "heal", "run 100ms"});
+  LandmarksPanel& timeline = *shell().timeline()->landmarks();
+  const QPoint at(timeline.viewport()->width() / 8, 1);
+  press_at(*timeline.viewport(), at);
+  const std::size_t reached = session().position();
+  move_pointer(*timeline.viewport(), at, Qt::LeftButton);
+  EXPECT_EQ(session().position(), reached);
+  QEvent leave(QEvent::Leave);
+  QCoreApplication::sendEvent(&timeline, &leave);
+  press_at(*timeline.viewport(), at);
+  EXPECT_NE(session().position(), reached);
+}
+
 }  // namespace
 }  // namespace orrery::gui

@@ -42,13 +42,6 @@ bool is_mapped(const scenario::UserLine& line) {
   return line.end > line.begin && line.kind == scenario::UserLine::Kind::Request;
 }
 
-// Whether the line can end otherwise, in a part of the map that is not the one shown.
-bool has_other_sheet(const outcomes::OutcomeMap& map, std::size_t line, std::size_t subject,
-                     std::size_t during) {
-  const bool is_shown = line == subject && map.line_that_changes(line) == during;
-  return !is_shown && is_mapped(map.baseline().lines()[line]) && map.can_end_otherwise(line);
-}
-
 struct SubjectView {
   std::string_view word;
   std::string_view view;
@@ -183,9 +176,9 @@ void ScenarioPanels::describe_map() {
                                 narration::invariant_text(breach->violation.invariant));
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::size_t row = tried_ && i >= tried_->line ? i + 1 : i;
-    if (row < lines_.rows.size()) {
-      lines_.rows[row].can_differ = has_other_sheet(*map_, i, subject_, during_);
-    }
+    if (row >= lines_.rows.size()) continue;
+    lines_.rows[row].can_differ = is_mapped(lines[i]) && map_->can_end_otherwise(i);
+    lines_.rows[row].is_on_map = i == subject_ && map_->line_that_changes(i) == during_;
   }
   outcomes_.tried.reset();
   outcomes_.story.reset();

@@ -393,7 +393,8 @@ void summarize(const client::Client& client, const client::Call* call, ClientCar
   }
   card.brief = card.lines.front().text;
   const bool is_paused = card.lines.back().icon == Icon::Pause;
-  card.status = is_paused ? "paused" : card.lines.back().text;
+  card.status = card.lines.back().text;
+  if (is_paused) card.status = card.status.starts_with("holds it") ? "holds, paused" : "paused";
   card.is_harmed = is_paused || card.lines.back().color == Color::Bad;
 }
 

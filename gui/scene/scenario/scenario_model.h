@@ -22,6 +22,7 @@ struct ScenarioRow {
   bool has_client = false;  // Why? can ask about its result
   bool can_follow = false;  // it is a call or a watch
   bool can_differ = false;  // the map has seen it end otherwise
+  bool is_on_map = false;   // and shows that now
 };
 
 // Lines that the user is typing or has pasted. They are no part of the scenario until all are understood.

@@ -104,9 +104,6 @@ class ScenarioList {
     flow.new_line(2);
     flow.link("Edit", "Edit this line", action("edit"));
     flow.icon_link(Icon::Plus, "Insert a line below", text("scenario insert {}", number + 1));
-    if (number > 2) flow.icon_link(Icon::Up, "Move this line up", action("up"));
-    if (number > 1 && number < model_.rows.size())
-      flow.icon_link(Icon::Down, "Move this line down", action("down"));
     if (number > 1) flow.icon_link(Icon::Cross, "Delete this line", action("delete"));
   }
 
@@ -122,7 +119,9 @@ class ScenarioList {
       flow.link("Follow", "Follow this request through the code",
                 text("scenario follow {}", index + 1));
     }
-    if (one.can_differ) {
+    if (one.can_differ && one.is_on_map) {
+      flow.say("can end otherwise", Color::Text, Face::DenseStrong);
+    } else if (one.can_differ) {
       flow.link("can end otherwise", "Show how this line can end otherwise",
                 text("outcomes subject {}", index + 1));
     }
@@ -194,6 +193,15 @@ void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
   if (count > 0) flow.new_line(3);
 }
 
+// The arrows are in the footer, so that they stay under the pointer while their line moves.
+void add_arrows(TextFlow& flow, std::size_t number, std::size_t last) {
+  flow.icon_link(Icon::Up, "Move this line up", number > 2 ? text("scenario up {}", number) : "");
+  flow.icon_link(Icon::Down, "Move this line down",
+                 number < last ? text("scenario down {}", number) : "");
+  flow.words(text("Move line {}", number), Color::Muted);
+  flow.new_line(3);
+}
+
 TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canvas& canvas) {
   TextFlow flow(scene, canvas, canvas.px(kScenarioMargin),
                 canvas.width() - canvas.px(kScenarioMargin));
@@ -206,6 +214,8 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
               "Add what came later: " + joined(model.offered, "; "), "scenario replay");
     flow.new_line(3);
   }
+  if (model.is_editable && model.selected.value_or(0) > 0 && !model.tried && !model.draft)
+    add_arrows(flow, *model.selected + 1, model.rows.size());
   if (model.is_editable)
     flow.field({.verb = "scenario add", .placeholder = "Add a line, or paste several"}, false);
   flow.new_line(3);

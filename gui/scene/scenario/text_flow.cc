@@ -69,8 +69,8 @@ void TextFlow::link(const std::string& label, const std::string& name, const std
 
 void TextFlow::icon_link(Icon icon, const std::string& name, const std::string& action) {
   const Rect at = take(px(kFlowLine), px(kFlowLine));
-  picture_.icon(icon, at.centre(), px(12), Color::Accent, 1.8);
-  picture_.item({.area = at, .name = name, .view_action = action});
+  picture_.icon(icon, at.centre(), px(12), action.empty() ? Color::Line : Color::Accent, 1.8);
+  if (!action.empty()) picture_.item({.area = at, .name = name, .view_action = action});
 }
 
 void TextFlow::button(const std::string& label, const std::string& action, bool is_on,

@@ -22,6 +22,7 @@ class TextFlow {
   void say(const std::string& text, Color color, Face face = Face::Dense);
   void struck(const std::string& text);
   void link(const std::string& label, const std::string& name, const std::string& action);
+  // Without an action, it is dimmed and only keeps its place.
   void icon_link(Icon icon, const std::string& name, const std::string& action);
   void button(const std::string& label, const std::string& action, bool is_on,
               bool opens_menu = false);

@@ -228,6 +228,31 @@ TEST_F(ScenarioJourney, AClickScrollsNeitherTheLinesNorTheMap) {
   EXPECT_EQ(area_of(u"outcomes"_s, "n1 crashes, from").top(), band.top());
 }
 
+TEST_F(ScenarioJourney, AnArrowStaysUnderThePointerWhileItsLineMoves) {
+  paste("put a 1\nput b 1\nput c 1\nget a");
+  choose_line("get a");
+  const QPoint up = in_window(u"scenario"_s, area_of(u"scenario"_s, "Move this line up"));
+  // The last click finds the line at the top.
+  for (int i = 0; i < 4; ++i) {
+    user_.click_at(up);
+    wait_for_lines();
+  }
+  EXPECT_EQ(script(), "cluster 3\nget a\nput a 1\nput b 1\nput c 1\n");
+}
+
+TEST_F(ScenarioJourney, ALineStillSaysThatItCanEndOtherwiseBesideItsOwnMap) {
+  paste("sleep 3\nput a 1");
+  press("What could go wrong?");
+  wait_for_lines();
+  EXPECT_THAT(items("scenario"), HasSubstr("can end otherwise"));
+}
+
+TEST_F(ScenarioJourney, APausedHoldersRowSaysThatItHoldsTheLock) {
+  paste("lock m\nas c2: lock m\npause lock1\nrun 1s");
+  press("Debugger");
+  EXPECT_THAT(words("cluster"), HasSubstr("holds, paused"));
+}
+
 TEST_F(ScenarioJourney, AReportsCommandsAndItsSymptomGiveAScript) {
   paste("$ sleep 2\n$ etcdctl put a 1\nOK\n$ etcdctl get a\na\n1");
   find_outcome("A failed write that takes effect");

@@ -60,6 +60,7 @@ bool ScenarioPanels::has_work() const {
 void ScenarioPanels::reset() {
   lines_ = {};
   undone_.clear();
+  nudged_.reset();
   outcomes_ = {};
   is_stale_ = true;
   followed_steps_ = 0;
@@ -224,9 +225,17 @@ void ScenarioPanels::apply_to_line(std::string_view verb, std::size_t index) {
   if (verb == "edit" && lines_.is_editable)
     lines_.draft = {.at = index, .replaces = true, .lines = {{.text = lines_.rows[index].text}}};
   if (verb == "delete" && run_edit(text("scenario delete {}", index + 1))) lines_.selected.reset();
-  const std::size_t to = verb == "up" ? index - 1 : index + 1;
-  if ((verb == "up" || verb == "down") && run_edit(text("scenario move {} {}", index + 1, to + 1)))
-    lines_.selected = to;
+  if (verb == "up" || verb == "down") nudge_line(index, verb == "up" ? index - 1 : index + 1);
+}
+
+// Several clicks on the arrows are one edit, so that the results are compared with those before the first.
+void ScenarioPanels::nudge_line(std::size_t from, std::size_t to) {
+  const bool goes_on = nudged_ == Nudge{host_.interpreter().edition(), lines_.rows.size(), from};
+  if (!run_edit(text("scenario move {} {}", from + 1, to + 1))) return;
+  if (goes_on) scenario().join_last_edits();
+  nudged_ = {host_.interpreter().edition(), lines_.rows.size(), to};
+  lines_.selected = to;
+  is_stale_ = true;
 }
 
 // Right after the line, or after its fault has struck.

@@ -91,6 +91,12 @@ class ScenarioPanels {
     std::string sentence;
     std::string window;
   };
+  struct Nudge {
+    std::uint64_t edition = 0;  // of the run after the move
+    std::size_t lines = 0;
+    std::size_t line = 0;
+    friend bool operator==(const Nudge&, const Nudge&) = default;
+  };
   using Words = std::vector<std::string_view>;
 
   // -- scenario_panels.cc
@@ -101,6 +107,7 @@ class ScenarioPanels {
   void apply_to_line(std::string_view verb, std::size_t index);
   std::size_t moment_of(const scenario::UserLine& line) const;
   void choose_line(std::size_t index);
+  void nudge_line(std::size_t from, std::size_t to);
   void drag_line(const Words& words);
   void fix_draft(std::size_t index, std::string_view typed);
   void undo_edit();
@@ -132,6 +139,7 @@ class ScenarioPanels {
   std::size_t followed_steps_ = 0;
   // The lines before and after each Undo. Any other change of the lines empties it.
   std::vector<std::pair<scenario::UserLines, scenario::UserLines>> undone_;
+  std::optional<Nudge> nudged_;  // the last move by an arrow
 
   scene::OutcomesModel outcomes_;
   bool shows_map_ = false;

@@ -161,6 +161,19 @@ TEST_F(ScenarioPanelsTest, UndoKeepsTheSelectionWithItsLine) {
   EXPECT_EQ(panels().lines_model().selected, 3U);
 }
 
+TEST_F(ScenarioPanelsTest, MovesOfOneLineInARowAreOneEdit) {
+  on.type("cluster 3|settle|put b 1|put a 1|get a");
+  apply("scenario up 5");
+  apply("scenario up 4");
+  EXPECT_EQ(rows()[2].earlier, "a = 1");
+  on.type("put c 1");
+  apply("scenario down 3");
+  apply("scenario undo");
+  apply("scenario undo");
+  EXPECT_THAT(texts(),
+              ElementsAre("cluster 3", "settle", "put b 1", "put a 1", "get a", "put c 1"));
+}
+
 TEST_F(ScenarioPanelsTest, MarksAResultWhereThereWasNone) {
   on.type("cluster 3|settle|run 5s");
   on.type("scenario insert 3 crash leader");

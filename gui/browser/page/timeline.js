@@ -9,13 +9,16 @@ const kLeastWay = 6; // of a finger that drags
 class Timeline {
   constructor(page) {
     const { run } = page;
-    Object.assign(this, { page, run, turned: 0, isBusy: false, taken: null });
+    Object.assign(this, { page, run, turned: 0, isBusy: false, isHeld: false, taken: null });
     this.place = at('timeline');
     this.board = new Board(this.place, (item) => (item.view_action ? page.why.apply(item.view_action) : item.command && run.execute(item.command)));
     run.addEventListener('stand', () => this.draw());
     at('branches').onclick = () => this.showBranches();
     new ResizeObserver(() => this.draw()).observe(this.place);
     this.place.tabIndex = 0;
+    // The core must hold the scale before a click that follows at once.
+    this.place.addEventListener('pointerenter', () => Object.assign(this, { isHeld: true }).draw());
+    this.place.addEventListener('pointerleave', () => { this.isHeld = false; });
     for (const type of ['pointerenter', 'pointerleave', 'focusin', 'focusout']) this.place.addEventListener(type, () => setTimeout(() => this.draw()));
     this.place.addEventListener('wheel', (event) => this.turn(event), { passive: false });
     this.place.addEventListener('pointerdown', (event) => this.take(event));
@@ -30,7 +33,7 @@ class Timeline {
     if (!width || !this.run.stand) return;
     const { percent } = painter;
     const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.64 * percent, percent,
-      at_rest: !this.place.matches(':hover, :focus-within'), held: this.place.matches(':hover') }));
+      at_rest: !this.place.matches(':hover, :focus-within'), held: this.isHeld }));
     if (!picture?.shapes) return;
     const { step, steps, clock, branch } = this.run.stand;
     const label = /^at-[\d.]+$/.test(branch) ? 'branch' : branch;

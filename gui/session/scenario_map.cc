@@ -174,12 +174,7 @@ void ScenarioPanels::describe_map() {
                          ? ""
                          : text("A fault during line {} breaks {}.", breach->during + 1,
                                 narration::invariant_text(breach->violation.invariant));
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    const std::size_t row = tried_ && i >= tried_->line ? i + 1 : i;
-    if (row >= lines_.rows.size()) continue;
-    lines_.rows[row].can_differ = is_mapped(lines[i]) && map_->can_end_otherwise(i);
-    lines_.rows[row].is_on_map = i == subject_ && map_->line_that_changes(i) == during_;
-  }
+  mark_lines_that_differ();
   outcomes_.tried.reset();
   outcomes_.story.reset();
   const auto row = std::ranges::find_if(outcomes_.rows, [&](const outcomes::MapRow& one) {
@@ -192,6 +187,16 @@ void ScenarioPanels::describe_map() {
     outcomes_.story = outcomes::story_of(*band, baseline, during_);
   }
   list_menu();
+}
+
+void ScenarioPanels::mark_lines_that_differ() {
+  const scenario::UserLines& lines = map_->baseline().lines();
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const std::size_t row = tried_ && i >= tried_->line ? i + 1 : i;
+    if (row >= lines_.rows.size()) break;
+    lines_.rows[row].can_differ = is_mapped(lines[i]) && map_->can_end_otherwise(i);
+    lines_.rows[row].is_on_map = i == subject_ && map_->line_that_changes(i) == during_;
+  }
 }
 
 void ScenarioPanels::list_menu() {

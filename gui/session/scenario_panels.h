@@ -122,6 +122,7 @@ class ScenarioPanels {
   void follow_lines();
   void advance_map();
   void describe_map();
+  void mark_lines_that_differ();
   void list_menu();
   void apply_to_map(std::string_view verb, const Words& words, std::string_view rest);
   void show_map(bool is_shown);

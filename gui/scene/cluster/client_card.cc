@@ -246,7 +246,8 @@ CardLine work_of(const sim::World& world, const client::Program& program) {
     const bool has_it = hold->phase == client::LockHold::Phase::Held;
     const std::string does(has_it ? "holds it" : to_text(hold->phase));
     return {.icon = icon_of_lock_hold(program.paused, has_it),
-            .text = does + (program.paused ? ", but is paused" : "")};
+            .text = does + (program.paused ? ", but is paused" : ""),
+            .holds_lock = has_it};
   }
   if (const client::ListWatch* cache = informer_cache(program)) {
     return {.icon = program.paused ? Icon::Pause : Icon::Eye,
@@ -394,7 +395,7 @@ void summarize(const client::Client& client, const client::Call* call, ClientCar
   card.brief = card.lines.front().text;
   const bool is_paused = card.lines.back().icon == Icon::Pause;
   card.status = card.lines.back().text;
-  if (is_paused) card.status = card.status.starts_with("holds it") ? "holds, paused" : "paused";
+  if (is_paused) card.status = card.lines.back().holds_lock ? "holds, paused" : "paused";
   card.is_harmed = is_paused || card.lines.back().color == Color::Bad;
 }
 

@@ -16,6 +16,7 @@ struct CardLine {
   Color color = Color::Muted;  // of the icon
   std::string text;
   bool is_strong = false;
+  bool holds_lock = false;
   Ref watcher = {};                       // makes a watch's line separately selectable
   std::vector<std::string> shorter = {};  // shorter alternatives, longest first
 };

@@ -10,8 +10,8 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/lock_wait.h"
 #include "explain/question/world_facts.h"
-#include "explain/trace/lease_names.h"
 #include "explain/trials.h"
+#include "sim/invariants/service_invariants.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -137,7 +137,7 @@ std::optional<std::string> SideEffectTrial::relapse(const WhyQuestion& question)
   } else if (holds_alternative<LeaseGoneOutcome>(outcome) ||
              holds_alternative<KeyStateOutcome>(outcome)) {
     can_relapse = subject_.has(SymptomKind::LostLease) && is_lease_gone(world, subject_.lease) &&
-                  !trace::was_revoked_by_a_client(world, subject_.lease);
+                  !invariants::was_revoked_by_a_client(world, subject_.lease);
   }
   if (!can_relapse) return std::nullopt;
   OutcomeCheck check = check_in_replay(question, replay_);

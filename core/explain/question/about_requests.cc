@@ -12,6 +12,7 @@
 #include "explain/trace/obstacles.h"
 #include "explain/trace/request_log.h"
 #include "explain/trace/request_text.h"
+#include "sim/invariants/service_invariants.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
 
@@ -450,7 +451,7 @@ LeaseId lease_lost_by(const sim::World& world, const client::Call* call) {
       get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call->answer->response));
   const server::VolatileState* memory = sim::find_furthest(world);
   if (grant == nullptr || memory == nullptr || memory->lessor.find(grant->id) != nullptr) return {};
-  return trace::was_revoked_by_a_client(world, grant->id) ? LeaseId() : grant->id;
+  return invariants::was_revoked_by_a_client(world, grant->id) ? LeaseId() : grant->id;
 }
 
 Result<void> answer_request(Inquiry& inquiry, const RequestTopic& topic, bool asks_for_time) {

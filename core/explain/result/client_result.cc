@@ -10,6 +10,7 @@
 #include "explain/result/client_harm.h"
 #include "explain/trace/request_text.h"
 #include "sim/invariants/quiescence_check.h"
+#include "sim/invariants/service_invariants.h"
 #include "sim/invariants/watch_guarantees.h"
 #include "sim/world_lookups.h"
 
@@ -23,16 +24,18 @@ bool has_lease(const sim::World& world, LeaseId lease) {
   return memory == nullptr || memory->lessor.find(lease) != nullptr;
 }
 
-// A proposal that no member has applied may still wait in a log or on a link, until the whole cluster is idle.
+// A proposal that no member has applied may still wait in a log or on a link.
 trace::WriteEffect effect_of(const StartedWork& work, const client::Call& call,
                              const sim::World& world, const RunWitness& witness) {
   const std::optional<bool> has_effect = witness.has_taken_effect(work.client, work.call);
   if (has_effect == true) return trace::WriteEffect::Taken;
-  if (!narration::is_write(call.request)) return trace::WriteEffect::None;
+  // The witness sees no proposal of an external node, and a leader moves without one.
+  const bool is_unseen =
+      !world.config().program.empty() || holds_alternative<rpc::MaintenanceRequest>(call.request);
+  if (is_unseen || !narration::is_write(call.request)) return trace::WriteEffect::None;
   const bool is_refused =
       call.answer && call.answer->error && !trace::leaves_outcome_open(call.answer->error->code);
-  const bool is_over = call.answer && world.network().cuts().empty() && world.held().empty() &&
-                       RunWitness::can_judge_run(world);
+  const bool is_over = call.answer && !witness.is_under_way(world, work.client, work.call);
   return has_effect || is_refused || is_over ? trace::WriteEffect::Never
                                              : trace::WriteEffect::Possible;
 }
@@ -67,7 +70,7 @@ void add_answer(const client::Call& call, const sim::World& world, ClientResult&
       call.request, response, lease == nullptr ? trace::LeaseNames() : trace::LeaseNames(world));
   if (out.text.empty()) out.text = "OK";
   if (granted == nullptr || has_lease(world, granted->id)) return;
-  if (!trace::was_revoked_by_a_client(world, granted->id)) out.kind = ResultKind::LeaseLost;
+  if (!invariants::was_revoked_by_a_client(world, granted->id)) out.kind = ResultKind::LeaseLost;
 }
 
 void add_call(const client::Call& call, const sim::World& world, ClientResult& out) {
@@ -157,7 +160,7 @@ void add_lock(const client::Program& program, const client::LockHold& lock, cons
   if (!is_held && !program.over) out.text = is_lock ? "waits for the lock" : "waits to be elected";
   const bool had_lease = lock.lease != LeaseId(0) && lock.revision != 0;
   if (!had_lease || has_lease(world, lock.lease) ||
-      trace::was_revoked_by_a_client(world, lock.lease))
+      invariants::was_revoked_by_a_client(world, lock.lease))
     return;
   out.kind = ResultKind::LeaseLost;
 }
@@ -175,7 +178,7 @@ void add_program(const client::Program& program, const sim::World& world, const 
     add_lock(program, *lock, world, out);
   const auto* renewal = get_if<client::KeepAlive>(&program.work);
   if (renewal != nullptr && !program.stopping && !has_lease(world, renewal->lease) &&
-      !trace::was_revoked_by_a_client(world, renewal->lease)) {
+      !invariants::was_revoked_by_a_client(world, renewal->lease)) {
     out.kind = ResultKind::LeaseLost;
   }
   if (const std::string* other = witness.other_holder(program.name)) {

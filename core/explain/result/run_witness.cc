@@ -4,6 +4,8 @@
 
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/lock_holders.h"
+#include "explain/trace/decision.h"
+#include "explain/trace/obstacles.h"
 #include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
@@ -72,20 +74,28 @@ void RunWitness::note_start(const sim::World& world, const sim::Submit& submit) 
 }
 
 void RunWitness::note_lane(const server::VolatileState& memory, const server::LaneId& lane) {
+  if (lane.kind == server::LaneKind::Raft && !proposals_.empty() &&
+      memory.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
+    for (const raftpb::Entry& entry : memory.raft_lane.ready->entries) {
+      if (Proposal* one = proposals_.edit(trace::request_id_of(entry)))
+        one->second = std::max(one->second, entry.index);
+    }
+  }
   if (lane.kind == server::LaneKind::Handler) {
     const server::HandlerLane* handler = memory.handlers.find(lane.no);
     const bool has_proposed = handler != nullptr && handler->is_of_client() &&
                               handler->phase == server::HandlerLane::Phase::WaitApply &&
                               handler->request_id != 0 && narration::is_write(handler->request);
-    if (has_proposed) proposals_.put(handler->request_id, {handler->client.no, handler->call});
+    if (has_proposed)
+      proposals_.put(handler->request_id, {{handler->client.no, handler->call}, {}});
   }
   const server::ApplyLane& apply = memory.apply;
   if (lane.kind != server::LaneKind::Apply || apply.phase != server::ApplyLane::Phase::Applied)
     return;
-  const CallKey* call = proposals_.find(apply.request_id);
-  if (call == nullptr) return;
-  const bool* earlier = effects_.find(*call);
-  effects_.put(*call,
+  const Proposal* applied = proposals_.find(apply.request_id);
+  if (applied == nullptr) return;
+  const bool* earlier = effects_.find(applied->first);
+  effects_.put(applied->first,
                (earlier != nullptr && *earlier) || (!apply.error && has_written(apply.response)));
   proposals_.erase(apply.request_id);
 }
@@ -93,6 +103,15 @@ void RunWitness::note_lane(const server::VolatileState& memory, const server::La
 std::optional<bool> RunWitness::has_taken_effect(std::uint32_t client, std::uint64_t call) const {
   const bool* effect = effects_.find(CallKey(client, call));
   return effect == nullptr ? std::nullopt : std::optional(*effect);
+}
+
+bool RunWitness::is_under_way(const sim::World& world, std::uint32_t client,
+                              std::uint64_t call) const {
+  for (const auto& [id, one] : proposals_) {
+    if (one.first == CallKey(client, call) && trace::may_be_committed(world, id, one.second))
+      return true;
+  }
+  return trace::is_yet_to_be_proposed(world, client, call);
 }
 
 bool RunWitness::can_judge_run(const sim::World& world) {

@@ -41,6 +41,8 @@ class RunWitness {
   const Sequence<mvccpb::Event>& history() const { return checks_.history(); }
   // Whether a member has applied the call's proposal and changed something. Nothing if none has applied it.
   std::optional<bool> has_taken_effect(std::uint32_t client, std::uint64_t call) const;
+  // Whether a copy of the call or of its proposal is left.
+  bool is_under_way(const sim::World& world, std::uint32_t client, std::uint64_t call) const;
   // Another client that believed to hold this one's lock at the same time, or null.
   const std::string* other_holder(const std::string& program) const {
     return other_holders_.find(program);
@@ -52,6 +54,7 @@ class RunWitness {
 
  private:
   using CallKey = std::pair<std::uint32_t, std::uint64_t>;
+  using Proposal = std::pair<CallKey, Index>;  // and the last index at which it was appended
 
   void note_start(const sim::World& world, const sim::Submit& submit);
   void note_lane(const server::VolatileState& memory, const server::LaneId& lane);
@@ -63,7 +66,7 @@ class RunWitness {
   Sequence<StartedWork> started_;
   Sequence<LeaderChange> elections_;
   std::uint32_t leader_ = 0;
-  OrderedMap<std::uint64_t, CallKey> proposals_;  // by request ID, until one member has applied it
+  OrderedMap<std::uint64_t, Proposal> proposals_;  // by request ID, until one member has applied it
   OrderedMap<CallKey, bool> effects_;
   OrderedMap<std::string, std::string> other_holders_;
 };

@@ -65,15 +65,4 @@ Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world
                    found.empty() ? "there is no lease" : "several leases have the name", name));
 }
 
-bool was_revoked_by_a_client(const sim::World& world, LeaseId lease) {
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      const auto* revoke =
-          get_if<rpc::LeaseRevokeRequest>(get_if<rpc::LeaseRequest>(&call.request));
-      if (revoke != nullptr && revoke->id == lease) return true;
-    }
-  }
-  return false;
-}
-
 }  // namespace orrery::trace

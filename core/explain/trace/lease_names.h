@@ -36,6 +36,4 @@ class LeaseNames {
   std::map<LeaseId, std::size_t> numbers_;
 };
 
-bool was_revoked_by_a_client(const sim::World& world, LeaseId lease);
-
 }  // namespace orrery::trace

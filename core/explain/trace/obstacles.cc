@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "explain/trace/decision.h"
 #include "explain/trace/request_text.h"
+#include "explain/trace/stored_log.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::trace {
@@ -67,21 +68,23 @@ bool has_yet_to_forward(const server::VolatileState& memory, std::uint64_t id) {
          (has_unsent && std::ranges::any_of(lane.ready->messages, carrier_of(id, true)));
 }
 
-// Returns a member that has committed another entry where this attempt's was, or 0.
-std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
-                            std::size_t position) {
-  if (attempt.find(TraceStage::Committed, position) != nullptr) return 0;
+Index last_appended(const RpcAttempt& attempt, std::size_t position) {
   std::int64_t index = 0;
   for (const Milestone& one : attempt.milestones) {
     if (one.stage == TraceStage::Appended && one.step <= position)
       index = std::max(index, one.number);
   }
-  for (std::uint32_t no = 1; index != 0 && no <= world.member_count(); ++no) {
+  return Index(static_cast<std::uint64_t>(index));
+}
+
+// Returns a member that has committed another entry where this attempt's was, or 0.
+std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
+                            std::size_t position) {
+  if (attempt.find(TraceStage::Committed, position) != nullptr) return 0;
+  const Index index = last_appended(attempt, position);
+  for (std::uint32_t no = 1; index != Index() && no <= world.member_count(); ++no) {
     const server::VolatileState* memory = sim::find_running(world, no);
-    if (memory != nullptr &&
-        memory->raft.log().committed() >= Index(static_cast<std::uint64_t>(index))) {
-      return no;
-    }
+    if (memory != nullptr && memory->raft.log().committed() >= index) return no;
   }
   return 0;
 }
@@ -328,17 +331,39 @@ bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
         progress == AttemptProgress::ReadIndex || progress == AttemptProgress::CatchingUp;
     return is_forwarded || (is_alive && attempt.find(TraceStage::Refused, position) == nullptr);
   }
-  if (attempt.find(TraceStage::Committed, position) != nullptr) return true;
+  return attempt.find(TraceStage::Committed, position) != nullptr ||
+         may_be_committed(world, proposed->detail, last_appended(attempt, position));
+}
+
+bool may_be_committed(const sim::World& world, std::uint64_t id, Index last) {
   if (world.config().settings.members.others_outside) return true;
-  if (superseded_on(attempt, world, position) != 0) {
-    return is_proposal_in_message(world, proposed->detail, true);
+  if (last == Index()) return is_proposal_alive(world, id);
+  const auto has_it = [&](const auto& log) {
+    return last >= log.first_index() && last <= log.last_index() &&
+           request_id_of(log.at(last)) == id;
+  };
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const raft::Log& log = memory->raft.log();
+    if (log.committed() >= last) return has_it(log) || is_proposal_in_message(world, id, true);
   }
-  // The disk of a member that is down may have the entry.
-  const bool may_be_on_disk = std::ranges::any_of(attempt.milestones, [&](const Milestone& one) {
-    return one.stage == TraceStage::Appended && one.step <= position &&
-           !world.member(one.member).up();
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up() && stored_log(world.member(no)).map(has_it).value_or(false))
+      return true;
+  }
+  return is_proposal_alive(world, id);
+}
+
+bool is_yet_to_be_proposed(const sim::World& world, std::uint32_t client, std::uint64_t call) {
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    for (const auto& [no, handler] : memory->handlers) {
+      const bool is_early = handler.phase != server::HandlerLane::Phase::WaitApply;
+      if (is_early && handler.client == server::client_address(client) && handler.call == call)
+        return true;
+    }
+  }
+  return is_in_flight<server::CallRequest>(world, [&](const sim::ChannelId& id, const auto& sent) {
+    return id.from == server::client_address(client) && sent.call == call;
   });
-  return may_be_on_disk || is_proposal_alive(world, proposed->detail);
 }
 
 bool is_proposal_alive(const sim::World& world, std::uint64_t request_id) {

@@ -17,7 +17,7 @@ orrery_library(console
     runs/debugger_setup.cc runs/run_in_html.cc runs/incremental_save.cc
     runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/show.cc show/show_log.cc show/show_records.cc
-    show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc
+    show/show_story.cc show/watch_expressions.cc show/world_terms.cc
     commands/source.cc debugger/counterexample_run.cc
     commands/lasting_faults.cc bit_flip_targets.cc commands/request_tracing.cc show/show_trace.cc
     debugger/exercise_source.cc runs/function_replay.cc debugger/program_assignments.cc debugger/program_links.cc

@@ -5,6 +5,7 @@ usage: client_result_test.py ORRERY
 """
 
 import json
+import random
 import subprocess
 import sys
 import unittest
@@ -23,6 +24,26 @@ class ClientResult(unittest.TestCase):
     def test_a_failed_write_says_whether_it_took_effect(self):
         self.assertIn("takes effect", result_of(1, "when committed crash n1 for 1s", "put a 2 --endpoints=n1", "run 2s"))
         self.assertIn("no effect", result_of(1, "when n1:received crash n1 for 1s", "put a 2 --endpoints=n1", "run 2s"))
+
+    def test_under_a_lasting_fault_it_agrees_with_why_on_whether_a_write_may_still_take_effect(self):
+        seen = set()
+        for seed in range(60):
+            dice = random.Random(seed)
+            faults = [f"{dice.choice(['crash', 'partition'])} n{no}" for no in dice.sample([1, 2, 3], 2)]
+            event = dice.choice(["received", "proposed", "appended", "n3:synced", "committed"])
+            lines = ["cluster 3", "settle", dice.choice([faults[0], "run 1ms"]), f"when {event} {faults[1]}",
+                     f"put b 1 --endpoints=n{dice.randint(1, 3)}", dice.choice(["run 1ms", "run 9s"])]  # fmt: skip
+            typed = "\n".join([*lines, "scenario", "why r1", ""])
+            printed = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=False).stdout
+            with self.subTest(lines=lines):
+                for why, result in [("It may still take", "; no effect so far\n"), ("can no longer take", "; no effect\n")]:
+                    if why in printed:
+                        seen.add(why)
+                        self.assertIn(result, printed)
+                if "; no effect\n" in printed:
+                    repair = ["heal", "restart n1", "restart n2", "restart n3", "run 9s"]
+                    self.assertRegex(result_of(14, *lines[2:], *repair, *repair, "get b"), "nothing$")
+        self.assertEqual(len(seen), 2)
 
     def test_a_read_is_stale_only_if_it_lacks_a_write_to_its_keys(self):
         lagging = ["partition n1", "put a 2 --endpoints=n3"]

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "script/console/show/stored_log.h"
+#include "explain/trace/stored_log.h"
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/reported_state.h"
 
@@ -87,7 +87,7 @@ class MemberLog {
       out.memory_ = &member.running();
       return out;
     }
-    auto stored = stored_log(member);
+    auto stored = trace::stored_log(member);
     if (!stored) return fail(stored.error());
     out.stored_ = std::move(*stored);
     return out;

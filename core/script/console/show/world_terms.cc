@@ -10,9 +10,9 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/lock_holders.h"
+#include "explain/trace/stored_log.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/show_program.h"
-#include "script/console/show/stored_log.h"
 #include "script/console/show/watch_expressions.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/expression/term_suggestions.h"
@@ -205,7 +205,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
     return Value(std::string(kNames[static_cast<std::size_t>(invariants::visible_status(member))]));
   }
   if (name == "durable" && !member.up()) {
-    const auto log = stored_log(member);
+    const auto log = trace::stored_log(member);
     return log ? Result<Value>(number_of(log->last_index())) : fail(log.error());
   }
   if (name == "bugs" || name == "quirks") return bugs_of(member);

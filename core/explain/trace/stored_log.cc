@@ -1,4 +1,4 @@
-#include "script/console/show/stored_log.h"
+#include "explain/trace/stored_log.h"
 
 #include <utility>
 
@@ -7,7 +7,7 @@
 #include "wal/snap.h"
 #include "wal/wal.h"
 
-namespace orrery::script {
+namespace orrery::trace {
 
 Result<raft::Storage> stored_log(const server::Member& member) {
   const auto unreadable = [&](std::string_view why) {
@@ -32,4 +32,4 @@ Result<raft::Storage> stored_log(const server::Member& member) {
   return out;
 }
 
-}  // namespace orrery::script
+}  // namespace orrery::trace

@@ -29,7 +29,7 @@ trace::WriteEffect effect_of(const StartedWork& work, const client::Call& call,
                              const sim::World& world, const RunWitness& witness) {
   const std::optional<bool> has_effect = witness.has_taken_effect(work.client, work.call);
   if (has_effect == true) return trace::WriteEffect::Taken;
-  // The witness sees no proposal of an external node, and a leader moves without one.
+  // The witness cannot see an external node's proposals, and MoveLeader proposes nothing.
   const bool is_unseen =
       !world.config().program.empty() || holds_alternative<rpc::MaintenanceRequest>(call.request);
   if (is_unseen || !narration::is_write(call.request)) return trace::WriteEffect::None;

@@ -19,7 +19,7 @@ Obstacle read_index_obstacle(const sim::World& world, std::uint32_t member);
 // Whether some member may yet apply the attempt, which none has so far.
 bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
                      const sim::World& world, std::size_t position);
-// The same for the proposal with this request ID. `last` is the highest index at which it was appended, or 0.
+// Whether the proposal with this request ID may yet be applied. `last` is the highest index that it got in a log, or 0.
 bool may_be_committed(const sim::World& world, std::uint64_t id, Index last);
 bool is_yet_to_be_proposed(const sim::World& world, std::uint32_t client, std::uint64_t call);
 // Whether a running member's log or a message still holds the proposal with this request ID.

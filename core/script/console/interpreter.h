@@ -88,9 +88,9 @@ class Interpreter {
   // Goes on where `played` stands, with its pending faults, on a timeline whose current branch has the same steps.
   // Breakpoints, pins and invariants stay.
   void continue_as(const Interpreter& played, sim::Timeline timeline);
-  // The same with the timeline, the marks and the edition() of an earlier copy of this interpreter.
+  // Restores the timeline, the pending faults and the marks of an earlier copy of this interpreter.
   void return_to(const Interpreter& earlier);
-  // Like timelines(), but a timeline that comes back has its old number.
+  // Identifies the timeline. Unlike timelines(), it takes its old value again after return_to().
   std::uint64_t edition() const { return edition_; }
 
   // -- external clients (net/server/debugger_api_server.h). Their requests all go to one branch, the live branch.

@@ -4,22 +4,26 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   sim/model sim/client sim/external_node sim sim/linearizability sim/invariants
-  explain/narration explain/trace explain/narration/why explain/question explain/result explain
+  debugger/explain/narration debugger/explain/trace debugger/explain/narration/why debugger/explain/question
+  debugger/explain/result debugger/explain
   debugger/code_outline debugger/plain_code debugger/flow debugger
-  script/rule_catalog script/language script/etcdctl script/console script/scenario
-  analysis/raft_script analysis/diagnose analysis/robustness analysis/exporter analysis/outcomes analysis/fuzz
-  api
-  platform net net/etcd
-  host/node_runner host/importer host/anonymize host/bug_catalog host/mirror host/confirm
-  course course/function_grader course/raft_grader course/gradebook course/authoring
-  cli)
+  debugger/script/rule_catalog debugger/script/language debugger/script/etcdctl debugger/script/console
+  debugger/script/scenario
+  tools/analysis/raft_script tools/analysis/diagnose tools/analysis/robustness tools/analysis/exporter
+  tools/analysis/outcomes tools/analysis/fuzz
+  tools/api
+  tools/platform tools/net tools/net/etcd
+  tools/host/node_runner tools/host/importer tools/host/anonymize tools/host/bug_catalog tools/host/mirror
+  tools/host/confirm
+  tools/course tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
+  tools/cli)
 if(ORRERY_PAGE)
   # The web app has no operating system below it, so it takes only the folders up to the fuzzer.
-  list(FIND folders api first_native)
+  list(FIND folders tools/api first_native)
   list(SUBLIST folders 0 ${first_native} folders)
 elseif(ORRERY_LIBRARY_ONLY OR ORRERY_CORE_ONLY)
   # These builds compile only what their targets link. The later folders would look for libraries that they do not need.
-  list(FIND folders platform first_unused)
+  list(FIND folders tools/platform first_unused)
   list(SUBLIST folders 0 ${first_unused} folders)
 endif()
 foreach(folder IN LISTS folders)

@@ -29,9 +29,10 @@ if(NOT ORRERY_TEST_PYTHON)
 endif()
 
 set(folders
-  explain/narration explain/trace explain/question explain
-  script/etcdctl script/language script/console debugger analysis/fuzz api
-  platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
+  debugger/explain/narration debugger/explain/trace debugger/explain/question debugger/explain
+  debugger/script/etcdctl debugger/script/language debugger/script/console debugger
+  tools/analysis/fuzz tools/api tools/platform tools/net tools/net/etcd tools/host/node_runner
+  tools/course tools/course/function_grader tools/cli tools/cli/confirm
   golden stock fuzz tidy bench gui/scene gui/session gui/figure gui classroom end_to_end sweeps)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
@@ -39,7 +40,7 @@ endforeach()
 
 # `tests/run FOLDER` looks up the folder's test programs here.
 get_property(sources GLOBAL PROPERTY ORRERY_TEST_SOURCES)
-file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/programs.txt "${sources}api tests/api/\n")
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/programs.txt "${sources}api tests/tools/api/\n")
 
 orrery_check(skipped_suites ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

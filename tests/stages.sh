@@ -33,9 +33,9 @@ row alone nightly - "each changed source file compiles alone, without merged uni
 row projects full - "each stage of labs/projects fails while it is empty, passes with its solution, and notices planted mistakes" \
   "$root/tests/projects/solve.py"
 row tutorial full - "docs/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"
-row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluster" "$root/tests/cli/fuzz_recipes.py" "$orrery" slurm
+row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluster" "$root/tests/tools/cli/fuzz_recipes.py" "$orrery" slurm
 row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \
-  sample --runs "$root/tests/explain/truth/check.py" "$orrery"
+  sample --runs "$root/tests/debugger/explain/truth/check.py" "$orrery"
 row lines full - "the calls, lines and values that the debugger records are those that gcov and gdb find without probes" test_lines
 row digests nightly - "that build replays the release build's runs of all labs and museum scripts, digest for digest" same_digests
 row windows full - "so does a Windows build of the simulator, under Wine" test_windows

@@ -11,9 +11,9 @@ install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *
 # The museum came with labs above. This copy keeps the path of releases up to 0.3.1 working.
 install(DIRECTORY labs/museum DESTINATION ${share}/tests/golden)
 # `--go-raft` builds the bridge with the user's Go.
-# Releases up to 0.3.1 installed it in core/tools, where users' files may still look for it.
-foreach(layer host tools)
-  install(DIRECTORY core/host/go_raft DESTINATION ${share}/core/${layer} OPTIONAL
+# Earlier releases installed it in core/host and core/tools, where users' files may still look for it.
+foreach(layer tools/host host tools)
+  install(DIRECTORY core/tools/host/go_raft DESTINATION ${share}/core/${layer} OPTIONAL
     PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
 endforeach()
 get_property(folders DIRECTORY core PROPERTY SUBDIRECTORIES)
@@ -23,14 +23,14 @@ foreach(folder IN LISTS folders)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
     if(type STREQUAL STATIC_LIBRARY AND NOT name
-        MATCHES "^(net|net/etcd|host/mirror|host/confirm|course/(raft_grader|gradebook|authoring)|cli)$")
+        MATCHES "^tools/(net|net/etcd|host/mirror|host/confirm|course/(raft_grader|gradebook|authoring)|cli)$")
       install(TARGETS ${target} ARCHIVE DESTINATION lib/orrery/core/${name} OPTIONAL)
     endif()
   endforeach()
 endforeach()
 install(FILES docs/man/orrery.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES docs/man/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT papers)
-install(FILES core/cli/completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME orrery)
+install(FILES core/tools/cli/completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME orrery)
 
 # A class in browsers needs the web app but not the debugger.
 install(DIRECTORY gui/classroom DESTINATION ${share}/gui PATTERN __pycache__ EXCLUDE)

@@ -1,5 +1,5 @@
 # Installs the CMake package for find_package(Orrery). A project that includes this one with add_subdirectory() or
-# FetchContent gets Orrery::cluster from core/api instead, and installs nothing of ours.
+# FetchContent gets Orrery::cluster from core/tools/api instead, and installs nothing of ours.
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
@@ -29,7 +29,7 @@ endif()
 set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/Orrery)
 write_basic_package_version_file(OrreryConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(TARGETS orrery_cluster EXPORT Orrery ARCHIVE COMPONENT library INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
-install(DIRECTORY core/api/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT library)
+install(DIRECTORY core/tools/api/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT library)
 install(EXPORT Orrery NAMESPACE Orrery:: FILE OrreryTargets.cmake DESTINATION ${package_folder} COMPONENT library)
 install(FILES core/cmake/OrreryConfig.cmake ${PROJECT_BINARY_DIR}/OrreryConfigVersion.cmake
   DESTINATION ${package_folder} COMPONENT library)

@@ -1,5 +1,5 @@
 # Writes core/toolchain.txt, which tells `orrery grade` what this build uses from outside /usr, so that a student's
-# function is built the same way (core/course/function_grader/toolchain.h). Each line is "compiler PATH",
+# function is built the same way (core/tools/course/function_grader/toolchain.h). Each line is "compiler PATH",
 # "headers FOLDER" or "libraries FOLDER". A relative path starts at the build folder.
 find_package(nlohmann_json REQUIRED)
 set(lines "compiler ${CMAKE_CXX_COMPILER}")

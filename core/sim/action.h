@@ -319,7 +319,7 @@ Result<Action> parse_reply(std::string_view line);
 std::string to_text(const MemberFault& fault);
 std::optional<MemberFaultKind> parse_member_fault(std::string_view line);
 
-// The inverse of to_text() for every action except Submit, whose line is a client command that core/script parses.
+// The inverse of to_text() for every action except Submit, whose line is a client command that the console parses.
 Result<Action> parse_action(std::string_view line);
 
 }  // namespace orrery::sim

@@ -1,7 +1,7 @@
 enable_language(C)
 
 # The core as a module for browsers: docs/formats/web-requests.md says what it can be asked.
-set(lab ${PROJECT_SOURCE_DIR}/core/course)
+set(lab ${PROJECT_SOURCE_DIR}/core/tools/course)
 file(GLOB catalog CONFIGURE_DEPENDS ${lab}/../host/bug_catalog/*.cc)
 orrery_library(page_lab SOURCES
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${lab}/script_player.cc

@@ -19,7 +19,7 @@ orrery_program(orrery-door-load EXCLUDE_FROM_ALL door_load.cc USES proto LINKS $
 
 # One test's worth of work through the public library, as a user links it: tests/bench/compare-failover.
 orrery_program(orrery-failover EXCLUDE_FROM_ALL failover.cc USES cluster)
-target_include_directories(orrery-failover PRIVATE ${PROJECT_SOURCE_DIR}/core/api/include)
+target_include_directories(orrery-failover PRIVATE ${PROJECT_SOURCE_DIR}/core/tools/api/include)
 
 orrery_program(orrery-hot-paths instructions/hot_paths.cc instructions/parts.cc instructions/worlds.cc
   USES base raft wal backend mvcc sim)

@@ -23,7 +23,7 @@ from typing import Any, NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 MUSEUM = ROOT / "labs/museum"
-COUNTEREXAMPLES = ROOT / "core/script/rule_catalog/counterexamples"
+COUNTEREXAMPLES = ROOT / "core/debugger/script/rule_catalog/counterexamples"
 SEEDS = 100_000  # of a range; more than fit into the time
 MOST_LINES = 50
 MOST_SHRINK_SECONDS = 30

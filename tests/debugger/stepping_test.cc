@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "debugger/stepping/standing_line.h"
 #include "script/console/debugger/line_session.h"
-#include "tests/script/console/console_fixture.h"
+#include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {
 namespace {

@@ -1,5 +1,5 @@
 // Tests a world's connections, actions and event queue, and that equal actions give equal runs. What a client can see
-// of elections and replication is tested through the public API, in tests/api.
+// of elections and replication is tested through the public API, in tests/tools/api.
 #include "sim/world.h"
 
 #include <gtest/gtest.h>

@@ -11,8 +11,8 @@
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
-#include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"
+#include "tests/tools/net/reserved_port.h"
 
 namespace orrery::upstream {
 namespace {

@@ -18,9 +18,9 @@
 
 #include "base/text.h"
 #include "source_dir.h"
-#include "tests/net/programs.h"
-#include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"
+#include "tests/tools/net/programs.h"
+#include "tests/tools/net/reserved_port.h"
 
 namespace orrery::upstream {
 namespace {

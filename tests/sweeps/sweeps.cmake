@@ -1,5 +1,5 @@
 # The wide sweeps. `tests/run --all` runs only the cases after KEEP, and `tests/run --ci` runs them all. label.cmake explains a row.
-# Sweeps that are Python scripts get their label in tests/course/CMakeLists.txt.
+# Sweeps that are Python scripts get their label in tests/tools/course/CMakeLists.txt.
 
 # Every lab.
 sweep(course "^Labs/BuiltInLab\\." KEEP "/1$")

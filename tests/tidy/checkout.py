@@ -44,8 +44,8 @@ def base_commit(hours: int) -> str:
 
 
 def changed_since(commit: str) -> list[str] | None:
-    """Returns the files whose content differs from the commit, or None if this clone lacks the commit."""
-    changed = git("diff", "--name-only", "--no-renames", "--diff-filter=d", commit, "--")
+    """Returns the files whose content differs from the commit, or None if this clone lacks the commit. A move is no change."""
+    changed = git("diff", "--name-only", "--find-renames=100%", "--diff-filter=dr", commit, "--")
     if changed is None:
         return None
     return changed + new_files()

@@ -16,9 +16,10 @@ namespace {
 
 // May know threads, clocks and files: nothing of it is reached by a World.
 bool outside_the_world(const File& file) {
-  return file.in("core/platform") || file.in("core/net") || file.in("core/host/node_runner") ||
-         file.in("core/host/mirror") || file.in("core/host/confirm") || file.in("core/cli") ||
-         file.in("core/api") || file.in("core/course/function_grader/bridge");
+  return file.in("core/tools/platform") || file.in("core/tools/net") ||
+         file.in("core/tools/host/node_runner") || file.in("core/tools/host/mirror") ||
+         file.in("core/tools/host/confirm") || file.in("core/tools/cli") ||
+         file.in("core/tools/api") || file.in("core/tools/course/function_grader/bridge");
 }
 
 // The values of core/base that count their users or build nodes by hand.
@@ -39,9 +40,9 @@ constexpr std::array kBans{
     Ban{"<condition_variable>", "a world lives on one thread"},
     Ban{"<future>", "a world lives on one thread"},
     Ban{"<atomic>", "a world lives on one thread"},
-    Ban{"<fstream>", "files are core/platform's"},
-    Ban{"<filesystem>", "files are core/platform's"},
-    Ban{"<iostream>", "printing is core/platform's"},
+    Ban{"<fstream>", "files are core/tools/platform's"},
+    Ban{"<filesystem>", "files are core/tools/platform's"},
+    Ban{"<iostream>", "printing is core/tools/platform's"},
     Ban{"<chrono>", "time is Nanos in the world"},
     Ban{"<ctime>", "time is Nanos in the world"},
     Ban{"<unordered_map>", "hash order leaks: OrderedMap or a sorted vector"},
@@ -52,8 +53,8 @@ constexpr std::array kBans{
     Ban{"virtual", "closed sets are variants"},
     Ban{"rand(", "random numbers come from base/draws.h"},
     Ban{"time(nullptr", "time is Nanos in the world"},
-    Ban{"getenv", "the environment is core/platform's"},
-    Ban{"printf", "printing is core/platform's"},
+    Ban{"getenv", "the environment is core/tools/platform's"},
+    Ban{"printf", "printing is core/tools/platform's"},
     Ban{"float", "rounding differs between builds"},
     Ban{"double", "rounding differs between builds"},
     Ban{"thread_local", "a world lives on one thread"},
@@ -86,11 +87,13 @@ bool is_recorder_slot(const File& file) {
 bool is_exempt(const File& file, const Ban& ban) {
   const std::string_view word = ban.word;
   // The gradebook unpacks submissions into temporary folders and copies them.
-  if (file.in("core/course/gradebook")) return word == "<filesystem>" || word == "std::shared_ptr";
+  if (file.in("core/tools/course/gradebook"))
+    return word == "<filesystem>" || word == "std::shared_ptr";
   // A scenario passes the conditions that it waits for as parameters.
-  if (file.path.starts_with("core/course/raft_grader/scenario")) return word == "std::function";
+  if (file.path.starts_with("core/tools/course/raft_grader/scenario"))
+    return word == "std::function";
   // A question of Why? evaluates its condition in other worlds, and is no part of one.
-  if (file.path == "core/explain/question/condition.h") return word == "std::function";
+  if (file.path == "core/debugger/explain/question/condition.h") return word == "std::function";
   // The files of the Source layout are read once, by whichever thread asks first.
   if (file.path == "core/debugger/source/source_lookup.cc") return word == "<mutex>";
   // A recording and a student's linked file belong to the debugger.
@@ -100,7 +103,7 @@ bool is_exempt(const File& file, const Ban& ban) {
   }
   if (is_recorder_slot(file)) return word == "thread_local";
   // Copies of a session share one temporary folder.
-  return file.path == "core/course/script_files.h" && word == "std::shared_ptr";
+  return file.path == "core/tools/course/script_files.h" && word == "std::shared_ptr";
 }
 
 TEST(SourceRules, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
@@ -184,7 +187,10 @@ TEST(SourceRules, StateTypesHaveNoPointerOrReferenceFieldUnlessMarkedAsNotState)
 // The path from the top of the checkout that an include names.
 std::string resolve_include(const std::string& named) {
   if (named.starts_with("gui/")) return named;
-  return (exists("core/" + named) ? "core/" : "core/cluster/") + named;
+  for (const char* root : {"core/", "core/debugger/", "core/tools/"}) {
+    if (exists(root + named)) return root + named;
+  }
+  return "core/cluster/" + named;
 }
 
 // The position in core/CMakeLists.txt of the innermost folder that holds the path.
@@ -218,7 +224,7 @@ TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
 // Two subfolders count as part of their parent: a member holds its lanes and each lane works on the member, and
 // likewise the interpreter holds the debugger's breakpoints and pins.
 std::string whole_of(const std::string& folder) {
-  if (folder == "core/script/console/debugger") return "core/script/console";
+  if (folder == "core/debugger/script/console/debugger") return "core/debugger/script/console";
   return folder.starts_with("core/cluster/server/lanes") ? "core/cluster/server" : folder;
 }
 
@@ -266,7 +272,7 @@ TEST(SourceRules, TheWebAppsSourceListNamesExistingFiles) {
   std::size_t count = 0;
   for (const std::string& line : build->lines) {
     for (std::sregex_iterator one(line.begin(), line.end(), named), end; one != end; ++one) {
-      EXPECT_TRUE(exists("core/course/" + (*one)[1].str())) << (*one)[1];
+      EXPECT_TRUE(exists("core/tools/course/" + (*one)[1].str())) << (*one)[1];
       ++count;
     }
   }
@@ -277,7 +283,7 @@ TEST(SourceRules, OnlyCoreNetIncludesLibprotobuf) {
   static const std::regex theirs(R"(^#include .*(\.pb\.h|google/protobuf))");
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");
-    if (!file.is_code() || !is_ours || file.in("core/net")) continue;
+    if (!file.is_code() || !is_ours || file.in("core/tools/net")) continue;
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
       EXPECT_FALSE(std::regex_search(file.lines[i], theirs))
           << place(file, i) << ": use proto's own values";
@@ -310,7 +316,7 @@ TEST(SourceRules, NoBreakableLineIsWiderThan120Columns) {
 
 // The Raft grader's scenarios use short names for brevity, in a namespace of their own.
 bool is_scenario_vocabulary(const File& file, const std::string& name) {
-  return file.in("core/course/raft_grader") &&
+  return file.in("core/tools/course/raft_grader") &&
          (name == "Node" || name == "Group" || name == "Condition" || name == "MemberHistory");
 }
 
@@ -321,7 +327,7 @@ TEST(SourceRules, NoTwoHeadersGiveATypeTheSameName) {
   std::map<std::string, std::string> homes;
   for (const File& file : files()) {
     // The public header has the names that its users expect, and the core does not include it.
-    if (!file.is_header() || file.in("tests") || file.in("core/api/include")) continue;
+    if (!file.is_header() || file.in("tests") || file.in("core/tools/api/include")) continue;
     for (const std::string& line : file.code) {
       std::smatch found;
       if (line.starts_with(' ') || !std::regex_search(line, found, definition)) continue;

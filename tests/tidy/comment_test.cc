@@ -157,17 +157,20 @@ struct Section {
 // matches it, so a new one is listed at the top until a pattern says that it matters less.
 constexpr auto kSections = std::to_array<Section>({
     {"## What a client or operator can run into\n\n### Requests and responses", "."},
-    {"### The console's etcdctl and clients", "^core/sim/client/|^core/script/\\S*etcdctl"},
+    {"### The console's etcdctl and clients",
+     "^core/sim/client/|^core/debugger/script/\\S*etcdctl"},
     {"### Data directories and startup",
      "wal_open|without_wal|proto/codec|bcrypt|zombie_members|peer_identity|etcd/etcd\\.h"},
-    {"### Authentication, TLS and discovery", "auth_token|^core/net/tls/|^core/net/\\S*discovery"},
+    {"### Authentication, TLS and discovery",
+     "auth_token|^core/tools/net/tls/|^core/tools/net/\\S*discovery"},
     {"## Limits of the simulator\n\n"
      "These matter when you compare a script's run with the same faults on real etcd.",
      "^core/cluster/disk/|^\\S*(fault|failpoint)|crash_points|cluster_calls|lease_calls|"
      "server/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
      "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout --exact"},
     {"## Logs, metrics and health checks",
-     "^core/net/api/\\w*(metrics|counters|debug_vars)|peer_transport|peer_warnings|health_probes|"
+     "^core/tools/net/api/"
+     "\\w*(metrics|counters|debug_vars)|peer_transport|peer_warnings|health_probes|"
      "server_log|base/text|etcd/etcd\\.cc"},
     {"## Internal structure\n\nThese matter when you read Orrery's source or files beside etcd's.",
      "^core/cluster/(backend|raft)/|interval_tree|key_index|mvcc/store\\.h|watch/group|"
@@ -217,7 +220,7 @@ TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {
   if (page != nullptr) {
     for (const std::string& line : page->lines) found += line + "\n";
   }
-  // Other tests generate the rest: tests/cluster/server/rules_test.cc, tests/net/etcd/flags_page_test.cc.
+  // Other tests generate the rest: tests/cluster/server/rules_test.cc, tests/tools/net/etcd/flags_page_test.cc.
   const std::size_t rules = found.find("\n## Behavior by patch release\n");
   const std::size_t tables = std::min({rules, found.find("\n## Flags of `etcd`\n"), found.size()});
   const std::string expected = differences_page();

@@ -61,9 +61,13 @@ TEST(Documents, FileAndSymbolPointersAreValid) {
   });
 }
 
-// Each top-level folder has a page in docs/map, except for two small ones that share the page of their main user.
+// Each layer has a page in docs/map, except for two small ones that share the page of their main user.
 std::string map_page_of(const std::string& folder) {
   std::string top = folder.starts_with("core/") ? folder.substr(5) : folder;
+  if (top.starts_with("tools/") || top.starts_with("debugger/explain") ||
+      top.starts_with("debugger/script")) {
+    top.erase(0, top.find('/') + 1);
+  }
   top.resize(std::min(top.find('/'), top.size()));
   if (top == "base") top = "cluster";
   if (top == "api") top = "script";

@@ -122,7 +122,7 @@ TEST(LinkGraph, AnAddedLinkFromRaftToTheSimulatorViolatesBothRules) {
 }
 
 TEST(LinkGraph, ACycleWithinOneFolderIsFound) {
-  std::istringstream in("a core/net b\nb core/net a\nc core/net a\n");
+  std::istringstream in("a core/tools/net b\nb core/tools/net a\nc core/tools/net a\n");
   const LinkGraph graph = read_link_graph(in);
 
   EXPECT_THAT(libraries_on_cycles(graph), ElementsAre("a", "b"));
@@ -130,12 +130,12 @@ TEST(LinkGraph, ACycleWithinOneFolderIsFound) {
 }
 
 TEST(LinkGraph, AnUpwardLinkWithoutACycleAndAnUnlistedFolderAreFound) {
-  std::istringstream in("a core/cli b\nb gui/scene\nc core/tools\n");
+  std::istringstream in("a core/tools/cli b\nb gui/scene\nc core/misc\n");
   const LinkGraph graph = read_link_graph(in);
 
   EXPECT_THAT(libraries_on_cycles(graph), IsEmpty());
   EXPECT_THAT(layer_violations(graph),
-              ElementsAre("core/cli links gui/scene", "core/tools is in no layer"));
+              ElementsAre("core/tools/cli links gui/scene", "core/misc is in no layer"));
 }
 
 }  // namespace

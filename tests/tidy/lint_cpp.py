@@ -58,7 +58,7 @@ def read_units(build: Path) -> list[Unit]:
 
 @cache
 def direct_includes(file: Path) -> list[Path]:
-    folders = (file.parent, ROOT / "core", ROOT / "core/cluster", ROOT)
+    folders = (file.parent, ROOT / "core", ROOT / "core/cluster", ROOT / "core/debugger", ROOT / "core/tools", ROOT)
     candidates = (folder / name for name in INCLUDE.findall(file.read_text()) for folder in folders)
     return [path.resolve() for path in candidates if path.is_file()]
 
@@ -107,7 +107,7 @@ def units_outside_the_build(units: list[Unit], files: list[Path]) -> list[Unit]:
     # The web app's entry points have WebAssembly attributes, and the libFuzzer program names its target by a macro.
     flags = [*flags, "-Wno-unknown-attributes", "-Wno-ignored-attributes", '-DORRERY_FUZZ_TARGET="wal"']
     # Only tests include <orrery/gtest.h>, so it is checked on its own, with the include path that its users have.
-    flags.append(f"-I{ROOT / 'core/api/include'}")
+    flags.append(f"-I{ROOT / 'core/tools/api/include'}")
     return [Unit(flags, group, group) for group in groups.values()]
 
 

@@ -6,7 +6,7 @@ import subprocess
 from checkout import ROOT
 from lint_scripts import run
 
-BRIDGE = "core/host/go_raft"
+BRIDGE = "core/tools/host/go_raft"
 
 
 def lint_go(names: list[str]) -> bool:

@@ -18,24 +18,24 @@ namespace {
 constexpr auto kTextParsers = std::to_array<std::string_view>({
     // What etcd, etcdctl and gRPC print.
     "core/base/uncoded_errors.h",
-    "core/cli/mirror/compare_with_etcd.cc",
-    "core/host/confirm/real_calls.cc",
-    "core/host/confirm/real_run.cc",
-    "core/host/mirror/real_cluster_client.cc",
-    "core/net/etcd/startup_log_messages.cc",
-    "core/script/console/shell/shell.cc",
+    "core/tools/cli/mirror/compare_with_etcd.cc",
+    "core/tools/host/confirm/real_calls.cc",
+    "core/tools/host/confirm/real_run.cc",
+    "core/tools/host/mirror/real_cluster_client.cc",
+    "core/tools/net/etcd/startup_log_messages.cc",
+    "core/debugger/script/console/shell/shell.cc",
     // What compilers and students' programs print.
-    "core/cli/own_raft/debuggers.cc",
-    "core/course/function_grader/compiler.cc",
+    "core/tools/cli/own_raft/debuggers.cc",
+    "core/tools/course/function_grader/compiler.cc",
     "core/sim/external_node/crash_cause.cc",
     "core/sim/invariants/program_diagnostics.cc",
     // Source files and labs.
-    "core/course/function_grader/exercise_source.cc",
-    "core/course/gradebook/submissions.cc",
-    "core/course/lab_review.cc",
+    "core/tools/course/function_grader/exercise_source.cc",
+    "core/tools/course/gradebook/submissions.cc",
+    "core/tools/course/lab_review.cc",
     "core/debugger/source/source_file.cc",
     // Stored formats.
-    "core/cli/fuzz/old_fuzz_reports.h",
+    "core/tools/cli/fuzz/old_fuzz_reports.h",
     "core/sim/client/external_client_text.cc",
 });
 

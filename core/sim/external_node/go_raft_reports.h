@@ -1,4 +1,5 @@
-// Reads what the bridge of a Go Raft reports in `show` effects besides Raft's state (core/host/go_raft/README.md).
+// Reads what the bridge of a Go Raft reports in `show` effects besides Raft's state
+// (core/tools/host/go_raft/README.md).
 #pragma once
 
 #include <map>

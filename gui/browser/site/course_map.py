@@ -1,4 +1,4 @@
-"""Reads the course map from the teacher's guide, where a test keeps it equal to core/course/tracks.cc."""
+"""Reads the course map from the teacher's guide, where a test keeps it equal to core/tools/course/tracks.cc."""
 
 import re
 from dataclasses import dataclass

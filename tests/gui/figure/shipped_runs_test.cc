@@ -66,7 +66,7 @@ std::map<std::string, FunctionSet> candidate_runs() {
       R"((^|\n)(quietly )?(load|open|save|eject|listen|include|find|futures|why|without|)"
       R"(workload|task|snapshot (status|restore))\b|--program|--go-raft)");
   std::map<std::string, FunctionSet> out;
-  for (const char* folder : {"core/script/rule_catalog/counterexamples", "labs/museum",
+  for (const char* folder : {"core/debugger/script/rule_catalog/counterexamples", "labs/museum",
                              "labs/questions", "tests/golden"}) {
     for (const std::string& name : platform::names_in(text("{}/{}", ORRERY_SOURCE_DIR, folder))) {
       const std::string script = text("{}/{}", folder, name);

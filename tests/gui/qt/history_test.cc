@@ -16,9 +16,9 @@
 #include "gui/qt/render.h"
 #include "gui/qt/reports/report_page.h"
 #include "platform/files.h"
-#include "tests/analysis/robustness/report_files.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/readable.h"
+#include "tests/tools/analysis/robustness/report_files.h"
 
 namespace orrery::gui {
 namespace {

@@ -11,7 +11,7 @@
 #include "gui/scene/actions/value_actions.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/views/views.h"
-#include "tests/script/console/console_fixture.h"
+#include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::scene {
 namespace {

@@ -16,8 +16,8 @@
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/views.h"
 #include "source_dir.h"
+#include "tests/debugger/script/console/console_fixture.h"
 #include "tests/gui/scene/shown_run.h"
-#include "tests/script/console/console_fixture.h"
 
 namespace orrery::scene {
 namespace {

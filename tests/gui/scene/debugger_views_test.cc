@@ -12,7 +12,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/views/views.h"
 #include "script/language/text/scanner.h"
-#include "tests/script/console/console_fixture.h"
+#include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::scene {
 namespace {

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "tests/script/console/console_fixture.h"
+#include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::scene {
 namespace {

@@ -13,8 +13,8 @@
 #include "base/text.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/scene/views/view_registry.h"
+#include "tests/debugger/script/console/console_fixture.h"
 #include "tests/gui/scene/legibility_check.h"
-#include "tests/script/console/console_fixture.h"
 
 namespace orrery::scene {
 

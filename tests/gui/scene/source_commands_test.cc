@@ -16,7 +16,7 @@
 #include "platform/files.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "source_dir.h"
-#include "tests/script/console/console_fixture.h"
+#include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {
 namespace {

@@ -13,7 +13,7 @@
 #include "debugger/source/source_lookup.h"
 #include "gui/scene/source/source_workspace.h"
 #include "script/console/debugger/counterexample_run.h"
-#include "tests/script/console/console_fixture.h"
+#include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::scene {
 namespace {

@@ -9,8 +9,8 @@
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/cluster/cluster_model.h"
 #include "gui/scene/views/views.h"
+#include "tests/debugger/script/console/console_fixture.h"
 #include "tests/gui/scene/glance.h"
-#include "tests/script/console/console_fixture.h"
 
 namespace orrery::scene {
 namespace {

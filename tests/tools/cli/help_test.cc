@@ -1,0 +1,151 @@
+// Tests that each help page names and explains all arguments of its command, and shows an example.
+#include <algorithm>
+#include <regex>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "tests/tools/cli/program.h"
+
+namespace orrery {
+namespace {
+
+struct HelpRow {
+  std::string command;
+  std::string takes;  // besides --help and --help-all
+};
+
+const std::vector<HelpRow> kHelp{
+    {"",
+     "--version play ask console lab grade classroom replay rerun debug share export join "
+     "raft-script sweep "
+     "fuzz bugs rules check-history mirror-script confirm symptoms open dump-logs dump-db diff-db "
+     "check-db "
+     "snapshot monitor serve etcd"},
+    {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
+    {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
+    {"lab check", "LAB --all --variants --faults"},
+    {"lab new", "NAME"},
+    {"lab starter", "LAB TO --student --for --github"},
+    {"grade",
+     "LAB FILE --json --student --class --csv --html --roster --moodle --canvas --feedback --whole "
+     "--gradescope --junit --count --see --save --build --page --allow-unconfined"},
+    {"ask", "QUESTION"},
+    {"console", "WHAT --trust"},
+    {"replay", "FILE --json --checks"},
+    {"rerun", "RUN --save --trust"},
+    {"debug", "RUN COMMAND --step --with --at --events --trust"},
+    {"raft-script", "FILE --rewrite"},
+    {"sweep", "WHAT --from --every --json --trust"},
+    {"fuzz",
+     "SCRIPT --bug --without --preset --as --members --program --go-raft --part --goal --faults "
+     "--only --invariant "
+     "--violates --seeds "
+     "--workers --coverage "
+     "--budget --save --shrink --time-limit --all --json --shard --client --merge"},
+    {"bugs", "NAME --page --json"},
+    {"rules", "NAME --script --page --json"},
+    {"share", "RUN --page --title --at --text --anonymize --trust"},
+    {"symptoms",
+     "TEXT --seen --release --members --restarted --auth --compacted --upgraded --log --json"},
+    {"open", "PATH"},
+    {"dump-logs", "DATADIR --json"},
+    {"dump-db", "FILE --json"},
+    {"diff-db", "A B --json"},
+    {"check-db", "FILE --hashkv --json"},
+    {"check-history", "FILE --seconds --memory --json"},
+    {"export", "RUN FORMAT --to --trust"},
+    {"join", "FILE --to"},
+    {"snapshot", "save status restore"},
+    {"snapshot save", "DATADIR FILE"},
+    {"snapshot status", "FILE --json"},
+    {"snapshot restore",
+     "FILE --data-dir --name --initial-cluster --initial-advertise-peer-urls "
+     "--initial-cluster-token --as --skip-hash-check"},
+    {"serve",
+     "--as --members --seed --listen-client-port --listen-host --listen-any --metrics-port "
+     "--cert-file --key-file --trusted-ca-file --client-cert-auth --client-crl-file "
+     "--cipher-suites --auth-token --max-concurrent-streams --grpc-keepalive-min-time "
+     "--grpc-keepalive-interval --grpc-keepalive-timeout --paused --console --control "
+     "--data-dir --record"},
+    {"monitor",
+     "--endpoints --user --cacert --cert --key --once --every --tolerance --rounds "
+     "--metrics-port"},
+    {"confirm", "SCRIPT --etcd --fixed --with --go-test --runs --jobs --ports --report"},
+    {"mirror-script", "FILE --endpoints --user --quiet"}};
+
+// What has an explanation, behind it or below it in the same column. A range that fills the first column leaves
+// only one space before the explanation. Newer releases of CLI11 indent long options.
+std::string explained_in(const std::string& page) {
+  static const std::regex entry(
+      R"(\n  (?:-\w, *| {8})?([\w-]+)[^\n]*?(?:  +|\n {30}|[\]A-Z] (?=[A-Z][a-z]))\S)");
+  std::string out;
+  for (std::sregex_iterator it(page.begin(), page.end(), entry), end; it != end; ++it) {
+    const std::string name = (*it)[1];
+    if (!name.starts_with("--help")) out += (out.empty() ? "" : " ") + name;
+  }
+  return out;
+}
+
+class HelpPage : public testing::TestWithParam<HelpRow> {};
+
+TEST_P(HelpPage, ExplainsEveryArgumentOfTheCommandAndHasAnExample) {
+  const std::string& command = GetParam().command;
+
+  const ProcessResult result = orrery(command + " --help");
+
+  EXPECT_EQ(result.status, 0);
+  EXPECT_EQ(explained_in(result.out), GetParam().takes);
+  EXPECT_NE(result.out.find("\nexample: orrery " + command), std::string::npos) << result.out;
+}
+
+INSTANTIATE_TEST_SUITE_P(Commands, HelpPage, testing::ValuesIn(kHelp), [](const auto& one) {
+  std::string name = one.param.command.empty() ? "orrery" : one.param.command;
+  std::ranges::replace_if(name, [](char c) { return c == ' ' || c == '-'; }, '_');
+  return name;
+});
+
+TEST(OldSpellings, AreListedByHelpAllButNotByHelp) {
+  const std::string all = orrery("--help-all").out;
+  const std::string help = orrery("--help").out + orrery("fuzz --help").out +
+                           orrery("lab --help").out + orrery("share --help").out;
+
+  for (const char* old : {"hunt", "quirks", "hand-out", "--quirk", "--claim", "--breaks",
+                          "--patience", "--without-values", "favours", "--view engine",
+                          "--layout hunt", "limit deeds", "--deeds"}) {
+    EXPECT_NE(all.find(text(" {} ", old)), std::string::npos) << old;
+    EXPECT_EQ(help.find(old), std::string::npos) << old;
+  }
+}
+
+TEST(OldSpellings, BehaveLikeTheDocumentedOnes) {
+  struct Row {
+    std::string documented;
+    std::string old;
+    int status = 0;
+  };
+  // Each flag gets a bad value, so the error shows which option received it.
+  const std::vector<Row> rows{
+      {"bugs --json", "quirks --json", 0},
+      {"lab starter --help", "lab hand-out --help", 0},
+      {"fuzz --bug nonsense", "hunt --quirk nonsense", 2},
+      {"fuzz --invariant nonsense", "hunt --claim nonsense", 2},
+      {"fuzz --violates nonsense", "hunt --breaks nonsense", 2},
+      {"fuzz --time-limit nonsense", "hunt --patience nonsense", 2},
+      {"share missing.orrery --anonymize", "share missing.orrery --without-values", 2}};
+
+  for (const Row& row : rows) {
+    const ProcessResult documented = orrery(row.documented);
+    const ProcessResult old = orrery(row.old);
+
+    EXPECT_EQ(documented.status, row.status) << row.documented;
+    EXPECT_EQ(old.status, row.status) << row.old;
+    EXPECT_EQ(old.out, documented.out) << row.old;
+    EXPECT_EQ(old.err, documented.err) << row.old;
+    EXPECT_EQ(old.err.find("not expected"), std::string::npos) << old.err;
+  }
+}
+
+}  // namespace
+}  // namespace orrery

@@ -7,7 +7,7 @@ set(folders
   base
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/server
-  sim/client sim/model sim sim/invariants lines)
+  sim/client sim/model sim sim/invariants lines comparison)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()

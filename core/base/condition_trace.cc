@@ -9,28 +9,19 @@ std::string_view path_from_core(std::string_view file) {
   return core == std::string_view::npos ? file : file.substr(core);
 }
 
-void Guards::record(bool condition, std::string_view description, std::initializer_list<Fact> facts,
-                    const std::source_location& where) const {
-  GuardRecord out;
-  out.description = description;
-  out.held = condition;
-  for (const Fact& fact : facts) out.facts.emplace_back(std::string(fact.name), fact.value);
-  out.file = path_from_core(where.file_name());
-  out.function = where.function_name();
-  out.line = where.line();
-  sink_->push_back(std::move(out));
+bool are_conditions_traced() {
+  return ORRERY_PROBES != 0;
 }
 
-void Guards::mark_as_rule(SafetyRule which) const {
-  GuardRecord& last = sink_->back();
-  last.rule = which;
-  last.ignored = !last.held && omitted_.has(which);
-}
-
-void Guards::record_omission(SafetyRule which, const std::source_location& where) const {
-  if (sink_ == nullptr) return;
-  record(false, "the safety rule on this line is followed", {}, where);
-  mark_as_rule(which);
+void record_omitted_rule(SafetyRule which, const std::source_location& where) {
+  if (ConditionTrace::records() == nullptr) return;
+  ConditionTrace::records()->push_back({.description = "the safety rule on this line is followed",
+                                        .facts = {},
+                                        .file = std::string(path_from_core(where.file_name())),
+                                        .function = where.function_name(),
+                                        .line = where.line(),
+                                        .rule = which,
+                                        .ignored = true});
 }
 
 std::string to_text(const GuardRecord& record) {

@@ -1,5 +1,5 @@
 // Names the safety rules: the lines of the reference implementation that can be switched off to see what they prevent.
-// A rule is an enumerator here, a row in compat/safety_rule_table.cc, a call of Guards::rule at its line, and a script
+// A rule is an enumerator here, a row in compat/safety_rule_table.cc, follows() or by_rule() at its line, and a script
 // in script/rule_catalog/counterexamples. Only .cc files include this header, so that a new rule recompiles little.
 //   invariant: new enumerators are appended, because a set's bits are part of a world's digest.
 #pragma once

@@ -24,6 +24,9 @@ foreach(path IN LISTS candidates)
   if(path MATCHES "^core/(${probed_paths})" AND NOT path MATCHES "${unprobed_paths}")
     string(APPEND list "probed ${path}\n")
     list(APPEND copies ${ORRERY_PROBED}/${path})
+  elseif(path MATCHES "^core/cluster/.*\\.cc$")
+    string(APPEND list "marked ${path}\n")
+    list(APPEND copies ${ORRERY_PROBED}/${path})
   elseif(path MATCHES "^core/cluster/")
     string(APPEND list "plain ${path}\n")
   else()
@@ -51,11 +54,14 @@ add_custom_command(OUTPUT ${ORRERY_PROBED}/add_probes
           ${PROJECT_SOURCE_DIR}/core/debugger/code_outline/add_probes.cc -o ${ORRERY_PROBED}/add_probes
   DEPENDS ${tool_sources} VERBATIM)
 
+if(ORRERY_STRICT)
+  set(strict --strict)
+endif()
 # With a relative path in the copies, clones in other places share ccache's store.
 file(RELATIVE_PATH relative_root ${CMAKE_BINARY_DIR} ${PROJECT_SOURCE_DIR}/core/..)
 string(REGEX REPLACE "/$" "" relative_root "./${relative_root}")
 add_custom_command(OUTPUT ${ORRERY_PROBED}/stamp BYPRODUCTS ${copies} ${ORRERY_PROBED}/embedded_sources.cc ${ORRERY_PROBED}/changed_core.cc
-  COMMAND ${ORRERY_PROBED}/add_probes ${relative_root} ${ORRERY_PROBED} ${ORRERY_PROBED}/files.txt
+  COMMAND ${ORRERY_PROBED}/add_probes ${relative_root} ${ORRERY_PROBED} ${ORRERY_PROBED}/files.txt ${strict}
   COMMAND bash ${CMAKE_CURRENT_LIST_DIR}/note_changed_core ${PROJECT_SOURCE_DIR} ${ORRERY_PROBED}/changed_core.cc
   COMMAND ${CMAKE_COMMAND} -E touch ${ORRERY_PROBED}/stamp
   DEPENDS ${ORRERY_PROBED}/add_probes ${ORRERY_PROBED}/files.txt ${originals}
@@ -65,8 +71,5 @@ add_custom_target(orrery_probes DEPENDS ${ORRERY_PROBED}/stamp)
 add_dependencies(orrery_warnings orrery_probes)
 
 if(ORRERY_PROBES)
-  if(ORRERY_STRICT)
-    set(strict --strict)
-  endif()
   list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER bash ${CMAKE_CURRENT_LIST_DIR}/compile_probed ${strict} ${PROJECT_SOURCE_DIR} ${ORRERY_PROBED})
 endif()

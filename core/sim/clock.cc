@@ -57,16 +57,15 @@ Nanos World::clock_of(std::uint32_t no, Nanos moment) const {
 }
 
 // The event queue uses the world's time, so convert the deadline from the member's clock.
-server::Readiness World::readiness(const server::Member& member, const server::LaneId& lane,
-                                   const Guards& guards) const {
-  const server::Readiness ready = member_readiness(member, lane, guards);
+server::Readiness World::readiness(const server::Member& member, const server::LaneId& lane) const {
+  const server::Readiness ready = member_readiness(member, lane);
   if (clocks_.empty() || !ready.enabled || ready.due == Nanos(0)) return ready;
   const Clock* clock = clocks_.find(member.no());
   if (clock == nullptr) return ready;
   const auto when = clock->when(ready.due);
-  if (!guards(when.has_value(),
-              "the member's clock will reach the time that this goroutine is waiting for",
-              {{"shows", clock->at(now_)}, {"waits for", ready.due}})) {
+  /// Go on only if the member's clock will reach the time that this goroutine is waiting for. Shows `clock->at(now_)`,
+  /// `ready.due`.
+  if (!when.has_value()) {
     return server::kBlocked;
   }
   return server::ready_at(*when);

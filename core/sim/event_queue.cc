@@ -183,13 +183,17 @@ std::optional<Nanos> World::next_due() const {
   return std::max(now_, row->due);
 }
 
+bool World::can_take_steps(const server::Member& member) {
+  /// True if the member is up. Shows `member.no()`.
+  return member.up();
+}
+
 std::vector<BlockedAction> World::blocked(std::size_t per_member) const {
   std::vector<BlockedAction> out;
   for (const auto& member : members_) {
     if (!member->up()) {
       BlockedAction down{.subject = text("n{}", member->no()), .reasons = {}};
-      Guards guards(&down.reasons);
-      guards(false, "the member is up", {{"member", member->no()}});
+      with_conditions(down.reasons, [&] { return can_take_steps(*member); });
       out.push_back(std::move(down));
       continue;
     }
@@ -198,7 +202,7 @@ std::vector<BlockedAction> World::blocked(std::size_t per_member) const {
       if (out.size() - earlier == per_member) break;
       BlockedAction blocked{.subject = text("n{} {}", member->no(), server::to_text(lane)),
                             .reasons = {}};
-      if (!readiness(*member, lane, Guards(&blocked.reasons)).enabled) {
+      if (!with_conditions(blocked.reasons, [&] { return readiness(*member, lane).enabled; })) {
         out.push_back(std::move(blocked));
       }
     }
@@ -207,7 +211,7 @@ std::vector<BlockedAction> World::blocked(std::size_t per_member) const {
     if (channel.queue.empty() || (!network_.is_cut(id.from, id.to) && !is_paused(id.to))) continue;
     const Deliver deliver{{id.from, id.to, id.channel, channel.queue.front().number}};
     BlockedAction blocked{.subject = to_text(Action(deliver)), .reasons = {}};
-    (void)possible(deliver, Guards(&blocked.reasons));
+    (void)with_conditions(blocked.reasons, [&] { return possible(deliver); });
     out.push_back(std::move(blocked));
   }
   return out;
@@ -280,7 +284,9 @@ void World::unschedule_member(std::uint32_t no) {
 }
 
 void World::refresh_lane(std::uint32_t no, Member& member, const LaneId& lane) {
-  const Readiness ready = member.up() ? readiness(member, lane, Guards()) : server::kBlocked;
+  // What the lanes wait for after a step is no reason for that step.
+  const ConditionTrace untraced(nullptr);
+  const Readiness ready = member.up() ? readiness(member, lane) : server::kBlocked;
   const Slot* found = member.find_slot(lane);
   const Slot slot = found == nullptr ? Slot{} : *found;
   if (!ready.enabled) {
@@ -338,7 +344,7 @@ std::vector<std::string> event_queue_violations(const World& world) {
       out.emplace_back("an event appears twice in the event queue");
   }
   const auto is_ready = [&](const Member& member, const LaneId& lane) {
-    return world.readiness(member, lane, Guards()).enabled;
+    return world.readiness(member, lane).enabled;
   };
   for (const auto& member : world.members_) check_lanes(*member, is_ready, listed, out);
   check_messages(world, listed, out);

@@ -78,13 +78,14 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
 // -- performing actions
 
 Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Action& own,
-                                       const Guards& guards, std::vector<std::string>* notes) {
+                                       std::vector<std::string>* notes) {
   if (no < 1 || no > current.size())
     return fail(Errc::NotFound, text("there is no member n{}", no));
   World& world = worlds[current[no - 1]].edit();
   const Before before(world);
   std::vector<std::string> sentences;
-  const auto done = world.perform_guarded(own, guards, notes == nullptr ? nullptr : &sentences);
+  const auto done = world.perform_guarded(own, ConditionTrace::records(),
+                                          notes == nullptr ? nullptr : &sentences);
   if (!done) return fail(done.error().code, renamed(done.error().detail, no));
   for (std::string& sentence : sentences) {
     // send() narrates the messages that are sent.
@@ -96,11 +97,11 @@ Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Ac
   return {};
 }
 
-Result<void> MergedCluster::arrive(World& common, const Arrive& action, const Guards& guards,
+Result<void> MergedCluster::arrive(World& common, const Arrive& action,
                                    std::vector<std::string>* notes) {
   Arrive own = action;
   own.member = 1;
-  const auto done = perform_in(common, action.member, Action(std::move(own)), guards, notes);
+  const auto done = perform_in(common, action.member, Action(std::move(own)), notes);
   const raftpb::Message* message = message_in(*action.payload);
   if (!done || message == nullptr || action.sender == NodeId(0)) return done;
   const ChannelId id{server::member_address(number_of(action.sender)),
@@ -119,7 +120,7 @@ Result<void> MergedCluster::arrive(World& common, const Arrive& action, const Gu
   return done;
 }
 
-Result<void> MergedCluster::deliver(World& common, const Deliver& action, const Guards& guards,
+Result<void> MergedCluster::deliver(World& common, const Deliver& action,
                                     std::vector<std::string>* notes) {
   const MessageId& id = action.message;
   const ChannelId channel{id.from, id.to, id.channel};
@@ -139,15 +140,14 @@ Result<void> MergedCluster::deliver(World& common, const Deliver& action, const 
                          .member = holder,
                          .channel = id.channel,
                          .payload = CopyOnWrite<server::Payload>(shown->payload)};
-    wake_up(common, holder, guards);
-    if (const auto done = arrive(common, arrival, guards, notes); !done) return done;
+    wake_up(common, holder);
+    if (const auto done = arrive(common, arrival, notes); !done) return done;
   }
   const ChannelId own = own_channel(holder, channel);
-  return perform_in(common, holder, Deliver{{own.from, own.to, own.channel, id.number}}, guards,
-                    notes);
+  return perform_in(common, holder, Deliver{{own.from, own.to, own.channel, id.number}}, notes);
 }
 
-Result<void> MergedCluster::drop(World& common, const Drop& action, const Guards& guards) {
+Result<void> MergedCluster::drop(World& common, const Drop& action) {
   const MessageId& id = action.message;
   const ChannelId channel{id.from, id.to, id.channel};
   const std::uint32_t holder = holder_of(channel);
@@ -158,8 +158,7 @@ Result<void> MergedCluster::drop(World& common, const Drop& action, const Guards
   const ChannelState* arrived = world_of(holder).network().channels().find(own);
   const std::uint64_t before = arrived == nullptr ? 0 : arrived->sent;
   if (id.number <= before) {
-    return perform_in(common, holder, Drop{{own.from, own.to, own.channel, id.number}}, guards,
-                      nullptr);
+    return perform_in(common, holder, Drop{{own.from, own.to, own.channel, id.number}}, nullptr);
   }
   Sequence<InFlight> rest;
   std::uint64_t number = before;
@@ -172,18 +171,18 @@ Result<void> MergedCluster::drop(World& common, const Drop& action, const Guards
 }
 
 // Advances the member's clock to the common time, unless one of its own events is due earlier.
-void MergedCluster::wake_up(World& common, std::uint32_t member, const Guards& guards) {
+void MergedCluster::wake_up(World& common, std::uint32_t member) {
   const World& world = world_of(member);
   const Nanos now = clock_of(world, common.now_);
   const auto due = world.next_due();
   if (world.now() >= now || (due && *due < now)) return;
-  const auto done = perform_in(common, member, Wait{.until = now}, guards, nullptr);
+  const auto done = perform_in(common, member, Wait{.until = now}, nullptr);
   check(done.has_value(), "time can advance when no event is due");
 }
 
-Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards& guards) {
+Result<void> MergedCluster::wait(World& common, const Wait& action) {
   if (action.member != 0) {
-    return perform_in(common, action.member, Wait{.until = action.until}, guards, nullptr);
+    return perform_in(common, action.member, Wait{.until = action.until}, nullptr);
   }
   const EventQueueKey* row = common.first_row();
   if (row != nullptr && row->due < action.until) {
@@ -192,7 +191,7 @@ Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards
                      to_text(Action(action)), to_text(action_of(common, row->subject))));
   }
   common.now_ = std::max(common.now_, action.until);
-  for (std::uint32_t no = 1; no <= current.size(); ++no) wake_up(common, no, guards);
+  for (std::uint32_t no = 1; no <= current.size(); ++no) wake_up(common, no);
   return {};
 }
 
@@ -225,10 +224,10 @@ Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
 }
 
 // Messages in flight to the crashed member are lost.
-Result<void> MergedCluster::crash(World& common, const Crash& action, const Guards& guards,
+Result<void> MergedCluster::crash(World& common, const Crash& action,
                                   std::vector<std::string>* notes) {
-  const auto done = perform_in(common, action.member,
-                               Crash{.member = 1, .survivors = action.survivors}, guards, notes);
+  const auto done =
+      perform_in(common, action.member, Crash{.member = 1, .survivors = action.survivors}, notes);
   if (!done) return done;
   std::vector<ChannelId> lost;
   for (const auto& [id, coming] : on_way) {
@@ -286,22 +285,22 @@ bool MergedCluster::is_of_links(const Action& action) {
 }
 
 // An external client's request keeps its recorded time. A user's request is made now, so the member's clock catches up.
-Result<void> MergedCluster::submit(World& common, const Submit& action, const Guards& guards,
+Result<void> MergedCluster::submit(World& common, const Submit& action,
                                    std::vector<std::string>* notes) {
   if (action.client == 0) return fail(Errc::InvalidArgument, "clients are named c1, c2, ...");
   const std::uint32_t member = member_of_client(action.client, current.size());
   auto command = own_command(action.command, action.client, member);
   if (!command) return fail(command.error());
-  if (!holds_alternative<client::ExternalClientCommand>(*command)) wake_up(common, member, guards);
+  if (!holds_alternative<client::ExternalClientCommand>(*command)) wake_up(common, member);
   return perform_in(common, member, Submit{.client = action.client, .command = std::move(*command)},
-                    guards, notes);
+                    notes);
 }
 
-Result<void> MergedCluster::perform(World& common, const Action& action, const Guards& guards,
+Result<void> MergedCluster::perform(World& common, const Action& action,
                                     std::vector<std::string>* notes) {
   MergedCluster& joined = common.elsewhere_.joined.front().edit();
   const auto in = [&](std::uint32_t member, const Action& own) {
-    return joined.perform_in(common, member, own, guards, notes);
+    return joined.perform_in(common, member, own, notes);
   };
   const auto of_client = [&](std::uint32_t client, const Action& own) {
     if (client == 0)
@@ -315,14 +314,14 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
   };
   return visit(
       Overloaded{
-          [&](const Deliver& a) { return joined.deliver(common, a, guards, notes); },
-          [&](const Drop& a) { return joined.drop(common, a, guards); },
+          [&](const Deliver& a) { return joined.deliver(common, a, notes); },
+          [&](const Drop& a) { return joined.drop(common, a); },
           [&](const Duplicate&) { return refused(); },
           [&](const RunLane& a) { return in(a.member, RunLane{.member = 1, .lane = a.lane}); },
-          [&](const Submit& a) { return joined.submit(common, a, guards, notes); },
+          [&](const Submit& a) { return joined.submit(common, a, notes); },
           [&](const ClientTimeout& a) { return of_client(a.client, a); },
           [&](const ClientWake& a) { return of_client(a.client, a); },
-          [&](const Crash& a) { return joined.crash(common, a, guards, notes); },
+          [&](const Crash& a) { return joined.crash(common, a, notes); },
           [&](const Restart& a) {
             Restart own = a;
             own.member = 1;
@@ -347,8 +346,8 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
           [&](const FixBug&) { return refused(); },
           [&](const SetFlags&) { return refused(); },
           [&](const SetClock& a) { return in(a.member, SetClock{.member = 1, .pace = a.pace}); },
-          [&](const Wait& a) { return joined.wait(common, a, guards); },
-          [&](const Arrive& a) { return joined.arrive(common, a, guards, notes); },
+          [&](const Wait& a) { return joined.wait(common, a); },
+          [&](const Arrive& a) { return joined.arrive(common, a, notes); },
           [&](const Reply&) { return refused(); }},
       action);
 }

@@ -37,8 +37,7 @@ struct MergedCluster {
   static void begin(World& common);
   // Reports whether the action concerns only the links, which belong to the merged world.
   static bool is_of_links(const Action& action);
-  static Result<void> perform(World& common, const Action& action, const Guards& guards,
-                              std::vector<std::string>* notes);
+  static Result<void> perform(World& common, const Action& action, std::vector<std::string>* notes);
   static Nanos clock_of(const World& common, std::uint32_t member, Nanos moment);
 
   // Translates an action from the member's own recording to the merged cluster's numbering.
@@ -83,20 +82,16 @@ struct MergedCluster {
   void send(World& common, std::uint32_t member, std::vector<std::string>* notes);
 
   // -- merged_cluster.cc
-  Result<void> perform_in(World& common, std::uint32_t no, const Action& own, const Guards& guards,
+  Result<void> perform_in(World& common, std::uint32_t no, const Action& own,
                           std::vector<std::string>* notes);
-  Result<void> arrive(World& common, const Arrive& action, const Guards& guards,
-                      std::vector<std::string>* notes);
-  Result<void> deliver(World& common, const Deliver& action, const Guards& guards,
-                       std::vector<std::string>* notes);
-  Result<void> drop(World& common, const Drop& action, const Guards& guards);
-  Result<void> submit(World& common, const Submit& action, const Guards& guards,
-                      std::vector<std::string>* notes);
-  Result<void> crash(World& common, const Crash& action, const Guards& guards,
-                     std::vector<std::string>* notes);
+  Result<void> arrive(World& common, const Arrive& action, std::vector<std::string>* notes);
+  Result<void> deliver(World& common, const Deliver& action, std::vector<std::string>* notes);
+  Result<void> drop(World& common, const Drop& action);
+  Result<void> submit(World& common, const Submit& action, std::vector<std::string>* notes);
+  Result<void> crash(World& common, const Crash& action, std::vector<std::string>* notes);
   Result<void> go_on(World& common, std::uint32_t member);
-  Result<void> wait(World& common, const Wait& action, const Guards& guards);
-  void wake_up(World& common, std::uint32_t member, const Guards& guards);
+  Result<void> wait(World& common, const Wait& action);
+  void wake_up(World& common, std::uint32_t member);
 };
 
 }  // namespace orrery::sim

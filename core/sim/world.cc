@@ -73,8 +73,8 @@ World::World(WorldConfig config) : config_(std::move(config)) {
     MergedCluster::begin(*this);
     return;
   }
-  const Guards guards;
-  Effects effects(now_, config_.seed, config_.settings, guards, nullptr);
+  const ConditionTrace untraced(nullptr);
+  Effects effects(now_, config_.seed, config_.settings, nullptr);
   const bool has_others =
       config_.settings.members.others_outside && config_.places.size() > config_.members;
   const auto initial_members =
@@ -140,13 +140,13 @@ std::uint32_t World::number_of(NodeId id) const {
 }
 
 Result<void> World::perform(const Action& action, std::vector<std::string>* notes) {
-  return perform_guarded(action, Guards(), notes);
+  return perform_guarded(action, nullptr, notes);
 }
 
 Explanation World::explain(const Action& action) const {
   Explanation out;
   World copy = *this;
-  out.outcome = copy.perform_guarded(action, Guards(&out.guards), &out.notes);
+  out.outcome = copy.perform_guarded(action, &out.guards, &out.notes);
   for (GuardRecord& record : out.guards) name_members(record);
   return out;
 }
@@ -162,33 +162,36 @@ Effects World::step_of(const ActionContext& effects, std::uint32_t member) const
   return effects.step(*this, member);
 }
 
-Result<void> World::perform_guarded(const Action& action, const Guards& guards,
+Result<void> World::perform_guarded(const Action& action, std::vector<GuardRecord>* conditions,
                                     std::vector<std::string>* notes, std::vector<Packet>* sent) {
   const FunctionScope scope(*this, /*is_step=*/true);
-  ActionContext effects{.guards = guards, .notes = notes, .sent = sent};
+  const ConditionTrace trace(conditions);
+  ActionContext effects{.notes = notes, .sent = sent};
   external_responses_.clear();
   elsewhere_.outgoing.clear();
   const bool is_own = elsewhere_.joined.empty() || MergedCluster::is_of_links(action);
   const Result<void> done =
       is_own ? visit([&](const auto& held) { return act(effects, held); }, action)
-             : MergedCluster::perform(*this, action, guards, notes);
+             : MergedCluster::perform(*this, action, notes);
   if (done) ++steps_;
   return done;
 }
 
-Result<void> World::possible(const Deliver& action, const Guards& guards) const {
+Result<void> World::possible(const Deliver& action) const {
   const MessageId& id = action.message;
   const InFlight* head = network_.front({id.from, id.to, id.channel});
-  if (!guards(head != nullptr && head->number == id.number,
-              "the message is the first on its channel")) {
+  /// Go on only if the message is the first on its channel.
+  if (head == nullptr || head->number != id.number) {
     return fail(Errc::InvalidState, text("{}: this message is not the next one on its channel; "
                                          "messages on a channel are delivered in order",
                                          to_text(Action(action))));
   }
-  if (!guards(!network_.is_cut(id.from, id.to), "the network link is not cut")) {
+  /// Go on only if the network link is not cut.
+  if (network_.is_cut(id.from, id.to)) {
     return fail(Errc::InvalidState, text("{}: the link is cut", to_text(Action(action))));
   }
-  if (is_paused(id.to) && !guards(false, "the recipient's process is not paused")) {
+  /// Go on only if the recipient's process is not paused.
+  if (is_paused(id.to)) {
     return fail(Errc::InvalidState,
                 text("{}: n{} is paused and receives no messages until `thaw` resumes it",
                      to_text(Action(action)), id.to.no));
@@ -197,7 +200,7 @@ Result<void> World::possible(const Deliver& action, const Guards& guards) const 
 }
 
 Result<void> World::act(ActionContext& effects, const Deliver& action) {
-  const auto allowed = possible(action, effects.guards);
+  const auto allowed = possible(action);
   if (!allowed) return allowed;
   const MessageId& id = action.message;
   const ChannelId channel{id.from, id.to, id.channel};
@@ -219,7 +222,8 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   }
   Effects member_effects = effects.step(*this, id.to.no);
   Member& member = edit_member(id.to.no);
-  if (!effects.guards(member.up(), "the recipient is up", {{"member", id.to.no}})) {
+  /// Go on only if the recipient is up. Shows `id.to.no`.
+  if (!member.up()) {
     if (id.from.kind == Address::Kind::Client) {
       member_effects.send(
           {id.to, id.from, server::Channel::Calls, server::ConnectionReset{.refused = true}});
@@ -229,10 +233,9 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
     return {};
   }
   // etcd's peer transport rejects a request whose cluster ID is not its own.
-  if (recovery_ && id.from.kind == Address::Kind::Member && id.from.no <= members_.size() &&
-      !effects.guards(members_[id.from.no - 1]->plan().cluster_id == member.plan().cluster_id,
-                      "the sender has the same cluster ID")) {
-    return {};
+  if (recovery_ && id.from.kind == Address::Kind::Member && id.from.no <= members_.size()) {
+    /// Go on only if the sender has the same cluster ID.
+    if (members_[id.from.no - 1]->plan().cluster_id != member.plan().cluster_id) return {};
   }
   // The member was just down and refused the client's earlier packets, so the client will resend all of them.
   if (network_.is_reset(packet)) return {};
@@ -272,10 +275,10 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
     return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   const Member& before = member(action.member);
-  if (!effects.guards(before.up(), "the member is up", {{"member", action.member}})) {
+  if (!can_take_steps(before)) {
     return fail(Errc::InvalidState, text("n{} is down", action.member));
   }
-  const server::Readiness ready = readiness(before, action.lane, effects.guards);
+  const server::Readiness ready = readiness(before, action.lane);
   if (before.faults().paused) {
     return fail(Errc::InvalidState,
                 text("n{} is paused and takes no steps until `thaw` resumes it", action.member));
@@ -461,8 +464,8 @@ void World::start_new(const ActionContext& effects, std::uint32_t no,
 void World::panicked(std::uint32_t no, const server::MemberPanic& panic) {
   unschedule_member(no);
   panic_member(edit_member(no), panic);
-  const Guards guards;
-  Effects effects(now_, config_.seed, config_.settings, guards, nullptr);
+  const ConditionTrace untraced(nullptr);
+  Effects effects(now_, config_.seed, config_.settings, nullptr);
   break_connections(effects, no);
   flush(effects);
 }

@@ -111,8 +111,8 @@ class World {
   // Errors: a usage error when the action is not possible here; the world is unchanged then. `notes`, if given,
   // receives sentences about what happened.
   Result<void> perform(const Action& action, std::vector<std::string>* notes = nullptr);
-  // The same, while `guards` records the conditions, and `sent` every packet, even a lost one.
-  Result<void> perform_guarded(const Action& action, const Guards& guards,
+  // The same, while `conditions` receives those that were evaluated, and `sent` every packet, even a lost one.
+  Result<void> perform_guarded(const Action& action, std::vector<GuardRecord>* conditions,
                                std::vector<std::string>* notes,
                                std::vector<server::Packet>* sent = nullptr);
   Explanation explain(const Action& action) const;
@@ -215,7 +215,8 @@ class World {
   Result<void> act(ActionContext& effects, const FixBug& action);
   Result<void> act(ActionContext& effects, const SetFlags& action);
 
-  Result<void> possible(const Deliver& action, const Guards& guards) const;
+  Result<void> possible(const Deliver& action) const;
+  static bool can_take_steps(const server::Member& member);
   server::Member& edit_member(std::uint32_t no);
   server::Effects step_of(const ActionContext& effects, std::uint32_t member) const;
   client::Client& edit_client(std::uint32_t no);
@@ -247,8 +248,7 @@ class World {
   void unschedule_head(const ChannelId& id);
   void refresh_member(std::uint32_t no);
   void unschedule_member(std::uint32_t no);
-  server::Readiness readiness(const server::Member& member, const server::LaneId& lane,
-                              const Guards& guards) const;
+  server::Readiness readiness(const server::Member& member, const server::LaneId& lane) const;
   void refresh_lane(std::uint32_t no, server::Member& member, const server::LaneId& lane);
   // -- client_connections.cc
   // The Effects of a client's step, which show it the state of its connections.
@@ -280,12 +280,11 @@ class World {
 
 // The recorders of one action, from which each of its phases gets its Effects.
 struct World::ActionContext {
-  const Guards& guards;                         // not state: lives for one action
   std::vector<std::string>* notes;              // not state
   std::vector<server::Packet>* sent = nullptr;  // not state
 
   server::Effects step(const World& world) const {
-    server::Effects out(world.now_, world.config_.seed, world.config_.settings, guards, notes);
+    server::Effects out(world.now_, world.config_.seed, world.config_.settings, notes);
     out.copy_packets_to(sent);
     return out;
   }
@@ -293,7 +292,7 @@ struct World::ActionContext {
   // A member's step sees the time that its own clock shows.
   server::Effects step(const World& world, std::uint32_t member) const {
     server::Effects out(world.clock_of(member), world.config_.seed, world.settings_of(member),
-                        guards, notes);
+                        notes);
     out.see_streams(world.peer_streams_, world.now_);
     out.copy_packets_to(sent);
     return out;

@@ -151,28 +151,38 @@ TEST(Check, AFailureNamesTheInvariantAndTheSourceLine) {
   }
 }
 
-TEST(Guards, ReturnTheConditionUnchangedWithOrWithoutRecordingIt) {
+TEST(ConditionTrace, TheInnermostOneGetsTheRecords) {
   std::vector<GuardRecord> records;
-  for (const Guards& guards : {Guards(), Guards(&records)}) {
-    EXPECT_TRUE(guards(true, "it holds"));
-    EXPECT_FALSE(guards(false, "it holds"));
+  SafetyRuleSet omitted;
+  omitted.set(SafetyRule{}, true);
+  const RuleScope rules(omitted);
+  {
+    const ConditionTrace trace(&records);
+    EXPECT_FALSE(follows(SafetyRule{}));
+    const ConditionTrace untraced(nullptr);
+    EXPECT_FALSE(follows(SafetyRule{}));
   }
-  EXPECT_FALSE(Guards().explaining());
-  EXPECT_EQ(records.size(), 2U);
+  EXPECT_FALSE(follows(SafetyRule{}));
+  ASSERT_EQ(records.size(), 1U);
+  EXPECT_TRUE(records[0].ignored);
+  EXPECT_NE(records[0].file.find("words_test.cc"), std::string::npos);
 }
 
-TEST(Guards, RecordTheDecidingConditionAndItsSourceLine) {
-  std::vector<GuardRecord> records;
-  const Guards guards(&records);
-  guards(false, "the candidate's log is up to date", {{"its term", Term(2)}, {"our term", 3}});
+TEST(RuleScope, AConditionCountsAsMetOnlyWhileItsRuleIsOff) {
+  SafetyRuleSet omitted;
+  omitted.set(SafetyRule{}, true);
+  {
+    const RuleScope rules(omitted);
+    EXPECT_TRUE(by_rule(SafetyRule{}, false));
+    EXPECT_FALSE(by_rule(SafetyRule{1}, false));
+  }
+  EXPECT_FALSE(by_rule(SafetyRule{}, false));
+  EXPECT_TRUE(by_rule(SafetyRule{}, true));
+}
 
-  ASSERT_EQ(records.size(), 1U);
-  EXPECT_FALSE(records[0].held);
-  EXPECT_EQ(records[0].facts[0], (std::pair<std::string, std::int64_t>("its term", 2)));
-  EXPECT_NE(records[0].file.find("words_test.cc"), std::string::npos);
-  const std::string formatted = to_text(records[0]);
-  EXPECT_EQ(formatted.find("no: the candidate's log is up to date (its term 2, our term 3)  ["), 0U)
-      << formatted;
+TEST(ConditionTrace, ARecordReadsAsItsOutcomeSentenceAndOperands) {
+  const GuardRecord record{"the log is up to date", false, {{"m.term", 2}, {"term", 3}}, "core/a.cc", "f", 7};
+  EXPECT_EQ(to_text(record), "no: the log is up to date (m.term 2, term 3)  [core/a.cc:7]");
 }
 
 TEST(Plural, OnlyACountOfOneIsSingular) {

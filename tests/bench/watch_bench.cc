@@ -100,7 +100,6 @@ BENCHMARK(tree_delete)->Name("watch/tree_delete")->Arg(1'000'000)->Iterations(1'
 
 // -- watchers
 
-const Guards quiet;
 constexpr StreamId kStream{1};
 
 rpc::WatchCreateRequest watch_request(std::uint64_t i, bool range, std::int64_t start = 0) {
@@ -115,8 +114,7 @@ WatchStore with_watchers(std::uint64_t count, bool range, WatchLimits limits = {
   WatchStore store(limits);
   store.open_stream(kStream);
   for (std::uint64_t i = 0; i < count; ++i) {
-    check(store.watch(kStream, watch_request(i, range), 1, quiet).has_value(),
-          "a watcher is registered");
+    check(store.watch(kStream, watch_request(i, range), 1).has_value(), "a watcher is registered");
   }
   return store;
 }
@@ -132,8 +130,8 @@ void notify(benchmark::State& state, bool range) {
     std::vector<Event> events(1);
     events[0].kv.key = key_of(scrambled(static_cast<std::uint64_t>(revision), count) * 10);
     events[0].kv.mod_revision = revision;
-    NotifyPlan plan = store.begin_notify(revision, events, quiet);
-    while (!plan.done()) store.notify_one(plan, quiet);
+    NotifyPlan plan = store.begin_notify(revision, events);
+    while (!plan.done()) store.notify_one(plan);
     const auto batch = store.receive(kStream);
     work.messages += batch->events->size();
     work.hash += static_cast<std::uint32_t>(batch->watch_id);
@@ -170,8 +168,7 @@ void notify_all(benchmark::State& state) {
   WatchStore store;
   for (std::uint64_t i = 0; i < count; ++i) {
     if (i < 100) store.open_stream(StreamId(i + 1));
-    check(store.watch(StreamId(i % 100 + 1), watch_request(0, false), 1, quiet).has_value(),
-          "registered");
+    check(store.watch(StreamId(i % 100 + 1), watch_request(0, false), 1).has_value(), "registered");
   }
   Work work;
   std::int64_t revision = 1;
@@ -180,8 +177,8 @@ void notify_all(benchmark::State& state) {
     std::vector<Event> events(1);
     events[0].kv.key = key_of(0);
     events[0].kv.mod_revision = revision;
-    NotifyPlan plan = store.begin_notify(revision, events, quiet);
-    while (!plan.done()) store.notify_one(plan, quiet);
+    NotifyPlan plan = store.begin_notify(revision, events);
+    while (!plan.done()) store.notify_one(plan);
     for (std::uint64_t stream = 1; stream <= 100; ++stream) {
       while (const auto batch = store.receive(StreamId(stream))) {
         work.messages += batch->events->size();
@@ -198,7 +195,7 @@ void register_one(benchmark::State& state) {
   store.open_stream(kStream);
   std::uint64_t i = 0;
   for (auto _ : state) {
-    check(store.watch(kStream, watch_request(i++, false), 1, quiet).has_value(), "registered");
+    check(store.watch(kStream, watch_request(i++, false), 1).has_value(), "registered");
   }
   report(state, {.messages = store.watchers().size()});
 }
@@ -211,7 +208,7 @@ void cancel(benchmark::State& state) {
   std::uint64_t i = 0;
   for (auto _ : state) {
     const auto id = static_cast<WatchId>(scrambled(i++, kCount));
-    check(store.cancel({kStream, id}, quiet) == Canceled::Done, "the watcher was there");
+    check(store.cancel({kStream, id}) == Canceled::Done, "the watcher was there");
   }
   report(state, {.messages = store.watchers().size()});
 }
@@ -236,15 +233,15 @@ void catch_up(benchmark::State& state) {
   store.open_stream(kStream);
   const std::int64_t now = rows.current_revision();
   for (std::uint64_t i = 0; i < count; ++i) {
-    check(store.watch(kStream, watch_request(i, false, 2), now, quiet).has_value(), "registered");
+    check(store.watch(kStream, watch_request(i, false, 2), now).has_value(), "registered");
   }
   Work work;
   for (auto _ : state) {
     while (!store.unsynced().empty()) {
-      SyncRound round = store.choose_unsynced(now, -1, quiet);
+      SyncRound round = store.choose_unsynced(now, -1);
       const auto events = rows.events_in(backend, round.min_revision, now + 1);
-      store.give_events(round, *events, quiet);
-      while (!round.done()) store.send_one(round, quiet);
+      store.give_events(round, *events);
+      while (!round.done()) store.send_one(round);
       ++work.readys;
     }
   }

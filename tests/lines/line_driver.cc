@@ -32,7 +32,7 @@ namespace {
 // With guards, as the debugger performs a step.
 Result<void> perform_with_guards(sim::World& world, const sim::Action& action) {
   std::vector<GuardRecord> guards;
-  return world.perform_guarded(action, Guards(&guards), nullptr);
+  return world.perform_guarded(action, &guards, nullptr);
 }
 
 // The build with counters is spared the libraries above the simulator.

@@ -122,7 +122,7 @@ TEST(ProseInDigests, ARewordedPanicChangesAModel4DigestUnlessTranslatedAndNeverA
 Digest digest_of_sent(std::uint32_t model, const Error& error) {
   server::Settings settings;
   settings.set_model(model);
-  server::Effects effects(Nanos(0), 0, settings, Guards(), nullptr);
+  server::Effects effects(Nanos(0), 0, settings, nullptr);
   effects.send({server::member_address(1), server::client_address(1), server::Channel::Calls,
                 server::CallAnswer{.call = 1, .error = error, .response = {}}});
   return digest_of(effects.outbox());

@@ -78,9 +78,11 @@ bool is_never_compared(const File& file, std::size_t i, const Ban& ban) {
   return ban.word == std::string_view("std::shared_ptr") && (says(i) || (i > 0 && says(i - 1)));
 }
 
-// The probes find their thread's recorder in a variable, which no step reads for anything else.
+// The probes find their thread's recorder in a variable, and a safety rule its member's omissions. None outlasts a step.
 bool is_recorder_slot(const File& file) {
-  return file.path == "core/base/probes/probe.h";
+  return file.path == "core/base/probes/probe.h" || file.path == "core/base/probes/condition_probe.cc" ||
+         file.path == "core/base/condition_trace.h" || file.path == "core/base/safety_rule_set.h" ||
+         file.path == "core/base/switches/bug_recorder.cc";
 }
 
 // Code that drives a World or handles files on the host is exempt from single bans, because no World holds it.

@@ -80,8 +80,8 @@ TEST(Switches, EachBugAndReleaseSwitchIsAtTheStartOfAnIfCondition) {
   }
 }
 
-TEST(Switches, EachSafetyRuleIsUsedOnlyAsTheFirstArgumentOfTheRuleFunction) {
-  static const std::regex call(R"(\brule\( *SafetyRule::)");
+TEST(Switches, EachSafetyRuleIsUsedOnlyAsTheFirstArgumentOfFollowsOrByRule) {
+  static const std::regex call(R"(\b(follows|by_rule)\( *SafetyRule::)");
   for (const File& file : files()) {
     if (!uses_switches(file)) continue;
     for (std::size_t i = 1; i < file.code.size(); ++i) {

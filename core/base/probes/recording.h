@@ -125,7 +125,7 @@ struct RecorderOptions {
 // Appends to a recording what the calling thread runs while this object exists.
 class Recorder {
  public:
-  // If the code is given Guards with the sink `guards`, the recording says where each of them was evaluated.
+  // If a ConditionTrace fills `guards`, the recording says where each of them was evaluated.
   Recorder(Recording& recording, RecorderOptions options,
            const std::vector<GuardRecord>* guards = nullptr);
   Recorder(const Recorder&) = delete;
@@ -174,6 +174,7 @@ class RecorderPause {
 
  private:
   Recorder* paused_;
+  ConditionTrace no_conditions_{nullptr};
 };
 
 }  // namespace orrery::probes

@@ -22,30 +22,30 @@ std::string bug_value_text(const BugValue& value) {
   return value.bytes.size() > kMaxBytes ? out + "..." : out;
 }
 
+// The recorder of the calling thread's last has_bug() whose bug was on.
+BugRecorder*& last_bug_recorder() {
+  thread_local BugRecorder* recorder = nullptr;
+  return recorder;
+}
+
 }  // namespace
 
-void BugSet::record_values(BugValues values, const std::source_location& where) const {
-  BugExecution& traced = recorder_->last_traced;
-  traced.file = path_from_core(where.file_name());
-  traced.line = where.line();
-  traced.values.clear();
+bool bug_line_sees(BugValues values) {
+  if (last_bug_recorder() == nullptr) return true;
+  std::string& seen = last_bug_recorder()->executions.back().values;
   for (const BugValue& value : values) {
-    traced.values +=
-        text("{}{} = {}", traced.values.empty() ? "" : ", ", value.name, bug_value_text(value));
+    seen += text("{}{} = {}", seen.empty() ? "" : ", ", value.name, bug_value_text(value));
   }
+  return true;
 }
 
 bool BugSet::record(Bug bug, const std::source_location& where) const {
-  constexpr unsigned kMaxLinesBetween = 4;  // for the comment that explains the bug
+  last_bug_recorder() = recorder_;
+  if (recorder_ == nullptr) return true;
   BugExecution out{.bug = bug,
                    .file = std::string(path_from_core(where.file_name())),
                    .line = where.line(),
                    .values = {}};
-  const BugExecution& traced = recorder_->last_traced;
-  if (traced.file == out.file && traced.line < out.line &&
-      out.line - traced.line <= kMaxLinesBetween) {
-    out.values = traced.values;
-  }
   const bool is_skipped = recorder_->skipped == recorder_->executions.size();
   recorder_->executions.push_back(std::move(out));
   return !is_skipped;

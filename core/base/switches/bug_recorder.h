@@ -24,7 +24,6 @@ struct BugRecorder {
   std::vector<BugExecution> executions;
   // The execution with this index behaves as if the bug were off, which shows whether it matters.
   std::optional<std::size_t> skipped;
-  BugExecution last_traced;  // the place and values of the last trace_values()
 };
 
 }  // namespace orrery::switches

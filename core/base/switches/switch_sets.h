@@ -97,27 +97,23 @@ struct BugValue {
 using BugValues = std::initializer_list<BugValue>;
 struct BugRecorder;
 
+// Adds the values to the record of the has_bug() that has just returned true, if there is one. Returns true. The build
+// makes this call of a `/// Bug` comment.
+bool bug_line_sees(BugValues values);
+
 class BugSet : public EnumSet<Bug> {
  public:
   using EnumSet::EnumSet;
 
   // Whether the line at `where` takes the bug's branch.
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return has(bug) && (recorder_ == nullptr || record(bug, where));
-  }
-
-  // Lists the values that the has_bug line just below `where` sees.
-  void trace_values(BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    if (recorder_ != nullptr) [[unlikely]]
-      record_values(values, where);
+    return has(bug) && record(bug, where);
   }
 
   void set_recorder(BugRecorder* recorder) { recorder_ = recorder; }
 
  private:
   bool record(Bug bug, const std::source_location& where) const;
-  void record_values(BugValues values, const std::source_location& where) const;
 
   BugRecorder* recorder_ = nullptr;  // not state: set only in a private copy of the world
 };

@@ -11,18 +11,19 @@ using rpc::PermissionType;
 
 // The apply lane changes users and roles in one phase, and a check takes one too. That stands in for etcd's locks.
 Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView key,
-                            BytesView range_end, const Guards& guards) const {
+                            BytesView range_end) const {
   if (!enabled_) return {};
-  if (!guards(user.revision != 0, "the request names a user")) return fail(Errc::UserEmpty);
+  /// Go on only if the request names a user.
+  if (user.revision == 0) return fail(Errc::UserEmpty);
   // The request was authenticated before it entered the log. If users or roles have changed since, its password may no
   // longer be valid, so the client must authenticate again (etcd's ErrAuthOldRevision).
-  if (!guards.rule(SafetyRule::AuthRevisionCheck, user.revision >= revision_,
-                   "the request's auth revision is not older than the auth store's",
-                   {{"request", user.revision}, {"store", revision_}})) {
+  /// Go on only if the request's auth revision is not older than the auth store's.
+  if (!by_rule(SafetyRule::AuthRevisionCheck, user.revision >= revision_)) {
     return fail(Errc::AuthOldRevision);
   }
   // A token can outlive its user.
-  if (!guards(users_.contains(user.username), "the user exists")) {
+  /// Go on only if the user exists.
+  if (!users_.contains(user.username)) {
     return fail(Errc::PermissionDenied);
   }
   if (has_role(user.username, std::string(kRoot))) return {};
@@ -31,39 +32,39 @@ Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView
   const Permissions* permissions = cache_.find(user.username);
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
   // Without this, any authenticated user could read and write every key (etcd's isOpPermitted).
-  if (!guards.rule(SafetyRule::CheckPermission, allowed,
-                   "the user's roles, taken together, permit this access")) {
+  /// Go on only if the user's roles, taken together, permit this access.
+  if (!by_rule(SafetyRule::CheckPermission, allowed)) {
     return fail(Errc::PermissionDenied);
   }
   return {};
 }
 
-Result<void> AuthStore::may_read(const AuthInfo& user, BytesView key, BytesView range_end,
-                                 const Guards& guards) const {
-  return may(user, PermissionType::Read, key, range_end, guards);
+Result<void> AuthStore::may_read(const AuthInfo& user, BytesView key, BytesView range_end) const {
+  return may(user, PermissionType::Read, key, range_end);
 }
 
-Result<void> AuthStore::may_write(const AuthInfo& user, BytesView key, BytesView range_end,
-                                  const Guards& guards) const {
-  return may(user, PermissionType::Write, key, range_end, guards);
+Result<void> AuthStore::may_write(const AuthInfo& user, BytesView key, BytesView range_end) const {
+  return may(user, PermissionType::Write, key, range_end);
 }
 
 // The auth revision is not checked, so an administrative request is never rejected as stale.
-Result<void> AuthStore::may_administer(const AuthInfo& user, const Guards& guards) const {
-  const auto known = is_authenticated(user, guards);
+Result<void> AuthStore::may_administer(const AuthInfo& user) const {
+  const auto known = is_authenticated(user);
   if (!known || !enabled_) return known;
   // A user who could manage users and roles could grant itself any permission (etcd's IsAdminPermitted).
-  if (!guards.rule(SafetyRule::AdminNeedsRoot, has_role(user.username, std::string(kRoot)),
-                   "the user has the role root")) {
+  /// Go on only if the user has the role root.
+  if (!by_rule(SafetyRule::AdminNeedsRoot, has_role(user.username, std::string(kRoot)))) {
     return fail(Errc::PermissionDenied);
   }
   return {};
 }
 
-Result<void> AuthStore::is_authenticated(const AuthInfo& user, const Guards& guards) const {
+Result<void> AuthStore::is_authenticated(const AuthInfo& user) const {
   if (!enabled_) return {};
-  if (!guards(!user.username.empty(), "the request names a user")) return fail(Errc::UserEmpty);
-  if (!guards(users_.contains(user.username), "the user exists")) {
+  /// Go on only if the request names a user.
+  if (user.username.empty()) return fail(Errc::UserEmpty);
+  /// Go on only if the user exists.
+  if (!users_.contains(user.username)) {
     return fail(Errc::PermissionDenied);
   }
   return {};

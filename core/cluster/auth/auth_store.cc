@@ -17,11 +17,13 @@ bool holds(const rpc::UserRow& user, std::string_view role) {
 
 }  // namespace
 
-Result<void> AuthStore::enable(Backend& backend, const Guards& guards) {
+Result<void> AuthStore::enable(Backend& backend) {
   if (enabled_) return {};
   const rpc::UserRow* root = users_.find(std::string(kRoot));
-  if (!guards(root != nullptr, "there is a user root")) return fail(Errc::RootUserNotExist);
-  if (!guards(holds(*root, kRoot), "the user root has the role root")) {
+  /// Go on only if there is a user root.
+  if (root == nullptr) return fail(Errc::RootUserNotExist);
+  /// Go on only if the user root has the role root.
+  if (!holds(*root, kRoot)) {
     return fail(Errc::RootRoleNotExist);
   }
   enabled_ = true;

@@ -85,7 +85,7 @@ class AuthStore {
   void set_token_ttl(std::int64_t seconds) { rules_.token_ttl = seconds; }
 
   // -- enabling and disabling. Errors: RootUserNotExist, RootRoleNotExist
-  Result<void> enable(Backend& backend, const Guards& guards = {});
+  Result<void> enable(Backend& backend);
   void disable(Backend& backend);
 
   // -- users. Errors: UserEmpty, UserAlreadyExist, UserNotFound, RoleNotFound, RoleNotGranted, InvalidAuthMgmt
@@ -120,13 +120,11 @@ class AuthStore {
   void expire_tokens(Nanos now) { tokens_.expire(now); }
 
   // -- authorization (auth_checks.cc). Errors: UserEmpty, AuthOldRevision, PermissionDenied
-  Result<void> may_read(const AuthInfo& user, BytesView key, BytesView range_end,
-                        const Guards& guards = {}) const;
-  Result<void> may_write(const AuthInfo& user, BytesView key, BytesView range_end,
-                         const Guards& guards = {}) const;
-  Result<void> may_administer(const AuthInfo& user, const Guards& guards = {}) const;
+  Result<void> may_read(const AuthInfo& user, BytesView key, BytesView range_end) const;
+  Result<void> may_write(const AuthInfo& user, BytesView key, BytesView range_end) const;
+  Result<void> may_administer(const AuthInfo& user) const;
   // Succeeds for any existing user.
-  Result<void> is_authenticated(const AuthInfo& user, const Guards& guards = {}) const;
+  Result<void> is_authenticated(const AuthInfo& user) const;
   bool has_role(const std::string& user, const std::string& role) const;
 
   // -- restart (auth_records.cc). Fails with Corrupt, naming the record.
@@ -151,7 +149,7 @@ class AuthStore {
 
  private:
   Result<void> may(const AuthInfo& user, rpc::PermissionType type, BytesView key,
-                   BytesView range_end, const Guards& guards) const;
+                   BytesView range_end) const;
   void put_user(Backend& backend, const std::string& name, rpc::UserRow row);
   void put_role(Backend& backend, const std::string& name, rpc::RoleRow row);
   void write_enabled(Backend& backend) const;

@@ -129,7 +129,7 @@ CommitPlan Backend::begin_commit() {
   return plan;
 }
 
-void Backend::finish_commit(const Guards& guards) {
+void Backend::finish_commit() {
   check(is_committing(), "a commit that finishes has begun");
   file_ = std::move(next_->file);
   free_ = std::move(next_->free);
@@ -143,7 +143,7 @@ void Backend::finish_commit(const Guards& guards) {
   free_at_commit_ = free_.free_count();
   // An open read still walks the tree with which it began. If a later commit reused one of those pages, it would find
   // other records there (bbolt's freePages).
-  const bool is_pinned = has_open_reads() && guards.rule(SafetyRule::KeepReaderPages);
+  const bool is_pinned = has_open_reads() && follows(SafetyRule::KeepReaderPages);
   free_.release(is_pinned ? readers_.begin()->first : std::numeric_limits<std::uint64_t>::max());
 }
 

@@ -237,7 +237,7 @@ class Backend {
 
   bool is_committing() const { return next_.has_value(); }
 
-  void finish_commit(const Guards& guards = {});
+  void finish_commit();
 
   // -- sizes and hashes, as etcd computes them
   std::uint64_t size() const { return file_.meta.high_water.value() * kPageSize; }

@@ -5,7 +5,7 @@
 //   if (has_correction(Correction::Name))   always true, except when a run of an earlier Orrery is replayed
 //   rule(SafetyRule::Name, ...)             a safety rule holds; normally all do (base/condition_trace.h)
 // The first three always open an `if`, so that a reader, or the Source view, can skip the branch without reading it.
-// trace_values() above a has_bug line lists the values that it sees, for Why? (base/switches/bug_recorder.h).
+// The `/// Bug` comment above a has_bug line names the values that it sees, for Why? (base/switches/bug_recorder.h).
 //
 // A Behavior follows from the member's plan and the world's settings, and is therefore not part of any digest.
 #pragma once
@@ -28,7 +28,7 @@ struct Behavior {
   BugSet bugs;
   ChangeSet changes;
   CorrectionSet corrections = {};
-  // Guards carries it to the modules below the server.
+  // A RuleScope carries it to the modules below the server.
   SafetyRuleSet omitted_rules = {};
 
   // -- values that depend on the release

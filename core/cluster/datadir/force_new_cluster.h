@@ -20,10 +20,6 @@ struct ForceNewClusterBugs {
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return set.has_bug(bug, where);
   }
-  void trace_values(switches::BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    set.trace_values(values, where);
-  }
 };
 
 // A single-member directory is left unchanged. `applied` is the last entry that its store has applied. Returns the

@@ -26,12 +26,15 @@ Bytes row_key(LeaseId id) {
 
 // -- A lease from its grant to its end
 
-Result<void> Lessor::may_grant(LeaseId id, std::int64_t ttl, const Guards& guards) const {
-  if (!guards(id != LeaseId(0), "the lease ID is not zero")) return fail(Errc::LeaseNotFound);
-  if (!guards(ttl <= kMaxTtl, "the TTL is not too large", {{"TTL", ttl}, {"largest", kMaxTtl}})) {
+Result<void> Lessor::may_grant(LeaseId id, std::int64_t ttl) const {
+  /// Go on only if the lease ID is not zero.
+  if (id == LeaseId(0)) return fail(Errc::LeaseNotFound);
+  /// Go on only if the TTL is not too large.
+  if (ttl > kMaxTtl) {
     return fail(Errc::LeaseTtlTooLarge);
   }
-  if (!guards(!leases_.contains(id), "no existing lease has this ID", {{"lease", id}})) {
+  /// Go on only if no existing lease has this ID.
+  if (leases_.contains(id)) {
     return fail(Errc::LeaseExist);
   }
   return {};
@@ -64,18 +67,20 @@ void Lessor::attach(const Blob& key, LeaseId id) {
   items_.put(key, id);
 }
 
-Result<void> Lessor::begin_renew(LeaseId id, const Guards& guards) const {
-  if (!guards(primary_, "this member is the primary lessor")) return fail(Errc::NotLeader);
-  if (!guards(leases_.contains(id), "the lease exists", {{"lease", id}})) {
+Result<void> Lessor::begin_renew(LeaseId id) const {
+  /// Go on only if this member is the primary lessor.
+  if (!primary_) return fail(Errc::NotLeader);
+  /// Go on only if the lease exists.
+  if (!leases_.contains(id)) {
     return fail(Errc::LeaseNotFound);
   }
   return {};
 }
 
-Result<std::int64_t> Lessor::finish_renew(LeaseId id, Nanos now, const Guards& guards) {
+Result<std::int64_t> Lessor::finish_renew(LeaseId id, Nanos now) {
   // Check again, because the lease may have been revoked since begin_renew. The client would otherwise be promised a
   // TTL for a lease that is gone (etcd #20590).
-  const auto there = begin_renew(id, guards);
+  const auto there = begin_renew(id);
   if (!there) return fail(there.error());
   Lease* lease = leases_.edit(id);
   // A leader without checkpoints does not clear an earlier leader's, so the lease gets less than its TTL.
@@ -84,7 +89,7 @@ Result<std::int64_t> Lessor::finish_renew(LeaseId id, Nanos now, const Guards& g
   return lease->ttl;
 }
 
-std::vector<LeaseId> Lessor::take_expired(Nanos now, const Guards& guards) {
+std::vector<LeaseId> Lessor::take_expired(Nanos now) {
   std::vector<LeaseId> out;
   const auto limit = static_cast<std::size_t>(rules_.revoke_rate / 2);
   while (primary_ && out.size() < limit && !queue_.empty()) {
@@ -94,7 +99,8 @@ std::vector<LeaseId> Lessor::take_expired(Nanos now, const Guards& guards) {
     const LeaseTimes times{lease->ttl, lease->remaining, lease->expiry, at};
     const Countdown next = count_down(times, now, Nanos(0), rules_.retry);
     set_countdown(id, *lease, next);
-    if (!guards(next.revoke, "the lease has expired", {{"lease", id}, {"expires", at}})) break;
+    /// Go on only if the lease has expired. Shows `id`, `at`.
+    if (!next.revoke) break;
     out.push_back(id);
   }
   return out;

@@ -88,7 +88,7 @@ class Lessor {
 
   // -- leases
   // Errors: LeaseNotFound (id 0), LeaseTtlTooLarge, LeaseExist.
-  Result<void> may_grant(LeaseId id, std::int64_t ttl, const Guards& guards = {}) const;
+  Result<void> may_grant(LeaseId id, std::int64_t ttl) const;
   // Returns the granted TTL.
   // requires: may_grant(id, ttl)
   std::int64_t grant(Backend& backend, LeaseId id, std::int64_t ttl, Nanos now);
@@ -114,14 +114,14 @@ class Lessor {
   void promote(Nanos now, Nanos extend);
   void demote();
   // Checks that a renewal may proceed. Errors: NotLeader (not primary), LeaseNotFound.
-  Result<void> begin_renew(LeaseId id, const Guards& guards = {}) const;
+  Result<void> begin_renew(LeaseId id) const;
   bool is_expired(LeaseId id, Nanos now) const;
   bool must_clear_checkpoint(LeaseId id) const;
   // Restarts the lease's time and returns its TTL. Errors: as begin_renew.
-  Result<std::int64_t> finish_renew(LeaseId id, Nanos now, const Guards& guards = {});
+  Result<std::int64_t> finish_renew(LeaseId id, Nanos now);
   // Returns expired leases, at most half a second's worth at the revoke rate. A lease is returned again after `retry`
   // unless it has been revoked by then.
-  std::vector<LeaseId> take_expired(Nanos now, const Guards& guards = {});
+  std::vector<LeaseId> take_expired(Nanos now);
   // Returns the earliest time at which take_expired will return a lease.
   std::optional<Nanos> next_expiry() const;
 

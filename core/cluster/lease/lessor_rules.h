@@ -31,10 +31,6 @@ struct LessorRules {
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return bugs.has_bug(bug, where);
   }
-  void trace_values(switches::BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    bugs.trace_values(values, where);
-  }
   bool has_any_lease_bug() const;
 
   template <class F>

@@ -28,8 +28,7 @@ void Lessor::promote(Nanos now, Nanos extend) {
   for (const LeaseId id : ids) {
     Lease* lease = leases_.edit(id);
     refresh(id, *lease, now, extend);
-    rules_.trace_values({{"ttl", lease->ttl}});
-    // etcd #13491: a leader that takes over existing leases no longer checkpoints them.
+    /// Bug #13491: a leader that takes over existing leases no longer checkpoints them. Shows `lease->ttl`.
     if (rules_.has_bug(Bug::LeaseCheckpointFirstLeaderOnly)) continue;
     schedule_checkpoint(id, *lease, now);
   }

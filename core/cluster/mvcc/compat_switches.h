@@ -17,10 +17,6 @@ struct Rules {
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return bugs.has_bug(bug, where);
   }
-  void trace_values(switches::BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    bugs.trace_values(values, where);
-  }
   bool release_does(Change change) const { return changes.has(change); }
 
   // Returns the bugs that are in this module, in the order that digests fix.

@@ -49,7 +49,7 @@ void KeyIndex::restore_tombstone(Revision revision) {
   generations_.push_back({});
 }
 
-std::optional<KeyIndex::Found> KeyIndex::find(std::int64_t at, const Guards& guards) const {
+std::optional<KeyIndex::Found> KeyIndex::find(std::int64_t at) const {
   for (std::size_t i = generations_.size(); i-- > 0;) {
     const Generation& generation = generations_[i];
     if (generation.empty()) continue;
@@ -59,8 +59,8 @@ std::optional<KeyIndex::Found> KeyIndex::find(std::int64_t at, const Guards& gua
       return std::nullopt;
     }
     const std::int64_t first = generation.revisions.front().main;
-    if (!guards(first <= at, "this generation of the key began at or before the requested revision",
-                {{"first", first}, {"asked", at}})) {
+    /// Go on only if this generation of the key began at or before the requested revision.
+    if (first > at) {
       continue;
     }
     const std::size_t position = newest_at(generation.revisions, at).value();
@@ -88,8 +88,7 @@ std::size_t KeyIndex::first_kept(std::int64_t at, const Rules& rules) const {
   std::size_t i = 0;
   for (; !is_last(i); ++i) {
     const std::int64_t tombstone = generations_[i].revisions.back().main;
-    rules.trace_values({{"tombstone", tombstone}, {"at", at}});
-    // etcd #18089: the generation is dropped with its tombstone.
+    /// Bug #18089: the generation is dropped with its tombstone. Shows `tombstone`, `at`.
     if (rules.has_bug(Bug::CompactDropsTombstoneAtRev) && tombstone == at) continue;
     // A watch may start at `at` itself, so a deletion at exactly that revision must be kept.
     if (tombstone >= at) break;
@@ -107,8 +106,7 @@ void KeyIndex::collect(std::int64_t at, const Rules& rules, bool with_tombstones
     if (!newest) return;
     const bool closes = !is_last(i) && *newest + 1 == revisions.size();
     if (with_tombstones || !closes) kept.push_back(revisions[*newest]);
-    rules.trace_values({{"generation", i}, {"at", at}});
-    // etcd #22376: the generation that was created in the same revision is overlooked.
+    /// Bug #22376: the generation that was created in the same revision is overlooked. Shows `i`, `at`.
     if (rules.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
 }
@@ -136,8 +134,7 @@ void KeyIndex::compact(std::int64_t at, const Rules& rules) {
     const std::optional<std::size_t> newest = newest_at(generations_[i].revisions, at);
     if (!newest) return;
     if (*newest > 0) generations_.edit(i).revisions.drop_front(*newest);
-    rules.trace_values({{"generation", i}, {"at", at}});
-    // etcd #22376: the generation that was created in the same revision is overlooked.
+    /// Bug #22376: the generation that was created in the same revision is overlooked. Shows `i`, `at`.
     if (rules.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
 }

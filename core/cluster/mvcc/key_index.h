@@ -68,7 +68,7 @@ class KeyIndex {
   void restore_tombstone(Revision revision);
 
   // Returns the key as of revision `at`, or nothing if it did not exist then.
-  std::optional<Found> find(std::int64_t at, const Guards& guards = {}) const;
+  std::optional<Found> find(std::int64_t at) const;
   // Returns all revisions from main revision `from` on, keeping only the last of several with the same main revision.
   std::vector<Revision> since(std::int64_t from) const;
 

@@ -10,15 +10,17 @@
 namespace orrery::mvcc {
 namespace {
 
-Result<void> validate_range(const rpc::RangeRequest& range, const Guards& guards) {
-  if (!guards(!range.key.empty(), "the range names a key")) return fail(Errc::EmptyKey);
+Result<void> validate_range(const rpc::RangeRequest& range) {
+  /// Go on only if the range names a key.
+  if (range.key.empty()) return fail(Errc::EmptyKey);
   if (range.sort_order > rpc::SortOrder::Descend) return fail(Errc::InvalidSortOption);
   if (range.sort_target > rpc::SortTarget::Value) return fail(Errc::InvalidSortOption);
   return {};
 }
 
-Result<void> validate_put(const rpc::PutRequest& put, const Guards& guards) {
-  if (!guards(!put.key.empty(), "the put names a key")) return fail(Errc::EmptyKey);
+Result<void> validate_put(const rpc::PutRequest& put) {
+  /// Go on only if the put names a key.
+  if (put.key.empty()) return fail(Errc::EmptyKey);
   if (put.ignore_value && !guards(put.value.empty(), "a put with ignore_value has no value")) {
     return fail(Errc::ValueProvided);
   }
@@ -28,41 +30,41 @@ Result<void> validate_put(const rpc::PutRequest& put, const Guards& guards) {
   return {};
 }
 
-Result<void> validate_delete(const rpc::DeleteRangeRequest& erase, const Guards& guards) {
-  if (!guards(!erase.key.empty(), "the delete names a key")) return fail(Errc::EmptyKey);
+Result<void> validate_delete(const rpc::DeleteRangeRequest& erase) {
+  /// Go on only if the delete names a key.
+  if (erase.key.empty()) return fail(Errc::EmptyKey);
   return {};
 }
 
-Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops, const Guards& guards);
+Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops);
 
-Result<void> validate_op(const rpc::RequestOp& op, std::size_t max_ops, const Guards& guards) {
+Result<void> validate_op(const rpc::RequestOp& op, std::size_t max_ops) {
   return visit(
       Overloaded{
           [](std::monostate) -> Result<void> { return fail(Errc::KeyNotFound); },  // as etcd says
-          [&](const rpc::RangeRequest& range) { return validate_range(range, guards); },
-          [&](const rpc::PutRequest& put) { return validate_put(put, guards); },
-          [&](const rpc::DeleteRangeRequest& erase) { return validate_delete(erase, guards); },
-          [&](const rpc::TxnRequest& txn) { return validate_ops(txn, max_ops, guards); },
+          [&](const rpc::RangeRequest& range) { return validate_range(range); },
+          [&](const rpc::PutRequest& put) { return validate_put(put); },
+          [&](const rpc::DeleteRangeRequest& erase) { return validate_delete(erase); },
+          [&](const rpc::TxnRequest& txn) { return validate_ops(txn, max_ops); },
       },
       op.request);
 }
 
 // The longest operation list counts against the limit, and a nested transaction may use the remainder.
-Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops, const Guards& guards) {
+Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops) {
   const std::size_t longest =
       std::max({txn.compare.size(), txn.success.size(), txn.failure.size()});
-  if (!guards(longest <= max_ops,
-              "the transaction's compare, success and failure lists are each within the operation "
-              "limit",
-              {{"operations", longest}, {"limit", max_ops}})) {
+  /// Go on only if the transaction's compare, success and failure lists are each within the operation limit.
+  if (longest > max_ops) {
     return fail(Errc::TooManyOps);
   }
   for (const rpc::Compare& compare : txn.compare) {
-    if (!guards(!compare.key.empty(), "the compare names a key")) return fail(Errc::EmptyKey);
+    /// Go on only if the compare names a key.
+    if (compare.key.empty()) return fail(Errc::EmptyKey);
   }
   for (const auto* branch : {&txn.success, &txn.failure}) {
     for (const rpc::RequestOp& op : *branch) {
-      const Result<void> valid = validate_op(op, max_ops - longest, guards);
+      const Result<void> valid = validate_op(op, max_ops - longest);
       if (!valid) return valid;
     }
   }
@@ -110,9 +112,9 @@ struct Writes {
   DeletedKeys deletes;
 };
 
-Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch, const Guards& guards);
+Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch);
 
-Result<void> add_put(Writes& writes, BytesView key, bool may_repeat, const Guards& guards) {
+Result<void> add_put(Writes& writes, BytesView key, bool may_repeat) {
   const bool fresh = writes.puts.insert(key).second;
   if (!guards(fresh || may_repeat, "the transaction's branch puts the key only once") ||
       !guards(!writes.deletes.contains(key),
@@ -124,17 +126,17 @@ Result<void> add_put(Writes& writes, BytesView key, bool may_repeat, const Guard
 
 // note: as in etcd, a nested transaction's deletes are not checked against the puts of an earlier sibling, so a put
 // followed by a sibling's delete passes.
-Result<void> add_inner(Writes& writes, const rpc::TxnRequest& inner, const Guards& guards) {
-  const Result<Writes> then_writes = writes_of(inner.success, guards);
+Result<void> add_inner(Writes& writes, const rpc::TxnRequest& inner) {
+  const Result<Writes> then_writes = writes_of(inner.success);
   if (!then_writes) return fail(then_writes.error());
-  const Result<Writes> else_writes = writes_of(inner.failure, guards);
+  const Result<Writes> else_writes = writes_of(inner.failure);
   if (!else_writes) return fail(else_writes.error());
   for (const BytesView key : then_writes->puts) {
-    const Result<void> added = add_put(writes, key, false, guards);
+    const Result<void> added = add_put(writes, key, false);
     if (!added) return added;
   }
   for (const BytesView key : else_writes->puts) {
-    const Result<void> added = add_put(writes, key, then_writes->puts.contains(key), guards);
+    const Result<void> added = add_put(writes, key, then_writes->puts.contains(key));
     if (!added) return added;
   }
   writes.deletes.add(then_writes->deletes);
@@ -143,7 +145,7 @@ Result<void> add_inner(Writes& writes, const rpc::TxnRequest& inner, const Guard
 }
 
 // Collects a branch's writes in etcd's order: its own deletes, its nested transactions, and then its own puts.
-Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch, const Guards& guards) {
+Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch) {
   Writes writes;
   for (const rpc::RequestOp& op : branch) {
     const auto* erase = get_if<rpc::DeleteRangeRequest>(&op.request);
@@ -152,23 +154,23 @@ Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch, const Guards
   for (const rpc::RequestOp& op : branch) {
     const auto* inner = get_if<rpc::TxnRequest>(&op.request);
     if (inner == nullptr) continue;
-    const Result<void> added = add_inner(writes, *inner, guards);
+    const Result<void> added = add_inner(writes, *inner);
     if (!added) return fail(added.error());
   }
   for (const rpc::RequestOp& op : branch) {
     const auto* put = get_if<rpc::PutRequest>(&op.request);
     if (put == nullptr) continue;
-    const Result<void> added = add_put(writes, put->key, false, guards);
+    const Result<void> added = add_put(writes, put->key, false);
     if (!added) return fail(added.error());
   }
   return writes;
 }
 
-Result<void> validate_txn(const rpc::TxnRequest& txn, std::size_t max_ops, const Guards& guards) {
-  const Result<void> valid = validate_ops(txn, max_ops, guards);
+Result<void> validate_txn(const rpc::TxnRequest& txn, std::size_t max_ops) {
+  const Result<void> valid = validate_ops(txn, max_ops);
   if (!valid) return valid;
   for (const auto* branch : {&txn.success, &txn.failure}) {
-    const Result<Writes> writes = writes_of(*branch, guards);
+    const Result<Writes> writes = writes_of(*branch);
     if (!writes) return fail(writes.error());
   }
   return {};
@@ -181,17 +183,16 @@ bool all_ops(const rpc::TxnRequest& txn, Predicate&& predicate) {
 
 }  // namespace
 
-Result<void> validate(const rpc::Request& request, std::size_t max_txn_ops, const Guards& guards) {
-  return visit(
-      Overloaded{
-          [&](const rpc::RangeRequest& range) { return validate_range(range, guards); },
-          [&](const rpc::PutRequest& put) { return validate_put(put, guards); },
-          [&](const rpc::DeleteRangeRequest& erase) { return validate_delete(erase, guards); },
-          [&](const rpc::TxnRequest& txn) { return validate_txn(txn, max_txn_ops, guards); },
-          [](const rpc::CompactionRequest&) { return Result<void>(); },
-          [](const auto& /*other_service*/) { return Result<void>(); },
-      },
-      request);
+Result<void> validate(const rpc::Request& request, std::size_t max_txn_ops) {
+  return visit(Overloaded{
+                   [&](const rpc::RangeRequest& range) { return validate_range(range); },
+                   [&](const rpc::PutRequest& put) { return validate_put(put); },
+                   [&](const rpc::DeleteRangeRequest& erase) { return validate_delete(erase); },
+                   [&](const rpc::TxnRequest& txn) { return validate_txn(txn, max_txn_ops); },
+                   [](const rpc::CompactionRequest&) { return Result<void>(); },
+                   [](const auto& /*other_service*/) { return Result<void>(); },
+               },
+               request);
 }
 
 bool is_read_only(const rpc::TxnRequest& txn) {

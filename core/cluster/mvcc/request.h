@@ -15,8 +15,7 @@ namespace orrery::mvcc {
 
 inline constexpr std::size_t kMaxTxnOps = 128;
 
-Result<void> validate(const rpc::Request& request, std::size_t max_txn_ops = kMaxTxnOps,
-                      const Guards& guards = {});
+Result<void> validate(const rpc::Request& request, std::size_t max_txn_ops = kMaxTxnOps);
 
 // Only ranges in both branches (an inner transaction counts as a write): answered without Raft.
 bool is_read_only(const rpc::TxnRequest& txn);

@@ -8,17 +8,16 @@
 namespace orrery::mvcc {
 
 void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& rules, const Guards& guards) {
-  if (guards(!index.generations().empty(), "an earlier record of this key was already restored",
-             {{"row", row.revision.main}})) {
+             const Rules& rules) {
+  /// True if an earlier record of this key was already restored. Shows `row.revision.main`.
+  if (!index.generations().empty()) {
     if (!row.tombstone) return index.put(row.revision);
     // Two consecutive tombstones cannot be written normally, so a second one is ignored.
     std::ignore = index.tombstone(row.revision);
     return;
   }
-  rules.trace_values(
-      {{"key", kv.key}, {"revision", row.revision.main}, {"tombstone", row.tombstone}});
-  // etcd #19179: a tombstone without an earlier record is left out of the index.
+  /// Bug #19179: a tombstone without an earlier record is left out of the index. Shows `kv.key`, `row.revision.main`,
+  /// `row.tombstone`.
   if (rules.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && row.tombstone) return;
   if (row.tombstone) {
     // Compaction removed the key's puts. A tombstone that is missing from the index would be deleted by a resumed

@@ -9,6 +9,6 @@ namespace orrery::mvcc {
 
 // Adds one record to the index of its key. Records arrive in revision order, and the index starts without generations.
 void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& rules, const Guards& guards);
+             const Rules& rules);
 
 }  // namespace orrery::mvcc

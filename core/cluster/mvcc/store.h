@@ -82,24 +82,22 @@ class Store {
   // Serves a range or a read-only transaction. Fails with FutureRev, Compacted, or Corrupt if an index entry has no
   // record, where etcd panics.
   // requires: the compaction revision has not moved since the transaction was opened
-  Result<rpc::Response> read(const ReadTxn& txn, const rpc::Request& request,
-                             const Guards& guards = {}) const;
+  Result<rpc::Response> read(const ReadTxn& txn, const rpc::Request& request) const;
   // `now` is the revision that the reader takes for the current one: that of its transaction.
   Result<rpc::RangeResponse> range(Records records, const rpc::RangeRequest& request,
-                                   std::int64_t now, const Guards& guards = {}) const;
+                                   std::int64_t now) const;
   // requires: is_read_only(request)
   Result<rpc::TxnResponse> read_txn(Records records, const rpc::TxnRequest& request,
-                                    std::int64_t now, const Guards& guards = {}) const;
+                                    std::int64_t now) const;
 
   // Reads at once, for a caller that only looks.
-  Result<rpc::RangeResponse> range(const Backend& backend, const rpc::RangeRequest& request,
-                                   const Guards& guards = {}) const {
-    return range(backend.records(View::Read), request, current_revision_, guards);
+  Result<rpc::RangeResponse> range(const Backend& backend, const rpc::RangeRequest& request) const {
+    return range(backend.records(View::Read), request, current_revision_);
   }
 
   // Returns one key as of revision `at`, or nothing if it did not exist then.
   Result<std::optional<mvccpb::KeyValue>> find(const Backend& backend, View view, BytesView key,
-                                               std::int64_t at, const Guards& guards = {}) const;
+                                               std::int64_t at) const;
 
   // -- for watch (store_events.cc)
   // Returns the stored changes of revisions [from, to), in order and without prev_kv.
@@ -110,7 +108,7 @@ class Store {
   // Evaluates every comparison, including nested ones, against the current state, and checks everything that can fail:
   // the revisions of ranges, leases, ignore_value and ignore_lease. After an error, nothing is applied.
   Result<Plan> plan(const Backend& backend, const rpc::Request& request,
-                    const LeaseKnown& lease_known, const Guards& guards = {}) const;
+                    const LeaseKnown& lease_known) const;
   TxnCursor begin(Plan plan) const;
 
   // The result of one step of the plan.
@@ -124,7 +122,7 @@ class Store {
 
   // Performs one put, one tombstone or one range. An error is the text of a member panic, and the transaction must
   // then not be finished.
-  Result<Step> step(Backend& backend, TxnCursor& cursor, const Guards& guards = {});
+  Result<Step> step(Backend& backend, TxnCursor& cursor);
 
   struct Finished {
     rpc::Response response;     // its header has only the revision
@@ -146,7 +144,7 @@ class Store {
 
   // Applies a whole request at once: plan, begin, every step, finish and end_tx. A compaction is run to its end.
   Result<Applied> apply(Backend& backend, const rpc::Request& request,
-                        const LeaseKnown& lease_known, const Guards& guards = {});
+                        const LeaseKnown& lease_known);
 
   // -- writes, change by change (store_txn.cc): for transactions that no request describes, a lease's revocation
   WriteTxn begin_write() const { return {.begin_revision = current_revision_, .changes = {}}; }
@@ -160,9 +158,8 @@ class Store {
 
   // -- compaction (store_compact.cc); phases in compaction.h
   // Sets the compaction revision, and returns the job that deletes the records. Fails with Compacted or FutureRev.
-  Result<CompactionJob> schedule_compaction(Backend& backend, std::int64_t revision,
-                                            const Guards& guards = {});
-  void compact_index(CompactionJob& job, const Guards& guards = {});
+  Result<CompactionJob> schedule_compaction(Backend& backend, std::int64_t revision);
+  void compact_index(CompactionJob& job);
   // requires: compact_index was called
   CompactionBatch compact_batch(Backend& backend, CompactionJob& job,
                                 std::size_t limit = kCompactionBatchLimit);
@@ -178,12 +175,11 @@ class Store {
   };
 
   // Rebuilds all state from the backend, keeping the compaction hashes. Fails with Corrupt, naming the record.
-  Result<Restored> restore(Backend& backend, const Guards& guards = {});
+  Result<Restored> restore(Backend& backend);
 
   // -- the hash by which members compare their stores (store_hash.cc)
   // Hashes the records up to this revision, or up to the current one for 0. Fails with Compacted or FutureRev.
-  Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision,
-                               const Guards& guards = {}) const;
+  Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision) const;
 
   // The hashes of finished compactions, oldest first, at most kStoredHashes.
   const Sequence<KeyValueHash>& compaction_hashes() const { return hashes_; }
@@ -194,15 +190,12 @@ class Store {
 
  private:
   Result<Plan> plan_at(Records records, std::int64_t now, const rpc::Request& request,
-                       const LeaseKnown& lease_known, const Guards& guards) const;
-  Result<Step> step_range(Records records, TxnCursor& cursor, const rpc::RangeRequest& op,
-                          const Guards& guards) const;
-  Result<Step> step_put(Backend& backend, TxnCursor& cursor, const rpc::PutRequest& op,
-                        const Guards& guards);
-  Result<Step> step_delete(Backend& backend, TxnCursor& cursor, const rpc::DeleteRangeRequest& op,
-                           const Guards& guards);
+                       const LeaseKnown& lease_known) const;
+  Result<Step> step_range(Records records, TxnCursor& cursor, const rpc::RangeRequest& op) const;
+  Result<Step> step_put(Backend& backend, TxnCursor& cursor, const rpc::PutRequest& op);
+  Result<Step> step_delete(Backend& backend, TxnCursor& cursor, const rpc::DeleteRangeRequest& op);
   Result<DeleteCursor> begin_delete(const Backend& backend, const TxnCursor& cursor,
-                                    const rpc::DeleteRangeRequest& op, const Guards& guards) const;
+                                    const rpc::DeleteRangeRequest& op) const;
   Result<Applied> apply_compaction(Backend& backend, const rpc::CompactionRequest& request);
   void store_hash(const KeyValueHash& hash);
 

@@ -21,15 +21,15 @@ Result<Store::Applied> Store::apply_compaction(Backend& backend,
 }
 
 Result<Store::Applied> Store::apply(Backend& backend, const rpc::Request& request,
-                                    const LeaseKnown& lease_known, const Guards& guards) {
+                                    const LeaseKnown& lease_known) {
   if (const auto* compaction = get_if<rpc::CompactionRequest>(&request)) {
     return apply_compaction(backend, *compaction);
   }
-  Result<Plan> planned = plan(backend, request, lease_known, guards);
+  Result<Plan> planned = plan(backend, request, lease_known);
   if (!planned) return fail(planned.error());
   TxnCursor cursor = begin(*std::move(planned));
   for (bool done = false; !done;) {
-    const Result<Step> stepped = step(backend, cursor, guards);
+    const Result<Step> stepped = step(backend, cursor);
     if (!stepped) return fail(stepped.error());
     done = stepped->done;
   }

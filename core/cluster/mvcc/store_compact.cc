@@ -15,36 +15,33 @@ bool Store::is_compaction_finished(const Backend& backend) const {
   return scheduled == finished;
 }
 
-Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t revision,
-                                                 const Guards& guards) {
+Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t revision) {
   const bool previous_is_complete = is_compaction_finished(backend);
   // A lower compaction revision would admit reads and watches whose records are gone (etcd's updateCompactRev).
-  if (!guards.rule(SafetyRule::CompactionMovesForward, revision > compact_revision_,
-                   "the requested revision is above that of the last compaction",
-                   {{"asked", revision}, {"compacted", compact_revision_}})) {
+  /// Go on only if the requested revision is above that of the last compaction.
+  if (!by_rule(SafetyRule::CompactionMovesForward, revision > compact_revision_)) {
     return fail(Errc::Compacted);
   }
   // Compacting a future revision would make even the current revision unreadable.
-  if (!guards(revision <= current_revision_, "the store has reached the requested revision",
-              {{"asked", revision}, {"current", current_revision_}})) {
+  /// Go on only if the store has reached the requested revision.
+  if (revision > current_revision_) {
     return fail(Errc::FutureRev);
   }
   CompactionJob job;
   job.revision = revision;
   job.prev_revision = compact_revision_;
   job.stores_hash = previous_is_complete;
-  rules_.trace_values({{"revision", revision}});
-  // etcd #15919: a resumed compaction stores its hash as if it had seen every record.
+  /// Bug #15919: a resumed compaction stores its hash as if it had seen every record. Shows `revision`.
   if (rules_.has_bug(Bug::StoreHashAfterInterruptedCompaction)) job.stores_hash = true;
   compact_revision_ = revision;
   write_meta_revision(backend, kScheduledCompactRev, revision);
   return job;
 }
 
-void Store::compact_index(CompactionJob& job, const Guards& guards) {
+void Store::compact_index(CompactionJob& job) {
   Rules rules = rules_;
   // A watch may start at the compaction revision, and would miss a deletion at exactly that revision (etcd #18089).
-  if (!guards.rule(SafetyRule::KeepTombstone)) rules.bugs.add(Bug::CompactDropsTombstoneAtRev);
+  if (!follows(SafetyRule::KeepTombstone)) rules.bugs.add(Bug::CompactDropsTombstoneAtRev);
   job.keep = index_.compact(job.revision, rules);
   job.hasher = KeyValueHasher(job.prev_revision, job.revision, job.keep);
   job.index_done = true;

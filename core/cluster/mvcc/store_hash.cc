@@ -3,23 +3,22 @@
 
 namespace orrery::mvcc {
 
-Result<KeyValueHash> Store::hash_kv(const Backend& backend, std::int64_t revision,
-                                    const Guards& guards) const {
+Result<KeyValueHash> Store::hash_kv(const Backend& backend, std::int64_t revision) const {
   for (const KeyValueHash& stored : hashes_) {
     // differs: after a compaction at revision 0, etcd answers HashKV(0) with that compaction's hash; Orrery computes
     //   a new one.
     if (revision == 0) break;
-    if (guards(stored.revision == revision, "a compaction has stored a hash for this revision",
-               {{"compaction", stored.revision}, {"asked", revision}})) {
+    /// True if a compaction has stored a hash for this revision.
+    if (stored.revision == revision) {
       return stored;
     }
   }
-  if (!guards(revision <= 0 || revision >= compact_revision_, "the revision is not compacted",
-              {{"asked", revision}, {"compacted", compact_revision_}})) {
+  /// Go on only if the revision is not compacted.
+  if (revision > 0 && revision < compact_revision_) {
     return fail(Errc::Compacted);
   }
-  if (!guards(revision <= current_revision_, "the store has reached the requested revision",
-              {{"asked", revision}, {"current", current_revision_}})) {
+  /// Go on only if the store has reached the requested revision.
+  if (revision > current_revision_) {
     return fail(Errc::FutureRev);
   }
   const std::int64_t at = revision == 0 ? current_revision_ : revision;

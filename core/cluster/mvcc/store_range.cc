@@ -30,25 +30,23 @@ ReadTxn Store::open_read(Backend& backend) const {
   return {.revision = current_revision_, .tx = backend.begin_read()};
 }
 
-Result<rpc::Response> Store::read(const ReadTxn& txn, const rpc::Request& request,
-                                  const Guards& guards) const {
+Result<rpc::Response> Store::read(const ReadTxn& txn, const rpc::Request& request) const {
   if (const auto* one = get_if<rpc::RangeRequest>(&request))
-    return range(txn.tx.records(), *one, txn.revision, guards);
-  return read_txn(txn.tx.records(), get<rpc::TxnRequest>(request), txn.revision, guards);
+    return range(txn.tx.records(), *one, txn.revision);
+  return read_txn(txn.tx.records(), get<rpc::TxnRequest>(request), txn.revision);
 }
 
 Result<rpc::RangeResponse> Store::range(Records records, const rpc::RangeRequest& request,
-                                        std::int64_t now, const Guards& guards) const {
+                                        std::int64_t now) const {
   const std::int64_t at = request.revision <= 0 ? now : request.revision;
   // A member that lags has not seen that revision yet, and would pass off an older state as the one requested.
-  if (!guards(at <= now, "the store has reached the requested revision",
-              {{"asked", at}, {"current", now}})) {
+  /// Go on only if the store has reached the requested revision.
+  if (at > now) {
     return fail(Errc::FutureRev);
   }
   // The index has forgotten older versions, so it would report that keys did not exist (etcd's ErrCompacted).
-  if (!guards.rule(SafetyRule::RejectCompactedRead, at >= compact_revision_,
-                   "the revision is not compacted",
-                   {{"asked", at}, {"compacted", compact_revision_}})) {
+  /// Go on only if the revision is not compacted.
+  if (!by_rule(SafetyRule::RejectCompactedRead, at >= compact_revision_)) {
     return fail(Errc::Compacted);
   }
   rpc::RangeResponse response;
@@ -61,7 +59,7 @@ Result<rpc::RangeResponse> Store::range(Records records, const rpc::RangeRequest
     response.count = index_.count(interval, at);
     return response;
   }
-  const TreeIndex::Hits found = index_.range(interval, at, fetch_limit(request), guards);
+  const TreeIndex::Hits found = index_.range(interval, at, fetch_limit(request));
   response.count = found.total;
   response.kvs.reserve(found.hits.size());
   for (const TreeIndex::Hit& hit : found.hits) {
@@ -88,8 +86,8 @@ Result<KeyValue> read_row(Records records, Revision revision) {
 }
 
 Result<std::optional<KeyValue>> Store::find(const Backend& backend, View view, BytesView key,
-                                            std::int64_t at, const Guards& guards) const {
-  const std::optional<KeyIndex::Found> found = index_.find(key, at, guards);
+                                            std::int64_t at) const {
+  const std::optional<KeyIndex::Found> found = index_.find(key, at);
   if (!found) return std::optional<KeyValue>();
   Result<KeyValue> kv = read_row(backend.records(view), found->modified);
   if (!kv) return fail(kv.error());

@@ -24,7 +24,7 @@ struct Rebuilt {
   std::int64_t last_revision = 1;
 };
 
-Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules, const Guards& guards) {
+Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules) {
   Rebuilt rebuilt;
   std::optional<Error> unreadable;
   const auto visit = [&](BytesView key, BytesView value) {
@@ -32,7 +32,7 @@ Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules, const Guar
     const auto kv = mvccpb::decode<KeyValueView>(value);
     if (row && kv) {
       RestoredKey& met = rebuilt.keys.find_or_add(kv->key);
-      add_row(met.index, *row, *kv, rules, guards);
+      add_row(met.index, *row, *kv, rules);
       met.lease = row->tombstone ? LeaseId() : kv->lease;
       rebuilt.last_revision = row->revision.main;
       return true;
@@ -49,12 +49,12 @@ Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules, const Guar
 
 }  // namespace
 
-Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
+Result<Store::Restored> Store::restore(Backend& backend) {
   const auto finished = read_meta_revision(backend, kFinishedCompactRev);
   const auto scheduled = read_meta_revision(backend, kScheduledCompactRev);
   if (!finished) return fail(finished.error());
   if (!scheduled) return fail(scheduled.error());
-  Result<Rebuilt> rebuilt = read_rows(backend, rules_, guards);
+  Result<Rebuilt> rebuilt = read_rows(backend, rules_);
   if (!rebuilt) return fail(rebuilt.error());
 
   Restored out;
@@ -71,17 +71,16 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   // Compaction may have removed the newest records. A revision taken from the records alone would then fall, and this
   // member would reuse revisions that the others have passed (etcd #17780).
   current_revision_ = std::max({rebuilt->last_revision, compact_revision_, ordered});
-  rules_.trace_values({{"last record", rebuilt->last_revision}, {"scheduled", ordered}});
+  /// Bug: TODO. Shows `rebuilt->last_revision`, `ordered`.
   if (rules_.has_bug(Bug::RestoreIgnoresScheduledCompact)) {
     current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
   }
-  if (!guards(ordered != 0 && ordered > compact_revision_,
-              "a compaction was scheduled but did not finish",
-              {{"ordered", ordered}, {"finished", compact_revision_}})) {
+  /// Go on only if a compaction was scheduled but did not finish.
+  if (ordered == 0 || ordered <= compact_revision_) {
     return out;
   }
   // This raises the compaction revision from the finished one to the scheduled one at once.
-  Result<CompactionJob> job = schedule_compaction(backend, ordered, guards);
+  Result<CompactionJob> job = schedule_compaction(backend, ordered);
   if (job) {
     out.resume = *std::move(job);
   } else {

@@ -64,18 +64,16 @@ TxnCursor Store::begin(Plan plan) const {
   return cursor;
 }
 
-Result<Store::Step> Store::step(Backend& backend, TxnCursor& cursor, const Guards& guards) {
+Result<Store::Step> Store::step(Backend& backend, TxnCursor& cursor) {
   if (skip_markers(cursor)) return Step{.done = true, .change = {}};
   const CopyOnWrite<Plan> plan = cursor.plan;  // a copy keeps it alive while the cursor changes
   Result<Step> stepped =
       visit(Overloaded{
                 [&](const rpc::RangeRequest& op) {
-                  return step_range(backend.records(View::Batch), cursor, op, guards);
+                  return step_range(backend.records(View::Batch), cursor, op);
                 },
-                [&](const rpc::PutRequest& op) { return step_put(backend, cursor, op, guards); },
-                [&](const rpc::DeleteRangeRequest& op) {
-                  return step_delete(backend, cursor, op, guards);
-                },
+                [&](const rpc::PutRequest& op) { return step_put(backend, cursor, op); },
+                [&](const rpc::DeleteRangeRequest& op) { return step_delete(backend, cursor, op); },
                 [](EnterTxn) { return Result<Step>(Step{}); },
                 [](LeaveTxn) { return Result<Step>(Step{}); },
             },
@@ -85,14 +83,14 @@ Result<Store::Step> Store::step(Backend& backend, TxnCursor& cursor, const Guard
 }
 
 // With ignore_value, a put fails if this same transaction has deleted the key. etcd panics there.
-Result<Store::Step> Store::step_put(Backend& backend, TxnCursor& cursor, const rpc::PutRequest& op,
-                                    const Guards& guards) {
+Result<Store::Step> Store::step_put(Backend& backend, TxnCursor& cursor,
+                                    const rpc::PutRequest& op) {
   rpc::PutResponse response;
   response.header.revision = cursor.txn.begin_revision + 1;
   Blob value = op.value;
   LeaseId lease = op.lease;
   if (op.prev_kv || op.ignore_value || op.ignore_lease) {
-    const auto before = find(backend, View::Batch, op.key, cursor.txn.revision(), guards);
+    const auto before = find(backend, View::Batch, op.key, cursor.txn.revision());
     if (!before) return fail(before.error());
     const bool must_exist = op.ignore_value || op.ignore_lease;
     if (must_exist && !*before) return fail(Errc::KeyNotFound);
@@ -106,17 +104,17 @@ Result<Store::Step> Store::step_put(Backend& backend, TxnCursor& cursor, const r
 }
 
 Result<Store::Step> Store::step_range(Records records, TxnCursor& cursor,
-                                      const rpc::RangeRequest& op, const Guards& guards) const {
-  Result<rpc::RangeResponse> piece = range(records, op, cursor.txn.revision(), guards);
+                                      const rpc::RangeRequest& op) const {
+  Result<rpc::RangeResponse> piece = range(records, op, cursor.txn.revision());
   if (!piece) return fail(piece.error());
   finish_op(cursor, {*std::move(piece)});
   return Step{};
 }
 
 Result<Store::Step> Store::step_delete(Backend& backend, TxnCursor& cursor,
-                                       const rpc::DeleteRangeRequest& op, const Guards& guards) {
+                                       const rpc::DeleteRangeRequest& op) {
   if (!cursor.deleting) {
-    Result<DeleteCursor> begun = begin_delete(backend, cursor, op, guards);
+    Result<DeleteCursor> begun = begin_delete(backend, cursor, op);
     if (!begun) return fail(begun.error());
     cursor.deleting = *std::move(begun);
   }
@@ -138,12 +136,11 @@ Result<Store::Step> Store::step_delete(Backend& backend, TxnCursor& cursor,
 }
 
 Result<DeleteCursor> Store::begin_delete(const Backend& backend, const TxnCursor& cursor,
-                                         const rpc::DeleteRangeRequest& op,
-                                         const Guards& guards) const {
+                                         const rpc::DeleteRangeRequest& op) const {
   DeleteCursor deleting;
   const KeyInterval interval = KeyInterval::of(op.key, op.range_end);
   const std::int64_t at = cursor.txn.revision();
-  for (const TreeIndex::Hit& hit : index_.range(interval, at, 0, guards).hits) {
+  for (const TreeIndex::Hit& hit : index_.range(interval, at, 0).hits) {
     deleting.keys.push_back(hit.key);
     if (!op.prev_kv) continue;
     Result<KeyValue> before = read_row(backend.records(View::Batch), hit.modified);
@@ -161,16 +158,16 @@ Store::Finished Store::finish(const TxnCursor& cursor) {
 }
 
 Result<rpc::TxnResponse> Store::read_txn(Records records, const rpc::TxnRequest& request,
-                                         std::int64_t now, const Guards& guards) const {
+                                         std::int64_t now) const {
   const auto no_lease = [](LeaseId) { return false; };
-  Result<Plan> planned = plan_at(records, now, request, no_lease, guards);
+  Result<Plan> planned = plan_at(records, now, request, no_lease);
   if (!planned) return fail(planned.error());
   TxnCursor cursor = begin(*std::move(planned));
   cursor.txn.begin_revision = now;
   while (!skip_markers(cursor)) {
     const auto* op = get_if<rpc::RangeRequest>(&cursor.plan->ops[cursor.next_op].op);
     check(op != nullptr, "a read-only transaction has ranges only");
-    const Result<Step> stepped = step_range(records, cursor, *op, guards);
+    const Result<Step> stepped = step_range(records, cursor, *op);
     if (!stepped) return fail(stepped.error());
   }
   return get<rpc::TxnResponse>(assemble(cursor));

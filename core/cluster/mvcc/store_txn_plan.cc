@@ -43,9 +43,8 @@ bool holds(const rpc::Compare& compare, const KeyValue& kv) {
 // Builds the plan of one request.
 class Planner {
  public:
-  Planner(const Store& store, Records records, std::int64_t now, const LeaseKnown& lease_known,
-          const Guards& guards)
-      : store_(store), records_(records), now_(now), lease_known_(lease_known), guards_(guards) {}
+  Planner(const Store& store, Records records, std::int64_t now, const LeaseKnown& lease_known)
+      : store_(store), records_(records), now_(now), lease_known_(lease_known) {}
 
   Result<Plan> make(const rpc::Request& request) {
     const Result<void> added = visit(
@@ -148,14 +147,13 @@ class Planner {
   }
 
   Result<void> check_range(const rpc::RangeRequest& range, bool at_current) const {
-    if (!guards_(at_current || range.revision <= now_,
-                 "the store has reached the requested revision",
-                 {{"asked", range.revision}, {"current", now_}})) {
+    /// Go on only if the store has reached the requested revision.
+    if (!at_current && range.revision > now_) {
       return fail(Errc::FutureRev);
     }
     const std::int64_t oldest = store_.compact_revision();
-    if (!guards_(at_current || range.revision >= oldest, "the revision is not compacted",
-                 {{"asked", range.revision}, {"compacted", oldest}})) {
+    /// Go on only if the revision is not compacted.
+    if (!at_current && range.revision < oldest) {
       return fail(Errc::Compacted);
     }
     return {};
@@ -163,7 +161,8 @@ class Planner {
 
   Result<void> check_lease(const rpc::PutRequest& put) const {
     const bool known = put.lease == LeaseId() || lease_known_(put.lease);
-    if (!guards_(known, "the lease of the put exists", {{"lease", put.lease}})) {
+    /// Go on only if the lease of the put exists. Shows `put.lease`.
+    if (!known) {
       return fail(Errc::LeaseNotFound);
     }
     return {};
@@ -171,9 +170,9 @@ class Planner {
 
   Result<void> check_ignored(const rpc::PutRequest& put) const {
     if (!put.ignore_value && !put.ignore_lease) return {};
-    const bool exists = store_.index().find(put.key, now_, guards_).has_value();
-    if (!guards_(exists, "the key exists, as ignore_value and ignore_lease require"))
-      return fail(Errc::KeyNotFound);
+    const bool exists = store_.index().find(put.key, now_).has_value();
+    /// Go on only if the key exists, as ignore_value and ignore_lease require.
+    if (!exists) return fail(Errc::KeyNotFound);
     return {};
   }
 
@@ -181,17 +180,17 @@ class Planner {
   // "not equal", and the numeric fields count as zero.
   bool is_true(const rpc::Compare& compare) const {
     const KeyInterval interval = KeyInterval::of(compare.key, compare.range_end);
-    const auto found = store_.index().range(interval, now_, 0, guards_);
+    const auto found = store_.index().range(interval, now_, 0);
     if (found.hits.empty()) {
       const bool comparable = compare.target != rpc::CompareTarget::Value;
-      return guards_(comparable && holds(compare, {}),
-                     "the compare is true when the key does not exist");
+      /// True if the compare is true when the key does not exist.
+      return comparable && holds(compare, {});
     }
     for (const TreeIndex::Hit& hit : found.hits) {
       const auto kv = read_row(records_, hit.modified);
       if (!kv) return false;
-      if (!guards_(holds(compare, *kv), "the compare is true for the key's current record",
-                   {{"mod revision", hit.modified.main}, {"compared with", compare.number}})) {
+      /// Go on only if the compare is true for the key's current record. Shows `hit.modified.main`, `compare.number`.
+      if (!holds(compare, *kv)) {
         return false;
       }
     }
@@ -202,20 +201,19 @@ class Planner {
   Records records_;
   std::int64_t now_;  // the revision that the request sees
   const LeaseKnown& lease_known_;
-  const Guards& guards_;
   Plan plan_;
 };
 
 }  // namespace
 
 Result<Plan> Store::plan(const Backend& backend, const rpc::Request& request,
-                         const LeaseKnown& lease_known, const Guards& guards) const {
-  return plan_at(backend.records(View::Read), current_revision_, request, lease_known, guards);
+                         const LeaseKnown& lease_known) const {
+  return plan_at(backend.records(View::Read), current_revision_, request, lease_known);
 }
 
 Result<Plan> Store::plan_at(Records records, std::int64_t now, const rpc::Request& request,
-                            const LeaseKnown& lease_known, const Guards& guards) const {
-  return Planner(*this, records, now, lease_known, guards).make(request);
+                            const LeaseKnown& lease_known) const {
+  return Planner(*this, records, now, lease_known).make(request);
 }
 
 }  // namespace orrery::mvcc

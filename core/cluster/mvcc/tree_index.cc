@@ -52,18 +52,18 @@ TreeIndex TreeIndex::from_sorted(std::vector<Map::value_type> keys) {
   return out;
 }
 
-std::optional<KeyIndex::Found> TreeIndex::find(BytesView key, std::int64_t at,
-                                               const Guards& guards) const {
+std::optional<KeyIndex::Found> TreeIndex::find(BytesView key, std::int64_t at) const {
   const KeyIndex* index = find_key(key);
-  if (!guards(index != nullptr, "the key is in the key index")) return std::nullopt;
-  return index->find(at, guards);
+  /// Go on only if the key is in the key index.
+  if (index == nullptr) return std::nullopt;
+  return index->find(at);
 }
 
-TreeIndex::Hits TreeIndex::range(const KeyInterval& interval, std::int64_t at, std::int64_t limit,
-                                 const Guards& guards) const {
+TreeIndex::Hits TreeIndex::range(const KeyInterval& interval, std::int64_t at,
+                                 std::int64_t limit) const {
   Hits out;
   visit_keys(keys_, interval, [&](const IndexKey& key, const KeyIndex& index) {
-    const std::optional<KeyIndex::Found> found = index.find(at, guards);
+    const std::optional<KeyIndex::Found> found = index.find(at);
     if (!found) return;
     ++out.total;
     if (limit <= 0 || out.total <= limit) out.hits.push_back({key.blob(), found->modified});

@@ -47,11 +47,9 @@ class TreeIndex {
 
   const KeyIndex* find_key(BytesView key) const { return keys_.find(KeyQuery(key)); }
 
-  std::optional<KeyIndex::Found> find(BytesView key, std::int64_t at,
-                                      const Guards& guards = {}) const;
+  std::optional<KeyIndex::Found> find(BytesView key, std::int64_t at) const;
   // Returns the keys of the interval that existed at revision `at`. A limit of 0 means no limit.
-  Hits range(const KeyInterval& interval, std::int64_t at, std::int64_t limit,
-             const Guards& guards = {}) const;
+  Hits range(const KeyInterval& interval, std::int64_t at, std::int64_t limit) const;
   std::int64_t count(const KeyInterval& interval, std::int64_t at) const;
 
   // Drops the revisions that no read at or above `at` can see, and returns those <= `at` that remain.

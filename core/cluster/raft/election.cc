@@ -80,20 +80,19 @@ void request_vote(State& raft, const Io& io, NodeId voter, MessageType type, Ter
 }  // namespace
 
 void stand_for_election(State& raft, const Io& io, Campaign kind) {
-  if (!io.guards(!raft.is_leader(), "this member is not already the leader",
-                 {{"term", raft.term}})) {
+  /// Go on only if this member is not already the leader. Shows `raft.term`.
+  if (raft.is_leader()) {
     say(io, LogLevel::Debug, "{} ignoring MsgHup because already leader", raft.id());
     return;
   }
-  if (!io.guards(raft.is_promotable(),
-                 "this member is a voter and has no snapshot waiting to be installed",
-                 {{"voter", raft.cluster.is_voter(raft.id())},
-                  {"snapshot waits", raft.log.unstable().has_snapshot()}})) {
+  /// Go on only if this member is a voter and has no snapshot waiting to be installed. Shows
+  /// `raft.cluster.is_voter(raft.id())`, `raft.log.unstable().has_snapshot()`.
+  if (!raft.is_promotable()) {
     say(io, LogLevel::Warn, "{} is unpromotable and can not campaign", raft.id());
     return;
   }
-  if (!io.guards(!has_unapplied_conf_change(raft), "every committed conf change is applied",
-                 {{"applied", raft.log.applied()}, {"committed", raft.log.committed()}})) {
+  /// Go on only if every committed conf change is applied. Shows `raft.log.applied()`, `raft.log.committed()`.
+  if (has_unapplied_conf_change(raft)) {
     say(io, LogLevel::Warn,
         "{} cannot campaign at term {} since there are still pending configuration changes to "
         "apply",
@@ -135,13 +134,9 @@ bool is_within_lease(const State& raft, const Io& io, const Message& m) {
   const bool forced = m.context.view() == kTransferContext;
   const bool lease = raft.config.check_quorum && raft.known_leader() != kNobody &&
                      raft.election_elapsed < raft.config.election_ticks;
-  if (!io.guards(!forced && lease,
-                 "this member has heard from a leader within the election timeout",
-                 {{"leader", raft.known_leader()},
-                  {"elapsed ticks", raft.election_elapsed},
-                  {"election ticks", raft.config.election_ticks},
-                  {"check quorum", raft.config.check_quorum},
-                  {"leadership transfer", forced}})) {
+  /// Go on only if this member has heard from a leader within the election timeout. Shows `raft.known_leader()`,
+  /// `raft.election_elapsed`, `raft.config.election_ticks`, `raft.config.check_quorum`.
+  if (forced || !lease) {
     return false;
   }
   say_vote_ignored(raft, io, m);
@@ -155,7 +150,7 @@ namespace {
 // An append, heartbeat or snapshot in the current term means that another candidate has won (section 5.2).
 Result<void> yield_to_leader(State& raft, const Io& io, const Message& m) {
   // The others ignore a candidate while they have a leader, so one that did not yield would never catch up.
-  if (!io.guards.rule(SafetyRule::YieldToLeader)) return {};
+  if (!follows(SafetyRule::YieldToLeader)) return {};
   become_follower(raft, io, m.term, m.from);
   return step_follower(raft, io, m);
 }
@@ -179,12 +174,9 @@ VoteResult count_vote(State& raft, const Io& io, const Message& m) {
       m.type, rejected);
   const VoteResult result = vote_result(raft.cluster.voters, votes);
   // Any two majorities share a voter, which votes once. With fewer votes, a term can have two leaders (section 5.2).
-  const bool won = io.guards.rule(SafetyRule::ElectionQuorum, result == VoteResult::Won,
-                                  "a majority has granted its vote",
-                                  {{"granted", granted},
-                                   {"rejected", rejected},
-                                   {"voters", raft.cluster.voters.incoming.size()},
-                                   {"outgoing voters", raft.cluster.voters.outgoing.size()}});
+  /// True if a majority has granted its vote. Shows `granted`, `rejected`, `raft.cluster.voters.incoming.size()`,
+  /// `raft.cluster.voters.outgoing.size()`.
+  const bool won = by_rule(SafetyRule::ElectionQuorum, result == VoteResult::Won);
   return won ? VoteResult::Won : result;
 }
 
@@ -216,8 +208,7 @@ void on_vote_answer(State& raft, const Io& io, const Message& m) {
 Result<void> step_candidate(State& raft, const Io& io, const Message& m) {
   switch (m.type) {
     case MessageType::Prop:
-      io.guards(false, "this member knows a leader to forward the proposal to",
-                {{"term", raft.term}});
+      guards(false, "this member knows a leader to forward the proposal to", {{"term", raft.term}});
       say(io, LogLevel::Info, "{} no leader at term {}; dropping proposal", raft.id(), raft.term);
       return proposal_dropped();
     case MessageType::App:

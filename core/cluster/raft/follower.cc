@@ -12,9 +12,9 @@ namespace orrery::raft {
 namespace {
 
 // Only a leader sends this message, so record the sender as the leader.
-void on_leader_contact(State& raft, const Io& io, const Message& m) {
+void on_leader_contact(State& raft, const Io& /*io*/, const Message& m) {
   // A timer that kept running would start elections against a healthy leader (section 5.2).
-  if (io.guards.rule(SafetyRule::ResetElectionTimer)) raft.election_elapsed = 0;
+  if (follows(SafetyRule::ResetElectionTimer)) raft.election_elapsed = 0;
   get<Follower>(raft.role).leader = m.from;
 }
 
@@ -40,9 +40,8 @@ void on_append(State& raft, const Io& io, const Message& m) {
   on_leader_contact(raft, io, m);
   // The previous entry may already be compacted here, so the check could fail although the logs match. Committed
   // entries always match the leader's (section 5.4), so the follower tells the leader to continue after them.
-  if (!io.guards(m.index >= raft.log.committed(),
-                 "the AppendEntries request's prevLogIndex is at least this member's commitIndex",
-                 {{"index before", m.index}, {"committed", raft.log.committed()}})) {
+  /// Go on only if the AppendEntries request's prevLogIndex is at least this member's commitIndex.
+  if (m.index < raft.log.committed()) {
     acknowledge(raft, m.from, raft.log.committed());
     return;
   }
@@ -91,13 +90,13 @@ bool forward(State& raft, const Message& m) {
 
 Result<void> on_propose(State& raft, const Io& io, const Message& m) {
   const NodeId leader = raft.known_leader();
-  if (!io.guards(leader != kNobody, "this member knows a leader to forward the proposal to",
-                 {{"term", raft.term}})) {
+  /// Go on only if this member knows a leader to forward the proposal to. Shows `raft.term`.
+  if (leader == kNobody) {
     say(io, LogLevel::Info, "{} no leader at term {}; dropping proposal", raft.id(), raft.term);
     return proposal_dropped();
   }
-  if (!io.guards(!raft.config.disable_proposal_forwarding, "proposals may be forwarded",
-                 {{"leader", leader}})) {
+  /// Go on only if proposals may be forwarded. Shows `leader`.
+  if (raft.config.disable_proposal_forwarding) {
     say(io, LogLevel::Info, "{} not forwarding to leader {} at term {}; dropping proposal",
         raft.id(), leader, raft.term);
     return proposal_dropped();
@@ -113,8 +112,8 @@ void on_transfer(State& raft, const Io& io, const Message& m) {
 }
 
 void pass_on_read_index(State& raft, const Io& io, const Message& m) {
-  if (io.guards(forward(raft, m), "this member knows a leader to forward the read to",
-                {{"term", raft.term}})) {
+  /// True if this member knows a leader to forward the read to. Shows `raft.term`.
+  if (forward(raft, m)) {
     return;
   }
   say(io, LogLevel::Info, "{} no leader at term {}; dropping index reading msg", raft.id(),

@@ -1,4 +1,4 @@
-// Io bundles what every call into Raft needs from outside: the guard recorder, one random number and a log sink. This
+// Io bundles what every call into Raft needs from outside: one random number and a log sink. This
 // keeps Raft deterministic and free of I/O. `entropy` randomizes the election timeout. Without a sink, a log line
 // costs one branch and is never formatted.
 //   from: etcd raft logger.go (levels); the words of the lines are etcd's, so that its scripts can judge us
@@ -29,15 +29,8 @@ struct LogSink {
   std::vector<LogLine> lines;
 };
 
-// Returns a recorder that records nothing.
-inline const Guards& no_guards() {
-  static const Guards none;
-  return none;
-}
-
 // Lives for one call; never part of a world.
 struct Io {
-  const Guards& guards = no_guards();
   // A reset election timer expires after election_ticks + entropy % election_ticks.
   std::uint64_t entropy = 0;
   LogSink* log = nullptr;  // null disables logging

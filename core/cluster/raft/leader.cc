@@ -24,9 +24,9 @@ void on_check_quorum(State& raft, const Io& io) {
     if (!progress.is_learner) active.add(id, progress.recent_active);
   }
   const VoteResult result = vote_result(raft.cluster.voters, active);
-  if (!io.guards(result == VoteResult::Won,
-                 "the leader has heard from a majority since the last quorum check",
-                 {{"members", active.size()}, {"voters", raft.cluster.voters.incoming.size()}})) {
+  /// Go on only if the leader has heard from a majority since the last quorum check. Shows `active.size()`,
+  /// `raft.cluster.voters.incoming.size()`.
+  if (result != VoteResult::Won) {
     say(io, LogLevel::Warn, "{} stepped down to follower since quorum is not active", raft.id());
     become_follower(raft, io, raft.term, kNobody);
     return;
@@ -39,27 +39,26 @@ void on_check_quorum(State& raft, const Io& io) {
 // -- proposals
 
 // Returns the reason why this configuration change may not be proposed now, or an empty string.
-std::string objection(const State& raft, const Io& io, const raftpb::ConfChangeV2& change) {
+std::string objection(const State& raft, const Io& /*io*/, const raftpb::ConfChangeV2& change) {
   const Index pending = raft.leader().pending_conf_index;
   const Index applied = raft.log.applied();
   // Majorities of two configurations are sure to overlap if they differ by one member. After two changes at once, the
   // old and the new one can each commit on their own (thesis 4.1).
-  if (!io.guards.rule(SafetyRule::OneChangeAtATime, pending <= applied,
-                      "every earlier conf change is applied",
-                      {{"pending", pending}, {"applied", applied}})) {
+  /// Go on only if every earlier conf change is applied.
+  if (!by_rule(SafetyRule::OneChangeAtATime, pending <= applied)) {
     return text("possible unapplied conf change at index {} (applied to {})", pending.value(),
                 applied.value());
   }
   const bool joint = raft.cluster.voters.is_joint();
   const bool leaves = change.changes.empty();
-  if (!io.guards(!joint || leaves,
-                 "if the configuration is joint, this change leaves the joint configuration",
-                 {{"joint", joint}, {"changes", change.changes.size()}})) {
+  /// Go on only if if the configuration is joint, this change leaves the joint configuration. Shows
+  /// `change.changes.size()`.
+  if (joint && !leaves) {
     return "must transition out of joint config first";
   }
-  if (!io.guards(joint || !leaves,
-                 "if this change leaves a joint configuration, the current configuration is joint",
-                 {{"joint", joint}, {"changes", change.changes.size()}})) {
+  /// Go on only if if this change leaves a joint configuration, the current configuration is joint. Shows
+  /// `change.changes.size()`.
+  if (!joint && leaves) {
     return "not in joint state; refusing empty conf change";
   }
   return "";
@@ -84,14 +83,14 @@ bool admit_conf_change(State& raft, const Io& io, raftpb::Entry& entry, Index in
 
 bool takes_proposals(const State& raft, const Io& io) {
   const Leader& leader = raft.leader();
-  if (!io.guards(leader.progress.contains(raft.id()),
-                 "the leader is still in the cluster's configuration", {{"leader", raft.id()}})) {
+  /// Go on only if the leader is still in the cluster's configuration.
+  if (!leader.progress.contains(raft.id())) {
     return false;
   }
   // The transferee needs the whole log to win its election, and might never catch up if the log kept growing (thesis
   // 3.10).
-  if (!io.guards(leader.transferee == kNobody, "no leadership transfer is in progress",
-                 {{"transferee", leader.transferee}})) {
+  /// Go on only if no leadership transfer is in progress.
+  if (leader.transferee != kNobody) {
     say(io, LogLevel::Debug,
         "{} [term {}] transfer leadership to {} is in progress; dropping proposal", raft.id(),
         raft.term, leader.transferee);
@@ -127,16 +126,15 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
       "{} received MsgAppResp(rejected, hint: (index {}, term {})) from {} for index {}", raft.id(),
       m.reject_hint, m.log_term, m.from, m.index);
   // Repeating the same probe would fail forever, and the follower would never catch up (section 5.3).
-  if (!io.guards.rule(SafetyRule::RetryRejectedAppend)) return;
+  if (!follows(SafetyRule::RetryRejectedAppend)) return;
   // Up to the hinted index, the follower has no entry with a later term than the hint's. None of the leader's entries
   // with a later term can match, so skip them all instead of one per round trip (section 5.3).
   const Index hint = m.log_term > Term(0)
                          ? raft.log.find_conflict_by_term(m.reject_hint, m.log_term).index
                          : m.reject_hint;
   // A delayed rejection says nothing about the current nextIndex, and would make the leader resend entries.
-  if (!io.guards(progress.maybe_decrease(m.index, hint),
-                 "the rejection is not an outdated reply to an earlier AppendEntries",
-                 {{"rejected", m.index}, {"hint", hint}, {"match", progress.match}})) {
+  /// Go on only if the rejection is not an outdated reply to an earlier AppendEntries. Shows `progress.match`.
+  if (!progress.maybe_decrease(m.index, hint)) {
     return;
   }
   say(io, LogLevel::Debug, "{} decreased progress of {} to [{}]", raft.id(), m.from, progress);
@@ -151,9 +149,8 @@ void resume_replication(State& raft, const Io& io, Progress& progress, const Mes
     case ProgressState::Replicate: progress.inflights.free_to(m.index); return;
     case ProgressState::Snapshot:
       // Whichever snapshot the follower installed, replication can resume if its log now connects to the leader's.
-      if (!io.guards(progress.match + 1 >= raft.log.first_index(),
-                     "the leader's log still has every entry after the follower's matchIndex",
-                     {{"match", progress.match}, {"first index", raft.log.first_index()}})) {
+      /// Go on only if the leader's log still has every entry after the follower's matchIndex.
+      if (progress.match + 1 < raft.log.first_index()) {
         return;
       }
       say(io, LogLevel::Debug,
@@ -262,8 +259,8 @@ bool replaces_transfer(State& raft, const Io& io, NodeId to) {
 
 void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m) {
   const NodeId to = m.from;
-  if (!io.guards(!progress.is_learner, "the target of the leadership transfer is a voter",
-                 {{"member", to}})) {
+  /// Go on only if the target of the leadership transfer is a voter. Shows `to`.
+  if (progress.is_learner) {
     say(io, LogLevel::Debug, "{} is learner. Ignored transferring leadership", raft.id());
     return;
   }
@@ -274,9 +271,8 @@ void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m
   raft.election_elapsed = 0;
   raft.leader().transferee = to;
   // A transferee with a shorter log could lose the election, so it is brought up to date first.
-  if (io.guards(progress.match == raft.log.last_index(),
-                "the target of the leadership transfer has the leader's whole log",
-                {{"match", progress.match}, {"last index", raft.log.last_index()}})) {
+  /// True if the target of the leadership transfer has the leader's whole log.
+  if (progress.match == raft.log.last_index()) {
     send(raft, MessageType::TimeoutNow, to);
     say(io, LogLevel::Info,
         "{} sends MsgTimeoutNow to {} immediately as {} already has up-to-date log", raft.id(), to,

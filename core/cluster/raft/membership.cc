@@ -61,14 +61,13 @@ void say_not_in_snapshot(const State& raft, const Io& io, const raftpb::ConfStat
 // Reports whether this member may install the snapshot.
 bool accepts(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   // An older snapshot, delayed in the network, would roll back committed entries.
-  if (!io.guards(snapshot.index > raft.log.committed(),
-                 "the snapshot's index is above this member's commitIndex",
-                 {{"snapshot index", snapshot.index}, {"committed", raft.log.committed()}})) {
+  /// Go on only if the snapshot's index is above this member's commitIndex.
+  if (snapshot.index <= raft.log.committed()) {
     return false;
   }
   const raftpb::ConfState& members = snapshot.conf_state;
-  if (!io.guards(is_named(members, raft.id()), "the snapshot's configuration names this member",
-                 {{"id", raft.id()}})) {
+  /// Go on only if the snapshot's configuration names this member.
+  if (!is_named(members, raft.id())) {
     say_not_in_snapshot(raft, io, members);
     return false;
   }
@@ -106,7 +105,8 @@ void switch_to(State& raft, const Io& io, const Reconfiguration& next) {
   adapt_progress(raft.leader().progress, next, raft.log.last_index(),
                  {raft.config.max_inflight_msgs, raft.config.max_inflight_bytes});
   const bool still_voter = raft.cluster.is_voter(raft.id());
-  if (!io.guards(still_voter, "the leader is still a voter", {{"leader", raft.id()}})) {
+  /// Go on only if the leader is still a voter. Shows `raft.id()`.
+  if (!still_voter) {
     // Without this option, a removed leader keeps leading until it is deposed (thesis 4.2.2).
     if (raft.config.step_down_on_removal) become_follower(raft, io, raft.term, kNobody);
     return;
@@ -130,7 +130,7 @@ bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   raft.log.restore(io, snapshot);
   // The snapshot replaces the log's configuration changes, too. A member that missed them would count its majorities
   // among the wrong voters (section 7).
-  if (io.guards.rule(SafetyRule::SnapshotRestoresConfig)) {
+  if (follows(SafetyRule::SnapshotRestoresConfig)) {
     switch_to(raft, io, {config_of(snapshot.conf_state), {}});
   }
   say_restored(raft, io, snapshot);
@@ -141,9 +141,8 @@ void on_applied(State& raft, const Io& io, Index index, std::uint64_t bytes) {
   const Index applied = std::max(index, raft.log.applied());
   raft.log.applied_to(applied, bytes);
   if (!raft.is_leader() || !raft.cluster.auto_leave) return;
-  if (!io.guards(applied >= raft.leader().pending_conf_index,
-                 "the change into the joint configuration is applied",
-                 {{"applied", applied}, {"pending", raft.leader().pending_conf_index}})) {
+  /// Go on only if the change into the joint configuration is applied.
+  if (applied < raft.leader().pending_conf_index) {
     return;
   }
   // The proposal is refused during a leadership transfer. The next applied entry then tries again.

@@ -150,8 +150,8 @@ Result<void> Raft::propose_conf_change(const Io& io, const raftpb::ConfChangeV2&
 raftpb::ConfState Raft::apply_conf_change(const Io& io, Index entry,
                                           const raftpb::ConfChangeV2& change) {
   const Index first = state_.log.first_index();
-  if (!io.guards(entry >= first, "no snapshot has already replaced this configuration change",
-                 {{"entry", entry}, {"first index", first}})) {
+  /// Go on only if no snapshot has already replaced this configuration change.
+  if (entry < first) {
     return state_.cluster.conf_state();
   }
   return apply_conf_change(io, change);

@@ -23,12 +23,10 @@ void answer_read(State& raft, const Message& request, Index index) {
 
 // Until a leader commits an entry of its own term, its commit index may lag behind its predecessor's, and a read at
 // that index would miss acknowledged writes (section 8, etcd #7331).
-bool knows_commit_index(const State& raft, const Io& io) {
-  return io.guards.rule(SafetyRule::ReadAfterOwnCommit, committed_in_term(raft),
-                        "the leader has committed an entry of its own term",
-                        {{"committed", raft.log.committed()},
-                         {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
-                         {"term", raft.term}});
+bool knows_commit_index(const State& raft, const Io& /*io*/) {
+  /// True if the leader has committed an entry of its own term. Shows `raft.log.committed()`,
+  /// `raft.log.term_or_zero(raft.log.committed())`, `raft.term`.
+  return by_rule(SafetyRule::ReadAfterOwnCommit, committed_in_term(raft));
 }
 
 void start_read(State& raft, const Io& io, const Message& request) {
@@ -55,25 +53,22 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
     return;
   }
   if (knows_commit_index(raft, io)) return start_read(raft, io, m);
-  raft.trace_values({{"commit", raft.log.committed().value()}});
-  // etcd #7331: the read starts anyway, at a commit index that may be stale.
+  /// Bug #7331: the read starts anyway, at a commit index that may be stale. Shows `raft.log.committed()`.
   if (raft.has_bug(Bug::ReadindexBeforeTermCommit)) return start_read(raft, io, m);
   // etcd #12680: the read is dropped, and the client times out.
   if (raft.has_bug(Bug::ReadindexDroppedUntilTimeout)) return;
   raft.postponed_reads.push_back(m);
 }
 
-void on_read_acknowledged(State& raft, const Io& io, const Message& m) {
+void on_read_acknowledged(State& raft, const Io& /*io*/, const Message& m) {
   if (raft.config.read_only != ReadOnlyOption::Safe || m.context.empty()) return;
   ReadOnly& reads = raft.leader().reads;
   const Votes* acks = reads.acknowledge(m.from, m.context);
   const VoteResult result = vote_result(raft.cluster.voters, acks == nullptr ? Votes{} : *acks);
   // Only a majority proves that no later leader exists, whose writes this read would miss (section 8).
-  if (!io.guards.rule(
-          SafetyRule::ReadIndexQuorum, result == VoteResult::Won,
-          "a majority has answered the heartbeat that confirms leadership for this read",
-          {{"answers", acks == nullptr ? 0 : acks->size()},
-           {"voters", raft.cluster.voters.incoming.size()}})) {
+  /// Go on only if a majority has answered the heartbeat that confirms leadership for this read. Shows
+  /// `acks == nullptr ? 0 : acks->size()`, `raft.cluster.voters.incoming.size()`.
+  if (!by_rule(SafetyRule::ReadIndexQuorum, result == VoteResult::Won)) {
     return;
   }
   for (const PendingRead& read : reads.release(m.context)) {

@@ -25,10 +25,9 @@ bool reserve_uncommitted(State& raft, const Io& io, std::uint64_t bytes) {
   // if it is empty or nothing is uncommitted.
   const bool fits = leader.uncommitted_bytes == 0 || bytes == 0 ||
                     leader.uncommitted_bytes + bytes <= raft.config.max_uncommitted_entries_size;
-  if (!io.guards(fits, "the proposal fits within the size limit for uncommitted entries",
-                 {{"uncommitted bytes", leader.uncommitted_bytes},
-                  {"proposal bytes", bytes},
-                  {"limit", raft.config.max_uncommitted_entries_size}})) {
+  /// Go on only if the proposal fits within the size limit for uncommitted entries. Shows `leader.uncommitted_bytes`,
+  /// `bytes`, `raft.config.max_uncommitted_entries_size`.
+  if (!fits) {
     say(io, LogLevel::Warn,
         "{} appending new entries to log would exceed uncommitted entry size limit; dropping "
         "proposal",
@@ -40,13 +39,14 @@ bool reserve_uncommitted(State& raft, const Io& io, std::uint64_t bytes) {
 }
 
 bool send_snapshot(State& raft, const Io& io, NodeId to, Progress& progress) {
-  if (!io.guards(progress.recent_active, "the follower that needs a snapshot was recently active",
-                 {{"member", to}, {"next", progress.next}})) {
+  /// Go on only if the follower that needs a snapshot was recently active. Shows `to`, `progress.next`.
+  if (!progress.recent_active) {
     say(io, LogLevel::Debug, "ignore sending snapshot to {} since it is not recently active", to);
     return false;
   }
   const raftpb::Snapshot* snapshot = raft.log.snapshot();
-  if (!io.guards(snapshot != nullptr, "a snapshot is available", {{"member", to}})) {
+  /// Go on only if a snapshot is available. Shows `to`.
+  if (snapshot == nullptr) {
     say(io, LogLevel::Debug,
         "{} failed to send snapshot to {} because snapshot is temporarily unavailable", raft.id(),
         to);
@@ -78,11 +78,10 @@ std::optional<std::vector<raftpb::Entry>> entries_for(const State& raft, const P
 
 // The leader acknowledges its entries to itself. Like a follower's reply, the message waits for the disk.
 void acknowledge_own_copy(State& raft, const Io& io, Index index) {
-  raft.trace_values({{"index", index.value()}});
+  /// Bug: TODO. Shows `index`.
   if (raft.has_bug(Bug::RaftEmitsUnstableCommitted)) return bug_count_unwritten(raft, io, index);
   // The leader's own copy counts only once it is on disk, or a crash could erase a committed entry (etcd #14370).
-  if (!io.guards.rule(SafetyRule::LeaderCountsAfterFsync))
-    return bug_count_unwritten(raft, io, index);
+  if (!follows(SafetyRule::LeaderCountsAfterFsync)) return bug_count_unwritten(raft, io, index);
   send(raft, MessageType::AppResp, raft.id()).index = index;
 }
 
@@ -102,21 +101,18 @@ bool append_entries(State& raft, const Io& io, std::vector<raftpb::Entry> entrie
 
 bool send_append(State& raft, const Io& io, NodeId to, IfEmpty if_empty) {
   Progress& progress = *raft.leader().progress.find(to);
-  if (!io.guards(!progress.is_paused(), "flow control lets the leader send to the member",
-                 {{"member", to},
-                  {"match", progress.match},
-                  {"next", progress.next},
-                  {"inflight", progress.inflights.count()},
-                  {"pending snapshot", progress.pending_snapshot}})) {
+  /// Go on only if flow control lets the leader send to the member. Shows `to`, `progress.match`, `progress.next`,
+  /// `progress.inflights.count()`, `progress.pending_snapshot`.
+  if (progress.is_paused()) {
     return false;
   }
   const Index previous = progress.next - 1;
   const auto previous_term = raft.log.term(previous);
   // The follower's consistency check needs the term of the previous entry. If that is compacted, only a snapshot can
   // connect the two logs (section 7).
-  if (!io.guards(previous_term.has_value(),
-                 "the entry before the follower's nextIndex is still in the leader's log",
-                 {{"member", to}, {"index", previous}, {"first index", raft.log.first_index()}})) {
+  /// Go on only if the entry before the follower's nextIndex is still in the leader's log. Shows `to`,
+  /// `raft.log.first_index()`.
+  if (!previous_term.has_value()) {
     return send_snapshot(raft, io, to, progress);
   }
   auto entries = entries_for(raft, progress);
@@ -140,12 +136,12 @@ void broadcast_append(State& raft, const Io& io) {
   }
 }
 
-void send_heartbeat(State& raft, const Io& io, NodeId to, const Blob& context) {
+void send_heartbeat(State& raft, const Io& /*io*/, NodeId to, const Blob& context) {
   Progress& progress = *raft.leader().progress.find(to);
   // A heartbeat has no consistency check. Beyond its match index, the follower may have no entry or a deposed leader's,
   // and would commit that (Figure 2).
   Index commit = raft.log.committed();
-  if (io.guards.rule(SafetyRule::CommitOnlyMatching)) commit = std::min(commit, progress.match);
+  if (follows(SafetyRule::CommitOnlyMatching)) commit = std::min(commit, progress.match);
   Message& message = send(raft, MessageType::Heartbeat, to);
   message.commit = commit;
   message.context = context;

@@ -29,7 +29,7 @@ void reset(State& raft, const Io& io, Term term) {
   raft.randomized_election_timeout = static_cast<int>(ticks + io.entropy % ticks);
 }
 
-ProgressMap fresh_progress(const State& raft, const Io& io) {
+ProgressMap fresh_progress(const State& raft, const Io& /*io*/) {
   ProgressMap out;
   const Index last = raft.log.last_index();
   for (const NodeId id : raft.cluster.members()) {
@@ -37,7 +37,7 @@ ProgressMap fresh_progress(const State& raft, const Io& io) {
     // nextIndex is a guess, but matchIndex must be proven. A guessed one would let a follower commit entries that
     // differ from the leader's (Figure 2).
     progress.next = last + 1;
-    progress.match = io.guards.rule(SafetyRule::ResetMatchIndex) ? Index(0) : last;
+    progress.match = follows(SafetyRule::ResetMatchIndex) ? Index(0) : last;
     progress.inflights = {raft.config.max_inflight_msgs, raft.config.max_inflight_bytes};
     progress.is_learner = raft.cluster.is_learner(id);
     if (id == raft.id()) {
@@ -78,9 +78,9 @@ void become_pre_candidate(State& raft, const Io& io) {
 void become_candidate(State& raft, const Io& io) {
   check(!raft.is_leader(), "a leader does not campaign");
   // The current term may have a leader already, elected with this member's vote (section 5.2).
-  reset(raft, io, io.guards.rule(SafetyRule::NewTermPerElection) ? raft.term + 1 : raft.term);
+  reset(raft, io, follows(SafetyRule::NewTermPerElection) ? raft.term + 1 : raft.term);
   // The candidate counts its own vote, so it must not give that vote to a rival as well (section 5.2).
-  if (io.guards.rule(SafetyRule::VoteForSelf)) raft.vote = raft.id();
+  if (follows(SafetyRule::VoteForSelf)) raft.vote = raft.id();
   raft.role = Candidate{};
   say(io, LogLevel::Info, "{} became candidate at term {}", raft.id(), raft.term);
 }
@@ -96,7 +96,7 @@ void become_leader(State& raft, const Io& io) {
   raft.role = std::move(leader);
   // Entries of earlier terms can only be committed indirectly, by committing one of this term (sections 5.4.2 and 8).
   // Without this entry, they and all linearizable reads would wait for the next write.
-  if (!io.guards.rule(SafetyRule::AppendOnElection)) return;
+  if (!follows(SafetyRule::AppendOnElection)) return;
   const bool appended = append_entries(raft, io, {raftpb::Entry{}});
   check(appended, "an empty entry is never too large");
   say(io, LogLevel::Info, "{} became leader at term {}", raft.id(), raft.term);

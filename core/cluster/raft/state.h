@@ -64,10 +64,6 @@ struct State {
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return config.bugs.set.has_bug(bug, where);
   }
-  void trace_values(switches::BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    config.bugs.set.trace_values(values, where);
-  }
 
   bool is_leader() const { return holds_alternative<Leader>(role); }
 

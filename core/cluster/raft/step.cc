@@ -33,15 +33,15 @@ bool is_of_possible_term(const Message& m) {
 // Adopts the message's term. Returns false if the message must be ignored instead.
 bool on_higher_term(State& raft, const Io& io, const Message& m) {
   // Recorded before its consequences, because Why? looks for it to explain why a leader stepped down.
-  if (io.guards.explaining()) {
-    io.guards(true, text("term {} is higher than {}", m.term.value(), raft.term.value()));
+  if (ConditionTrace::records() != nullptr) {
+    guards(true, text("term {} is higher than {}", m.term.value(), raft.term.value()));
   }
   if (is_vote_request(m) && is_within_lease(raft, io, m)) return false;
   if (is_of_possible_term(m)) return true;
   say(io, LogLevel::Info, "{} [term: {}] received a {} message with higher term from {} [term: {}]",
       raft.id(), raft.term, m.type, m.from, m.term);
   // A leader that only adopted the term would lead it alongside the member that won it (section 5.1).
-  if (raft.is_leader() && !io.guards.rule(SafetyRule::StepDownOnHigherTerm)) {
+  if (raft.is_leader() && !follows(SafetyRule::StepDownOnHigherTerm)) {
     raft.term = m.term;
     return true;
   }
@@ -59,13 +59,13 @@ void reject_old_pre_vote(State& raft, const Io& io, const Message& m) {
 }
 
 // A message of an earlier term must not be handled as a current one (section 5.1).
-bool refuses_old_term(const Io& io, const Message& m) {
+bool refuses_old_term(const Io& /*io*/, const Message& m) {
   // A deposed leader's entries would overwrite those that its successor has committed.
-  if (is_sent_by_leaders(m)) return io.guards.rule(SafetyRule::RejectStaleLeader);
+  if (is_sent_by_leaders(m)) return follows(SafetyRule::RejectStaleLeader);
   // This member has forgotten its vote of that term, and could vote in it again.
-  if (is_vote_request(m)) return io.guards.rule(SafetyRule::RejectStaleCandidate);
+  if (is_vote_request(m)) return follows(SafetyRule::RejectStaleCandidate);
   // A vote or an acknowledgment of that term says nothing about this one.
-  return io.guards.rule(SafetyRule::IgnoreStaleReplies);
+  return follows(SafetyRule::IgnoreStaleReplies);
 }
 
 void ignore_old_term(const State& raft, const Io& io, const Message& m) {
@@ -79,9 +79,9 @@ bool bug_stays_silent(const State& raft, const Message& m) {
 }
 
 void on_lower_term(State& raft, const Io& io, const Message& m) {
-  io.guards(false, "the message is of this member's term or a later one",
-            {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
-  raft.trace_values({{"message term", m.term.value()}, {"term", raft.term.value()}});
+  guards(false, "the message is of this member's term or a later one",
+         {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
+  /// Bug: TODO. Shows `m.term`, `raft.term`.
   if (raft.has_bug(Bug::PrevoteIgnoresLowerTermSilently) && bug_stays_silent(raft, m)) {
     return ignore_old_term(raft, io, m);
   }
@@ -99,8 +99,8 @@ void on_lower_term(State& raft, const Io& io, const Message& m) {
 
 // Before etcd 3.4 a learner did not vote, even one that had been promoted and did not know it yet. An election that
 // needed its vote could never be won (etcd #10998).
-bool bug_refuses_as_learner(const State& raft, const Io& io) {
-  return !io.guards(!raft.cluster.is_learner(raft.id()), "this member is not a learner");
+bool bug_refuses_as_learner(const State& raft, const Io& /*io*/) {
+  return !guards(!raft.cluster.is_learner(raft.id()), "this member is not a learner");
 }
 
 Result<void> step_role(State& raft, const Io& io, const Message& m) {
@@ -115,14 +115,13 @@ Result<void> step_role(State& raft, const Io& io, const Message& m) {
 
 void tick_election(State& raft, const Io& io) {
   ++raft.election_elapsed;
-  if (!io.guards(raft.past_election_timeout(), "the election timeout has run out",
-                 {{"elapsed ticks", raft.election_elapsed},
-                  {"timeout ticks", raft.randomized_election_timeout}})) {
+  /// Go on only if the election timeout has run out. Shows `raft.election_elapsed`, `raft.randomized_election_timeout`.
+  if (!raft.past_election_timeout()) {
     return;
   }
   if (!raft.is_promotable()) return;
   // Nothing else starts an election, so without this a failed leader is never replaced (section 5.2).
-  if (!io.guards.rule(SafetyRule::ElectionTimeout)) return;
+  if (!follows(SafetyRule::ElectionTimeout)) return;
   raft.election_elapsed = 0;
   stand_for_election(raft, io, raft.config.pre_vote ? Campaign::PreElection : Campaign::Election);
 }
@@ -145,7 +144,7 @@ void tick_leader(State& raft, const Io& io) {
   if (leader.heartbeat_elapsed < raft.config.heartbeat_ticks) return;
   leader.heartbeat_elapsed = 0;
   // Without heartbeats, the followers of an idle leader time out and depose it (section 5.2).
-  if (!io.guards.rule(SafetyRule::SendHeartbeats)) return;
+  if (!follows(SafetyRule::SendHeartbeats)) return;
   broadcast_heartbeat(raft, io, leader.reads.newest_context());
 }
 
@@ -194,8 +193,8 @@ Applied applied_of(std::span<const raftpb::Entry> entries) {
 
 void on_written(State& raft, const Io& io, const Written& written) {
   if (written.last.index != Index(0)) {
-    if (io.guards(written.term == raft.term, "the log write began in the current term",
-                  {{"term of the write", written.term}, {"term", raft.term}})) {
+    /// True if the log write began in the current term.
+    if (written.term == raft.term) {
       raft.log.stable_to(io, written.last);
     } else {
       // A new leader may have overwritten the entries since, so marking them stable could discard entries that are not

@@ -30,8 +30,8 @@ void Unstable::stable_to(const Io& io, Index index, Term written) {
     return;
   }
   // A new leader may have replaced the entry while it was being written, in which case this acknowledgment is stale.
-  if (!io.guards(*here == written, "the entry that was written is still the one in the log",
-                 {{"index", index}, {"written term", written}, {"term here", *here}})) {
+  /// Go on only if the entry that was written is still the one in the log. Shows `index`.
+  if (*here != written) {
     say(io, LogLevel::Info,
         "entry at (index,term)=({},{}) mismatched with entry at ({},{}) in unstable log; ignoring",
         index, written, index, *here);

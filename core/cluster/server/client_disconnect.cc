@@ -80,7 +80,7 @@ void receive_reset(Context& context, const Address& client, const CallReset& res
 void close_stream(Context& context, std::uint64_t no) {
   VolatileState& memory = context.memory;
   // If one of its watchers is a victim that is being retried, the next step tries again.
-  if (!memory.watches.close_stream(watch::StreamId(no), context.guards)) return;
+  if (!memory.watches.close_stream(watch::StreamId(no))) return;
   const StreamLane& lane = *memory.streams.find(no);
   const Address client = lane.client;
   const std::uint64_t stream = lane.client_stream;

@@ -25,7 +25,7 @@ void ConsistentIndex::advance_consistent_index() {
 
 void save_consistent_index(Context& context) {
   // If the data reached the file without its index, a restart would apply those entries again (etcd #11651).
-  if (!context.rule(SafetyRule::SaveConsistentIndex)) return;
+  if (!follows(SafetyRule::SaveConsistentIndex)) return;
   VolatileState& memory = context.memory;
   memory.backend.put(backend::Bucket::Meta, "consistent_index",
                      Blob(big_endian(memory.consistent.value())));
@@ -34,11 +34,11 @@ void save_consistent_index(Context& context) {
 
 // Without this, the consistent index could fall behind a snapshot. It reaches the disk with the next commit.
 void count_entry_without_tx(Context& context, const raftpb::Entry& entry) {
-  context.trace_values({{"entry", entry.index.value()}});
+  /// Bug: TODO. Shows `entry.index`.
   if (context.has_bug(Bug::CiNotMovedOnFailedApply) && bug_forgets_failed_entry(context, entry)) {
     return;
   }
-  context.trace_values({{"entry", entry.index.value()}});
+  /// Bug: TODO. Shows `entry.index`.
   if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_forgets_txless_entry(context, entry)) {
     return;
   }

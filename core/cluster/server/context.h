@@ -26,12 +26,11 @@ struct Context {
   Effects& effects;  // the simulator: time, seeded random values and outgoing packets
   Member& member;
   VolatileState& memory;  // the member's memory
-  const Guards& guards;   // returns a condition, and records it for the debugger
+  const RuleScope
+      rules;  // the safety rules that a user has switched off stay off until the phase ends
 
   Context(Effects& s, Member& m)
-      : effects(s), member(m), memory(m.edit_running()), guards(s.guards()) {
-    effects.omit_rules(member.behavior().omitted_rules);
-  }
+      : effects(s), member(m), memory(m.edit_running()), rules(m.behavior().omitted_rules) {}
 
   Nanos now() const { return effects.now(); }
   const Settings& settings() const { return effects.settings(); }
@@ -42,25 +41,12 @@ struct Context {
     effects.panic(std::move(why), reason);
   }
 
-  // -- the four kinds of switch (compat/release_behavior.h)
+  // -- the switches (compat/release_behavior.h)
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return behavior().bugs.has_bug(bug, where);
   }
-  void trace_values(switches::BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    behavior().bugs.trace_values(values, where);
-  }
   bool release_does(Change change) const { return behavior().release_does(change); }
   bool has_correction(Correction which) const { return behavior().has_correction(which); }
-  bool rule(SafetyRule which,
-            const std::source_location& where = std::source_location::current()) const {
-    return guards.rule(which, where);
-  }
-  bool rule(SafetyRule which, bool condition, std::string_view description,
-            std::initializer_list<Fact> facts = {},
-            const std::source_location& where = std::source_location::current()) const {
-    return guards.rule(which, condition, description, facts, where);
-  }
 
   void send(const Address& to, Channel channel, Payload payload) {
     effects.send({member_address(member.no()), to, channel, std::move(payload)});
@@ -92,25 +78,16 @@ struct Context {
 struct ConstContext {
   const Member& member;
   const VolatileState& memory;
-  const Guards& guards;
+  const RuleScope rules;
 
-  ConstContext(const Member& m, const Guards& g) : member(m), memory(m.running()), guards(g) {}
+  explicit ConstContext(const Member& m)
+      : member(m), memory(m.running()), rules(m.behavior().omitted_rules) {}
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return member.behavior().bugs.has_bug(bug, where);
   }
   bool release_does(Change change) const { return member.behavior().release_does(change); }
   bool has_correction(Correction which) const { return member.behavior().has_correction(which); }
-
-  // Use this in place of guards.rule(). Readiness is computed for every lane after every step, so `guards` is not
-  // given the member's omitted rules beforehand.
-  bool rule(SafetyRule which, bool condition, std::string_view description,
-            std::initializer_list<Fact> facts,
-            const std::source_location& where = std::source_location::current()) const {
-    Guards own = guards;
-    own.omit(member.behavior().omitted_rules);
-    return own.rule(which, condition, description, facts, where);
-  }
 };
 
 // Returns the result's value, or panics the member with its error.

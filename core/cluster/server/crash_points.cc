@@ -200,7 +200,7 @@ bool finishes(const VolatileState& memory, const Settings& settings) {
 bool no_watchers_to_notify(const VolatileState& memory) {
   watch::WatchStore watches = memory.watches;
   const mvcc::WriteTxn& txn = memory.apply.txn.txn;
-  return watches.begin_notify(txn.revision(), mvcc::events_of(txn), Guards()).done();
+  return watches.begin_notify(txn.revision(), mvcc::events_of(txn)).done();
 }
 
 bool next_is_conf_change(const ApplyLane& lane) {

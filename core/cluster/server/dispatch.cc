@@ -20,7 +20,8 @@ std::uint8_t stream_cases(const VolatileState& memory, std::uint64_t stream) {
 
 Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
   const StreamLane* stream = context.memory.streams.find(lane.no);
-  if (!context.guards(stream != nullptr, "the stream is open", {{"stream", lane.no}})) {
+  /// Go on only if the stream is open. Shows `lane.no`.
+  if (stream == nullptr) {
     return kBlocked;
   }
   if (lane.kind == LaneKind::StreamRecv) return stream_recv_readiness(context, *stream);
@@ -28,7 +29,6 @@ Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
 }
 
 Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
-  const Guards& guards = context.guards;
   const bool waits = awaits_initial_check(context.memory) && lane.kind != LaneKind::Corruption;
   if (waits && !guards(false, "the corruption check of the start is over")) return kBlocked;
   switch (lane.kind) {
@@ -51,7 +51,8 @@ Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
     case LaneKind::Corruption: return corruption_readiness(context);
     case LaneKind::Handler: {
       const HandlerLane* handler = context.memory.handlers.find(lane.no);
-      if (!guards(handler != nullptr, "the call is in flight", {{"handler", lane.no}})) {
+      /// Go on only if the call is in flight. Shows `lane.no`.
+      if (handler == nullptr) {
         return kBlocked;
       }
       return handler_readiness(context, *handler);
@@ -130,8 +131,8 @@ std::vector<LaneId> lanes(const Member& member) {
   return out;
 }
 
-Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards) {
-  const ConstContext context(member, guards);
+Readiness readiness(const Member& member, const LaneId& lane) {
+  const ConstContext context(member);
   const InjectedFaults& faults = member.faults();
   if (faults.paused && !guards(false, "the process is not paused")) return kBlocked;
   const Readiness ready = lane_readiness(context, lane);

@@ -1,7 +1,7 @@
 // Effects is the only interface through which a lane phase affects anything outside its own member, such as sending
 // packets or drawing seeded random values. World::perform (core/sim/world.h) creates one per step.
 // It holds references, so it is never part of a world.
-//   note: it is here and not in base because it sends packets; pure modules take only Guards.
+//   note: it is here and not in base because it sends packets.
 #pragma once
 
 #include <string>
@@ -28,17 +28,12 @@ struct MemberPanic {
 
 class Effects {
  public:
-  Effects(Nanos now, std::uint64_t seed, const Settings& settings, const Guards& guards,
-          std::vector<std::string>* notes)
-      : now_(now), seed_(seed), settings_(settings), guards_(guards), notes_(notes) {}
+  Effects(Nanos now, std::uint64_t seed, const Settings& settings, std::vector<std::string>* notes)
+      : now_(now), seed_(seed), settings_(settings), notes_(notes) {}
 
   Nanos now() const { return now_; }
 
   const Settings& settings() const { return settings_; }
-
-  const Guards& guards() const { return guards_; }
-
-  void omit_rules(SafetyRuleSet rules) { guards_.omit(rules); }
 
   void see_streams(const PeerStreams& streams, Nanos world_time) {
     streams_ = &streams;
@@ -86,7 +81,6 @@ class Effects {
   Nanos now_;
   std::uint64_t seed_;
   const Settings& settings_;
-  Guards guards_;
   std::vector<std::string>* notes_;
   std::vector<Packet> outbox_;
   std::vector<Packet>* sent_ = nullptr;   // not state

@@ -16,12 +16,12 @@ void Http2Connection::close(std::uint64_t stream) {
   waiting_.erase(stream);
 }
 
-bool Http2Connection::has_capacity(std::uint64_t stream, const Guards& guards) const {
+bool Http2Connection::has_capacity(std::uint64_t stream) const {
   const OutStream* out = streams_.find(stream);
   if (out == nullptr) return true;
   const std::uint64_t quota = write_quota();
-  return guards(out->queued < quota, "the stream's write quota has room",
-                {{"stream", stream}, {"queued", out->queued}, {"quota", quota}});
+  /// True if the stream's write quota has room. Shows `stream`.
+  return out->queued < quota;
 }
 
 void Http2Connection::write(std::uint64_t stream, rpc::WatchResponse response) {
@@ -34,16 +34,17 @@ void Http2Connection::write(std::uint64_t stream, rpc::WatchResponse response) {
 }
 
 // Chooses round-robin, starting after the stream that sent last.
-const std::uint64_t* Http2Connection::next_stream(const Guards& guards) const {
-  if (!guards(!waiting_.empty(), "a response waits to be sent")) return nullptr;
-  if (!guards(window_ > 0, "the connection's window is open", {{"window", window_}}))
-    return nullptr;
+const std::uint64_t* Http2Connection::next_stream() const {
+  /// Go on only if a response waits to be sent.
+  if (waiting_.empty()) return nullptr;
+  /// Go on only if the connection's window is open.
+  if (window_ <= 0) return nullptr;
   auto it = waiting_.upper_bound(turn_);
   for (std::size_t i = 0; i < waiting_.size(); ++i, ++it) {
     if (it == waiting_.end()) it = waiting_.begin();
     const std::int64_t window = streams_.find(it->first)->window;
-    if (guards(window > 0, "the stream's window is open",
-               {{"stream", it->first}, {"window", window}})) {
+    /// True if the stream's window is open. Shows `it->first`.
+    if (window > 0) {
       return &it->first;
     }
   }
@@ -51,7 +52,7 @@ const std::uint64_t* Http2Connection::next_stream(const Guards& guards) const {
 }
 
 Frame Http2Connection::take_frame() {
-  const std::uint64_t* next = next_stream(Guards());
+  const std::uint64_t* next = next_stream();
   check(next != nullptr, "a frame can be sent");
   turn_ = *next;
   OutStream& out = *streams_.edit(turn_);

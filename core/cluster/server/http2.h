@@ -85,11 +85,11 @@ class Http2Connection {
   void close(std::uint64_t stream);
 
   // Reports whether the stream's write quota has room for another response.
-  bool has_capacity(std::uint64_t stream, const Guards& guards) const;
+  bool has_capacity(std::uint64_t stream) const;
   void write(std::uint64_t stream, rpc::WatchResponse response);
 
   // Reports whether some stream has unsent bytes and an open window.
-  bool has_frame(const Guards& guards) const { return next_stream(guards) != nullptr; }
+  bool has_frame() const { return next_stream() != nullptr; }
 
   // Takes a frame from the stream whose turn it is.
   // requires: has_frame
@@ -109,7 +109,7 @@ class Http2Connection {
   friend bool operator==(const Http2Connection&, const Http2Connection&) = default;
 
  private:
-  const std::uint64_t* next_stream(const Guards& guards) const;
+  const std::uint64_t* next_stream() const;
 
   Http2Settings settings_;
   std::int64_t window_ = kConnectionWindow;

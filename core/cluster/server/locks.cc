@@ -7,9 +7,9 @@ namespace orrery::server {
 
 namespace {
 
-bool is_free(const ConstContext& context, const Lock& lock, std::string_view description) {
-  return context.guards(lock.free(), description,
-                        {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
+bool is_free(const ConstContext& /*context*/, const Lock& lock, std::string_view description) {
+  return guards(lock.free(), description,
+                {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
 }
 
 void release(Lock& lock) {
@@ -69,7 +69,7 @@ bool is_read_tx_locked(const VolatileState& memory) {
 
 bool store_lock_is_free(const ConstContext& context) {
   const std::uint64_t reads = context.memory.backend.open_reads();
-  return reads == 0 || context.guards(false, "no read transaction is open", {{"reads", reads}});
+  return reads == 0 || guards(false, "no read transaction is open", {{"reads", reads}});
 }
 
 bool are_new_reads_blocked(const VolatileState& memory) {
@@ -82,7 +82,7 @@ bool may_begin_read(const ConstContext& context) {
   if (!are_new_reads_blocked(context.memory)) return true;
   if (is_read_tx_locked(context.memory))
     return is_free(context, context.memory.batch_tx, "the read tx lock is free");
-  return context.guards(false, "the apply loop does not wait for the store lock");
+  return guards(false, "the apply loop does not wait for the store lock");
 }
 
 void touch_readers(Context& context) {

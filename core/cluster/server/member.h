@@ -227,8 +227,8 @@ void deliver(Effects& effects, Member& member, const Packet& packet);
 
 // Returns the member's lanes, with one entry for each case of a lane that waits for several things.
 std::vector<LaneId> lanes(const Member& member);
-// Returns whether and from when the lane can run. It changes nothing, and `guards` records the reasons.
-Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards);
+// Returns whether and from when the lane can run. It changes nothing.
+Readiness readiness(const Member& member, const LaneId& lane);
 // Runs one phase of the lane.
 // requires: readiness(...).enabled
 void run(Effects& effects, Member& member, const LaneId& lane);

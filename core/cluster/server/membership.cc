@@ -34,7 +34,7 @@ Started started_voters(const Membership& members, std::optional<NodeId> but) {
   return out;
 }
 
-Result<void> are_enough(Started then, std::string_view description, const Guards& guards) {
+Result<void> are_enough(Started then, std::string_view description) {
   const bool enough = guards(then.started >= then.all / 2 + 1, description,
                              {{"started", then.started}, {"voters after the change", then.all}});
   return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
@@ -65,10 +65,11 @@ bool Membership::is_learner(NodeId id) const {
   return member != nullptr && member->is_learner;
 }
 
-Result<void> Membership::validate(const raftpb::ConfChange& change, std::uint64_t max_learners,
-                                  const Guards& guards) const {
+Result<void> Membership::validate(const raftpb::ConfChange& change,
+                                  std::uint64_t max_learners) const {
   const NodeId id = change.node_id;
-  if (!guards(!removed_.contains(id), "the member ID does not belong to a removed member")) {
+  /// Go on only if the member ID does not belong to a removed member.
+  if (removed_.contains(id)) {
     return fail(Errc::MemberNotFound);
   }
   const rpc::Member* known = members_.find(id);
@@ -79,7 +80,8 @@ Result<void> Membership::validate(const raftpb::ConfChange& change, std::uint64_
   const auto context = parse_change_context(change.context.view());
   if (!context) return fail(context.error());
   if (context->is_promote || change.type == ConfChangeType::UpdateNode) {
-    if (!guards(known != nullptr, "the member exists")) return fail(Errc::MemberNotFound);
+    /// Go on only if the member exists.
+    if (known == nullptr) return fail(Errc::MemberNotFound);
   }
   if (context->is_promote) {
     return guards(known->is_learner, "the member is a learner") ? Result<void>()
@@ -138,25 +140,25 @@ void Membership::set_attributes(NodeId id, const rpc::MemberAttributes& attribut
   member->client_urls = attributes.client_urls;
 }
 
-Result<void> Membership::ready_to_add_voter(const Guards& guards) const {
+Result<void> Membership::ready_to_add_voter() const {
   Started then = started_voters(*this, std::nullopt);
   ++then.all;
   // A single member may always add a second, because a cluster could not grow otherwise.
   if (then.started == 1 && then.all == 2) return {};
-  return are_enough(then, "a majority of the voters after this change have been started", guards);
+  return are_enough(then, "a majority of the voters after this change have been started");
 }
 
-Result<void> Membership::ready_to_promote(NodeId id, const Guards& guards) const {
+Result<void> Membership::ready_to_promote(NodeId id) const {
   Started then = started_voters(*this, id);
   ++then.all;
   ++then.started;  // the learner itself counts
-  return are_enough(then, "a majority of the voters after this change have been started", guards);
+  return are_enough(then, "a majority of the voters after this change have been started");
 }
 
-Result<void> Membership::ready_to_remove(NodeId id, const Guards& guards) const {
+Result<void> Membership::ready_to_remove(NodeId id) const {
   if (is_learner(id)) return {};
   return are_enough(started_voters(*this, id),
-                    "a majority of the remaining voters have been started", guards);
+                    "a majority of the remaining voters have been started");
 }
 
 std::optional<NodeId> id_of_member_key(std::string_view key) {

@@ -37,8 +37,7 @@ class Membership {
 
   // Checks that the change may be applied. Fails with MemberNotFound (also for a removed ID), MemberExists,
   // PeerUrlExists, MemberNotLearner or TooManyLearners.
-  Result<void> validate(const raftpb::ConfChange& change, std::uint64_t max_learners,
-                        const Guards& guards = {}) const;
+  Result<void> validate(const raftpb::ConfChange& change, std::uint64_t max_learners) const;
   // requires: validate(change)
   void apply(const raftpb::ConfChange& change);
   // These two take a record of the bucket `members` or `members_removed`.
@@ -54,9 +53,9 @@ class Membership {
   void set_attributes(NodeId id, const rpc::MemberAttributes& attributes);
 
   // Checks that enough members have started to keep a quorum with one more voter. Errors: NotEnoughStarted.
-  Result<void> ready_to_add_voter(const Guards& guards = {}) const;
-  Result<void> ready_to_remove(NodeId id, const Guards& guards = {}) const;
-  Result<void> ready_to_promote(NodeId id, const Guards& guards = {}) const;
+  Result<void> ready_to_add_voter() const;
+  Result<void> ready_to_remove(NodeId id) const;
+  Result<void> ready_to_promote(NodeId id) const;
 
   ORRERY_FIELDS(members_, removed_, version_, downgrade_);
   friend bool operator==(const Membership&, const Membership&) = default;

@@ -52,12 +52,11 @@ void recover_lessor(const Context& context, const backend::Backend& backend) {
 
 void recover_store(const Context& context) {
   VolatileState& memory = context.memory;
-  auto restored =
-      must(context.effects, memory.store.restore(memory.backend, context.guards), "restore store");
+  auto restored = must(context.effects, memory.store.restore(memory.backend), "restore store");
   for (const auto& [key, lease] : restored.leases) {
     // A lease's record does not list its keys. Without them, this member alone would keep the keys when the lease is
     // revoked (etcd's store.restore).
-    if (!context.rule(SafetyRule::ReattachLeaseKeys)) break;
+    if (!follows(SafetyRule::ReattachLeaseKeys)) break;
     if (memory.lessor.find(lease) != nullptr) memory.lessor.attach(key, lease);
   }
   if (!restored.resume) return;

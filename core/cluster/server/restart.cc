@@ -109,7 +109,7 @@ void open_wal(Context& context, std::optional<raftpb::Snapshot> snapshot) {
   if (snapshot) at = {snapshot->index, snapshot->term, {}};
   // A crash can tear the last record. It was never synced or acknowledged, so cutting it off is safe, and the member
   // could not start otherwise (etcd's wal.Repair).
-  const auto read = context.rule(SafetyRule::RepairTornWal) ? wal::open_repairing : wal::Wal::open;
+  const auto read = follows(SafetyRule::RepairTornWal) ? wal::open_repairing : wal::Wal::open;
   auto opened = must(effects, read(context.member.edit_disk(), kWalDir, at, {}), "open WAL",
                      StopReason::UnreadableWal);
   memory.wal = std::move(opened.wal);
@@ -200,8 +200,7 @@ void prepare_for_clients(Context& context) {
 void remove_leftovers(const Context& context) {
   disk::Disk& disk = context.member.edit_disk();
   for (const std::string& name : disk.list(kSnapDir)) {
-    context.trace_values({{"name", name}});
-    // etcd #11613: the next defragmentation finds the file, and keeps its records.
+    /// Bug #11613: the next defragmentation finds the file, and keeps its records. Shows `name`.
     if (context.has_bug(Bug::DefragReusesTmpFile) && name.starts_with("db.tmp")) continue;
     if (!name.starts_with("tmp") && !name.starts_with("db.tmp")) continue;
     (void)disk.remove(text("{}/{}", kSnapDir, name));  // one that stays does no harm

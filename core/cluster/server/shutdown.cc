@@ -70,8 +70,8 @@ void begin_shutdown(Effects& effects, Member& member) {
   Context context(effects, member);
   const auto heir = is_leader(context.memory) ? longest_connected_voter(context) : std::nullopt;
   member.edit_faults().stops_by = context.now();
-  if (!context.guards(heir.has_value(), "this member leads, and another voter is connected"))
-    return;
+  /// Go on only if this member leads, and another voter is connected.
+  if (!heir.has_value()) return;
   member.edit_faults().stops_by = context.now() + context.settings().calls.request_timeout.value();
   context.memory.raft.transfer_leader(raft_io(context), *heir);
   after_raft(context);
@@ -94,8 +94,7 @@ void exit_cleanly(Effects& effects, Member& member) {
 }
 
 Result<disk::Disk> close(Member member, const Settings& settings) {
-  const Guards quiet;
-  Effects effects(Nanos(0), 0, settings, quiet, nullptr);
+  Effects effects(Nanos(0), 0, settings, nullptr);
   Context context(effects, member);
   try {
     close_files(context);

@@ -21,7 +21,7 @@ Events without_filtered(const Watcher& watcher, const Events& events);
 // -- A watcher's life
 
 Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest& request,
-                                  std::int64_t current_revision, const Guards& guards) {
+                                  std::int64_t current_revision) {
   Watcher watcher = new_watcher(request);
   WatchStream* half = streams_.edit(stream);
   const bool has_keys =
@@ -38,11 +38,10 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
     return fail(Errc::InvalidArgument, "mvcc: duplicate watch ID provided on the WatchStream");
   }
   // A synced watcher gets only new events, so one that starts in the past would miss the rest (etcd's watch).
-  const bool synced = guards.rule(
-      SafetyRule::WatchReplaysHistory,
-      watcher.start_revision == 0 || watcher.start_revision > current_revision,
-      "the watch has no start revision, or one in the future",
-      {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
+  /// True if the watch has no start revision, or one in the future.
+  const bool synced =
+      by_rule(SafetyRule::WatchReplaysHistory,
+              watcher.start_revision == 0 || watcher.start_revision > current_revision);
   watcher.place = synced ? Place::Synced : Place::Unsynced;
   watcher.min_revision =
       synced ? std::max(current_revision + 1, watcher.start_revision) : watcher.start_revision;
@@ -52,19 +51,19 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
 }
 
 SendKind WatchStore::deliver(WatcherKey watcher_key, const Watcher& watcher, const Events& events,
-                             std::int64_t revision, const Guards& guards) {
+                             std::int64_t revision) {
   WatchBatch batch{.watch_id = watcher_key.id, .events = events, .revision = revision};
   if (watcher.no_put || watcher.no_delete) {
     batch.events = without_filtered(watcher, events);
-    if (!guards(!batch.events->empty(), "the watcher's filters leave an event to send",
-                {{"events", events->size()}})) {
+    /// Go on only if the watcher's filters leave an event to send. Shows `events->size()`.
+    if (batch.events->empty()) {
       return SendKind::AllFiltered;
     }
   }
   EventChannel& channel = streams_.edit(watcher_key.stream)->events;
   const std::uint64_t used = channel.used();
-  if (!guards(channel.push(std::move(batch)), "the stream's event channel has a free slot",
-              {{"slots", channel.slots()}, {"used", used}})) {
+  /// Go on only if the stream's event channel has a free slot. Shows `channel.slots()`, `used`.
+  if (!channel.push(std::move(batch))) {
     return SendKind::ChannelFull;
   }
   return SendKind::Delivered;
@@ -100,14 +99,14 @@ void WatchStore::make_victim(WatcherKey watcher_key, Watcher& watcher, VictimEnt
   victims_.edit(victims_.size() - 1).put(watcher_key, std::move(entry));
 }
 
-Canceled WatchStore::cancel(WatcherKey watcher_key, const Guards& guards) {
+Canceled WatchStore::cancel(WatcherKey watcher_key) {
   const Watcher* watcher = watchers_.find(watcher_key);
-  if (!guards(watcher != nullptr, "the stream has a watch with this id",
-              {{"watch id", watcher_key.id}})) {
+  /// Go on only if the stream has a watch with this id. Shows `watcher_key.id`.
+  if (watcher == nullptr) {
     return Canceled::Unknown;
   }
-  if (!guards(watcher->place != Place::Moving,
-              "the victim loop is not resending this watcher's events right now")) {
+  /// Go on only if the victim loop is not resending this watcher's events right now.
+  if (watcher->place == Place::Moving) {
     return Canceled::Busy;
   }
   leave_group(watcher_key, *watcher);
@@ -149,7 +148,7 @@ bool WatchStore::has_event(StreamId stream) const {
   return half != nullptr && !half->events.empty();
 }
 
-bool WatchStore::close_stream(StreamId stream, const Guards& guards) {
+bool WatchStore::close_stream(StreamId stream) {
   WatchStream* half = streams_.edit(stream);
   if (half == nullptr) return true;
   half->closed = true;
@@ -159,7 +158,7 @@ bool WatchStore::close_stream(StreamId stream, const Guards& guards) {
     return true;
   });
   bool all = true;
-  for (const WatcherKey watcher_key : keys) all &= cancel(watcher_key, guards) == Canceled::Done;
+  for (const WatcherKey watcher_key : keys) all &= cancel(watcher_key) == Canceled::Done;
   if (all) streams_.erase(stream);
   return all;
 }
@@ -167,41 +166,36 @@ bool WatchStore::close_stream(StreamId stream, const Guards& guards) {
 // -- Progress notifications
 
 // A progress notification says "you have every event up to this revision", so it may be sent only when that is true.
-bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revision,
-                            const Guards& guards) const {
+bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revision) const {
   // A client resumes after the reported revision, and would lose the events that it is still owed (etcd #15220).
-  if (!guards.rule(SafetyRule::ProgressOnlyWhenSynced, watcher.place == Place::Synced,
-                   "the watcher is synced")) {
+  /// Go on only if the watcher is synced.
+  if (!by_rule(SafetyRule::ProgressOnlyWhenSynced, watcher.place == Place::Synced)) {
     return false;
   }
-  trace_values({{"start_revision", watcher.start_revision}});
-  // etcd #20221: the start revision is not checked.
+  /// Bug #20221: the start revision is not checked. Shows `watcher.start_revision`.
   if (has_bug(Bug::ProgressForFutureWatch)) return true;
   // A client that resumed from a revision before its start would get events that it did not ask for.
-  return guards(
-      current_revision >= watcher.start_revision,
-      "the store has reached the watcher's start revision",
-      {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
+  /// True if the store has reached the watcher's start revision.
+  return current_revision >= watcher.start_revision;
 }
 
-bool WatchStore::progress(WatcherKey watcher_key, std::int64_t current_revision,
-                          const Guards& guards) {
+bool WatchStore::progress(WatcherKey watcher_key, std::int64_t current_revision) {
   const Watcher* watcher = watchers_.find(watcher_key);
-  if (watcher == nullptr || !is_in_sync(*watcher, current_revision, guards)) return false;
+  if (watcher == nullptr || !is_in_sync(*watcher, current_revision)) return false;
   streams_.edit(watcher_key.stream)
       ->events.push(WatchBatch{.watch_id = watcher_key.id, .revision = current_revision});
   return true;
 }
 
-bool WatchStore::progress_all(StreamId stream, std::int64_t current_revision,
-                              const Guards& guards) {
+bool WatchStore::progress_all(StreamId stream, std::int64_t current_revision) {
   bool any = false;
   const bool all = watchers_.visit_stream(stream, [&](WatcherKey, const Watcher& watcher) {
     any = true;
-    return is_in_sync(watcher, current_revision, guards);
+    return is_in_sync(watcher, current_revision);
   });
   if (!all) return false;
-  if (!guards(any, "the stream has at least one watcher")) return false;
+  /// Go on only if the stream has at least one watcher.
+  if (!any) return false;
   streams_.edit(stream)->events.push(
       WatchBatch{.watch_id = kInvalidWatchId, .revision = current_revision});
   return true;

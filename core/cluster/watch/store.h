@@ -99,7 +99,7 @@ class WatchStore {
   // requires: the stream's number was never used before
   void open_stream(StreamId stream);
   // Cancels all watchers of the stream and removes it. Returns false if one is being retried; call again later.
-  bool close_stream(StreamId stream, const Guards& guards);
+  bool close_stream(StreamId stream);
   // Takes the next batch for the send loop, if there is one.
   std::optional<WatchBatch> receive(StreamId stream);
   bool has_event(StreamId stream) const;
@@ -110,35 +110,33 @@ class WatchStore {
   // Registers a watcher and returns its ID. The request must have been normalized (stream.h). Fails with etcd's message
   // for an empty range or a duplicate ID.
   Result<WatchId> watch(StreamId stream, const rpc::WatchCreateRequest& request,
-                        std::int64_t current_revision, const Guards& guards);
-  Canceled cancel(WatcherKey watcher_key, const Guards& guards);
+                        std::int64_t current_revision);
+  Canceled cancel(WatcherKey watcher_key);
   // Sends a progress notification to one watcher. Returns false if the watcher is not in sync. If the channel is full,
   // the notification is dropped, which loses no event, and the result is still true.
-  bool progress(WatcherKey watcher_key, std::int64_t current_revision, const Guards& guards);
+  bool progress(WatcherKey watcher_key, std::int64_t current_revision);
   // Sends one progress notification with ID -1, if the stream has watchers and all of them are in sync.
-  bool progress_all(StreamId stream, std::int64_t current_revision, const Guards& guards);
+  bool progress_all(StreamId stream, std::int64_t current_revision);
 
   // -- notifying synced watchers at the end of a write: store_notify.cc
   // requires: the watch mutex, until the write is visible
 
   // Plans a send to each synced watcher of the events' keys whose min_revision is at most the event's revision.
-  NotifyPlan begin_notify(std::int64_t revision, const std::vector<Event>& events,
-                          const Guards& guards);
+  NotifyPlan begin_notify(std::int64_t revision, const std::vector<Event>& events);
   // Performs the next send.
   // requires: !plan.done()
-  Sent notify_one(NotifyPlan& plan, const Guards& guards);
+  Sent notify_one(NotifyPlan& plan);
 
   // -- catching up: store_sync.cc and catch_up.cc
   // requires: the watch mutex, for the whole round
 
   // Begins a round. A watcher whose history is compacted gets a notice, and the scan must cover all the others.
-  SyncRound choose_unsynced(std::int64_t current_revision, std::int64_t compact_revision,
-                            const Guards& guards);
+  SyncRound choose_unsynced(std::int64_t current_revision, std::int64_t compact_revision);
   // Matches the round's watchers with the events of the revisions from round.min_revision to round.current_revision,
   // which the caller has read in order. Must be called once per round, with no events if !round.wants_scan().
-  void give_events(SyncRound& round, const std::vector<Event>& events, const Guards& guards);
+  void give_events(SyncRound& round, const std::vector<Event>& events);
   // Serves the next watcher. requires: !round.done(), events given unless only notices are left
-  Sent send_one(SyncRound& round, const Guards& guards);
+  Sent send_one(SyncRound& round);
 
   // -- victims: store_victims.cc
   // requires: the watch mutex, except in retry_one
@@ -149,10 +147,10 @@ class WatchStore {
   // them.
   VictimRound take_victims();
   // requires: round.has_retry()
-  Sent retry_one(VictimRound& round, const Guards& guards);
+  Sent retry_one(VictimRound& round);
   // Moves the current batch's delivered watchers to the synced or unsynced group, and begins the next batch.
   // requires: round.has_settle()
-  void settle(VictimRound& round, std::int64_t current_revision, const Guards& guards);
+  void settle(VictimRound& round, std::int64_t current_revision);
   // Makes the watchers whose retry failed victims again.
   // requires: round.has_put_back()
   void put_back(VictimRound& round);
@@ -185,10 +183,6 @@ class WatchStore {
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return bugs_.set.has_bug(bug, where);
   }
-  void trace_values(switches::BugValues values,
-                    const std::source_location& where = std::source_location::current()) const {
-    bugs_.set.trace_values(values, where);
-  }
 
   // The cost of matching keys to watchers since the member started, compared with a linear scan.
   const MatchCost& match_cost() const { return match_cost_; }
@@ -203,13 +197,12 @@ class WatchStore {
 
   // Returns one send for each watcher of the group that needs some of the events, sorted by watcher.
   std::vector<PendingSend> unseen_events(const WatcherGroup& group,
-                                         const std::vector<Event>& events, const Guards& guards);
-  bool needs(WatcherKey watcher_key, std::int64_t revision, const Guards& guards) const;
+                                         const std::vector<Event>& events);
+  bool needs(WatcherKey watcher_key, std::int64_t revision) const;
   // Applies the watcher's filters and tries once to put the batch in its channel.
   SendKind deliver(WatcherKey watcher_key, const Watcher& watcher, const Events& events,
-                   std::int64_t revision, const Guards& guards);
-  bool is_in_sync(const Watcher& watcher, std::int64_t current_revision,
-                  const Guards& guards) const;
+                   std::int64_t revision);
+  bool is_in_sync(const Watcher& watcher, std::int64_t current_revision) const;
   // Moves a watcher out of a group into the store's last victim batch, opening one if needed.
   void make_victim(WatcherKey watcher_key, Watcher& watcher, VictimEntry entry, bool& has_victims);
   void move(WatcherKey watcher_key, Watcher& watcher, Place to);
@@ -217,9 +210,8 @@ class WatchStore {
   void join_group(WatcherKey watcher_key, const Watcher& watcher);
   void leave_group(WatcherKey watcher_key, const Watcher& watcher);
   Sequence<WatcherKey> pick_unsynced();
-  Sent send_notice(SyncRound& round, const Guards& guards);
-  void raise_min_revision(Watcher& watcher, std::int64_t current_revision,
-                          const Guards& guards) const;
+  Sent send_notice(SyncRound& round);
+  void raise_min_revision(Watcher& watcher, std::int64_t current_revision) const;
 
   WatchLimits limits_;
   WatchBugs bugs_;

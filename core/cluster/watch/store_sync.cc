@@ -11,8 +11,8 @@
 
 namespace orrery::watch {
 
-SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_t compact_revision,
-                                      const Guards& guards) {
+SyncRound WatchStore::choose_unsynced(std::int64_t current_revision,
+                                      std::int64_t compact_revision) {
   SyncRound round{.current_revision = current_revision, .compact_revision = compact_revision};
   const Sequence<WatcherKey> picked = pick_unsynced();
   const bool all = picked.size() == unsynced_.size();
@@ -24,26 +24,23 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
           "only a snapshot makes a watcher of the future unsynced");
     // The scan would silently skip the compacted events. The client must be told, so that it can list the keys again
     // (etcd's chooseAll).
-    if (!guards.rule(SafetyRule::CancelCompactedWatch, watcher->min_revision >= compact_revision,
-                     "the next revision that the watcher needs is not compacted",
-                     {{"minRev", watcher->min_revision}, {"compact revision", compact_revision}})) {
+    /// Go on only if the next revision that the watcher needs is not compacted.
+    if (!by_rule(SafetyRule::CancelCompactedWatch, watcher->min_revision >= compact_revision)) {
       round.notices.push_back(watcher_key);
       continue;
     }
     round.min_revision = std::min(round.min_revision, watcher->min_revision);
     round.chosen.push_back(watcher_key);
   }
-  trace_values({{"min_revision", round.min_revision}});
-  // etcd #20693: a negative revision is encoded as bytes that sort after every record, so the scan finds nothing for
-  // any watcher of the round.
+  /// Bug #20693: a negative revision is encoded as bytes that sort after every record, so the scan finds nothing for
+  /// any watcher of the round. Shows `round.min_revision`.
   if (has_bug(Bug::WatchAcceptsRevMinusOne) && round.min_revision < 0)
     round.min_revision = SyncRound::kNothing;
   return round;
 }
 
-void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events,
-                             const Guards& guards) {
-  const std::vector<PendingSend> found = unseen_events(round.group, events, guards);
+void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events) {
+  const std::vector<PendingSend> found = unseen_events(round.group, events);
   for (const WatcherKey watcher_key : round.chosen) {
     const auto send = std::ranges::lower_bound(found, watcher_key, {}, &PendingSend::who);
     const bool is_found = send != found.end() && send->who == watcher_key;
@@ -54,24 +51,22 @@ void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events,
 
 // Advances min_revision past the current revision, but never lowers it: a watcher that starts in the future would get
 // events from before its start (etcd #20221).
-void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revision,
-                                    const Guards& guards) const {
+void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revision) const {
   const std::int64_t next = current_revision + 1;
-  trace_values({{"min_revision", watcher.min_revision}, {"next", next}});
+  /// Bug: TODO. Shows `watcher.min_revision`, `next`.
   if (has_bug(Bug::WatchRestoreLowersMinrev)) {
     watcher.min_revision = next;
     return;
   }
-  const bool future =
-      guards(watcher.min_revision > next,
-             "the first revision that the watcher needs is later than the store's next revision",
-             {{"minRev", watcher.min_revision}, {"current revision", current_revision}});
+  /// True if the first revision that the watcher needs is later than the store's next revision. Shows
+  /// `current_revision`.
+  const bool future = watcher.min_revision > next;
   if (!future) watcher.min_revision = next;
 }
 
 // -- Rare cases: history that has been compacted, and more watchers than one round takes
 
-Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
+Sent WatchStore::send_notice(SyncRound& round) {
   const WatcherKey watcher_key = round.notices.front();
   round.notices.drop_front(1);
   Watcher* watcher = watchers_.edit(watcher_key);
@@ -79,15 +74,16 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
   EventChannel& channel = streams_.edit(watcher_key.stream)->events;
   const bool sent = channel.push(
       WatchBatch{.watch_id = watcher_key.id, .compact_revision = round.compact_revision});
-  if (guards(sent, "the stream's event channel has a free slot for the compaction response",
-             {{"slots", channel.slots()}, {"watch id", watcher_key.id}})) {
+  /// True if the stream's event channel has a free slot for the compaction response. Shows `channel.slots()`,
+  /// `watcher_key.id`.
+  if (sent) {
     move(watcher_key, *watcher, Place::Compacted);
     return {watcher_key, SendKind::NoticeSent};
   }
-  trace_values({{"min_revision", watcher->min_revision}});
-  // etcd #17529: the watcher is marked synced, so it skips the compacted events without its client ever knowing.
+  /// Bug #17529: the watcher is marked synced, so it skips the compacted events without its client ever knowing. Shows
+  /// `watcher->min_revision`.
   if (has_bug(Bug::WatchSyncMarksUncancelledCompacted)) {
-    raise_min_revision(*watcher, round.current_revision, guards);
+    raise_min_revision(*watcher, round.current_revision);
     move(watcher_key, *watcher, Place::Synced);
   }
   // The error did not fit, so the watcher stays unsynced and the next round tries again.

@@ -37,14 +37,13 @@ VictimRound WatchStore::take_victims() {
   return round;
 }
 
-Sent WatchStore::retry_one(VictimRound& round, const Guards& guards) {
+Sent WatchStore::retry_one(VictimRound& round) {
   check(round.has_retry(), "a victim is left to be retried");
   const auto [watcher_key, entry] = *round.to_try.begin();
   round.to_try.erase(watcher_key);
   const Watcher& watcher = *watchers_.find(watcher_key);
   // The watcher has seen everything below min_revision once this batch is out.
-  const SendKind kind =
-      deliver(watcher_key, watcher, entry.events, watcher.min_revision - 1, guards);
+  const SendKind kind = deliver(watcher_key, watcher, entry.events, watcher.min_revision - 1);
   if (kind == SendKind::ChannelFull) {
     round.failed.put(watcher_key, entry);
   } else {
@@ -55,16 +54,15 @@ Sent WatchStore::retry_one(VictimRound& round, const Guards& guards) {
   return {watcher_key, kind};
 }
 
-void WatchStore::settle(VictimRound& round, std::int64_t current_revision, const Guards& guards) {
+void WatchStore::settle(VictimRound& round, std::int64_t current_revision) {
   check(round.has_settle(), "a batch of victims is retried before it is settled");
   for (const auto& [watcher_key, entry] : round.delivered) {
     Watcher* watcher = watchers_.edit(watcher_key);
     if (entry.more_revision != 0) watcher->min_revision = entry.more_revision;
-    const bool behind = guards(
-        watcher->min_revision <= current_revision, "the watcher missed writes while a victim",
-        {{"minRev", watcher->min_revision}, {"current revision", current_revision}});
+    /// True if the watcher missed writes while a victim.
+    const bool behind = watcher->min_revision <= current_revision;
     // A victim is not notified of writes, and would lose them by going straight back to synced (etcd's moveVictims).
-    const bool catches_up = behind && guards.rule(SafetyRule::VictimCatchesUp);
+    const bool catches_up = behind && follows(SafetyRule::VictimCatchesUp);
     move(watcher_key, *watcher, catches_up ? Place::Unsynced : Place::Synced);
   }
   round.delivered.clear();

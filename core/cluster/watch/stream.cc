@@ -24,9 +24,9 @@ rpc::WatchResponse response_for(WatchId id, const rpc::ResponseHeader& header) {
 
 // Returns the reason for refusing a create request before it reaches the store, or an empty string.
 std::string refusal(const WatchStore& store, const rpc::WatchCreateRequest& request,
-                    const StreamContext& context, const Guards& guards) {
-  store.trace_values({{"start_revision", request.start_revision}});
+                    const StreamContext& context) {
   // Without this check, one such watch keeps all unsynced watchers from catching up (etcd #20693).
+  /// Bug: TODO. Shows `request.start_revision`.
   if (!store.has_bug(Bug::WatchAcceptsRevMinusOne) &&
       !guards(request.start_revision >= 0, "the start revision is not negative",
               {{"start revision", request.start_revision}})) {
@@ -37,13 +37,13 @@ std::string refusal(const WatchStore& store, const rpc::WatchCreateRequest& requ
 }
 
 void on_create(Stream& stream, WatchStore& store, const rpc::WatchCreateRequest& raw_request,
-               const StreamContext& context, const Guards& guards) {
+               const StreamContext& context) {
   const rpc::WatchCreateRequest request = normalized(raw_request);
   rpc::WatchResponse answer = response_for(kInvalidWatchId, context.header);
   answer.created = true;
-  answer.cancel_reason = refusal(store, request, context, guards);
+  answer.cancel_reason = refusal(store, request, context);
   if (answer.cancel_reason.empty()) {
-    const Result<WatchId> id = store.watch(stream.id, request, context.header.revision, guards);
+    const Result<WatchId> id = store.watch(stream.id, request, context.header.revision);
     if (id) {
       answer.watch_id = *id;
     } else {
@@ -62,8 +62,8 @@ void on_create(Stream& stream, WatchStore& store, const rpc::WatchCreateRequest&
 }
 
 Received on_cancel(Stream& stream, WatchStore& store, const rpc::WatchCancelRequest& request,
-                   const StreamContext& context, const Guards& guards) {
-  const Canceled outcome = store.cancel({stream.id, request.watch_id}, guards);
+                   const StreamContext& context) {
+  const Canceled outcome = store.cancel({stream.id, request.watch_id});
   if (outcome == Canceled::Busy) return Received::Busy;
   if (outcome == Canceled::Unknown) return Received::Done;
   stream.options.erase(request.watch_id);
@@ -73,24 +73,22 @@ Received on_cancel(Stream& stream, WatchStore& store, const rpc::WatchCancelRequ
 }
 
 // A request that cannot be answered now is deferred until the next event, which may never come (etcd #17507).
-void bug_defer_progress(Stream& stream, WatchStore& store, const StreamContext& context,
-                        const Guards& guards) {
-  stream.progress_deferred = !store.progress_all(stream.id, context.header.revision, guards);
+void bug_defer_progress(Stream& stream, WatchStore& store, const StreamContext& context) {
+  stream.progress_deferred = !store.progress_all(stream.id, context.header.revision);
 }
 
-void on_progress(Stream& stream, WatchStore& store, const StreamContext& context,
-                 const Guards& guards) {
+void on_progress(Stream& stream, WatchStore& store, const StreamContext& context) {
   // etcd #15220: the notification overtakes the events that are still in the event channel.
   if (store.has_bug(Bug::ProgressBypassesEventChannel)) {
     stream.unsent = response_for(kInvalidWatchId, context.header);
     return;
   }
   if (store.has_bug(Bug::ProgressDeferredToNextEvent)) {
-    if (!stream.progress_deferred) bug_defer_progress(stream, store, context, guards);
+    if (!stream.progress_deferred) bug_defer_progress(stream, store, context);
     return;
   }
   // If a watcher is behind, the request is dropped, and the client asks again.
-  store.progress_all(stream.id, context.header.revision, guards);
+  store.progress_all(stream.id, context.header.revision);
 }
 
 void append(Sequence<rpc::WatchResponse>& outbox, std::vector<rpc::WatchResponse> responses) {
@@ -105,18 +103,18 @@ rpc::WatchCreateRequest normalized(rpc::WatchCreateRequest request) {
 }
 
 Received on_request(Stream& stream, WatchStore& store, const rpc::WatchRequest& request,
-                    const StreamContext& context, const Guards& guards) {
+                    const StreamContext& context) {
   check(!stream.unsent, "the answer to the request before has been pushed");
   return visit(Overloaded{
                    [&](const rpc::WatchCreateRequest& create) {
-                     on_create(stream, store, create, context, guards);
+                     on_create(stream, store, create, context);
                      return Received::Done;
                    },
                    [&](const rpc::WatchCancelRequest& cancel) {
-                     return on_cancel(stream, store, cancel, context, guards);
+                     return on_cancel(stream, store, cancel, context);
                    },
                    [&](const rpc::WatchProgressRequest&) {
-                     on_progress(stream, store, context, guards);
+                     on_progress(stream, store, context);
                      return Received::Done;
                    },
                },
@@ -151,7 +149,7 @@ bool is_outdated_progress(const WatchStore& store, StreamId stream, const WatchB
 }  // namespace
 
 void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
-                  const StreamContext& context, const Guards& guards) {
+                  const StreamContext& context) {
   check(stream.outbox.empty(), "the send loop chooses when all is sent");
   if (is_outdated_progress(store, stream.id, batch)) return;
   rpc::WatchResponse response = response_for(batch.watch_id, context.header);
@@ -161,8 +159,8 @@ void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
   response.events = *batch.events;
   const bool announced =
       batch.watch_id == kInvalidWatchId || stream.announced.contains(batch.watch_id);
-  if (!guards(announced, "the client has been told that the watch exists",
-              {{"watch id", batch.watch_id}})) {
+  /// Go on only if the client has been told that the watch exists. Shows `batch.watch_id`.
+  if (!announced) {
     stream.pending.at_or_new(batch.watch_id).push_back(std::move(response));
     return;
   }
@@ -174,11 +172,11 @@ void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
   }
   if (options != nullptr && !batch.events->empty()) options->progress_due = false;
   if (store.has_bug(Bug::ProgressDeferredToNextEvent) && stream.progress_deferred) {
-    bug_defer_progress(stream, store, context, guards);
+    bug_defer_progress(stream, store, context);
   }
 }
 
-bool take_control(Stream& stream, const Guards& guards) {
+bool take_control(Stream& stream) {
   check(stream.outbox.empty(), "the send loop chooses when all is sent");
   const std::optional<rpc::WatchResponse> response = stream.control.pop();
   if (!response) return false;
@@ -191,26 +189,24 @@ bool take_control(Stream& stream, const Guards& guards) {
   if (!response->created) return true;
   stream.announced.put(id, Present{});
   const Sequence<rpc::WatchResponse>* early = stream.pending.find(id);
-  if (guards(early != nullptr, "events for the watch arrived before its created response was sent",
-             {{"watch id", id}})) {
+  /// True if events for the watch arrived before its created response was sent. Shows `id`.
+  if (early != nullptr) {
     for (const rpc::WatchResponse& held : *early) stream.outbox.push_back(held);
     stream.pending.erase(id);
   }
   return true;
 }
 
-void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context,
-                   const Guards& guards) {
+void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context) {
   std::vector<WatchId> ids;
   for (const auto& [id, options] : stream.options) {
     if (options.progress_notify) ids.push_back(id);
   }
   for (const WatchId id : ids) {
     WatchOptions* options = stream.options.edit(id);
-    if (guards(options->progress_due,
-               "the watch had no events for a whole progress notification interval",
-               {{"watch id", id}})) {
-      store.progress({stream.id, id}, context.header.revision, guards);
+    /// True if the watch had no events for a whole progress notification interval. Shows `id`.
+    if (options->progress_due) {
+      store.progress({stream.id, id}, context.header.revision);
     }
     options->progress_due = true;
   }

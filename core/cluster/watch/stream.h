@@ -75,7 +75,7 @@ enum class Received : std::uint8_t {
 
 // requires: !stream.unsent
 Received on_request(Stream& stream, WatchStore& store, const rpc::WatchRequest& request,
-                    const StreamContext& context, const Guards& guards);
+                    const StreamContext& context);
 // Moves `unsent` to the control channel. Returns false if that is full.
 // requires: stream.unsent
 bool push_control(Stream& stream);
@@ -87,14 +87,14 @@ bool wants_prev_kv(const Stream& stream, const WatchBatch& batch, const Event& e
 // Turns a batch from the event channel into a response. It goes to the outbox, or to `pending` if the watch's `created`
 // response has not been sent yet.
 void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
-                  const StreamContext& context, const Guards& guards);
+                  const StreamContext& context);
 
 // Takes one batch from the event channel, or returns false if there is none. previous(key, revision) must return the
 // key as of that revision, as a std::optional<mvccpb::KeyValue>.
 // requires: stream.outbox is empty
 template <class Previous>
 bool take_event(Stream& stream, WatchStore& store, const StreamContext& context,
-                Previous&& previous, const Guards& guards) {
+                Previous&& previous) {
   std::optional<WatchBatch> batch = store.receive(stream.id);
   if (!batch) return false;
   const auto wants = [&](const Event& event) { return wants_prev_kv(stream, *batch, event); };
@@ -103,16 +103,15 @@ bool take_event(Stream& stream, WatchStore& store, const StreamContext& context,
       if (wants(event)) event.prev_kv = previous(event.kv.key, event.kv.mod_revision - 1);
     }
   }
-  accept_batch(stream, store, *batch, context, guards);
+  accept_batch(stream, store, *batch, context);
   return true;
 }
 
 // Moves one response from the control channel to the outbox, or returns false if there is none.
 // requires: stream.outbox is empty
-bool take_control(Stream& stream, const Guards& guards);
+bool take_control(Stream& stream);
 // Handles the progress ticker: requests a notification for each watch that has been idle for a whole interval.
-void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context,
-                   const Guards& guards);
+void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context);
 // Removes the response to be sent now. requires: !stream.outbox.empty()
 rpc::WatchResponse take_response(Stream& stream);
 

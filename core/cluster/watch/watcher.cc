@@ -35,17 +35,19 @@ bool filtered(const Watcher& watcher, const Event& event) {
   return event.type == EventType::Put ? watcher.no_put : watcher.no_delete;
 }
 
-Match explain_match(const Watcher& watcher, const Event& event, const Guards& guards) {
+Match explain_match(const Watcher& watcher, const Event& event) {
   const std::int64_t revision = event.kv.mod_revision;
-  if (!guards(watcher.covers(event.kv.key), "the event's key is in the watcher's range")) {
+  /// Go on only if the event's key is in the watcher's range.
+  if (!watcher.covers(event.kv.key)) {
     return {Admission::OtherKey,
             text("{} is not in {}", quoted(event.kv.key), range_text(watcher))};
   }
-  if (!guards(watcher.min_revision <= revision, "the watcher has not seen the revision yet",
-              {{"minRev", watcher.min_revision}, {"event revision", revision}})) {
+  /// Go on only if the watcher has not seen the revision yet.
+  if (watcher.min_revision > revision) {
     return {Admission::BelowMinRevision, text("minRev {} > {}", watcher.min_revision, revision)};
   }
-  if (!guards(!filtered(watcher, event), "no filter of the watcher drops the event")) {
+  /// Go on only if no filter of the watcher drops the event.
+  if (filtered(watcher, event)) {
     return {Admission::Filtered, event.type == EventType::Put
                                      ? "the watch has the filter NOPUT"
                                      : "the watch has the filter NODELETE"};

@@ -102,6 +102,6 @@ struct Match {
   friend bool operator==(const Match&, const Match&) = default;
 };
 
-Match explain_match(const Watcher& watcher, const Event& event, const Guards& guards = Guards());
+Match explain_match(const Watcher& watcher, const Event& event);
 
 }  // namespace orrery::watch

@@ -1,7 +1,10 @@
 // The build's tool that prepares the reference implementation for the debugger (core/cmake/probes.cmake).
 // It writes the copies that have probes, and the table of source texts that embedded_sources.h declares.
 //
-//   add_probes ROOT TO LIST    LIST has a line "probed PATH" or "plain PATH" for each file below ROOT
+//   add_probes ROOT TO LIST [--strict]
+//
+// LIST has a line for each file below ROOT: "probed PATH", "marked PATH" if only its conditions get probes, or "plain
+// PATH". With --strict, a /// comment that becomes no probe is an error.
 //
 // It is compiled as one unit for the machine that builds, before anything else.
 #include <array>
@@ -14,6 +17,7 @@
 #include "debugger/code_outline/declarations.cc"
 #include "debugger/code_outline/function_body.cc"
 #include "debugger/code_outline/macro_uses.cc"
+#include "debugger/code_outline/marked_conditions.cc"
 #include "debugger/code_outline/outline.cc"
 #include "debugger/code_outline/probed_copy.cc"
 // NOLINTEND(bugprone-suspicious-include)
@@ -52,6 +56,7 @@ bool update(const std::string& path, const std::string& text) {
 struct ListedFile {
   std::string path;
   bool is_probed = false;
+  bool is_copied = false;
   std::string text;
 };
 
@@ -61,7 +66,8 @@ std::vector<ListedFile> listed_files(const std::string& root, const std::string&
        at = end + 1) {
     const std::size_t name = list.find(' ', at) + 1;
     const std::string path = list.substr(name, end - name);
-    files.push_back({path, list.compare(at, 6, "probed") == 0, contents_of(root + path)});
+    files.push_back({path, list.compare(at, 6, "probed") == 0, list.compare(at, 5, "plain") != 0,
+                     contents_of(root + path)});
   }
   return files;
 }
@@ -84,11 +90,21 @@ std::string with_rooted_includes(const ListedFile& file, const std::string& root
   return out.append(file.text, done);
 }
 
-bool write_copy(const ListedFile& file, const std::string& root, const std::string& to) {
+bool write_copy(const ListedFile& file, const std::string& root, const std::string& to,
+                bool is_strict) {
   const std::string text = with_rooted_includes(file, root);
-  const outlines::Outline outline = outlines::outline_of(file.path, text);
-  static_cast<void>(std::fputs(outlines::probe_notices(file.path, outline).c_str(), stderr));
-  return update(to + file.path, outlines::probed_copy(root + file.path, text, outline));
+  const outlines::Outline outline =
+      file.is_probed ? outlines::outline_of(file.path, text) : outlines::Outline();
+  const outlines::MarkedConditions marks = outlines::marked_conditions_in(text);
+  std::string notices = outlines::probe_notices(file.path, outline);
+  for (const outlines::MarkProblem& problem : marks.problems) {
+    notices.append(file.path).append(":").append(std::to_string(problem.line));
+    notices.append(is_strict ? ": error: " : ": note: ").append(problem.what).append("\n");
+  }
+  static_cast<void>(std::fputs(notices.c_str(), stderr));
+  if (is_strict && !marks.problems.empty()) return false;
+  return update(to + file.path,
+                outlines::probed_copy(root + file.path, text, outline, marks.probes));
 }
 
 std::string source_table(const std::vector<ListedFile>& files) {
@@ -107,12 +123,15 @@ std::string source_table(const std::vector<ListedFile>& files) {
 }  // namespace
 
 int main(int count, char** words) {
-  if (count != 4) return 2;
+  if (count != 4 && count != 5) return 2;
+  const bool is_strict = count == 5;
+  bool has_failed = false;
   const std::string root = std::string(words[1]) + "/";
   const std::string to = std::string(words[2]) + "/";
   const std::vector<ListedFile> files = listed_files(root, contents_of(words[3]));
   for (const ListedFile& file : files) {
-    if (file.is_probed && !write_copy(file, root, to)) return 1;
+    if (file.is_copied && !write_copy(file, root, to, is_strict)) has_failed = true;
   }
+  if (has_failed) return 1;
   return update(to + "embedded_sources.cc", source_table(files)) ? 0 : 1;
 }

@@ -45,8 +45,8 @@ DeclaredType declared_type(const CppTokens& tokens, std::size_t at) {
   at = after_type_name(tokens, at);
   if (at == 0) return {};
   // These carry the simulator and the debugger into a function.
-  type.is_shown = !tokens.is_any(at - 1, {"Guards", "Context", "ConstContext", "Io", "Effects",
-                                          "ActionContext", "source_location"});
+  type.is_shown = !tokens.is_any(
+      at - 1, {"Context", "ConstContext", "Io", "Effects", "ActionContext", "source_location"});
   for (; tokens.is_any(at, {"const", "*", "&", "&&"}); ++at) {
     (tokens[at] == "const" ? type.qualities.is_const : type.qualities.is_indirect) = true;
   }

@@ -1,15 +1,24 @@
 #include "debugger/code_outline/probed_copy.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace orrery::code_outline {
 
-std::string probed_copy(std::string_view original, std::string_view text, const Outline& outline) {
+std::string probed_copy(std::string_view original, std::string_view text, const Outline& outline,
+                        const std::vector<Insertion>& marks) {
   std::string out = outline.probes.empty() ? "" : "#include \"base/probes/probe.h\"\n";
+  if (!marks.empty()) out += "#include \"base/probes/condition_probe.h\"\n";
   out += "#line 1 \"";
   for (const char c : original) out.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
   out += "\"\n";
   // A byte order mark is allowed only at the start of a file.
   std::size_t done = text.starts_with("\xef\xbb\xbf") ? 3 : 0;
-  for (const Insertion& probe : outline.probes) {
+  // A condition lies inside its statement, so where both end, its probe closes first.
+  std::vector<Insertion> probes;
+  std::ranges::merge(marks, outline.probes, std::back_inserter(probes), {}, &Insertion::offset,
+                     &Insertion::offset);
+  for (const Insertion& probe : probes) {
     out.append(text.substr(done, probe.offset - done)).append(probe.code);
     done = probe.offset;
   }

@@ -12,13 +12,16 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "debugger/code_outline/outline.h"
 
 namespace orrery::code_outline {
 
 // `original` is the path by which the compiler would have opened the file.
-std::string probed_copy(std::string_view original, std::string_view text, const Outline& outline);
+// `marks` are the probes of its marked conditions (marked_conditions.h).
+std::string probed_copy(std::string_view original, std::string_view text, const Outline& outline,
+                        const std::vector<Insertion>& marks = {});
 
 // One line for each function that could not be followed; empty if there is none.
 std::string probe_notices(std::string_view path, const Outline& outline);

@@ -31,9 +31,9 @@ CheckedWorld::CheckedWorld(sim::World start, bool is_checking) : world_(std::mov
   if (is_checking) checks_.emplace();
 }
 
-bool CheckedWorld::perform(const sim::Action& action, const Guards& guards) {
+bool CheckedWorld::perform(const sim::Action& action, std::vector<GuardRecord>* conditions) {
   latest_.clear();
-  const auto act = [&] { return world_.perform_guarded(action, guards, nullptr).has_value(); };
+  const auto act = [&] { return world_.perform_guarded(action, conditions, nullptr).has_value(); };
   if (checks_) {
     invariants::CheckedStep step = invariants::perform_checked(*checks_, world_, action, act);
     if (!step.is_performed) return false;

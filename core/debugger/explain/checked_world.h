@@ -36,7 +36,7 @@ class CheckedWorld {
   CheckedWorld(sim::World start, bool is_checking);
 
   // Returns false if the action is not possible. Throws ContractViolation as World does.
-  bool perform(const sim::Action& action, const Guards& guards = {});
+  bool perform(const sim::Action& action, std::vector<GuardRecord>* conditions = nullptr);
 
   const sim::World& world() const { return world_; }
   void record_bugs(switches::BugRecorder* recorder) { world_.record_bugs(recorder); }

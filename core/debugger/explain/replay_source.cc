@@ -182,8 +182,8 @@ void ReplaySource::perform_traced(const sim::Action& action, std::size_t step) {
   const bool traces_rules =
       !world.ever_omitted_rules().empty() && !sim::reads_large_store(world, action);
   std::vector<GuardRecord> guards;
-  const bool is_done = walker_.perform(with_recorder(action, recorder_.get()),
-                                       traces_rules ? Guards(&guards) : Guards());
+  const bool is_done =
+      walker_.perform(with_recorder(action, recorder_.get()), traces_rules ? &guards : nullptr);
   check(is_done, "a recorded action can be performed again");
   for (const GuardRecord& guard : guards) {
     if (guard.ignored && guard.rule) add_execution(flaw_of(*guard.rule), step);

@@ -37,7 +37,7 @@ void set_work_line(sim::World world, const sim::Action& action, WhyLink& link) {
   std::vector<GuardRecord> guards;
   {
     const probes::Recorder recorder(recording, {.limit = kMaxEvents}, &guards);
-    static_cast<void>(world.perform_guarded(action, Guards(&guards), nullptr));
+    static_cast<void>(world.perform_guarded(action, &guards, nullptr));
   }
   const auto work = trace::work_line(recording, guards);
   const std::string_view file = work ? recording.calls[work->call].file : "";

@@ -117,7 +117,7 @@ std::optional<Origin> origin_at(RunFlow& run, std::size_t step, bool is_first) {
 
 server::Readiness readiness_in(const sim::World& world, const sim::RunLane& lane) {
   if (!is_alive(world, lane_goroutine(lane.member, lane.lane))) return server::kBlocked;
-  return server::readiness(world.member(lane.member), lane.lane, Guards());
+  return server::readiness(world.member(lane.member), lane.lane);
 }
 
 bool is_due_by_timer(RunFlow& run, std::size_t step) {

@@ -142,7 +142,8 @@ GoroutineState state_of(const sim::World& world, const Goroutine& goroutine) {
   const server::Member& member = world.member(goroutine.at.no);
   const server::LaneId lane = leading_case(member, goroutine.lane);
   std::vector<GuardRecord> guards;
-  server::Readiness ready = server::readiness(member, lane, Guards(&guards));
+  server::Readiness ready =
+      with_conditions(guards, [&] { return server::readiness(member, lane); });
   std::erase_if(guards, [](const GuardRecord& guard) { return guard.held || guard.ignored; });
   // The commit loop asks for the lock only at its tick.
   const server::CommitLane& commit = member.running().commit;

@@ -175,7 +175,7 @@ std::optional<StepFlow> perform_with_flow(sim::World& world, const sim::Action& 
   if (scope.lane && was_up) out.work = work_of(*memory_at(world, scope.at), *scope.lane);
 
   std::vector<server::Packet> sent;
-  if (!world.perform_guarded(action, Guards(), nullptr, &sent)) return std::nullopt;
+  if (!world.perform_guarded(action, nullptr, nullptr, &sent)) return std::nullopt;
 
   out.when = world.now();
   if (was_up && is_down(world, member)) out.stopped = member.no;

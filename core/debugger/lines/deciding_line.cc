@@ -61,18 +61,4 @@ std::optional<std::uint32_t> refusing_event(const probes::Recording& recording) 
   return test_before(recording, start).value_or(start);
 }
 
-std::uint32_t without_tracing(const probes::Recording& recording, std::uint32_t event) {
-  const std::uint32_t call = recording.events[event].call;
-  const std::uint32_t start = line_start(recording, call, event);
-  const std::string_view code = code_of_event(recording, recording.events[start]);
-  const std::string_view callee = code.substr(0, code.find('('));
-  if (callee != "guards" && callee != "io.guards" && callee != "context.guards") return event;
-  // An early return says most. Otherwise the decision came before, in the caller.
-  const std::uint32_t last =
-      line_start(recording, call, static_cast<std::uint32_t>(recording.events.size() - 1));
-  const std::uint32_t called_at = line_start(recording, recording.calls[call].caller, event);
-  return test_before(recording, last)
-      .value_or(test_before(recording, called_at).value_or(called_at));
-}
-
 }  // namespace orrery::debugger

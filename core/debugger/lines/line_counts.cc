@@ -31,7 +31,7 @@ Result<void> LineCounts::perform(sim::World& world, const sim::Action& action,
   recording_.owners.clear();
   std::optional<probes::Recorder> recorder;
   if (scope_ == Scope::AllLines) recorder.emplace(recording_, probes::RecorderOptions());
-  auto done = world.perform_guarded(action, Guards(&conditions), nullptr);
+  auto done = world.perform_guarded(action, &conditions, nullptr);
   recorder.reset();
   const std::uint32_t member = acting_member(action);
   for (const GuardRecord& one : conditions) {

@@ -50,8 +50,8 @@ StepTrace record_step(const sim::World& before, const sim::Action& action,
     const StepRoot live(world, action, out.member);
     const probes::Recorder recorder(out.recording, live.added_to(options), &out.guards);
     const bool is_guarded = has_guards && !sim::reads_large_store(before, action);
-    static_cast<void>(world.perform_guarded(action, is_guarded ? Guards(&out.guards) : Guards(),
-                                            nullptr, &observed.sent));
+    static_cast<void>(
+        world.perform_guarded(action, is_guarded ? &out.guards : nullptr, nullptr, &observed.sent));
   } catch (const ContractViolation& violation) {
     // The timeline reports it when it performs the step itself. The lines that led to it are kept.
     out.recording.notice = violation.what();
@@ -176,7 +176,7 @@ std::optional<TracedLine> work_line(const StepTrace& trace) {
   }
   if (const auto refusal = refusing_event(trace.recording)) return line_of_event(trace, *refusal);
   const auto work = trace::work_line(trace.recording, trace.guards);
-  return work ? std::optional(line_of_event(trace, without_tracing(trace.recording, work->event)))
+  return work ? std::optional(line_of_event(trace, work->event))
               : std::nullopt;
 }
 

@@ -1,6 +1,6 @@
 // Hides the code that a member does not run because of its switches: has_bug(Bug::X), release_does(Change::X),
-// has_correction(Correction::X) and rule(SafetyRule::X). A switch with a known value drops out of its `&&` or `||`. If
-// that decides an `if` or a `?:`, only the branch that runs is left.
+// has_correction(Correction::X) and follows(SafetyRule::X). A switch with a known value drops out of its `&&` or `||`.
+// If that decides an `if` or a `?:`, only the branch that runs is left.
 #include <optional>
 
 #include "base/text.h"
@@ -115,7 +115,7 @@ std::optional<server::SwitchState> switch_at(const FoldedTokens& tokens, std::si
 }
 
 bool is_switch(const FoldedTokens& tokens, std::size_t at) {
-  return tokens.is_any(at, {"has_bug", "release_does", "has_correction", "rule"}) &&
+  return tokens.is_any(at, {"has_bug", "release_does", "has_correction", "follows", "by_rule"}) &&
          tokens.is_any(at + 1, {"("}) && tokens.is_any(at + 3, {"::"});
 }
 

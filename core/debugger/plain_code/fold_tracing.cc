@@ -1,7 +1,5 @@
-// Hides what only the debugger needs (base/condition_trace.h): the sentence and facts of a traced condition,
-// trace_values(), notes, and the `guards` that functions pass along.
+// Hides the notes that a member writes for the narration, and the by_rule() around a condition while its rule is on.
 #include <algorithm>
-#include <array>
 
 #include "debugger/plain_code/folded_tokens.h"
 
@@ -26,8 +24,8 @@ bool needs_parentheses(const FoldedTokens& tokens, TokenRange call, TokenRange c
   return is_beside({"||", "?"}) && has({"?"});
 }
 
-// Turns the only operator of `a == b` into its opposite, so that `!guards(a == b)` can read `a != b`. Returns false for
-// any other condition.
+// Turns the only operator of `a == b` into its opposite, so that `!by_rule(X, a == b)` can read `a != b`. Returns
+// false for any other condition.
 bool negate_comparison(FoldedTokens& tokens, TokenRange condition) {
   const std::initializer_list<std::string_view> operators{"==", "!=", "<",  ">=", ">",
                                                           "<=", "?",  "||", "&&", "&"};
@@ -41,26 +39,17 @@ bool negate_comparison(FoldedTokens& tokens, TokenRange condition) {
   return true;
 }
 
-// Reduces the call that opens at `open` to its argument `index`.
-void keep_only_condition(FoldedTokens& tokens, std::size_t name, std::size_t open,
-                         std::size_t index) {
-  const std::vector<TokenRange> arguments = tokens.split(tokens.inside(open), ",");
-  if (arguments.size() < index + 2) return;
-  TokenRange call{tokens.receiver_of(name), tokens.after(open)};
-  TokenRange condition = arguments[index];
-  // A call whose result is unused only records its sentence.
-  if (tokens.is_any(call.end, {";"}) && tokens.is_in_block(call.begin) &&
-      tokens.starts_line(call.begin)) {
-    return tokens.hide({call.begin, call.end + 1});
-  }
+// Reduces by_rule(SafetyRule::X, condition) to its condition.
+void keep_only_condition(FoldedTokens& tokens, std::size_t name) {
+  TokenRange call{name, tokens.after(name + 1)};
+  TokenRange condition{name + 6, call.end - 1};
   if (tokens.is_any(call.begin - 1, {"!"}) && negate_comparison(tokens, condition)) {
     tokens.hide({call.begin - 1, condition.begin});
     return tokens.hide({condition.end, call.end});
   }
   if (needs_parentheses(tokens, call, condition)) {
-    tokens.hide({call.begin, open});
-    tokens.hide({open + 1, condition.begin});
-    tokens.hide({condition.end, call.end - 1});
+    tokens.hide({name, name + 1});
+    tokens.hide({name + 2, condition.begin});
     return;
   }
   if (tokens.is_any(call.begin - 1, {"!"}) && tokens.is_any(condition.begin, {"!"})) {
@@ -69,30 +58,6 @@ void keep_only_condition(FoldedTokens& tokens, std::size_t name, std::size_t ope
   }
   tokens.hide({call.begin, condition.begin});
   tokens.hide({condition.end, call.end});
-}
-
-// Hides `range` and one comma if it is a whole argument or parameter.
-void hide_argument(FoldedTokens& tokens, TokenRange range) {
-  if (tokens.is_any(range.begin - 1, {","}) && tokens.is_any(range.end, {",", ")"})) {
-    tokens.hide({range.begin - 1, range.end});
-  } else if (tokens.is_any(range.begin - 1, {"("}) && tokens.is_any(range.end, {",", ")"})) {
-    tokens.hide({range.begin, range.end + (tokens.is_any(range.end, {","}) ? 1 : 0)});
-  }
-}
-
-void fold_guards(FoldedTokens& tokens, std::size_t name) {
-  const bool is_getter = tokens.is_any(name + 1, {"("}) && tokens.is_any(name + 2, {")"});
-  std::size_t end = name + (is_getter ? 3 : 1);
-  if (tokens.is_any(end, {"("})) return keep_only_condition(tokens, name, end, 0);
-  const bool is_declared =
-      tokens.is_any(name - 2, {"Guards"}) && tokens.is_any(name - 3, {"const"});
-  if (is_declared && tokens.is_in_block(name - 3)) {
-    return tokens.hide({name - 3, tokens.statement_end(name - 3)});
-  }
-  if (tokens.is_any(name - 2, {"guards_"})) return;  // a member's initializer
-  if (!is_declared) return hide_argument(tokens, {tokens.receiver_of(name), end});
-  if (tokens.is_any(end, {"="})) end = tokens.find({end, tokens.size()}, {",", ")", ";"});
-  hide_argument(tokens, {name - 3, end});
 }
 
 // An `if` or a loop goes with its only statement, unless its head calls something or an `else` follows.
@@ -121,24 +86,16 @@ void hide_note_function(FoldedTokens& tokens, std::size_t name) {
     tokens.hide({tokens.comment_above(name - 1), tokens.after(after)});
 }
 
-void fold_member_call(FoldedTokens& tokens, std::size_t at) {
-  if (tokens.is_any(at, {"note"})) hide_statement(tokens, tokens.receiver_of(at));
-  if (tokens.is_any(at, {"noting", "explaining"})) hide_tracing_branch(tokens, at);
-  const bool is_rule = tokens.is_any(at, {"rule"}) && tokens.is_any(at + 2, {"SafetyRule"});
-  if (is_rule && !tokens[at].stays_as_written) keep_only_condition(tokens, at, at + 1, 1);
-}
-
 }  // namespace
 
 void fold_tracing(FoldedTokens& tokens) {
   for (std::size_t at = 0; at < tokens.size(); ++at) {
-    if (!tokens.is_word(at) || tokens.is_hidden(at)) continue;
-    if (tokens.is_any(at, {"guards", "guards_"})) fold_guards(tokens, at);
-    if (!tokens.is_any(at + 1, {"("})) continue;
-    if (tokens.is_any(at, {"trace_values"})) {
-      hide_statement(tokens, tokens.receiver_of(at));
+    if (!tokens.is_word(at) || tokens.is_hidden(at) || !tokens.is_any(at + 1, {"("})) continue;
+    if (tokens.is_any(at, {"by_rule"}) && tokens.is_any(at + 3, {"::"})) {
+      if (!tokens[at].stays_as_written) keep_only_condition(tokens, at);
     } else if (tokens.is_any(at - 1, {"."})) {
-      fold_member_call(tokens, at);
+      if (tokens.is_any(at, {"note"})) hide_statement(tokens, tokens.receiver_of(at));
+      if (tokens.is_any(at, {"noting"})) hide_tracing_branch(tokens, at);
     } else if (tokens.text_at(at).starts_with("note_")) {
       hide_note_function(tokens, at);
     }

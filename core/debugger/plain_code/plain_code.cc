@@ -85,7 +85,7 @@ class LineBuilder {
     return column - std::min(column, 2 * tokens_[first].outdent);
   }
 
-  // A visible token takes the blank of the hidden tokens before it, so that `(guards(a` becomes `(a`.
+  // A visible token takes the blank of the hidden tokens before it, so that `(by_rule(X, a` becomes `(a`.
   std::string visible_code(TokenRange range) const {
     std::string code;
     std::size_t blanks = 0;

@@ -1,4 +1,4 @@
-// Shows a source file of core/cluster as one member runs it. Tracing disappears, so that `guards(a > b, "...", {...})`
+// Shows a source file of core/cluster as one member runs it. Notes disappear, and `by_rule(SafetyRule::X, a > b)`
 // reads `a > b`. Code that runs only with a bug, in another release or without a safety rule folds into a marker.
 // The Source layout and the book's listings both use this.
 //   invariant: a bug that is on, and a safety rule that is off, are never folded, unless the options ask for it.

@@ -1,98 +1,15 @@
 #include "debugger/source/source_file.h"
 
 #include <algorithm>
-#include <array>
 #include <span>
 
+#include "base/assert.h"
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "debugger/plain_code/source_tokens.h"
 
 namespace orrery::debugger {
 namespace {
-
-using plain_code::SourceToken;
-using plain_code::tokens_of;
-
-bool tokens_start_with(std::span<const SourceToken> tokens,
-                       std::initializer_list<std::string_view> texts) {
-  return tokens.size() >= texts.size() &&
-         std::ranges::equal(tokens.first(texts.size()), texts, {}, &SourceToken::text);
-}
-
-// A cheap test that spares most lines the tokenizer.
-bool may_be_traced(std::string_view line) {
-  return std::ranges::any_of(std::array{"guards(", "guards_(", ".rule("}, [&](const char* call) {
-    return line.find(call) != std::string_view::npos;
-  });
-}
-
-bool starts_traced_call(std::span<const SourceToken> tokens) {
-  const bool is_initializer = tokens_start_with(tokens, {"guards_", "(", "guards", ")"});
-  if (tokens_start_with(tokens, {"guards_", "("})) return !is_initializer;
-  // Without a condition, rule() is a switch and records nothing while the rule is on.
-  if (tokens_start_with(tokens, {".", "rule", "("}))
-    return tokens.size() < 7 || tokens[6].text != ")";
-  if (tokens_start_with(tokens, {"guards", "(", ")", "("})) return true;
-  const bool is_getter = tokens_start_with(tokens, {"guards", "(", ")"});
-  const bool is_declaration = tokens_start_with(tokens, {"guards", "(", "&"});
-  return tokens_start_with(tokens, {"guards", "("}) && !is_getter && !is_declaration;
-}
-
-// A parenthesis that closes an enclosing expression is ignored.
-int unclosed_parentheses(std::span<const SourceToken> tokens, int open) {
-  for (const SourceToken& token : tokens) {
-    if (token.text == "(") ++open;
-    if (token.text == ")" && open > 0) --open;
-  }
-  return open;
-}
-
-// The arguments of the call that the tokens start with. The empty list of a getter, as in guards()(...), is skipped.
-std::vector<std::vector<SourceToken>> call_arguments(std::span<const SourceToken> tokens) {
-  std::vector<std::vector<SourceToken>> arguments(1);
-  int depth = 0;
-  for (const SourceToken& token : tokens) {
-    if (token.text == ")" || token.text == "}" || token.text == "]") --depth;
-    if (depth == 0 && !arguments.front().empty()) break;
-    if (depth == 1 && token.text == ",") {
-      arguments.emplace_back();
-    } else if (depth > 0 && token.kind != SourceToken::Kind::Comment) {
-      arguments.back().push_back(token);
-    }
-    if (token.text == "(" || token.text == "{" || token.text == "[") ++depth;
-  }
-  return arguments;
-}
-
-std::vector<SourceToken> tokens_of_site(const SourceFile& file, const SourceSite& site) {
-  std::vector<SourceToken> out;
-  for (unsigned number = site.first_line; number <= site.last_line; ++number) {
-    for (const SourceToken& token : tokens_of(file.line(number))) out.push_back(token);
-  }
-  return out;
-}
-
-std::string code_without_blanks(std::span<const SourceToken> tokens) {
-  std::string code;
-  for (const SourceToken& token : tokens) code += token.text;
-  return code;
-}
-
-// The string literals of an expression. Those that are not adjacent are alternatives.
-std::string string_literals_in(std::span<const SourceToken> tokens) {
-  std::string literals;
-  bool continues = false;
-  for (const SourceToken& token : tokens) {
-    const bool is_string = token.text.starts_with('"');
-    if (is_string && !continues && !literals.empty()) literals += " / ";
-    if (is_string) literals += token.text.substr(1, token.text.size() - 2);
-    continues = is_string;
-  }
-  std::erase(literals, '\\');
-  return literals;
-}
 
 // Joins the `from:` paragraphs of a comment, and returns them from the first mention of etcd on.
 std::string etcd_source_in(std::span<const std::string_view> comment) {
@@ -173,25 +90,14 @@ SourceFile SourceFile::of_core(const EmbeddedSource& source) {
   return file;
 }
 
-// Compilers disagree on which line of a call its source_location names, so a site covers all of them. Conditions that
-// share a line cannot be told apart by it, and are one site.
 void SourceFile::find_guards() {
-  for (unsigned first = 1; first <= line_count(); ++first) {
-    if (!may_be_traced(line(first))) continue;
-    const std::vector<SourceToken> tokens = tokens_of(line(first));
-    std::span<const SourceToken> call = tokens;
-    while (!call.empty() && !starts_traced_call(call)) call = call.subspan(1);
-    if (call.empty() || function_at(first) == nullptr) continue;
-    unsigned last = first;
-    int open = unclosed_parentheses(call, 0);
-    while (open > 0 && last < line_count())
-      open = unclosed_parentheses(tokens_of(line(++last)), open);
+  conditions_ = code_outline::marked_conditions_in(text_).conditions;
+  for (const code_outline::MarkedCondition& one : conditions_) {
     guards_.push_back({.file = path_,
-                       .first_line = first,
-                       .last_line = last,
+                       .first_line = one.first_line,
+                       .last_line = one.last_line,
                        .is_condition = true,
                        .is_guard = true});
-    first = last;
   }
 }
 
@@ -235,38 +141,14 @@ std::optional<SourceSite> SourceFile::site_at(unsigned line) const {
   return std::nullopt;
 }
 
-SourceCondition SourceFile::condition_at(const SourceSite& site) const {
-  const std::vector<SourceToken> tokens = tokens_of_site(*this, site);
-  std::span<const SourceToken> call = tokens;
-  while (!call.empty() && !starts_traced_call(call)) call = call.subspan(1);
-  // rule() takes the rule's name first.
-  const std::size_t first = tokens_start_with(call, {".", "rule"}) ? 1 : 0;
-  auto arguments = call_arguments(call);
-  arguments.resize(first + 2);
-  SourceCondition condition{code_without_blanks(arguments[first]),
-                            string_literals_in(arguments[first + 1])};
-  // The sentence is a parameter of the enclosing function.
-  if (condition.sentence.empty()) condition.sentence = condition.code;
-  return condition;
+const code_outline::MarkedCondition& SourceFile::condition_at(const SourceSite& site) const {
+  const auto found = std::ranges::find(conditions_, site.first_line, &code_outline::MarkedCondition::first_line);
+  check(found != conditions_.end(), "the site is a traced condition of this file");
+  return *found;
 }
 
 std::optional<bool> SourceFile::outcome_that_branches(const SourceSite& site) const {
-  if (!site.is_guard) return true;
-  const std::vector<SourceToken> tokens = tokens_of_site(*this, site);
-  std::span<const SourceToken> test = tokens;
-  while (!test.empty() && !tokens_start_with(test, {"if", "("})) test = test.subspan(1);
-  if (test.empty()) return std::nullopt;
-  const bool is_negated = tokens_start_with(test, {"if", "(", "!"});
-  bool has_call = false;
-  int depth = 0;
-  for (test = test.subspan(2); !test.empty(); test = test.subspan(1)) {
-    const std::string_view token = test.front().text;
-    has_call = has_call || (depth == 0 && starts_traced_call(test));
-    if (depth == 0 && token.find_first_of("&|?=") == 0) break;
-    if (token == "(") ++depth;
-    if (token == ")" && depth-- == 0) return has_call ? std::optional(!is_negated) : std::nullopt;
-  }
-  return std::nullopt;
+  return site.is_guard ? condition_at(site).outcome_that_branches : true;
 }
 
 std::string SourceFile::counterpart(unsigned line) const {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "debugger/code_outline/marked_conditions.h"
 #include "debugger/code_outline/outline.h"
 #include "debugger/source/embedded_sources.h"
 #include "debugger/source/source_site.h"
@@ -21,12 +22,6 @@ struct SourceFunction {
   unsigned comment_line = 0;  // where its comment starts, or first_line if it has none
   unsigned first_line = 0;
   unsigned last_line = 0;
-};
-
-// A traced condition as the source spells it.
-struct SourceCondition {
-  std::string code;      // without blanks
-  std::string sentence;  // what is true when it holds; a format string keeps its braces
 };
 
 class SourceFile {
@@ -58,8 +53,8 @@ class SourceFile {
   std::optional<SourceSite> site_at(unsigned line) const;
 
   // requires: `site` is a traced condition of this file
-  SourceCondition condition_at(const SourceSite& site) const;
-  // The outcome of the condition with which its `if` takes the branch: false for `if (!guards(...))`. Nothing if
+  const code_outline::MarkedCondition& condition_at(const SourceSite& site) const;
+  // The outcome of the condition with which its `if` takes the branch: false for "Go on only if". Nothing if
   // the condition is not all that an `if` tests. requires: `site` is a condition of this file
   std::optional<bool> outcome_that_branches(const SourceSite& site) const;
 
@@ -77,6 +72,7 @@ class SourceFile {
   bool has_probes_;
   std::vector<SourceFunction> functions_;
   std::vector<SourceSite> guards_;
+  std::vector<code_outline::MarkedCondition> conditions_;
 };
 
 struct SourcePlace {

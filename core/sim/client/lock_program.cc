@@ -133,8 +133,8 @@ void tried(ProgramApi& api, LockHold& work, const rpc::TxnResponse& txn) {
   work.revision =
       txn.succeeded ? txn.header.revision : range_in(txn.responses.at(0)).kvs.at(0).create_revision;
   const bool first = owners.empty() || owners.front().create_revision == work.revision;
-  if (api.step().guards()(first, "no older key exists under the lock's prefix",
-                          {{"own revision", work.revision}})) {
+  /// True if no older key exists under the lock's prefix. Shows `work.revision`.
+  if (first) {
     return held(api, work, txn.header);
   }
   find_owner(api, work);
@@ -164,7 +164,8 @@ void renewed(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) 
   }
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
-  if (!api.step().guards()(alive.ttl > 0, "the lease still exists", {{"lease", work.lease}})) {
+  /// Go on only if the lease still exists. Shows `work.lease`.
+  if (alive.ttl <= 0) {
     const bool goes_on = api.program().style.as_etcdctl || work.ignores_expiry;
     return goes_on ? session_ended(api, work) : lose_session(api, work);
   }

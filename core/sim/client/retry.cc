@@ -227,7 +227,8 @@ bool Client::tries_again(server::Effects& effects, std::uint64_t number,
   if (!tries_voter && !is_unavailable) return false;
   const bool again = (tries_voter || retries_unavailable(effects, call, *answer.error)) &&
                      call.attempts < kMaxAttempts;
-  if (!effects.guards()(again, "the request is safe to retry and has attempts left")) return false;
+  /// Go on only if the request is safe to retry and has attempts left.
+  if (!again) return false;
   const std::size_t quorum = endpoint_count(call.among) / 2 + 1;
   if (call.fixed_via || call.attempts % quorum == 0) {
     Call& open = *calls_.edit(number);

@@ -508,8 +508,8 @@ void Client::try_elsewhere(Effects& effects, std::uint64_t number, bool refused)
   const bool waits = watch.fixed_via || watch.attempts >= endpoint_count(watch.among);
   ++watch.attempts;
   if (!watch.fixed_via) watch.via = endpoint_after(watch.among, watch.via);
-  if (effects.guards()(!waits, "there is an endpoint that has not been tried",
-                       {{"tried", watch.attempts - 1}, {"refused", refused ? 1 : 0}})) {
+  /// True if there is an endpoint that has not been tried. Shows `watch.attempts - 1`, `refused`.
+  if (!waits) {
     begin_watch(effects, number);
   } else {
     set_timer({TimerId::Kind::Watch, number}, effects.now() + kRedial.value());

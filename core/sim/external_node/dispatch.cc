@@ -39,10 +39,9 @@ std::vector<server::LaneId> member_lanes(const server::Member& member) {
   return external_node::program_lanes(member);
 }
 
-server::Readiness member_readiness(const server::Member& member, const server::LaneId& lane,
-                                   const Guards& guards) {
-  if (member.program() == nullptr) return server::readiness(member, lane, guards);
-  return external_node::program_readiness(member, lane, guards);
+server::Readiness member_readiness(const server::Member& member, const server::LaneId& lane) {
+  if (member.program() == nullptr) return server::readiness(member, lane);
+  return external_node::program_readiness(member, lane);
 }
 
 void run_member_lane(server::Effects& effects, server::Member& member, const server::LaneId& lane) {

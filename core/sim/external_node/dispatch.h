@@ -18,8 +18,7 @@ void panic_member(server::Member& member, const server::MemberPanic& panic);
 void deliver_to_member(server::Effects& effects, server::Member& member,
                        const server::Packet& packet);
 std::vector<server::LaneId> member_lanes(const server::Member& member);
-server::Readiness member_readiness(const server::Member& member, const server::LaneId& lane,
-                                   const Guards& guards);
+server::Readiness member_readiness(const server::Member& member, const server::LaneId& lane);
 void run_member_lane(server::Effects& effects, server::Member& member, const server::LaneId& lane);
 
 }  // namespace orrery::sim

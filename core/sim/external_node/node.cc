@@ -248,15 +248,17 @@ std::vector<LaneId> program_lanes(const Member& member) {
   return out;
 }
 
-Readiness program_readiness(const Member& member, const LaneId& lane, const Guards& guards) {
+Readiness program_readiness(const Member& member, const LaneId& lane) {
   const ProgramState& program = *member.program();
   if (lane.kind == LaneKind::Disk) {
-    if (!guards(program.writing > 0, "something is on its way to the disk")) return kBlocked;
+    /// Go on only if something is on its way to the disk.
+    if (program.writing == 0) return kBlocked;
     return ready_at(program.written);
   }
   const std::string* name = lane.kind == LaneKind::Timer ? timer_of(program, lane.no) : nullptr;
   const ProgramTimer* timer = name == nullptr ? nullptr : program.timers.find(*name);
-  if (!guards(timer != nullptr && timer->due, "the program has set this timer")) return kBlocked;
+  /// Go on only if the program has set this timer.
+  if (timer == nullptr || !timer->due) return kBlocked;
   return ready_at(*timer->due);
 }
 

@@ -25,8 +25,7 @@ void keep_writes(server::Member& member);
 void deliver_to_program(server::Effects& effects, server::Member& member,
                         const server::Packet& packet);
 std::vector<server::LaneId> program_lanes(const server::Member& member);
-server::Readiness program_readiness(const server::Member& member, const server::LaneId& lane,
-                                    const Guards& guards);
+server::Readiness program_readiness(const server::Member& member, const server::LaneId& lane);
 void run_program_lane(server::Effects& effects, server::Member& member, const server::LaneId& lane);
 // Applies the program's reply to its oldest pending event. `output` and `error` are as in sim::Reply.
 // requires: an event is pending

@@ -14,7 +14,7 @@
 //   watcher->place                 its group, such as Place::Unsynced
 //   watcher->min_revision          the next revision that it needs (minRev), a std::int64_t like every revision.
 //                                  deliver() and move() do not change it
-//   deliver(who, *watcher, events, round.current_revision, guards)
+//   deliver(who, *watcher, events, round.current_revision)
 //                                  puts the events on the watch channel, and returns a SendKind. If the channel is
 //                                  full, it sends nothing and returns SendKind::ChannelFull
 //   make_victim(who, *watcher, {events, more_revision}, round.has_victims)
@@ -40,9 +40,9 @@
 
 namespace orrery::watch {
 
-Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
+Sent WatchStore::send_one(SyncRound& round) {
   // Watchers whose history was compacted are canceled first.
-  if (!round.notices.empty()) return send_notice(round, guards);
+  if (!round.notices.empty()) return send_notice(round);
   const WatcherKey who = round.sends.front().who;
   round.sends.drop_front(1);
   // Your code. This placeholder never sends a past event.

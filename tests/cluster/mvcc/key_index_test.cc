@@ -95,7 +95,8 @@ TEST(KeyIndex, TracesWhyNothingIsFound) {
   std::vector<GuardRecord> records;
   const KeyIndex index = three_lives();
 
-  ASSERT_FALSE(index.find(7, Guards(&records)));
+  const ConditionTrace trace(&records);
+  ASSERT_FALSE(index.find(7));
 
   ASSERT_FALSE(records.empty());
   EXPECT_EQ(records.back().description, "the key was deleted at or before the requested revision");

@@ -99,7 +99,8 @@ TEST(Range, TracesWhyItIsRefused) {
   const Fixture fixture = five();
   std::vector<GuardRecord> records;
 
-  ASSERT_FALSE(fixture.store.range(fixture.backend, range_of("p0", {}, 9), Guards(&records)));
+  const ConditionTrace trace(&records);
+  ASSERT_FALSE(fixture.store.range(fixture.backend, range_of("p0", {}, 9)));
 
   EXPECT_EQ(records.back().description, "the store has reached the requested revision");
   EXPECT_FALSE(records.back().held);

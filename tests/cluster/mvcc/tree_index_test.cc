@@ -74,7 +74,8 @@ TEST(TreeIndex, ADeletedOrUnknownKeyCannotBeTombstoned) {
 TEST(TreeIndex, TracesWhyAKeyIsNotFound) {
   std::vector<GuardRecord> records;
 
-  EXPECT_FALSE(three_keys().find("none", 6, Guards(&records)));
+  const ConditionTrace trace(&records);
+  EXPECT_FALSE(three_keys().find("none", 6));
 
   ASSERT_EQ(records.size(), 1U);
   EXPECT_EQ(records[0].description, "the key is in the key index");

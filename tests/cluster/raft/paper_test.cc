@@ -272,8 +272,7 @@ TEST(Paper52, ElectionTimeoutsAreRandomizedOverTheWholeInterval) {
   for (std::uint64_t entropy = 0; entropy < 30; ++entropy) {
     Raft raft = member({});
     answers(raft, message(MessageType::Heartbeat, 2, 1, 1));
-    static_cast<void>(
-        raft.step(Io{no_guards(), entropy, nullptr}, message(MessageType::Heartbeat, 2, 1, 2)));
+    static_cast<void>(raft.step(Io{entropy, nullptr}, message(MessageType::Heartbeat, 2, 1, 2)));
     int waited = 0;
     for (; raft.role() == RoleName::Follower; ++waited) ticks(raft, 1);
     seen.insert(waited);

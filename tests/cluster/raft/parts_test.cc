@@ -437,9 +437,9 @@ TEST(Raft, BootstrapCommitsOneConfChangeEntryPerPeer) {
 TEST(Why, TheExplanationOfARejectedVoteComparesTheTwoLogs) {
   Raft raft = member({.log = {1, 2}, .term = 2});
   std::vector<GuardRecord> records;
-  const Guards explaining(&records);
+  const ConditionTrace trace(&records);
 
-  static_cast<void>(raft.step(Io{explaining, 0, nullptr}, vote_request(2, 3, at(1, 9))));
+  static_cast<void>(raft.step(Io{0, nullptr}, vote_request(2, 3, at(1, 9))));
 
   const auto decided = std::ranges::find(records, "the candidate's log is at least as up to date",
                                          &GuardRecord::description);
@@ -453,9 +453,9 @@ TEST(Why, TheExplanationOfARejectedVoteComparesTheTwoLogs) {
 TEST(Why, TheExplanationOfAnUncommittedEntryCitesTheCurrentTermRule) {
   Raft raft = leader({.log = {1}, .term = 1});
   std::vector<GuardRecord> records;
-  const Guards explaining(&records);
+  const ConditionTrace trace(&records);
 
-  static_cast<void>(raft.step(Io{explaining, 0, nullptr}, acknowledgement(2, 2, 1)));
+  static_cast<void>(raft.step(Io{0, nullptr}, acknowledgement(2, 2, 1)));
 
   const auto decided = std::ranges::find(records, "the entry is of the leader's own term",
                                          &GuardRecord::description);
@@ -467,11 +467,11 @@ TEST(Why, RecordingExplanationsAndLoggingDoNotChangeRaftState) {
   Raft silent = leader({.log = {1, 1}, .term = 1});
   Raft talking = silent;
   std::vector<GuardRecord> records;
-  const Guards explaining(&records);
+  const ConditionTrace trace(&records);
   LogSink log;
   for (const Message& m : {acknowledgement(2, 2, 3), vote_request(3, 5, at(2, 3))}) {
     static_cast<void>(silent.step(Io{}, m));
-    static_cast<void>(talking.step(Io{explaining, 0, &log}, m));
+    static_cast<void>(talking.step(Io{0, &log}, m));
   }
 
   EXPECT_EQ(silent, talking);

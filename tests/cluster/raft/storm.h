@@ -72,7 +72,7 @@ class Storm {
 
   std::uint64_t draw();
   bool one_in(std::uint64_t n) { return draw() % n == 0; }
-  Io io() { return {no_guards(), draw(), nullptr}; }
+  Io io() { return {draw(), nullptr}; }
 
   void start(std::size_t i, const Storage& storage);
   template <class Action>

@@ -173,7 +173,7 @@ TEST(Apply, ChangesAreSeenByReadersOnlyWhenTheTransactionEnds) {
     const VolatileState& volatile_state = memory(world, 1);
     rpc::RangeRequest request;
     request.key = Blob("a");
-    return volatile_state.store.range(volatile_state.backend, request, Guards())->count;
+    return volatile_state.store.range(volatile_state.backend, request)->count;
   };
 
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& memory) {

@@ -74,8 +74,7 @@ TEST(Bootstrap, AMemberWithoutItsLogCannotStart) {
   sim::WorldConfig config;
   const ClusterPlan plan = plan_cluster(1, Version::V3_6);
   Member member(1, plan);
-  const Guards guards;
-  Effects effects(Nanos(0), 1, config.settings, guards, nullptr);
+  Effects effects(Nanos(0), 1, config.settings, nullptr);
   boot(effects, member);
   crash(member, {});
   for (const std::string& name : member.disk().list("member/wal")) {

@@ -128,14 +128,13 @@ TEST(Errors, AnUnknownTokenIsInvalid) {
   World world = elected();
   enable_auth(world);
   CallRequest call{.call = 900, .request = get_of("k"), .token = "ABCDEFGHIJKLMNOP.1"};
-  const Guards guards;
   std::vector<std::string> notes;
-  Effects effects(world.now(), 1, world.config().settings, guards, &notes);
+  Effects effects(world.now(), 1, world.config().settings, &notes);
   Member member = world.member(1);
   deliver(effects, member, Packet{client_address(5), member_address(1), Channel::Calls, call});
   const std::uint64_t no = member.running().next_handler - 1;
   const LaneId handler{.kind = LaneKind::Handler, .no = no, .choice = 0};
-  ASSERT_TRUE(readiness(member, handler, guards).enabled);
+  ASSERT_TRUE(readiness(member, handler).enabled);
   run(effects, member, handler);
   const HandlerLane* lane = member.running().handlers.find(no);
   ASSERT_NE(lane, nullptr);

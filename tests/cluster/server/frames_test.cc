@@ -71,9 +71,8 @@ TEST(Frames, FramesOfTwoWatchStreamsInterleaveOnOneConnection) {
     return streams.find(1)->queue.size() == 1 && streams.find(2)->queue.size() == 1;
   }));
   ASSERT_TRUE(world.perform(sim::ReleaseHold{lane(1, LaneKind::Transport, 1)}));
-  ASSERT_TRUE(run_until(world, [](const World& w) {
-    return !memory(w, 1).connections.find(1)->has_frame(Guards());
-  }));
+  ASSERT_TRUE(run_until(
+      world, [](const World& w) { return !memory(w, 1).connections.find(1)->has_frame(); }));
 
   std::vector<std::uint64_t> order;
   for (const sim::InFlight& message : world.network().channels().find(down)->queue) {

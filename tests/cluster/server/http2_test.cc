@@ -8,8 +8,6 @@
 namespace orrery::server {
 namespace {
 
-const Guards quiet;
-
 rpc::WatchResponse response_of(std::size_t bytes, std::int64_t revision = 2) {
   rpc::WatchResponse out;
   out.header.revision = revision;
@@ -29,7 +27,7 @@ Http2Connection opened(Http2Settings settings, std::uint64_t streams = 2) {
 
 std::vector<std::uint64_t> streams_of_frames(Http2Connection& connection) {
   std::vector<std::uint64_t> out;
-  while (connection.has_frame(quiet)) out.push_back(connection.take_frame().stream);
+  while (connection.has_frame()) out.push_back(connection.take_frame().stream);
   return out;
 }
 
@@ -41,7 +39,7 @@ TEST(Http2, AMessageIsSplitIntoFramesAndDeliveredWithTheLastFrame) {
 
   std::uint64_t bytes = 0;
   std::optional<rpc::WatchResponse> got;
-  while (connection.has_frame(quiet)) {
+  while (connection.has_frame()) {
     Frame frame = connection.take_frame();
     EXPECT_LE(frame.bytes, 100U);
     EXPECT_FALSE(got) << "nothing comes behind the last frame";
@@ -69,7 +67,7 @@ TEST(Http2, AnExhaustedStreamWindowBlocksOnlyThatStream) {
   connection.write(2, response_of(50));
 
   EXPECT_EQ(streams_of_frames(connection), (std::vector<std::uint64_t>{1, 2, 1}));
-  EXPECT_FALSE(connection.has_frame(quiet));
+  EXPECT_FALSE(connection.has_frame());
   EXPECT_EQ(connection.streams().find(1)->window, 0);
 
   connection.credit(1, 150);
@@ -82,18 +80,18 @@ TEST(Http2, AnExhaustedConnectionWindowBlocksAllStreams) {
   connection.write(1, response_of(70'000));
   connection.write(2, response_of(100));
   std::uint64_t bytes = 0;
-  while (connection.has_frame(quiet)) bytes += connection.take_frame().bytes;
+  while (connection.has_frame()) bytes += connection.take_frame().bytes;
   EXPECT_EQ(bytes, 65'535U);
 
   connection.credit(0, 20'000);
 
-  EXPECT_TRUE(connection.has_frame(quiet));
+  EXPECT_TRUE(connection.has_frame());
 }
 
 TEST(Http2, AStreamWithAnExhaustedWindowBuffersWritesUpToItsQuota) {
   Http2Connection connection = opened({.window = 100, .frame = 100}, 1);
   int written = 0;
-  while (connection.has_capacity(1, quiet) && written < 100) {
+  while (connection.has_capacity(1) && written < 100) {
     connection.write(1, response_of(30));
     ++written;
   }
@@ -101,7 +99,8 @@ TEST(Http2, AStreamWithAnExhaustedWindowBuffersWritesUpToItsQuota) {
   EXPECT_LT(written, 5);
 
   std::vector<GuardRecord> why;
-  EXPECT_FALSE(connection.has_capacity(1, Guards(&why)));
+  const ConditionTrace trace(&why);
+  EXPECT_FALSE(connection.has_capacity(1));
   ASSERT_EQ(why.size(), 1U);
   EXPECT_EQ(why[0].description, "the stream's write quota has room");
 }
@@ -119,10 +118,11 @@ TEST(Http2, ASmallMessageIsSentImmediatelyUnlessAnotherStreamHasDataQueued) {
 TEST(Http2, ABlockedStreamReportsItsFlowControlWindowAsTheReason) {
   Http2Connection connection = opened({.window = 10, .frame = 10}, 1);
   connection.write(1, response_of(30));
-  while (connection.has_frame(quiet)) connection.take_frame();
+  while (connection.has_frame()) connection.take_frame();
   std::vector<GuardRecord> why;
 
-  EXPECT_FALSE(connection.has_frame(Guards(&why)));
+  const ConditionTrace trace(&why);
+  EXPECT_FALSE(connection.has_frame());
 
   EXPECT_EQ(why.back().description, "the stream's window is open");
 }

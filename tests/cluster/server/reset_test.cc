@@ -71,7 +71,7 @@ TEST(ConnectionResets, ClosingAStreamWithQueuedFramesKeepsTheEventQueueConsisten
   hold(world, lane(1, LaneKind::Transport, kExternalClient));
   ASSERT_TRUE(world.perform(put("a", std::string(20'000, 'v'))));  // more than a frame
   ASSERT_TRUE(run_until(world, [](const World& w) {
-    return memory(w, 1).connections.find(kExternalClient)->has_frame(Guards());
+    return memory(w, 1).connections.find(kExternalClient)->has_frame();
   }));
 
   ASSERT_TRUE(world.perform(leaves(1)));

@@ -293,8 +293,7 @@ TEST(Snapshots, ADroppedSnapshotTimesOutAndIsResent) {
 
 TEST(Snapshots, ASnapshotThatDoesNotFitOnDiskLeavesNoFileAndIsReportedAsFailed) {
   const Settings settings;
-  const Guards guards;
-  Effects effects(Nanos(0), 1, settings, guards, nullptr);
+  Effects effects(Nanos(0), 1, settings, nullptr);
   Member member(1, plan_cluster(2, Version::V3_6));
   boot(effects, member);
   member.edit_disk().set_capacity(member.disk().used_bytes());
@@ -305,7 +304,7 @@ TEST(Snapshots, ASnapshotThatDoesNotFitOnDiskLeavesNoFileAndIsReportedAsFailed) 
       {member_address(2), member_address(1), Channel::Snapshot, CopyOnWrite<SnapshotPost>(post)});
 
   const LaneId receives{.kind = LaneKind::SnapReceive};
-  while (readiness(member, receives, guards).enabled) run(effects, member, receives);
+  while (readiness(member, receives).enabled) run(effects, member, receives);
 
   EXPECT_FALSE(member.disk().exists("member/snap/tmp"));
   ASSERT_EQ(effects.outbox().size(), 1U);

@@ -107,7 +107,6 @@ TEST(WorkedExamples, ALinearizableRead) {
 }
 
 TEST(WorkedExamples, AWatch) {
-  const Guards unrecorded;
   const watch::WatcherKey key{watch::StreamId(1), 0};
   watch::WatchStore store({.event_slots = 1});
   std::vector<mvccpb::Event> history;
@@ -116,14 +115,13 @@ TEST(WorkedExamples, AWatch) {
     history.push_back({.type = {}, .kv = {}, .prev_kv = {}});
     history.back().kv.key = Blob("a");
     history.back().kv.mod_revision = ++revision;
-    watch::NotifyPlan plan = store.begin_notify(revision, {history.back()}, unrecorded);
-    while (!plan.done()) store.notify_one(plan, unrecorded);
+    watch::NotifyPlan plan = store.begin_notify(revision, {history.back()});
+    while (!plan.done()) store.notify_one(plan);
   };
   const auto catch_up = [&] {
-    watch::SyncRound round = store.choose_unsynced(revision, -1, unrecorded);
-    store.give_events(round, {history.begin() + (round.min_revision - 2), history.end()},
-                      unrecorded);
-    while (!round.done()) store.send_one(round, unrecorded);
+    watch::SyncRound round = store.choose_unsynced(revision, -1);
+    store.give_events(round, {history.begin() + (round.min_revision - 2), history.end()});
+    while (!round.done()) store.send_one(round);
   };
   ExampleTable table{{"", "place", "min_revision", "revisions in the channel"}};
   const auto add = [&](const char* after) {
@@ -142,15 +140,15 @@ TEST(WorkedExamples, AWatch) {
   store.open_stream(key.stream);
   write(), write();
 
-  ASSERT_TRUE(store.watch(key.stream, request, revision, unrecorded));
+  ASSERT_TRUE(store.watch(key.stream, request, revision));
   add("the watch is created");
   catch_up(), add("a catch-up round");
   write(), add("put 4 finds the channel full, and is kept");
   write(), add("put 5 skips the victim");
   store.receive(key.stream);
   watch::VictimRound round = store.take_victims();
-  store.retry_one(round, unrecorded);
-  store.settle(round, revision, unrecorded);
+  store.retry_one(round);
+  store.settle(round, revision);
   add("the client reads, and the victim is retried");
   store.receive(key.stream);
   catch_up(), add("the client reads, and a round catches up");

@@ -8,8 +8,6 @@
 namespace orrery::watch {
 namespace {
 
-const Guards quiet;
-
 rpc::WatchCreateRequest watch_request(std::string_view key, std::string_view end = {},
                                       std::int64_t start = 0) {
   rpc::WatchCreateRequest out;
@@ -30,7 +28,7 @@ WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateReq
   WatchStore store;
   store.open_stream(StreamId(1));
   for (const auto& one : requests) {
-    EXPECT_TRUE(store.watch(StreamId(1), one, revision, quiet).has_value());
+    EXPECT_TRUE(store.watch(StreamId(1), one, revision).has_value());
   }
   return store;
 }
@@ -87,8 +85,8 @@ TEST(Explain, AgreesWithNotify) {
     if (one.match.accepted() && one.is_candidate) explained.push_back(one.watcher_key);
   }
   std::vector<WatcherKey> notified;
-  NotifyPlan plan = store.begin_notify(6, {event}, quiet);
-  while (!plan.done()) notified.push_back(store.notify_one(plan, quiet).watcher_key);
+  NotifyPlan plan = store.begin_notify(6, {event});
+  while (!plan.done()) notified.push_back(store.notify_one(plan).watcher_key);
 
   EXPECT_EQ(explained, notified);
 }
@@ -129,7 +127,7 @@ TEST(Explain, NamesAFewUnvisitedWatchersAndCountsTheRest) {
 
 TEST(Explain, TheStoreCountsTheCostOfMatchingEventsToWatchers) {
   WatchStore store = store_at(5, {watch_request("a"), watch_request("b"), watch_request("a", "c")});
-  (void)store.begin_notify(7, {put_at(6, "a"), put_at(7, "b")}, quiet);
+  (void)store.begin_notify(7, {put_at(6, "a"), put_at(7, "b")});
 
   EXPECT_EQ(store.match_cost(), (MatchCost{.looked_at = 4, .naive_scanned = 6}));
 }

@@ -18,8 +18,6 @@
 
 namespace orrery::watch {
 
-inline const Guards kQuiet;
-
 inline std::ostream& operator<<(std::ostream& out, Place place) {
   return out << to_text(place);
 }
@@ -157,13 +155,13 @@ class Member {
   // A whole write of this member: transaction, notify, all sends.
   void commit(const std::vector<Change>& changes) {
     NotifyPlan plan = begin(history.commit(changes));
-    while (!plan.done()) store.notify_one(plan, kQuiet);
+    while (!plan.done()) store.notify_one(plan);
   }
 
   // The member's revision follows the events, as at the end of a transaction.
   NotifyPlan begin(const std::vector<Event>& events) {
     if (!events.empty()) revision = events.front().kv.mod_revision;
-    return store.begin_notify(revision, events, kQuiet);
+    return store.begin_notify(revision, events);
   }
 
   // Another member's write: this one lags behind.
@@ -179,16 +177,16 @@ class Member {
   // -- the lanes
 
   SyncRound choose() {
-    SyncRound round = store.choose_unsynced(revision, history.values().compact_revision, kQuiet);
+    SyncRound round = store.choose_unsynced(revision, history.values().compact_revision);
     const bool scan = round.wants_scan();
-    store.give_events(
-        round, scan ? history.events(round.min_revision, round.current_revision) : empty_, kQuiet);
+    store.give_events(round,
+                      scan ? history.events(round.min_revision, round.current_revision) : empty_);
     return round;
   }
 
   void sync_round() {
     SyncRound round = choose();
-    while (!round.done()) store.send_one(round, kQuiet);
+    while (!round.done()) store.send_one(round);
   }
 
   // Gives whether anything moved.
@@ -196,9 +194,9 @@ class Member {
     VictimRound round = store.take_victims();
     while (!round.done()) {
       if (round.has_retry()) {
-        store.retry_one(round, kQuiet);
+        store.retry_one(round);
       } else if (round.has_settle()) {
-        store.settle(round, revision, kQuiet);
+        store.settle(round, revision);
       } else {
         store.put_back(round);
       }
@@ -211,7 +209,7 @@ class Member {
   Received request(std::uint64_t client, const rpc::WatchRequest& request) {
     Client& its = clients[client];
     its.transcript.emplace_back(request);
-    const Received out = on_request(its.stream, store, request, context(), kQuiet);
+    const Received out = on_request(its.stream, store, request, context());
     if (its.stream.unsent) push_control(its.stream);
     return out;
   }
@@ -219,7 +217,7 @@ class Member {
   // Registers a watch, sends out what answers it, and gives the answer.
   rpc::WatchResponse watch(std::uint64_t client, const rpc::WatchCreateRequest& create) {
     request(client, create);
-    take_control(clients[client].stream, kQuiet);
+    take_control(clients[client].stream);
     const rpc::WatchResponse created = clients[client].stream.outbox.front();
     read_outbox(client);
     return created;
@@ -227,7 +225,7 @@ class Member {
 
   bool choose_event(std::uint64_t client) {
     const auto previous = [&](const Blob& key, std::int64_t at) { return history.at(key, at); };
-    return take_event(clients[client].stream, store, context(), previous, kQuiet);
+    return take_event(clients[client].stream, store, context(), previous);
   }
 
   void read_outbox(std::uint64_t client) {
@@ -240,7 +238,7 @@ class Member {
     Client& its = clients[client];
     const std::size_t before = its.responses().size();
     read_outbox(client);
-    while (take_control(its.stream, kQuiet) || choose_event(client)) read_outbox(client);
+    while (take_control(its.stream) || choose_event(client)) read_outbox(client);
     std::vector<rpc::WatchResponse> all = its.responses();
     all.erase(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(before));
     return all;

@@ -115,12 +115,12 @@ void Simulation::compact() {
 
 void Simulation::step_notify() {
   if (!plan_) return;
-  if (!plan_->done()) note(member_.store.notify_one(*plan_, kQuiet));
+  if (!plan_->done()) note(member_.store.notify_one(*plan_));
   if (plan_->done()) plan_.reset();
 }
 
 void Simulation::step_sync() {
-  if (round_ && !round_->done()) note(member_.store.send_one(*round_, kQuiet));
+  if (round_ && !round_->done()) note(member_.store.send_one(*round_));
   if (round_ && round_->done()) return round_.reset();
   if (!locked() && !member_.store.unsynced().empty()) round_ = member_.choose();
 }
@@ -131,9 +131,9 @@ void Simulation::step_victims() {
     return;
   }
   if (victims_->has_retry()) {
-    note(member_.store.retry_one(*victims_, kQuiet));
+    note(member_.store.retry_one(*victims_));
   } else if (!locked() && victims_->has_settle()) {
-    member_.store.settle(*victims_, member_.revision, kQuiet);
+    member_.store.settle(*victims_, member_.revision);
   } else if (!locked() && victims_->has_put_back()) {
     member_.store.put_back(*victims_);
   }
@@ -189,7 +189,7 @@ void Simulation::step_receive_loop(std::uint64_t client) {
     push_control(stream);
   } else if (!locked() && !unread_[client].empty()) {
     const Received done =
-        on_request(stream, member_.store, unread_[client].front(), member_.context(), kQuiet);
+        on_request(stream, member_.store, unread_[client].front(), member_.context());
     if (done == Received::Done) unread_[client].pop_front();
   }
 }
@@ -203,14 +203,14 @@ void Simulation::step_send_loop(std::uint64_t client) {
   }
   switch (pick(5)) {
     case 0:
-      if (!locked()) tick_progress(its.stream, member_.store, member_.context(), kQuiet);
+      if (!locked()) tick_progress(its.stream, member_.store, member_.context());
       return;
     case 1:
     case 2:
-      if (!take_control(its.stream, kQuiet)) member_.choose_event(client);
+      if (!take_control(its.stream)) member_.choose_event(client);
       return;
     default:
-      if (!member_.choose_event(client)) take_control(its.stream, kQuiet);
+      if (!member_.choose_event(client)) take_control(its.stream);
       return;
   }
 }
@@ -219,7 +219,7 @@ void Simulation::step_send_loop(std::uint64_t client) {
 void Simulation::reconnect(std::uint64_t client) {
   if (locked()) return;
   closing_.insert(client);
-  if (!member_.store.close_stream(StreamId(client), kQuiet)) return;
+  if (!member_.store.close_stream(StreamId(client))) return;
   closing_.erase(client);
   std::erase(open_, client);
   const std::uint64_t successor = next_stream_++;

@@ -53,8 +53,8 @@ TEST(WatchStore, CancelTakesAWatcherOutOfItsGroup) {
   member.watch(1, create_range("a", "c", 1));
 
   for (const WatchId id : {0, 1}) {
-    EXPECT_EQ(member.store.cancel({StreamId(1), id}, kQuiet), Canceled::Done);
-    EXPECT_EQ(member.store.cancel({StreamId(1), id}, kQuiet), Canceled::Unknown);
+    EXPECT_EQ(member.store.cancel({StreamId(1), id}), Canceled::Done);
+    EXPECT_EQ(member.store.cancel({StreamId(1), id}), Canceled::Unknown);
     EXPECT_EQ(violated(member), "");
   }
   EXPECT_TRUE(member.store.watchers().empty());
@@ -65,14 +65,14 @@ TEST(WatchStore, ClosingAStreamRemovesItAndOnlyItsWatchers) {
   member.open(2);
   for (const std::uint64_t stream : {1U, 1U, 2U}) member.watch(stream, create("a"));
 
-  EXPECT_TRUE(member.store.close_stream(StreamId(1), kQuiet));
+  EXPECT_TRUE(member.store.close_stream(StreamId(1)));
 
   EXPECT_EQ(member.store.watchers().size(), 1U);
   EXPECT_EQ(member.store.streams().size(), 1U);
   EXPECT_EQ(violated(member), "");
   EXPECT_FALSE(member.store.has_event(StreamId(1)));
   EXPECT_FALSE(member.store.receive(StreamId(1)));
-  EXPECT_TRUE(member.store.close_stream(StreamId(1), kQuiet)) << "it is closed already";
+  EXPECT_TRUE(member.store.close_stream(StreamId(1))) << "it is closed already";
 }
 
 TEST(WatchStore, AWatchFromAFutureRevisionIsSyncedAndSkipsEarlierEvents) {
@@ -118,7 +118,7 @@ TEST(WatchStore, EachSendOfANotifyIsItsOwnStep) {
   member.watch(1, create("a"));
   NotifyPlan plan = member.begin(member.history.commit({{"a", "x"}}));
 
-  member.store.notify_one(plan, kQuiet);
+  member.store.notify_one(plan);
 
   EXPECT_EQ(min_revision_of(member, 0), 3);
   EXPECT_EQ(min_revision_of(member, 1), 2);
@@ -177,9 +177,9 @@ TEST(WatchStore, NotifyingSkipsAWatcherThatWasCanceledAfterThePlan) {
   Member member = member_with_stream();
   member.watch(1, create("a"));
   NotifyPlan plan = member.begin(member.history.commit({{"a", "x"}}));
-  member.store.cancel({StreamId(1), 0}, kQuiet);
+  member.store.cancel({StreamId(1), 0});
 
-  EXPECT_EQ(member.store.notify_one(plan, kQuiet).kind, SendKind::Gone);
+  EXPECT_EQ(member.store.notify_one(plan).kind, SendKind::Gone);
 }
 
 TEST(WatchStore, AWriteSkipsAVictimAndNotifiesTheOthers) {
@@ -278,10 +278,10 @@ TEST(WatchStore, AWriteDuringAVictimsRetryMovesItToUnsyncedAndLosesNoEvent) {
   member.read(1);
   VictimRound round = member.store.take_victims();
   EXPECT_EQ(place_of(member, 0), Place::Moving);
-  member.store.retry_one(round, kQuiet);
+  member.store.retry_one(round);
 
   member.put("a");
-  member.store.settle(round, member.revision, kQuiet);
+  member.store.settle(round, member.revision);
 
   EXPECT_EQ(place_of(member, 0), Place::Unsynced);
   member.settle();
@@ -299,13 +299,13 @@ TEST(WatchStore, CancelRemovesSyncedUnsyncedAndVictimWatchersButWaitsDuringARetr
   ASSERT_EQ(place_of(member, 0), Place::Victim);
 
   VictimRound round = member.store.take_victims();
-  EXPECT_EQ(member.store.cancel({StreamId(1), 0}, kQuiet), Canceled::Busy);
-  member.store.retry_one(round, kQuiet);
+  EXPECT_EQ(member.store.cancel({StreamId(1), 0}), Canceled::Busy);
+  member.store.retry_one(round);
   member.store.put_back(round);
 
   for (WatchId id = 0; id < 3; ++id) {
-    EXPECT_EQ(member.store.cancel({StreamId(1), id}, kQuiet), Canceled::Done) << id;
-    EXPECT_EQ(member.store.cancel({StreamId(1), id}, kQuiet), Canceled::Unknown) << id;
+    EXPECT_EQ(member.store.cancel({StreamId(1), id}), Canceled::Done) << id;
+    EXPECT_EQ(member.store.cancel({StreamId(1), id}), Canceled::Unknown) << id;
   }
   EXPECT_FALSE(member.store.has_victims());
   EXPECT_EQ(violated(member), "");
@@ -358,7 +358,7 @@ TEST(WatchStore, CatchingUpScansFromTheOldestRevisionThatAChosenWatcherNeeds) {
   for (int i = 0; i < 5; ++i) member.put("a");
   for (const std::int64_t start : {5, 4, 2, 6}) member.watch(1, create("a", start));
 
-  EXPECT_EQ(member.store.choose_unsynced(6, 3, kQuiet).min_revision, 4) << "2 is compacted";
+  EXPECT_EQ(member.store.choose_unsynced(6, 3).min_revision, 4) << "2 is compacted";
 }
 
 TEST(WatchStore, CatchingUpSkipsAWatcherThatWasCanceledDuringTheRound) {
@@ -366,9 +366,9 @@ TEST(WatchStore, CatchingUpSkipsAWatcherThatWasCanceledDuringTheRound) {
   member.put("a");
   member.watch(1, create("a", 1));
   SyncRound round = member.choose();
-  member.store.cancel({StreamId(1), 0}, kQuiet);
+  member.store.cancel({StreamId(1), 0});
 
-  EXPECT_EQ(member.store.send_one(round, kQuiet).kind, SendKind::Gone);
+  EXPECT_EQ(member.store.send_one(round).kind, SendKind::Gone);
 }
 
 TEST(WatchStore, ACatchUpBatchHoldsAtMostAThousandRevisionsAndTheCurrentOneInItsHeader) {
@@ -429,7 +429,7 @@ TEST(WatchStore, AWatcherWithoutEventsIsSyncedWithoutASend) {
   member.watch(1, create("b", 1));
 
   SyncRound round = member.choose();
-  const Sent sent = member.store.send_one(round, kQuiet);
+  const Sent sent = member.store.send_one(round);
 
   EXPECT_EQ(sent.kind, SendKind::NothingToSend);
   EXPECT_EQ(place_of(member, 0), Place::Synced);
@@ -516,24 +516,24 @@ TEST(WatchStore, ProgressForAllNeedsEveryWatcherOfTheStreamInSync) {
   Member member = member_with_stream();
   member.open(2);
   member.put("a");
-  EXPECT_FALSE(member.store.progress_all(StreamId(1), 2, kQuiet)) << "no watcher";
+  EXPECT_FALSE(member.store.progress_all(StreamId(1), 2)) << "no watcher";
   member.watch(1, create("a"));
   member.watch(2, create("a", 1));  // another stream's does not count
-  EXPECT_TRUE(member.store.progress_all(StreamId(1), 2, kQuiet));
+  EXPECT_TRUE(member.store.progress_all(StreamId(1), 2));
   member.watch(1, create("a", 1));
 
-  EXPECT_FALSE(member.store.progress_all(StreamId(1), 2, kQuiet));
+  EXPECT_FALSE(member.store.progress_all(StreamId(1), 2));
 
   member.settle();
-  EXPECT_TRUE(member.store.progress_all(StreamId(1), 2, kQuiet));
+  EXPECT_TRUE(member.store.progress_all(StreamId(1), 2));
 }
 
 TEST(WatchStore, ProgressForAFutureWatchBeginsAtItsStartRevision) {
   Member member = member_with_stream();
   member.watch(1, create("a", 3));
 
-  EXPECT_FALSE(member.store.progress({StreamId(1), 0}, 2, kQuiet));
-  EXPECT_TRUE(member.store.progress({StreamId(1), 0}, 3, kQuiet));
+  EXPECT_FALSE(member.store.progress({StreamId(1), 0}, 2));
+  EXPECT_TRUE(member.store.progress({StreamId(1), 0}, 3));
 }
 
 TEST(WatchStore, AFutureWatchBlocksProgressForItsWholeStream) {
@@ -541,8 +541,8 @@ TEST(WatchStore, AFutureWatchBlocksProgressForItsWholeStream) {
   member.watch(1, create("a"));
   member.watch(1, create("a", 9));
 
-  EXPECT_FALSE(member.store.progress_all(StreamId(1), member.revision, kQuiet));
-  EXPECT_TRUE(member.store.progress({StreamId(1), 0}, member.revision, kQuiet));
+  EXPECT_FALSE(member.store.progress_all(StreamId(1), member.revision));
+  EXPECT_TRUE(member.store.progress({StreamId(1), 0}, member.revision));
 }
 
 TEST(WatchStore, AProgressNotificationIsDroppedOnAFullChannelAndTheWatcherStaysSynced) {
@@ -550,7 +550,7 @@ TEST(WatchStore, AProgressNotificationIsDroppedOnAFullChannelAndTheWatcherStaysS
   member.watch(1, create("a"));
   member.put("a");
 
-  EXPECT_TRUE(member.store.progress({StreamId(1), 0}, member.revision, kQuiet));
+  EXPECT_TRUE(member.store.progress({StreamId(1), 0}, member.revision));
 
   EXPECT_EQ(place_of(member, 0), Place::Synced);
   EXPECT_EQ(brief(member.read(1)), "PUT a@2");
@@ -597,12 +597,12 @@ TEST(WatchStore, ClosingAStreamCancelsItsWatchersAndWaitsForTheOneBeingRetried) 
   member.put("a");
   VictimRound round = member.store.take_victims();
 
-  EXPECT_FALSE(member.store.close_stream(StreamId(1), kQuiet));
-  EXPECT_FALSE(member.store.watch(StreamId(1), create("c"), 3, kQuiet));
-  member.store.retry_one(round, kQuiet);
+  EXPECT_FALSE(member.store.close_stream(StreamId(1)));
+  EXPECT_FALSE(member.store.watch(StreamId(1), create("c"), 3));
+  member.store.retry_one(round);
   member.store.put_back(round);
 
-  EXPECT_TRUE(member.store.close_stream(StreamId(1), kQuiet));
+  EXPECT_TRUE(member.store.close_stream(StreamId(1)));
   EXPECT_TRUE(member.store.watchers().empty());
   EXPECT_TRUE(member.store.streams().empty());
 }
@@ -613,7 +613,8 @@ TEST(WatchStore, ARejectedEventIsTracedWithTheWatchersMinRevAndTheEventRevision)
   std::vector<GuardRecord> records;
 
   const auto events = member.history.commit({{"a", "1"}});
-  member.store.begin_notify(2, events, Guards(&records));
+  const ConditionTrace trace(&records);
+  member.store.begin_notify(2, events);
 
   ASSERT_EQ(records.size(), 1U);
   EXPECT_FALSE(records[0].held);

@@ -81,7 +81,7 @@ TEST(WatchStream, APermissionErrorIsPassedOnVerbatimAsTheCancelReason) {
   context.permission_error =
       "rpc error: code = PermissionDenied desc = etcdserver: permission denied";
 
-  on_request(member.clients[1].stream, member.store, create("a"), context, kQuiet);
+  on_request(member.clients[1].stream, member.store, create("a"), context);
 
   expect_refused(*member.clients[1].stream.unsent, context.permission_error);
 }
@@ -162,7 +162,7 @@ TEST(WatchStream, ACancelWaitsWhileItsWatcherIsBeingRetried) {
   VictimRound round = member.store.take_victims();
 
   EXPECT_EQ(member.request(1, rpc::WatchCancelRequest{0}), Received::Busy);
-  member.store.retry_one(round, kQuiet);
+  member.store.retry_one(round);
   member.store.put_back(round);
 
   EXPECT_EQ(member.request(1, rpc::WatchCancelRequest{0}), Received::Done);
@@ -231,7 +231,7 @@ TEST(WatchStream, TheTickerReportsOnlyWatchesIdleForAWholeInterval) {
   member.watch(1, request);
   member.watch(1, create("b"));
   Stream& stream = member.clients[1].stream;
-  const auto tick = [&] { tick_progress(stream, member.store, member.context(), kQuiet); };
+  const auto tick = [&] { tick_progress(stream, member.store, member.context()); };
 
   tick();
   const auto idle = member.read(1);
@@ -294,11 +294,11 @@ TEST(WatchStream, AFullControlChannelBlocksTheReceiveLoop) {
   Member member = member_with_stream();
   for (std::uint64_t i = 0; i < kControlSlots; ++i) member.request(1, create("a"));
   Stream& stream = member.clients[1].stream;
-  on_request(stream, member.store, create("a"), member.context(), kQuiet);
+  on_request(stream, member.store, create("a"), member.context());
 
   EXPECT_FALSE(push_control(stream));
   EXPECT_TRUE(stream.unsent);
-  take_control(stream, kQuiet);
+  take_control(stream);
 
   EXPECT_TRUE(push_control(stream));
   EXPECT_FALSE(stream.unsent);

@@ -52,13 +52,12 @@ class ClientFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Effects effects(now, 1, settings_, guards_, &notes);
+    server::Effects effects(now, 1, settings_, &notes);
     act(effects);
     for (server::Packet& packet : effects.outbox()) sent_.push_back(std::move(packet));
   }
 
   server::Settings settings_;
-  Guards guards_;
   std::vector<server::Packet> sent_;
 };
 

@@ -42,13 +42,12 @@ class StreamFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Effects effects(Nanos(1'000), 1, settings_, guards_, nullptr);
+    server::Effects effects(Nanos(1'000), 1, settings_, nullptr);
     act(effects);
     for (Packet& packet : effects.outbox()) sent_.push_back(std::move(packet));
   }
 
   server::Settings settings_;
-  Guards guards_;
   std::vector<Packet> sent_;
 };
 

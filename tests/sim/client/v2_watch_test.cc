@@ -39,13 +39,12 @@ class PollFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Effects effects(Nanos(1'000), 1, settings_, guards_, nullptr);
+    server::Effects effects(Nanos(1'000), 1, settings_, nullptr);
     act(effects);
     for (Packet& packet : effects.outbox()) sent_.push_back(std::move(packet));
   }
 
   server::Settings settings_;
-  Guards guards_;
   std::vector<Packet> sent_;
 };
 

@@ -247,9 +247,8 @@ OrderedMap<watch::StreamId, watch::WatchStream>& streams(WatchStore& store) {
 WatchStore watched() {
   WatchStore out;
   out.open_stream(kStream);
-  const Guards quiet;
   for (const auto& request : {watch_of("a", "c", 0), watch_of("b", "d", 0), watch_of("a", "", 2)}) {
-    EXPECT_TRUE(out.watch(kStream, request, kRevision, quiet));
+    EXPECT_TRUE(out.watch(kStream, request, kRevision));
   }
   return out;
 }

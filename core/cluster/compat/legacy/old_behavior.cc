@@ -4,15 +4,14 @@
 
 namespace orrery::server {
 
-Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user,
-                             const Guards& guards) {
-  return auth.may_administer(user, guards);
+Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user) {
+  return auth.may_administer(user);
 }
 
 Result<void> old_may_grant(const auth::AuthStore& auth, const auth::AuthInfo& user,
-                           const rpc::LeaseRequest& request, const Guards& guards) {
+                           const rpc::LeaseRequest& request) {
   if (!holds_alternative<rpc::LeaseGrantRequest>(request)) return {};
-  return auth.is_authenticated(user, guards);
+  return auth.is_authenticated(user);
 }
 
 Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& backend,

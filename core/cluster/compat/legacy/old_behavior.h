@@ -17,10 +17,9 @@
 namespace orrery::server {
 
 // Before GrantAndCompactCheckedOnArrival, these two checks ran when the entry was applied.
-Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user,
-                             const Guards& guards);
+Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user);
 Result<void> old_may_grant(const auth::AuthStore& auth, const auth::AuthInfo& user,
-                           const rpc::LeaseRequest& request, const Guards& guards);
+                           const rpc::LeaseRequest& request);
 
 // Before CheckpointSkipsMissingLeases, a checkpoint entry failed at the first lease that no longer existed.
 Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& backend,

@@ -14,13 +14,9 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
   const auto here = term(previous.index);
   // By induction, a matching previous entry proves that the logs match up to it. Without the check, new entries would
   // follow those of a deposed leader, and both would be committed (section 5.3).
-  const bool matches =
-      io.guards.rule(SafetyRule::LogConsistencyCheck, here == previous.term,
-                     "the log holds the entry before the new ones, with the same term",
-                     {{"index", previous.index},
-                      {"term sent", previous.term},
-                      {"term here", here.value_or(Term(0))},
-                      {"last index", last_index()}});
+  /// True if the log holds the entry before the new ones, with the same term. Shows `previous.index`,
+  /// `here.value_or(Term(0))`, `last_index()`.
+  const bool matches = by_rule(SafetyRule::LogConsistencyCheck, here == previous.term);
   if (!here || !matches) return std::nullopt;
   const Index last_new = previous.index + entries.size();
   const Index conflict = find_conflict(io, entries);
@@ -34,7 +30,7 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
     append(io, entries.subspan(conflict - previous.index - 1));
   }
   // Entries after the new ones are unchecked and may be a deposed leader's, so they must not commit (Figure 2).
-  const Index checked = io.guards.rule(SafetyRule::CommitOnlyMatching) ? last_new : last_index();
+  const Index checked = follows(SafetyRule::CommitOnlyMatching) ? last_new : last_index();
   commit_to(std::min(leader_commit, checked));
   return last_new;
 }
@@ -45,10 +41,10 @@ Index Log::find_conflict(const Io& io, std::span<const raftpb::Entry> entries) c
     // The message may be a delayed duplicate. Rewriting a matching entry would drop all later ones, which this member
     // may have acknowledged and the leader may have committed (Figure 2).
     const bool matches = has({entry.term, entry.index});
-    if (matches && io.guards.rule(SafetyRule::KeepMatchingEntries)) continue;
+    if (matches && follows(SafetyRule::KeepMatchingEntries)) continue;
     if (entry.index <= last_index()) {
       // A conflicting entry that stayed would be committed in place of the leader's (section 5.3).
-      if (!io.guards.rule(SafetyRule::TruncateConflicts)) continue;
+      if (!follows(SafetyRule::TruncateConflicts)) continue;
       say(io, LogLevel::Info,
           "found conflict at index {} [existing term: {}, conflicting term: {}]", entry.index,
           term_or_zero(entry.index), entry.term);

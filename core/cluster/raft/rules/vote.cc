@@ -21,24 +21,15 @@ void on_vote_request(State& raft, const Io& io, const Message& m) {
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;
   // A second vote in one term could complete a second majority, and elect a second leader (section 5.2). Learners vote
   // too, because the candidate may know of their promotion before they do (etcd #10998).
-  const bool can_vote =
-      io.guards.rule(SafetyRule::OneVotePerTerm, repeated || free || future,
-                     "this member is still free to vote for this candidate in this term",
-                     {{"vote", raft.vote},
-                      {"leader", raft.known_leader()},
-                      {"candidate", m.from},
-                      {"candidate's term", m.term},
-                      {"term", raft.term}});
+  /// True if this member is still free to vote for this candidate in this term. Shows `raft.vote`,
+  /// `raft.known_leader()`, `m.from`, `m.term`, `raft.term`.
+  const bool can_vote = by_rule(SafetyRule::OneVotePerTerm, repeated || free || future);
   const EntryId last = raft.log.last_entry();
   // Every majority includes a member that has all committed entries. If that member voted for a candidate with an
   // older log, the winner would overwrite them (section 5.4.1).
+  /// True if the candidate's log is at least as up to date. Shows `last.term`, `last.index`.
   const bool up_to_date =
-      io.guards.rule(SafetyRule::ElectionRestriction, raft.log.is_up_to_date({m.log_term, m.index}),
-                     "the candidate's log is at least as up to date",
-                     {{"candidate's last term", m.log_term},
-                      {"candidate's last index", m.index},
-                      {"last term", last.term},
-                      {"last index", last.index}});
+      by_rule(SafetyRule::ElectionRestriction, raft.log.is_up_to_date({m.log_term, m.index}));
   const bool granted = can_vote && up_to_date;
   answer_vote(raft, io, m, granted);
   // The answer is only queued: it leaves after this vote is on disk (ready.h). Restarting the timer gives the candidate

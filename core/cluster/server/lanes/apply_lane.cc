@@ -36,10 +36,8 @@ ApplyPhase apply_loop(Context& context, ApplyLane& lane) {
       if (is_snapshot_next(lane)) return begin_job(context);
       const raftpb::Entry entry = begin_entry(context, lane);
       // A restart replays the log. Applying an entry twice would create revisions that no peer has (etcd #11651).
-      const bool is_new =
-          context.rule(SafetyRule::SkipAppliedEntries, entry.index > memory.consistent,
-                       "the entry is newer than the consistent index",
-                       {{"entry index", entry.index}, {"consistent index", memory.consistent}});
+      /// True if the entry is newer than the consistent index.
+      const bool is_new = by_rule(SafetyRule::SkipAppliedEntries, entry.index > memory.consistent);
       if (!is_new) return skip_entry(context, entry);  // to Applied
       return plan_entry(context, entry);               // to TakeTx, or to Applied if it is refused
     }
@@ -98,7 +96,7 @@ Readiness apply_readiness(const ConstContext& context) {
     case ApplyPhase::Install: return readiness(context, *lane.install);
     case ApplyPhase::Decide: return decide_readiness(context);
     case ApplyPhase::AwaitSnapshot:
-      return ready_if(context.guards(context.memory.snapshot.jobs.empty(), "the snapshot is made"));
+      return ready_if(guards(context.memory.snapshot.jobs.empty(), "the snapshot is made"));
     case ApplyPhase::Commit:
     case ApplyPhase::CommitFirst:
     case ApplyPhase::CommitMerge:
@@ -120,8 +118,8 @@ namespace {
 Readiness begin_readiness(const ConstContext& context) {
   const ApplyLane& lane = context.memory.apply;
   if (lane.jobs.empty() && !context.memory.snap_send.asked.empty()) return kReady;
-  if (!context.guards(!lane.jobs.empty(), "a committed entry waits to be applied",
-                      {{"applied index", context.memory.applied}})) {
+  /// Go on only if a committed entry waits to be applied. Shows `context.memory.applied`.
+  if (lane.jobs.empty()) {
     return kBlocked;
   }
   if (is_snapshot_next(lane) || current_entry(lane).type == raftpb::EntryType::Normal)
@@ -157,9 +155,8 @@ void set_applying_index(Context& context, const raftpb::Entry& entry) {
   VolatileState& memory = context.memory;
   memory.applying = entry.index;
   memory.applying_term = entry.term;
-  context.trace_values({{"entry", entry.index.value()}});
-  // etcd #13766: a commit that runs before this entry takes the lock saves the entry's index without its changes, and
-  // a restart skips the entry.
+  /// Bug #13766: a commit that runs before this entry takes the lock saves the entry's index without its changes, and a
+  /// restart skips the entry. Shows `entry.index`.
   if (context.has_bug(Bug::CiHookUsesApplyingEntry)) memory.advance_consistent_index();
 }
 
@@ -196,7 +193,7 @@ ApplyPhase skip_entry(Context& context, const raftpb::Entry& entry) {
 Writes make_one_change(Context& context, ApplyLane& lane) {
   if (!is_key_value_request(lane)) return change_other(context);
   VolatileState& memory = context.memory;
-  const auto step = memory.store.step(memory.backend, lane.txn, context.guards);
+  const auto step = memory.store.step(memory.backend, lane.txn);
   if (!step) {
     if (context.has_bug(Bug::TxnEndBeforePanic)) bug_commit_half_of_txn(context);
     context.panic(step.error().detail);
@@ -211,12 +208,12 @@ Writes make_one_change(Context& context, ApplyLane& lane) {
 void find_synced_watchers(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
   const std::vector<mvccpb::Event> events = mvcc::events_of(lane.txn.txn);
-  lane.notify = memory.watches.begin_notify(lane.txn.txn.revision(), events, context.guards);
+  lane.notify = memory.watches.begin_notify(lane.txn.txn.revision(), events);
   notify_v2_watches(context, events);
 }
 
 void send_to_one_watcher(Context& context, ApplyLane& lane) {
-  const watch::Sent sent = context.memory.watches.notify_one(lane.notify, context.guards);
+  const watch::Sent sent = context.memory.watches.notify_one(lane.notify);
   touch_stream_of(context, sent.watcher_key.stream);
   note_sent(context, sent);
 }

@@ -46,7 +46,7 @@ bool run_frame(Context& context, CommitFrame& frame) {
       return false;
     case CommitPhase::SyncMeta:
       must(context, disk.fsync(kDbPath), "cannot commit tx: sync meta");
-      context.memory.backend.finish_commit(context.guards);
+      context.memory.backend.finish_commit();
       context.memory.consistent_on_disk = frame.consistent;
       return true;
   }

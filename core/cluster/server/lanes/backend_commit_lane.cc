@@ -9,8 +9,8 @@ Readiness commit_readiness(const ConstContext& context) {
   const CommitLane& lane = context.memory.commit;
   if (lane.commit) return readiness(context, *lane.commit);
   // A tick with nothing to commit has no effect, so it is not simulated.
-  if (!context.guards(context.memory.backend.pending() > 0, "changes are pending in the batch",
-                      {{"pending", context.memory.backend.pending()}})) {
+  /// Go on only if changes are pending in the batch.
+  if (context.memory.backend.pending() <= 0) {
     return kBlocked;
   }
   if (!batch_tx_is_free(context)) return kBlocked;

@@ -110,7 +110,7 @@ bool no_snapshot_is_open(const ConstContext& context) {
   if (!context.has_correction(Correction::DefragWaitsForSnapshots)) return true;
   for (const auto& [no, handler] : context.memory.handlers) {
     if (handler.phase == HandlerLane::Phase::SnapshotSend)
-      return context.guards(false, "no client is downloading a snapshot");
+      return guards(false, "no client is downloading a snapshot");
   }
   return true;
 }

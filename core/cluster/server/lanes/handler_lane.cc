@@ -133,9 +133,8 @@ bool token_can_be_known(const ConstContext& context, const HandlerLane& handler)
     return true;
   }
   const auto index = auth::token_index(handler.token);
-  return context.guards(!index || Index(*index) <= context.memory.applied,
-                        "the entry that made the token is applied",
-                        {{"entry", index.value_or(0)}, {"applied", context.memory.applied}});
+  /// True if the entry that made the token is applied. Shows `index.value_or(0)`.
+  return !index || Index(*index) <= context.memory.applied;
 }
 
 }  // namespace
@@ -147,16 +146,16 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
   switch (handler.phase) {
     case HandlerPhase::Propose:
       // As in etcd, a proposal waits until a leader is known.
-      return context.guards(context.memory.raft.leader() != NodeId(0), "a leader is known",
-                            {{"term", context.memory.raft.term()}})
+      return guards(context.memory.raft.leader() != NodeId(0), "a leader is known",
+                    {{"term", context.memory.raft.term()}})
                  ? kReady
                  : ready_at(handler.deadline);
     case HandlerPhase::WaitApply:
-      context.guards(false, "apply has handed over the answer",
-                     {{"request id", handler.request_id}, {"applied", context.memory.applied}});
+      guards(false, "apply has handed over the answer",
+             {{"request id", handler.request_id}, {"applied", context.memory.applied}});
       return ready_at(handler.deadline);
     case HandlerPhase::WaitRead:
-      context.guards(handler.woken, "the read lane has released this reader");
+      guards(handler.woken, "the read lane has released this reader");
       return ready_if(handler.woken);
     case HandlerPhase::Admit:
       if (handler.is_of_client() && !client_port_is_open(context))
@@ -165,11 +164,11 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
     case HandlerPhase::Renew: return renew_readiness(context, handler);
     case HandlerPhase::WaitRevoked: return wait_revoked_readiness(context, handler);
     case HandlerPhase::Forward:
-      return context.guards(context.memory.seen_leader != NodeId(0), "a leader is known")
+      return guards(context.memory.seen_leader != NodeId(0), "a leader is known")
                  ? kReady
                  : ready_at(handler.deadline);
     case HandlerPhase::WaitPeer:
-      context.guards(false, "the leader has answered", {{"asked", handler.forwarded_to.no}});
+      guards(false, "the leader has answered", {{"asked", handler.forwarded_to.no}});
       return ready_at(handler.retry_at);
     case HandlerPhase::CatchUp: return catch_up_readiness(context, handler);
     case HandlerPhase::WaitLeader: return ready_at(handler.retry_at);

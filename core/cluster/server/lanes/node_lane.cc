@@ -27,7 +27,7 @@ raft::Io raft_io(Context& context) {
   const std::uint64_t entropy =
       context.effects.draw(Purpose::ElectionTimeout, context.member.no(),
                            combine(context.memory.raft.term().value(), context.member.restarts()));
-  return {.guards = context.guards, .entropy = entropy, .log = nullptr};
+  return {.entropy = entropy, .log = nullptr};
 }
 
 // The rest of the server learns of a change only when the Raft lane takes the next Ready (see_leadership).
@@ -132,14 +132,16 @@ bool is_forwarded(raftpb::MessageType type) {
 
 bool accepts_sender(Context& context, std::uint32_t sender, NodeId sender_id) {
   const bool removed = context.memory.membership.removed().contains(sender_id);
-  if (context.guards(!removed, "the sender was never removed from the cluster")) return true;
+  /// True if the sender was never removed from the cluster.
+  if (!removed) return true;
   context.send(member_address(sender), Channel::General, RemovedNotice{sender_id});
   return false;
 }
 
 void receive_removed(Context& context, const RemovedNotice& notice) {
   const bool is_meant = notice.member == context.member.id();
-  if (!context.guards(is_meant, "the removal notice names this member")) return;
+  /// Go on only if the removal notice names this member.
+  if (!is_meant) return;
   if (!context.memory.node.stop_at) context.memory.node.stop_at = context.now();
 }
 
@@ -147,7 +149,7 @@ void receive_removed(Context& context, const RemovedNotice& notice) {
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
   // A member that reuses another's address receives messages meant for that one, and must drop them (etcd #17078).
   if (!context.has_bug(Bug::AcceptMsgForOtherId) &&
-      !context.guards(message.to == context.member.id(), "the message is for this member")) {
+      !guards(message.to == context.member.id(), "the message is for this member")) {
     return;
   }
   if (!accepts_sender(context, sender, message.from)) return;

@@ -39,7 +39,7 @@ struct NodeLane {
 Readiness node_readiness(const ConstContext& context);
 void run_node(Context& context);
 
-// Returns what every call into Raft needs: the guards, and a random number for its next election timeout.
+// Returns what every call into Raft needs: a random number for its next election timeout.
 raft::Io raft_io(Context& context);
 // Must follow every call into Raft. If the leader has changed, it rechecks the handlers, which may be waiting for one.
 void after_raft(Context& context);

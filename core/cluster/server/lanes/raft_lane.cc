@@ -57,7 +57,7 @@ RaftPhase raft_loop(Context& context, RaftLane& lane) {
       const wal::Next next = write_to_wal(context, *lane.ready);
       if (next == wal::Next::Cut) return await_disk(context, lane, RaftPhase::WalCut);
       // The leader counts this member's reply as a durable copy, which a power failure must not erase (Figure 2).
-      if (next == wal::Next::Sync && context.rule(SafetyRule::FsyncBeforeReply))
+      if (next == wal::Next::Sync && follows(SafetyRule::FsyncBeforeReply))
         return await_disk(context, lane, RaftPhase::WalSync);
       return skip_fsync(context, lane);  // to Append: a new commit index alone need not be durable
     }
@@ -97,8 +97,7 @@ Readiness raft_readiness(const ConstContext& context) {
   const RaftLane& lane = context.memory.raft_lane;
   switch (lane.phase) {
     case RaftPhase::TakeReady:
-      return ready_if(
-          context.guards(context.memory.raft.has_ready(), "raft has something to be done"));
+      return ready_if(guards(context.memory.raft.has_ready(), "raft has something to be done"));
     case RaftPhase::SyncSnap:
     case RaftPhase::SyncRecord:
     case RaftPhase::WalSync:
@@ -106,14 +105,13 @@ Readiness raft_readiness(const ConstContext& context) {
     case RaftPhase::SyncState: return ready_at(lane.due);
     case RaftPhase::RecordSnap:
     case RaftPhase::WalWrite:
-      return ready_if(
-          context.guards(context.memory.snapshot.phase != SnapshotLane::Phase::SyncRecord,
-                         "nobody else writes to the log"));
+      return ready_if(guards(context.memory.snapshot.phase != SnapshotLane::Phase::SyncRecord,
+                             "nobody else writes to the log"));
     case RaftPhase::Append:
-      return ready_if(context.guards(
-          context.memory.apply.jobs_done >= lane.wait_conf_job,
-          "the configuration change is applied",
-          {{"apply job", lane.wait_conf_job}, {"done", context.memory.apply.jobs_done}}));
+      return ready_if(
+          guards(context.memory.apply.jobs_done >= lane.wait_conf_job,
+                 "the configuration change is applied",
+                 {{"apply job", lane.wait_conf_job}, {"done", context.memory.apply.jobs_done}}));
     case RaftPhase::Demote:
     case RaftPhase::LeaderSend:
     case RaftPhase::SaveSnap:
@@ -278,9 +276,9 @@ bool has_snapshot(const RaftLane& lane) {
 // beyond the end of the log, and the member cannot start (etcd #10219).
 bool writes_state_first(const Context& context, const RaftLane& lane) {
   if (!writes_wal(lane)) return false;
-  context.trace_values({{"snapshot", lane.ready->snapshot.index.value()}});
+  /// Bug: TODO. Shows `lane.ready->snapshot.index`.
   if (context.has_bug(Bug::WalHardstateBeforeSnapshot)) return true;
-  return !context.rule(SafetyRule::SnapshotBeforeHardState);
+  return !follows(SafetyRule::SnapshotBeforeHardState);
 }
 
 RaftPhase begin_leader_snapshot(const Context& context, const RaftLane& lane) {
@@ -352,28 +350,27 @@ constexpr std::size_t kMaxInFlightSnapshots = 16;
 // Raft's MsgSnap has only metadata, so it waits until the apply lane has attached the backend file.
 void ask_for_merge(Context& context, const raftpb::Message& message) {
   Sequence<raftpb::Message>& requested = context.memory.snap_send.asked;
-  const bool has_capacity =
-      context.guards(requested.size() < kMaxInFlightSnapshots,
-                     "the queue of snapshots to send has room", {{"asked", requested.size()}});
+  /// True if the queue of snapshots to send has room.
+  const bool has_capacity = requested.size() < kMaxInFlightSnapshots;
   if (has_capacity) requested.push_back(message);
 }
 
 // -- What happens only when a safety rule is off
 
-void apply_uncommitted_without_rule(const Context& context, raft::Ready& ready) {
+void apply_uncommitted_without_rule(const Context& /*context*/, raft::Ready& ready) {
   // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).
-  if (!ready.entries.empty() && !context.rule(SafetyRule::ApplyOnlyCommitted)) {
+  if (!ready.entries.empty() && !follows(SafetyRule::ApplyOnlyCommitted)) {
     std::ranges::copy(ready.entries, std::back_inserter(ready.committed_entries));
   }
 }
 
 raftpb::HardState state_to_persist(const Context& context, raftpb::HardState state) {
   // A member that restarted in an earlier term would let a deposed leader commit over its successor (Figure 2).
-  if (!context.rule(SafetyRule::PersistTerm)) {
+  if (!follows(SafetyRule::PersistTerm)) {
     state.term = context.memory.raft.log().last_entry().term;
   }
   // A member that forgot its vote could vote again in the same term (Figure 2).
-  if (!context.rule(SafetyRule::PersistVote)) state.vote = raft::kNobody;
+  if (!follows(SafetyRule::PersistVote)) state.vote = raft::kNobody;
   return state;
 }
 

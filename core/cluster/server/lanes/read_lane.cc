@@ -66,20 +66,18 @@ Readiness read_readiness(const ConstContext& context) {
   const ReadLane& lane = context.memory.read;
   switch (lane.phase) {
     case ReadPhase::SendReadIndex:
-      return ready_if(context.guards(!lane.waiting.empty(), "a linearizable read waits"));
+      return ready_if(guards(!lane.waiting.empty(), "a linearizable read waits"));
     case ReadPhase::WaitIndex:
       if (lane.leader_changed) return kReady;
-      if (context.guards(answer_for(context.memory) != nullptr,
-                         "raft has answered with a read index")) {
+      /// True if raft has answered with a read index.
+      if (answer_for(context.memory) != nullptr) {
         return kReady;
       }
       return ready_at(std::min(lane.retry_at, lane.give_up_at));
     case ReadPhase::WaitApplied:
       // Until then, the store may lack writes that other members have acknowledged (thesis 6.4).
-      return ready_if(
-          context.rule(SafetyRule::ReadWaitsForApply, context.memory.applied >= lane.index,
-                       "the applied index has reached the read index",
-                       {{"applied", context.memory.applied}, {"read index", lane.index}}));
+      /// True if the applied index has reached the read index.
+      return ready_if(by_rule(SafetyRule::ReadWaitsForApply, context.memory.applied >= lane.index));
     case ReadPhase::Release: return kReady;
   }
   return kBlocked;
@@ -116,7 +114,7 @@ std::optional<Index> take_answer(VolatileState& memory) {
 // has to look at the other again. Otherwise an answer that rests on an old heartbeat reply is served (etcd #21375).
 bool take_leader_change(const Context& context, ReadLane& lane) {
   const bool has_changed = std::exchange(lane.leader_changed, false);
-  context.trace_values({{"leader_changed", has_changed}});
+  /// Bug: TODO. Shows `has_changed`.
   if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) return false;
   return has_changed;
 }
@@ -164,7 +162,7 @@ Blob context_of(std::uint64_t id) {
 // and with it newer reads, on a leader that has since been deposed (etcd #20418).
 std::uint64_t next_id(Context& context) {
   std::vector<std::uint64_t>& ids = context.memory.read.ids;
-  context.trace_values({{"earlier tries", ids.size()}});
+  /// Bug: TODO. Shows `ids.size()`.
   if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
   ids.push_back(++context.memory.next_request_id);
   return ids.back();
@@ -177,10 +175,8 @@ bool may_ask(const Context& context) {
   const raft::Raft& raft = context.memory.raft;
   const bool alone = raft.is_leader() && raft.cluster().is_singleton();
   const raft::Log& log = raft.log();
-  return context.guards(
-      !alone || log.term_or_zero(log.committed()) == raft.term(),
-      "the only voter has committed an entry of its own term",
-      {{"term of the last committed", log.term_or_zero(log.committed())}, {"term", raft.term()}});
+  /// True if the only voter has committed an entry of its own term.
+  return !alone || log.term_or_zero(log.committed()) == raft.term();
 }
 
 // Returns the case that the select takes, or nothing if only the retry timer has fired.

@@ -47,7 +47,7 @@ void replace_store(Context& context, InstallFrame& frame) {
   recover_store(context);
   acquire_watch_mutex(context, LaneKind::Apply);
   // The snapshot's writes were never applied here, so synced watchers must read them from history (etcd's Restore).
-  if (context.rule(SafetyRule::ResyncAfterSnapshot)) memory.watches.restore();
+  if (follows(SafetyRule::ResyncAfterSnapshot)) memory.watches.restore();
   release_watch_mutex(context);
   arm_watch_loops(context);
   release_batch_tx(context);
@@ -133,9 +133,8 @@ std::string_view to_text(InstallFrame::Phase phase) {
 Readiness readiness(const ConstContext& context, const InstallFrame& frame) {
   if (frame.phase == InstallPhase::Rename) {
     const std::uint64_t job = context.memory.apply.jobs.front()->no;
-    const bool persisted = context.guards(
-        context.memory.raft_lane.persisted_job >= job, "the raft lane has it on disk",
-        {{"job", job}, {"persisted", context.memory.raft_lane.persisted_job}});
+    /// True if the raft lane has it on disk.
+    const bool persisted = context.memory.raft_lane.persisted_job >= job;
     if (!persisted) return kBlocked;
     if (context.has_bug(Bug::DefragUnlockedVsSnapshot) && bug_ignores_defrag_lock(context)) {
       return kReady;

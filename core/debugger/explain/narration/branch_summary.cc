@@ -259,7 +259,7 @@ std::vector<server::Packet> sent_into_cuts(const sim::World& before, const sim::
   if (!may_send || before.network().cuts().empty() || sim::reads_large_store(before, action))
     return sent;
   sim::World world = before;
-  if (!world.perform_guarded(action, Guards(), nullptr, &sent)) return {};
+  if (!world.perform_guarded(action, nullptr, nullptr, &sent)) return {};
   std::erase_if(sent, [&](const server::Packet& one) {
     return one.from.kind != one.to.kind || !before.network().is_cut(one.from, one.to) ||
            sim::is_heartbeat(one.payload);

@@ -58,7 +58,8 @@ Obstacle stopped_lane(const sim::World& world, std::uint32_t no, const server::L
 Obstacle lock_obstacle(const sim::World& world, std::uint32_t no, const server::LaneId& lane,
                        int depth) {
   std::vector<GuardRecord> guards;
-  const bool can_run = server::readiness(world.member(no), lane, Guards(&guards)).enabled;
+  const bool can_run =
+      with_conditions(guards, [&] { return server::readiness(world.member(no), lane).enabled; });
   if (can_run || guards.empty() || guards.back().held || depth == 0) return {};
   const GuardRecord& guard = guards.back();
   const auto owner = narration::lock_owner(guard);

@@ -141,7 +141,7 @@ std::optional<Decision> decision_at(sim::Timeline& timeline, std::size_t step) {
   out.step = step;
   const sim::Action action = timeline.action_before(step);
   sim::World after = out.world;
-  if (!after.perform_guarded(action, Guards(&out.guards), nullptr)) return std::nullopt;
+  if (!after.perform_guarded(action, &out.guards, nullptr)) return std::nullopt;
   const narration::StepScene scene(out.world, action, after);
   if (!scene.runs()) return std::nullopt;
   out.member = scene.member;

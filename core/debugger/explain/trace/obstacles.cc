@@ -220,7 +220,7 @@ Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
     const server::LaneId lane{.kind = server::LaneKind::Handler, .no = number};
     const Obstacle obstacle = lane_obstacle(world, no, lane);
     std::vector<GuardRecord> guards;
-    server::readiness(world.member(no), lane, Guards(&guards));
+    with_conditions(guards, [&] { return server::readiness(world.member(no), lane); });
     if (obstacle.empty() && !guards.empty() && !guards.back().held) {
       return {text("n{}'s handler waits until {}.", no, guards.back().description)};
     }

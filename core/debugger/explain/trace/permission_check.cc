@@ -99,8 +99,8 @@ class Lookups {
   void add(PermissionType type, const KeyRange& keys, std::string purpose = {}) {
     const auth::AuthStore& auth = memory_.auth;
     const Result<void> allowed = type == PermissionType::Write
-                                     ? auth.may_write(auth_info_, keys.key, keys.range_end, guards_)
-                                     : auth.may_read(auth_info_, keys.key, keys.range_end, guards_);
+                                     ? auth.may_write(auth_info_, keys.key, keys.range_end)
+                                     : auth.may_read(auth_info_, keys.key, keys.range_end);
     Access& out = all_.emplace_back();
     out.type = type;
     out.keys = keys;
@@ -174,7 +174,6 @@ class Lookups {
   const server::VolatileState& memory_;
   auth::AuthInfo auth_info_;
   bool has_function_;
-  Guards guards_;
   std::vector<Access> all_;
 };
 

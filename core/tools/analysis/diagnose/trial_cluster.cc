@@ -21,10 +21,9 @@ TrialCluster::TrialCluster() : settings_(trial_settings()) {
 
 template <class Work>
 void TrialCluster::step(Process& process, Work work) {
-  const Guards quiet;
   server::Member& member = process.member;
   // Each member needs other random election timeouts, although all have the address n1.
-  server::Effects effects(now_, member.id().value(), settings_, quiet, nullptr);
+  server::Effects effects(now_, member.id().value(), settings_, nullptr);
   active_ = process.directory;
   ++steps_;
   work(effects, member);
@@ -89,13 +88,12 @@ void TrialCluster::deliver(Letter letter) {
 }
 
 Nanos TrialCluster::run_lanes(Nanos limit) {
-  const Guards quiet;
   Nanos next = limit;
   for (Process& process : processes_) {
     if (!process.member.up()) continue;
     for (const server::LaneId& lane : server::lanes(process.member)) {
       if (!process.member.up()) break;
-      const server::Readiness ready = server::readiness(process.member, lane, quiet);
+      const server::Readiness ready = server::readiness(process.member, lane);
       if (!ready.enabled) continue;
       next = std::min(next, std::max(ready.due, now_));
       if (ready.due > now_) continue;

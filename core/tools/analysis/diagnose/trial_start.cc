@@ -73,8 +73,7 @@ server::ClusterPlan trial_plan(const DirectoryScan& one, std::span<const Directo
 // Calls work(effects, entry being applied). Returns false, having recorded why, if the server stops.
 template <class Work>
 bool TrialStart::run(const DirectoryScan& one, Work work) {
-  const Guards quiet;
-  server::Effects effects(Nanos(0), 0, settings_, quiet, nullptr);
+  server::Effects effects(Nanos(0), 0, settings_, nullptr);
   Index entry;
   try {
     work(effects, entry);

@@ -59,7 +59,7 @@ class Environment {
   template <class Action>
   auto run(NodeId id, Action action) {
     const Printing printing{*this};
-    return action(member(id).raft, raft::Io{raft::no_guards(), 0, &log_});
+    return action(member(id).raft, raft::Io{0, &log_});
   }
 
   // -- the operations of etcd's test harness

@@ -57,12 +57,13 @@ bool read_outcome_count(const Json& site, std::string_view name, OutcomeCount& t
 
 CoverageReport coverage_of(const debugger::LineCounts& counts) {
   CoverageReport report;
+  if (!are_conditions_traced()) return report;
   for (const debugger::EmbeddedSource& source : debugger::embedded_sources()) {
     const debugger::SourceFile& file = *debugger::source_file(source.path);
     for (const debugger::SourceSite& site : file.guards()) {
       const debugger::Executions executions = counts.of(site);
-      debugger::SourceCondition condition = file.condition_at(site);
-      ConditionCoverage one{site.file, site.first_line, std::move(condition.sentence)};
+      const code_outline::MarkedCondition& condition = file.condition_at(site);
+      ConditionCoverage one{site.file, site.first_line, condition.sentence};
       if (condition.code != "false") one.times_true = executions.count - executions.false_count;
       if (condition.code != "true") one.times_false = executions.false_count;
       report.push_back(std::move(one));
@@ -84,6 +85,7 @@ bool add_coverage(CoverageReport& sum, const CoverageReport& more) {
 }
 
 std::string coverage_text(const CoverageReport& report) {
+  if (!are_conditions_traced()) return text("coverage: {}\n", kConditionsUnavailable);
   std::string lines;
   for (const ConditionCoverage& one : report) {
     const std::vector<std::string> missing = missing_outcomes(one);

@@ -42,12 +42,12 @@ class WatchFixture {
     rpc::WatchCreateRequest request;
     request.key = Blob(key);
     request.start_revision = from;
-    return {kStream, store.watch(kStream, request, kNow, Guards()).value_or(-1)};
+    return {kStream, store.watch(kStream, request, kNow).value_or(-1)};
   }
 
   watch::SyncRound round() {
-    watch::SyncRound out = store.choose_unsynced(kNow, -1, Guards());
-    if (!out.done()) store.give_events(out, events_from(out.min_revision), Guards());
+    watch::SyncRound out = store.choose_unsynced(kNow, -1);
+    if (!out.done()) store.give_events(out, events_from(out.min_revision));
     return out;
   }
 
@@ -55,7 +55,7 @@ class WatchFixture {
   void catch_up() {
     for (int i = 0; i < 10 && !store.unsynced().empty(); ++i) {
       watch::SyncRound now = round();
-      for (int sends = 0; sends < 10 && !now.done(); ++sends) store.send_one(now, Guards());
+      for (int sends = 0; sends < 10 && !now.done(); ++sends) store.send_one(now);
     }
   }
 
@@ -91,9 +91,9 @@ class WatchFixture {
   void retry_victims() {
     for (watch::VictimRound round = store.take_victims(); !round.done();) {
       if (round.has_retry()) {
-        store.retry_one(round, Guards());
+        store.retry_one(round);
       } else if (round.has_settle()) {
-        store.settle(round, kNow, Guards());
+        store.settle(round, kNow);
       } else {
         store.put_back(round);
       }
@@ -106,7 +106,7 @@ std::string result_mismatch(WatchStore& store, watch::SyncRound& round, watch::S
                             std::string_view situation) {
   if (round.done()) return "The function removed more than one watcher from the round.";
   const watch::Sent expected{round.sends.front().who, right};
-  const watch::Sent sent = store.send_one(round, Guards());
+  const watch::Sent sent = store.send_one(round);
   if (sent == expected) return "";
   if (sent.kind == right) return text("{}. The function returned another watcher.", situation);
   return text(R"({}. Expected the result "{}", but the function returned "{}" (requirement {}).)",
@@ -206,8 +206,8 @@ std::string future_watcher() {
 std::string compacted_watcher() {
   WatchFixture fixture;
   fixture.add(3);
-  watch::SyncRound round = fixture.store.choose_unsynced(kNow, 5, Guards());
-  if (fixture.store.send_one(round, Guards()).kind == watch::SendKind::NoticeSent) return "";
+  watch::SyncRound round = fixture.store.choose_unsynced(kNow, 5);
+  if (fixture.store.send_one(round).kind == watch::SendKind::NoticeSent) return "";
   return "A watcher's history was compacted. Expected send_notice() to cancel it, as in the "
          "starter "
          "code.";
@@ -219,7 +219,7 @@ std::string served_watcher() {
   fixture.add(3);
   watch::SyncRound late = fixture.round();
   watch::SyncRound early = late;
-  fixture.store.send_one(early, Guards());
+  fixture.store.send_one(early);
   if (!fixture.store.unsynced().empty()) return "";  // that costs another point
   return result_mismatch(fixture.store, late, watch::SendKind::Gone,
                          "A watcher of the round is no longer unsynced");
@@ -230,11 +230,11 @@ std::string gone_watcher() {
   const WatcherKey first = fixture.add(3);
   fixture.add(4);
   watch::SyncRound round = fixture.round();
-  (void)fixture.store.cancel(first, Guards());
+  (void)fixture.store.cancel(first);
   std::string failure = result_mismatch(fixture.store, round, watch::SendKind::Gone,
                                         "A watcher of the round was canceled");
   if (!failure.empty()) return failure;
-  for (int i = 0; i < 10 && !round.done(); ++i) fixture.store.send_one(round, Guards());
+  for (int i = 0; i < 10 && !round.done(); ++i) fixture.store.send_one(round);
   const std::string delivered = fixture.pending_revisions();
   if (round.done() && delivered == "4, 5, 6") {
     failure = served_watcher();

@@ -5,9 +5,9 @@
 
 namespace orrery::watch {
 
-Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
+Sent WatchStore::send_one(SyncRound& round) {
   // Watchers whose history was compacted are canceled first.
-  if (!round.notices.empty()) return send_notice(round, guards);
+  if (!round.notices.empty()) return send_notice(round);
   const PendingSend next = round.sends.front();
   round.sends.drop_front(1);
   Watcher* watcher = watchers_.edit(next.who);
@@ -17,7 +17,7 @@ Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
     move(next.who, *watcher, Place::Synced);
     return {next.who, SendKind::NothingToSend};
   }
-  const SendKind kind = deliver(next.who, *watcher, next.events, round.current_revision, guards);
+  const SendKind kind = deliver(next.who, *watcher, next.events, round.current_revision);
   move(next.who, *watcher, Place::Synced);
   return {next.who, kind};
 }

@@ -6,9 +6,9 @@
 namespace orrery::mvcc {
 
 void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& /*rules*/, const Guards& guards) {
-  if (guards(!index.generations().empty(), "an earlier record of this key was already restored",
-             {{"row", row.revision.main}})) {
+             const Rules& /*rules*/) {
+  /// True if an earlier record of this key was already restored. Shows `row.revision.main`.
+  if (!index.generations().empty()) {
     if (!row.tombstone) return index.put(row.revision);
     std::ignore = index.tombstone(row.revision);
   } else if (row.tombstone) {

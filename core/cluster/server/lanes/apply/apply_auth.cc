@@ -47,15 +47,14 @@ Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
 Result<void> require_user(const Context& context, const auth::AuthInfo& user) {
   const auth::AuthStore& auth = context.memory.auth;
   if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers))
-    return auth.is_authenticated(user, context.guards);
-  if (!auth.enabled() || context.guards(!user.username.empty(), "the request names a user"))
-    return {};
+    return auth.is_authenticated(user);
+  if (!auth.enabled() || guards(!user.username.empty(), "the request names a user")) return {};
   return fail(Errc::UserEmpty);
 }
 
 Result<void> require_root(const Context& context, const auth::AuthInfo& user) {
   const auth::AuthStore& auth = context.memory.auth;
-  const auto allowed = auth.may_administer(user, context.guards);
+  const auto allowed = auth.may_administer(user);
   if (allowed || user.username.empty() || auth.users().contains(user.username)) return allowed;
   if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers)) return allowed;
   return fail(Errc::UserNotFound);
@@ -65,14 +64,13 @@ Result<void> require_root(const Context& context, const auth::AuthInfo& user) {
 Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
                          const rpc::TxnRequest& txn) {
   for (const rpc::Compare& compare : txn.compare) {
-    const auto allowed =
-        context.memory.auth.may_read(user, compare.key, compare.range_end, context.guards);
+    const auto allowed = context.memory.auth.may_read(user, compare.key, compare.range_end);
     if (!allowed) return allowed;
   }
   for (const auto* branch : {&txn.success, &txn.failure}) {
     for (const rpc::RequestOp& op : *branch) {
       // Otherwise a user could wrap any forbidden operation in a transaction (etcd's checkTxnReqsPermission).
-      if (!context.rule(SafetyRule::CheckTxnPermissions)) continue;
+      if (!follows(SafetyRule::CheckTxnPermissions)) continue;
       const auto allowed = may_run_op(context, user, op);
       if (!allowed) return allowed;
     }
@@ -83,7 +81,7 @@ Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
 // Using a lease requires write permission on all its keys, since they expire together.
 Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
   for (const Blob& key : context.memory.lessor.keys_of(id)) {
-    const auto allowed = context.memory.auth.may_write(user, key, {}, context.guards);
+    const auto allowed = context.memory.auth.may_write(user, key, {});
     if (!allowed) return allowed;
   }
   return {};
@@ -93,24 +91,24 @@ namespace {
 
 Result<void> may_range(const Context& context, const auth::AuthInfo& user,
                        const rpc::RangeRequest& range) {
-  return context.memory.auth.may_read(user, range.key, range.range_end, context.guards);
+  return context.memory.auth.may_read(user, range.key, range.range_end);
 }
 
 Result<void> may_put(const Context& context, const auth::AuthInfo& user,
                      const rpc::PutRequest& put) {
   const auth::AuthStore& auth = context.memory.auth;
-  auto allowed = auth.may_write(user, put.key, {}, context.guards);
+  auto allowed = auth.may_write(user, put.key, {});
   if (allowed) allowed = may_write_lease_keys(context, user, put.lease);
-  if (allowed && put.prev_kv) allowed = auth.may_read(user, put.key, {}, context.guards);
+  if (allowed && put.prev_kv) allowed = auth.may_read(user, put.key, {});
   return allowed;
 }
 
 Result<void> may_delete(const Context& context, const auth::AuthInfo& user,
                         const rpc::DeleteRangeRequest& erase) {
   const auth::AuthStore& auth = context.memory.auth;
-  auto allowed = auth.may_write(user, erase.key, erase.range_end, context.guards);
+  auto allowed = auth.may_write(user, erase.key, erase.range_end);
   if (allowed && erase.prev_kv) {
-    allowed = auth.may_read(user, erase.key, erase.range_end, context.guards);
+    allowed = auth.may_read(user, erase.key, erase.range_end);
   }
   return allowed;
 }
@@ -135,12 +133,12 @@ Result<void> may_run_op(const Context& context, const auth::AuthInfo& user,
 Result<void> may_put_in_txn(const Context& context, const auth::AuthInfo& user,
                             const rpc::PutRequest& put) {
   const auth::AuthStore& auth = context.memory.auth;
-  auto allowed = auth.may_write(user, put.key, {}, context.guards);
+  auto allowed = auth.may_write(user, put.key, {});
   if (context.release_does(Change::TxnPutLeaseNeedsWrite) && allowed) {
     allowed = may_write_lease_keys(context, user, put.lease);
   }
   if (context.release_does(Change::TxnPutPrevKvNeedsRead) && allowed && put.prev_kv) {
-    allowed = auth.may_read(user, put.key, {}, context.guards);
+    allowed = auth.may_read(user, put.key, {});
   }
   return allowed;
 }
@@ -149,14 +147,13 @@ Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user
                               const rpc::LeaseRequest& request) {
   const auth::AuthStore& auth = context.memory.auth;
   if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
-    if (context.release_does(Change::RootMayRevokeAnyLease) &&
-        auth.may_administer(user, context.guards)) {
+    if (context.release_does(Change::RootMayRevokeAnyLease) && auth.may_administer(user)) {
       return {};
     }
     return may_write_lease_keys(context, user, revoke->id);
   }
   if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
-    return old_may_grant(auth, user, request, context.guards);
+    return old_may_grant(auth, user, request);
   return {};
 }
 
@@ -180,7 +177,7 @@ Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& auth_
 
 Result<void> may_compact(const Context& context, const auth::AuthInfo& user) {
   if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
-    return old_may_compact(context.memory.auth, user, context.guards);
+    return old_may_compact(context.memory.auth, user);
   return {};
 }
 

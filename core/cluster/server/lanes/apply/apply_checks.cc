@@ -18,11 +18,11 @@ bool takes_space(const Context& context, const rpc::Request& request);
 Result<void> may_apply(const Context& context, const rpc::InternalRequest& request) {
   const Alarms& alarms = context.memory.alarms;
   if (is_blocked_when_corrupt(request.request) &&
-      !context.guards(!alarms.any(rpc::AlarmType::Corrupt), "no CORRUPT alarm is active")) {
+      !guards(!alarms.any(rpc::AlarmType::Corrupt), "no CORRUPT alarm is active")) {
     return fail(Errc::CorruptCluster);
   }
   if (takes_space(context, request.request) &&
-      !context.guards(!alarms.any(rpc::AlarmType::NoSpace), "no NOSPACE alarm is active")) {
+      !guards(!alarms.any(rpc::AlarmType::NoSpace), "no NOSPACE alarm is active")) {
     return fail(Errc::NoSpace);
   }
   if (context.has_bug(Bug::LeaseRevokeWithoutRootToken) &&

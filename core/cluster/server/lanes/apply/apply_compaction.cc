@@ -14,8 +14,7 @@ void schedule_compaction(Context& context) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
   const auto& request = get<rpc::CompactionRequest>(lane.request.request);
-  const auto job =
-      memory.store.schedule_compaction(memory.backend, request.revision, context.guards);
+  const auto job = memory.store.schedule_compaction(memory.backend, request.revision);
   if (!job) {
     lane.error = job.error();
   } else {

@@ -27,14 +27,14 @@ void change_members(const Context& context, Membership& members, const raftpb::C
 }
 
 void store_member(Context& context, const raftpb::ConfChange& change, bool was_member) {
-  context.trace_values({{"was_member", was_member}});
-  // etcd #19557: an existing member's record is never rewritten, so a learner's promotion is not stored.
+  /// Bug #19557: an existing member's record is never rewritten, so a learner's promotion is not stored. Shows
+  /// `was_member`.
   if (context.has_bug(Bug::MemberUpdateNotOverwritten) && was_member &&
       change.type != raftpb::ConfChangeType::RemoveNode) {
     return;
   }
   // A restart reads the member list from the backend and skips this entry, so the change would be lost.
-  if (context.rule(SafetyRule::PersistMembership)) write_member_record(context, change.node_id);
+  if (follows(SafetyRule::PersistMembership)) write_member_record(context, change.node_id);
 }
 
 void apply_to_backend(Context& context, const raftpb::ConfChange& change) {
@@ -76,7 +76,7 @@ const Membership& members_to_validate(const Context& context, bool is_new) {
 Result<void> validate_change(const Context& context, const raftpb::ConfChange& change,
                              bool is_new) {
   return members_to_validate(context, is_new)
-      .validate(change, context.settings().members.max_learners, context.guards);
+      .validate(change, context.settings().members.max_learners);
 }
 
 // The log begins with one change for each initial member. Those members are in the backend already, except on a member

@@ -12,7 +12,7 @@ namespace orrery::server {
 // A grant is proposed like a put, so every member stores the lease. Only the primary lessor starts its time.
 Result<rpc::Response> grant_lease(Context& context, const rpc::LeaseGrantRequest& request) {
   VolatileState& memory = context.memory;
-  const auto allowed = memory.lessor.may_grant(request.id, request.ttl, context.guards);
+  const auto allowed = memory.lessor.may_grant(request.id, request.ttl);
   if (!allowed) return fail(allowed.error());
   rpc::LeaseGrantResponse out;
   out.id = request.id;
@@ -26,7 +26,7 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
   if (kv.lease == LeaseId(0) && lessor.items().empty()) return;
   // A key that stayed attached after a put without a lease would be deleted when that lease ends (etcd's put).
   const bool drops_lease = kv.lease == LeaseId(0) && !mvcc::is_tombstone(kv);
-  if (drops_lease && !context.rule(SafetyRule::DetachOverwrittenKey)) return;
+  if (drops_lease && !follows(SafetyRule::DetachOverwrittenKey)) return;
   lessor.attach(kv.key, mvcc::is_tombstone(kv) ? LeaseId(0) : kv.lease);
 }
 
@@ -34,17 +34,17 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
 ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
-  if (!context.guards(memory.lessor.find(request.id) != nullptr, "the lease exists",
-                      {{"lease", request.id}})) {
+  /// Go on only if the lease exists.
+  if (memory.lessor.find(request.id) == nullptr) {
     return refuse(lane, fail(Errc::LeaseNotFound).value());
   }
   lane.work = ApplyLane::Work::Revocation;
   lane.keys = {};
   std::vector<Blob> keys = memory.lessor.keys_of(request.id);
-  context.trace_values({{"keys", keys.size()}});
+  /// Bug: TODO. Shows `keys.size()`.
   if (context.has_bug(Bug::LeaseRevokeUnsorted)) bug_shuffle_keys(context, keys);
   // Nothing else ever deletes these keys, so a dead client would hold its lock forever (etcd's lessor.Revoke).
-  if (!context.rule(SafetyRule::RevokeDeletesKeys)) keys.clear();
+  if (!follows(SafetyRule::RevokeDeletesKeys)) keys.clear();
   for (const Blob& key : keys) lane.keys.push_back(key);
   lane.txn = {};
   lane.txn.txn = memory.store.begin_write();
@@ -73,7 +73,8 @@ Writes revoke_next(Context& context) {
 void promote_lessor(Context& context) {
   VolatileState& memory = context.memory;
   // Renewals do not go through the log. A second member that counted time would miss them (etcd's lessor.Promote).
-  if (!context.rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(memory), "this member leads")) {
+  /// Go on only if this member leads.
+  if (!by_rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(memory))) {
     return;
   }
   memory.lessor.promote(context.now(), context.settings().raft.election_timeout());

@@ -43,7 +43,7 @@ ApplyPhase plan_request(Context& context, const rpc::InternalRequest& request) {
   const bool is_awaited = context.memory.waiters.contains(request.id);
   context.memory.apply.request_id = request.id;
   if (only_reads(request.request) && !is_awaited) return ApplyPhase::Applied;
-  context.trace_values({{"is_awaited", is_awaited}});
+  /// Bug: TODO. Shows `is_awaited`.
   if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited) {
     return check_and_plan(context, bug_strip_ranges(request));
   }
@@ -69,7 +69,7 @@ ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request)
 ApplyPhase plan_operations(Context& context, const rpc::Request& request) {
   VolatileState& memory = context.memory;
   const auto lease_known = [&](LeaseId id) { return memory.lessor.find(id) != nullptr; };
-  auto plan = memory.store.plan(memory.backend, request, lease_known, context.guards);
+  auto plan = memory.store.plan(memory.backend, request, lease_known);
   if (!plan) {
     if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
     return refuse(memory.apply, plan.error());

@@ -18,8 +18,8 @@ bool fits_quota(const Context& context, const rpc::Request& request) {
   if (quota < 0 || (cost == 0 && !holds_alternative<rpc::TxnRequest>(request))) return true;
   if (context.release_does(Change::TxnsWithoutPutsSkipQuota) && cost == 0) return true;
   const auto size = static_cast<std::int64_t>(context.memory.backend.size());
-  return context.guards(size + cost < quota, "the request fits the backend's quota",
-                        {{"size", size}, {"cost", cost}, {"quota", quota}});
+  /// True if the request fits the backend's quota.
+  return size + cost < quota;
 }
 
 // An entry over the quota has been applied all the same, so that the members stay equal.

@@ -99,7 +99,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
       Overloaded{
           [&](const rpc::AuthEnableRequest&) {
             context.memory.apply.force_commit = true;
-            return done<rpc::AuthEnableResponse>(store.enable(rows, context.guards));
+            return done<rpc::AuthEnableResponse>(store.enable(rows));
           },
           [&](const rpc::AuthDisableRequest&) {
             context.memory.apply.force_commit = true;

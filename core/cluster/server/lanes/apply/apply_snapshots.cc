@@ -33,8 +33,7 @@ ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane) {
     case ApplyPhase::Decide: {  // waits until Raft's storage has every applied entry
       const bool to_disk = wants_snapshot_on_disk(memory, context.settings(), context.behavior());
       // A restart replays only the log after the snapshot, so the backend must have everything before it (section 7).
-      if (to_disk && context.rule(SafetyRule::BackendBeforeSnapshot))
-        return ApplyPhase::CommitFirst;
+      if (to_disk && follows(SafetyRule::BackendBeforeSnapshot)) return ApplyPhase::CommitFirst;
       return make_snapshot(context);
     }
 
@@ -67,9 +66,8 @@ ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane) {
 // A snapshot is taken of Raft's storage, which the Raft lane may still be filling.
 Readiness decide_readiness(const ConstContext& context) {
   const Index stored = context.memory.raft.storage().last_index();
-  return ready_if(context.guards(stored >= context.memory.applied,
-                                 "raft's storage has all that is applied",
-                                 {{"stored", stored}, {"applied", context.memory.applied}}));
+  return ready_if(guards(stored >= context.memory.applied, "raft's storage has all that is applied",
+                         {{"stored", stored}, {"applied", context.memory.applied}}));
 }
 
 // A follower may need a snapshot while there is nothing to apply. etcd gives its apply loop an empty job for that.

@@ -11,9 +11,8 @@ namespace orrery::server {
 bool must_save_index(const EndingEntry& entry, const switches::BugSet& bugs) {
   using switches::Bug;
   const bool changes_auth = get_if<rpc::AuthRequest>(entry.request) != nullptr && !entry.is_refused;
-  bugs.trace_values({{"entry", entry.index.value()}});
-  // etcd #11651: an auth change reaches the disk without its index. A restart applies it again, which leaves this
-  // member's auth revision ahead of the others'.
+  /// Bug #11651: an auth change reaches the disk without its index. A restart applies it again, which leaves this
+  /// member's auth revision ahead of the others'. Shows `entry.index`.
   if (bugs.has_bug(Bug::AuthOpsSkipCiSave) && changes_auth) return false;
   return entry.changed_keys > 0 || changes_auth;
 }

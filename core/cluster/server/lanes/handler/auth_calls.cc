@@ -32,10 +32,8 @@ NextPhase login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
     }
 
     case HandlerPhase::Confirm: {
-      const bool is_current =
-          context.guards(handler.password_revision == auth.revision(),
-                         "the auth revision has not changed since the password was checked",
-                         {{"checked at", handler.password_revision}, {"now", auth.revision()}});
+      /// True if the auth revision has not changed since the password was checked.
+      const bool is_current = handler.password_revision == auth.revision();
       return is_current ? HandlerPhase::Answer : HandlerPhase::CheckPassword;
     }
 

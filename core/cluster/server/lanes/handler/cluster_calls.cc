@@ -132,13 +132,12 @@ bool may_add(const Context& context) {
     needed = (voters + 1) / 2 + 1;
   }
   const std::size_t connected = connected_voters(context);
-  return context.guards(connected >= needed, "enough voters have been connected for 5 seconds",
-                        {{"connected", connected}, {"needed", needed}});
+  /// True if enough voters have been connected for 5 seconds.
+  return connected >= needed;
 }
 
 // A member that was never connected may be removed, because no quorum depends on it.
 bool may_remove(const Context& context, NodeId id) {
-  const Guards& guards = context.guards;
   const rpc::Member* member = context.memory.membership.find(id);
   const bool has_external_peers = context.settings().members.others_outside;
   bool is_met = has_external_peers || is_leader(context.memory)
@@ -147,11 +146,12 @@ bool may_remove(const Context& context, NodeId id) {
   if (is_met && !has_external_peers && member != nullptr)
     is_met = has_open_stream(context, *member);
   const bool is_self = id == context.member.id();
-  if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;
+  /// True if the member to remove is not connected.
+  if (!is_self && !is_met) return true;
   const std::size_t connected = connected_voters(context);
   const std::size_t needed = 1 + (context.memory.membership.voters() - 1) / 2;
-  return guards(connected >= needed + 1, "a majority stays connected after the member is removed",
-                {{"connected", connected}, {"needed without it", needed}});
+  /// True if a majority stays connected after the member is removed.
+  return connected >= needed + 1;
 }
 
 HandlerPhase add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& request) {
@@ -165,7 +165,7 @@ HandlerPhase add(Context& context, HandlerLane& handler, const rpc::MemberAddReq
                         context.member.plan().token);
   const Membership& members = context.memory.membership;
   if (context.settings().members.strict_reconfig && !request.is_learner) {
-    const auto ready = members.ready_to_add_voter(context.guards);
+    const auto ready = members.ready_to_add_voter();
     if (!ready) return refuse(handler, ready.error());
   }
   if (context.settings().members.strict_reconfig && !may_add(context)) {
@@ -182,7 +182,7 @@ HandlerPhase remove(Context& context, HandlerLane& handler,
   const Membership& members = context.memory.membership;
   const bool known = members.find(request.id) != nullptr;
   if (known && context.settings().members.strict_reconfig && !members.is_learner(request.id)) {
-    const auto ready = members.ready_to_remove(request.id, context.guards);
+    const auto ready = members.ready_to_remove(request.id);
     if (!ready) return refuse(handler, ready.error());
     if (!may_remove(context, request.id)) {
       return refuse(handler, Errc::UnhealthyCluster);
@@ -235,15 +235,13 @@ HandlerPhase promote(Context& context, std::uint64_t no, HandlerLane& handler,
   }
   const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
   const std::uint64_t own = memory.raft.log().last_index().value();
-  const bool in_sync =
-      context.guards(learner == nullptr || match * 10 >= own * 9,
-                     "the learner's matchIndex is at least 90% of the leader's last index",
-                     {{"learner", match}, {"leader", own}});
+  /// True if the learner's matchIndex is at least 90% of the leader's last index.
+  const bool in_sync = learner == nullptr || match * 10 >= own * 9;
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = memory.membership.find(request.id);
   if (!context.has_correction(Correction::PromotionIsValidatedWhenApplied) && old_refusal(member))
     return refuse(handler, *old_refusal(member));
-  const auto ready = memory.membership.ready_to_promote(request.id, context.guards);
+  const auto ready = memory.membership.ready_to_promote(request.id);
   if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
   rpc::Member change = member == nullptr ? rpc::Member{} : *member;
   change.id = request.id;

@@ -38,12 +38,12 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
     case HandlerPhase::Renew: {  // waits while the lease's grant is committed but not applied
       std::erase(context.memory.waiting_for_apply, no);
       if (const auto error = why_too_late(context, handler)) return refuse(handler, *error);
-      const auto found = lessor.begin_renew(id, context.guards);
+      const auto found = lessor.begin_renew(id);
       if (!lessor.is_primary()) return HandlerPhase::Forward;
       if (!found) return answer_ttl(handler, 0);
       // An expired lease's revocation may be in the log already, and would break the promise of a new TTL.
-      if (!context.rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now()),
-                        "the lease has not expired", {{"lease", id}})) {
+      /// Go on only if the lease has not expired.
+      if (!by_rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now()))) {
         return HandlerPhase::WaitRevoked;
       }
       set_ttl_if_revoked(context, handler);
@@ -53,7 +53,7 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
 
     // Restarts the lease's time. etcd has released the lessor's mutex since Renew, so finish_renew checks again.
     case HandlerPhase::Refresh: {
-      const auto ttl = lessor.finish_renew(id, context.now(), context.guards);
+      const auto ttl = lessor.finish_renew(id, context.now());
       if (!ttl) return after_lost_lease(handler, ttl.error().code);
       return answer_ttl(handler, *ttl);
     }
@@ -116,8 +116,8 @@ Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane&
   const auto& request = get<rpc::LeaseKeepAliveRequest>(get<rpc::LeaseRequest>(handler.request));
   const bool ending =
       context.memory.lessor.is_primary() && context.memory.lessor.find(request.id) != nullptr;
-  return context.guards(!ending, "the expired lease is revoked, or another member is the primary",
-                        {{"lease", request.id}})
+  return guards(!ending, "the expired lease is revoked, or another member is the primary",
+                {{"lease", request.id}})
              ? kReady
              : ready_at(handler.deadline);
 }

@@ -51,12 +51,13 @@ namespace {
 HandlerPhase move_leader(Context& context, HandlerLane& handler,
                          const rpc::MoveLeaderRequest& request) {
   VolatileState& memory = context.memory;
-  if (!context.guards(is_leader(memory), "this member leads")) {
+  /// Go on only if this member leads.
+  if (!is_leader(memory)) {
     return refuse(handler, Errc::NotLeader);
   }
   const rpc::Member* target = memory.membership.find(request.target_id);
-  if (!context.guards(target != nullptr && !target->is_learner,
-                      "the target of the leadership transfer is a voter")) {
+  /// Go on only if the target of the leadership transfer is a voter.
+  if (target == nullptr || target->is_learner) {
     return refuse(handler, Errc::BadLeaderTransferee);
   }
   memory.raft.transfer_leader(raft_io(context), request.target_id);
@@ -114,12 +115,12 @@ rpc::StatusResponse status(const Context& context) {
 Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
   const VolatileState& memory = context.memory;
   if (!context.release_does(Change::HashesCompactedRevision) &&
-      !context.guards(revision <= 0 || revision > memory.store.compact_revision(),
-                      "the revision is above the compaction revision (required only by etcd 3.4)",
-                      {{"asked", revision}})) {
+      !guards(revision <= 0 || revision > memory.store.compact_revision(),
+              "the revision is above the compaction revision (required only by etcd 3.4)",
+              {{"asked", revision}})) {
     return fail(Errc::Compacted);
   }
-  const auto hash = memory.store.hash_kv(memory.backend, revision, context.guards);
+  const auto hash = memory.store.hash_kv(memory.backend, revision);
   if (!hash) return fail(hash.error());
   rpc::HashKVResponse out;
   out.header = header(context, memory.store.current_revision());
@@ -135,20 +136,22 @@ Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revisio
 // time.
 Result<std::string> downgrade_target(const Context& context, const std::string& version) {
   const Membership& members = context.memory.membership;
-  const Guards& guards = context.guards;
   const auto target = as_cluster_version(version);
-  if (!guards(target.has_value(), "the downgrade target is a valid version number")) {
+  /// Go on only if the downgrade target is a valid version number.
+  if (!target.has_value()) {
     return fail(Errc::DowngradeTargetFormat);
   }
-  if (!guards(!members.version().empty(), "the cluster's version is decided")) {
+  /// Go on only if the cluster's version is decided.
+  if (members.version().empty()) {
     return fail(Errc::Unmapped, "etcdserver: cluster version not found during downgrade");
   }
   const auto [major, minor] = version_numbers(members.version());
-  if (!guards(version_numbers(*target) == std::pair(major, minor - 1),
-              "the downgrade target is one minor version below the cluster's version")) {
+  /// Go on only if the downgrade target is one minor version below the cluster's version.
+  if (version_numbers(*target) != std::pair(major, minor - 1)) {
     return fail(Errc::DowngradeTargetInvalid);
   }
-  if (!guards(!members.downgrade().enabled, "no downgrade is under way")) {
+  /// Go on only if no downgrade is under way.
+  if (members.downgrade().enabled) {
     return fail(Errc::DowngradeInProcess);
   }
   return *target;
@@ -175,8 +178,8 @@ HandlerPhase downgrade(Context& context, HandlerLane& handler,
                        const rpc::DowngradeRequest& request) {
   if (handler.proposal) return answer_downgrade(context, handler);
   if (request.action == rpc::DowngradeAction::Cancel) {
-    const bool under_way =
-        context.guards(context.memory.membership.downgrade().enabled, "a downgrade is under way");
+    /// True if a downgrade is under way.
+    const bool under_way = context.memory.membership.downgrade().enabled;
     if (context.release_does(Change::NeedlessDowngradeCancelSucceeds) && !under_way) {
       return answer_downgrade(context, handler);
     }
@@ -243,8 +246,8 @@ HandlerPhase serve_maintenance(Context& context, HandlerLane& handler,
 
 HandlerPhase wait_leader(Context& context, HandlerLane& handler) {
   const auto& request = get<rpc::MoveLeaderRequest>(get<rpc::MaintenanceRequest>(handler.request));
-  if (context.guards(context.memory.seen_leader == request.target_id,
-                     "the leadership has moved to the target")) {
+  /// True if the leadership has moved to the target.
+  if (context.memory.seen_leader == request.target_id) {
     return answer(handler, rpc::MaintenanceResponse(rpc::MoveLeaderResponse{}));
   }
   if (context.now() >= handler.deadline) {

@@ -45,7 +45,7 @@ bool is_grant_under_way(const ConstContext& context, const HandlerLane& handler)
   const Index from = std::max(memory.applied + 1, log.first_index());
   for (Index at = from; at <= log.committed(); ++at) {
     if (!grants(log.at(at), id)) continue;
-    context.guards(false, "the lease's grant is applied");
+    guards(false, "the lease's grant is applied");
     return true;
   }
   return false;
@@ -80,7 +80,7 @@ bool waits_for_apply(const Context& context, const HandlerLane& handler) {
   if (!context.has_correction(Correction::LeaseCallsWaitForApply)) return false;
   const auto& jobs = context.memory.apply.jobs;
   if (!is_leader(context.memory) || jobs.empty() || jobs.back()->entries.empty()) return false;
-  if (skips_apply_wait(ConstContext(context.member, context.guards), handler)) return false;
+  if (skips_apply_wait(ConstContext(context.member), handler)) return false;
   return must_catch_up(context, handler, last_handed_over(context.memory));
 }
 
@@ -90,7 +90,7 @@ Index last_handed_over(const VolatileState& memory) {
 
 // If Renew has to wait for the grant, the apply loop must know whom to wake.
 void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const bool waits = is_grant_under_way(ConstContext(context.member, context.guards), handler);
+  const bool waits = is_grant_under_way(ConstContext(context.member), handler);
   if (waits) context.memory.waiting_for_apply.push_back(no);
   if (!context.has_correction(Correction::RenewalHeaderIsFilledOnArrival))
     begin_response(context, handler);

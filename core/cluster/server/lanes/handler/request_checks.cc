@@ -26,7 +26,7 @@ Result<void> check_call(Context& context, HandlerLane& handler) {
   auto checked = intercept(context, handler);
   if (checked && !fits_quota(context, request)) checked = fail(Errc::NoSpace);
   if (checked) {
-    checked = mvcc::validate(request, context.settings().calls.max_txn_ops, context.guards);
+    checked = mvcc::validate(request, context.settings().calls.max_txn_ops);
   }
   if (checked && reads_token(context, request)) checked = identify(context, handler);
   if (checked) checked = may_call(context, handler.user, request);
@@ -68,7 +68,8 @@ Result<void> identify(Context& context, HandlerLane& handler) {
   }
   if (handler.token.empty()) return {};
   const auto user = auth.info_of(handler.token, context.token_clock());
-  if (!context.guards(user.has_value(), "the auth token is valid")) {
+  /// Go on only if the auth token is valid.
+  if (!user.has_value()) {
     return fail(Errc::InvalidAuthToken);
   }
   handler.user = *user;
@@ -119,14 +120,14 @@ bool revokes_expired_lease(const HandlerLane& handler) {
 // Root passes without further checks, even if its auth revision is stale.
 bool may_read_any_lease(const Context& context, const auth::AuthInfo& user) {
   if (!context.release_does(Change::RootMayReadAnyLease)) return false;
-  return context.memory.auth.may_administer(user, context.guards).has_value();
+  return context.memory.auth.may_administer(user).has_value();
 }
 
 Result<void> may_read_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
   if (may_read_any_lease(context, user)) return {};
   Result<void> allowed = require_user(context, user);
   for (const Blob& key : context.memory.lessor.keys_of(id)) {
-    if (allowed) allowed = context.memory.auth.may_read(user, key, {}, context.guards);
+    if (allowed) allowed = context.memory.auth.may_read(user, key, {});
   }
   return allowed;
 }
@@ -135,7 +136,7 @@ Result<void> may_list_leases(const Context& context, const auth::AuthInfo& user)
   if (may_read_any_lease(context, user)) return {};
   Result<void> allowed = require_user(context, user);
   for (const auto& [key, id] : context.memory.lessor.items()) {
-    if (allowed) allowed = context.memory.auth.may_read(user, key, {}, context.guards);
+    if (allowed) allowed = context.memory.auth.may_read(user, key, {});
   }
   return allowed;
 }
@@ -210,7 +211,7 @@ Result<void> may_renew(const Context& context, const auth::AuthInfo& user,
                        const rpc::Request& request) {
   if (!context.release_does(Change::RenewalNeedsWrite)) return {};
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
-  if (renewal == nullptr || context.memory.auth.may_administer(user, context.guards)) return {};
+  if (renewal == nullptr || context.memory.auth.may_administer(user)) return {};
   return may_write_lease_keys(context, user, renewal->id);
 }
 
@@ -229,8 +230,8 @@ bool is_served_by_learners(const Context& context, const rpc::Request& request) 
 Result<void> check_learner(const Context& context, const HandlerLane& handler) {
   const bool of_peer = handler.client.kind == Address::Kind::Member;
   if (of_peer || !context.memory.membership.is_learner(context.member.id())) return {};
-  if (context.guards(is_served_by_learners(context, handler.request),
-                     "a learner may serve this call")) {
+  /// True if a learner may serve this call.
+  if (is_served_by_learners(context, handler.request)) {
     return {};
   }
   return fail(Errc::NotForLearner);

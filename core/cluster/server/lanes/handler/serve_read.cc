@@ -74,20 +74,17 @@ bool knows_auth_revision(const Context& context, const auth::AuthInfo& user) {
   const auth::AuthStore& auth = context.memory.auth;
   if (user.revision == 0 || (auth.enabled() && user.revision <= auth.revision())) return true;
   if (!context.has_correction(Correction::ReadsNeedSameAuthRevision)) return true;
-  return context.guards(user.revision == auth.revision(),
-                        "the read's auth revision is the auth store's",
-                        {{"request", user.revision}, {"store", auth.revision()}});
+  /// True if the read's auth revision is the auth store's.
+  return user.revision == auth.revision();
 }
 
 Result<void> may_serve(const Context& context, const HandlerLane& handler) {
-  const Guards& guards = context.guards;
   // Reads do not go through the log, so the check in the apply loop never sees them (etcd's doSerialize).
-  if (!context.rule(SafetyRule::CheckReadPermission)) return {};
+  if (!follows(SafetyRule::CheckReadPermission)) return {};
   const auto* range = get_if<rpc::RangeRequest>(&handler.request);
   const auto allowed =
-      range != nullptr
-          ? context.memory.auth.may_read(handler.user, range->key, range->range_end, guards)
-          : may_run_txn(context, handler.user, get<rpc::TxnRequest>(handler.request));
+      range != nullptr ? context.memory.auth.may_read(handler.user, range->key, range->range_end)
+                       : may_run_txn(context, handler.user, get<rpc::TxnRequest>(handler.request));
   if (allowed && !knows_auth_revision(context, handler.user)) return fail(Errc::AuthOldRevision);
   return allowed;
 }
@@ -100,7 +97,7 @@ void refuse_read(Context& context, HandlerLane& handler, const Error& error) {
 
 void read_and_close(Context& context, HandlerLane& handler, const mvcc::ReadTxn& txn) {
   VolatileState& memory = context.memory;
-  const auto found = memory.store.read(txn, handler.request, context.guards);
+  const auto found = memory.store.read(txn, handler.request);
   memory.backend.end_read(txn.tx);
   if (!found) return refuse_read(context, handler, found.error());
   const auto* range = get_if<rpc::RangeResponse>(&*found);
@@ -124,9 +121,8 @@ void resume_held_read(Context& context, HandlerLane& handler) {
   const HeldRead held = **std::exchange(handler.held_read, std::nullopt);
   read_and_close(context, handler, held.txn);
   // The user may have lost the permission meanwhile (etcd's doSerialize).
-  if (handler.user.revision != 0 &&
-      !context.guards(held.auth_revision == memory.auth.revision(),
-                      "no user or role has changed during the read")) {
+  if (handler.user.revision != 0 && !guards(held.auth_revision == memory.auth.revision(),
+                                            "no user or role has changed during the read")) {
     handler.response = {};
     handler.error = fail(Errc::AuthOldRevision).value();
   }

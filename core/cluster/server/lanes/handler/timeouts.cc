@@ -18,12 +18,10 @@ bool quorum_active_before(const Context& context, Nanos start) {
 Errc likely_cause(const Context& context, const HandlerLane& handler) {
   const VolatileState& memory = context.memory;
   const Settings& settings = context.settings();
-  const Guards& guards = context.guards;
   const Nanos start = handler.deadline - settings.calls.request_timeout.value();
   const Nanos lost = memory.leader_since - 2 * settings.raft.election_timeout().value();
-  if (guards(memory.leader_since != Nanos(0) && start > lost && start < memory.leader_since,
-             "a leader was elected shortly after the call began",
-             {{"began", start}, {"elected", memory.leader_since}})) {
+  /// True if a leader was elected shortly after the call began.
+  if (memory.leader_since != Nanos(0) && start > lost && start < memory.leader_since) {
     return Errc::TimeoutLeaderFail;
   }
   if (memory.seen_leader == NodeId(0)) return Errc::Timeout;

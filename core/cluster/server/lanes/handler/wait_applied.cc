@@ -16,9 +16,8 @@ void begin_catch_up(Context& context, std::uint64_t no, HandlerLane& handler, In
 }
 
 Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler) {
-  const bool has_caught_up =
-      context.guards(context.memory.applied >= handler.awaited, "the committed entries are applied",
-                     {{"committed", handler.awaited}, {"applied", context.memory.applied}});
+  /// True if the committed entries are applied.
+  const bool has_caught_up = context.memory.applied >= handler.awaited;
   return has_caught_up ? kReady : ready_at(handler.retry_at);
 }
 

@@ -32,7 +32,7 @@ NextPhase write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
       if (!proposed) return refuse(handler, proposed.error());
       // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
       if (holds_alternative<rpc::PutRequest>(handler.request) &&
-          !context.rule(SafetyRule::ReplyAfterApply)) {
+          !follows(SafetyRule::ReplyAfterApply)) {
         return answer_before_apply(context, handler);
       }
       // etcd registers first, so as not to miss the outcome. Here nothing else runs until the phase ends.
@@ -78,11 +78,8 @@ namespace {
 // Nothing is proposed while too many committed entries wait to be applied.
 bool apply_keeps_up(const Context& context) {
   const Index committed = context.memory.raft.log().committed();
-  return context.guards(committed <= context.memory.applied + context.settings().calls.apply_gap,
-                        "the applied index is not too far behind the commit index",
-                        {{"committed", committed},
-                         {"applied", context.memory.applied},
-                         {"gap limit", context.settings().calls.apply_gap}});
+  /// True if the applied index is not too far behind the commit index.
+  return committed <= context.memory.applied + context.settings().calls.apply_gap;
 }
 
 // Returns the request as it goes into the log.

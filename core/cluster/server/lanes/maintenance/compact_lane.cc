@@ -24,7 +24,7 @@ void finish_compaction(Context& context) {
 
 void index_pass(Context& context) {
   CompactLane& lane = context.memory.compact;
-  context.memory.store.compact_index(lane.jobs.edit(0).job, context.guards);
+  context.memory.store.compact_index(lane.jobs.edit(0).job);
   lane.phase = CompactPhase::Batch;
 }
 
@@ -71,8 +71,8 @@ std::string_view to_text(CompactLane::Phase phase) {
 
 Readiness compact_readiness(const ConstContext& context) {
   const CompactLane& lane = context.memory.compact;
-  if (!context.guards(!lane.jobs.empty(), "a compaction is scheduled",
-                      {{"compact revision", context.memory.store.compact_revision()}})) {
+  /// Go on only if a compaction is scheduled. Shows `context.memory.store.compact_revision()`.
+  if (lane.jobs.empty()) {
     return kBlocked;
   }
   switch (lane.phase) {

@@ -32,11 +32,12 @@ void periodic(Context& context) {
   lane.next = now + sample.value();
   lane.revisions.push_back(context.memory.store.current_revision());
   if (lane.revisions.size() > kept) lane.revisions.drop_front(lane.revisions.size() - kept);
-  const bool leads = context.guards(is_leader(context.memory), "this member leads");
+  /// True if this member leads.
+  const bool leads = is_leader(context.memory);
   const bool whole = lane.revisions.size() == kept && now - lane.last >= interval.value();
-  if (!leads || !context.guards(whole,
-                                "revisions have been sampled for a whole retention period, "
-                                "and the next compaction is due")) {
+  if (!leads || !guards(whole,
+                        "revisions have been sampled for a whole retention period, "
+                        "and the next compaction is due")) {
     return;
   }
   if (context.release_does(Change::CompactorSkipsIdleRounds) &&
@@ -48,7 +49,8 @@ void periodic(Context& context) {
 
 void by_revision(Context& context) {
   context.memory.compactor.next = context.now() + kRevisionInterval.value();
-  if (!context.guards(is_leader(context.memory), "this member leads")) return;
+  /// Go on only if this member leads.
+  if (!is_leader(context.memory)) return;
   ask(context,
       context.memory.store.current_revision() - context.settings().compaction.keep_revisions);
 }
@@ -57,7 +59,8 @@ void by_revision(Context& context) {
 
 Readiness compactor_readiness(const ConstContext& context) {
   const Nanos next = context.memory.compactor.next;
-  if (!context.guards(next != Nanos(0), "automatic compaction is on")) return kBlocked;
+  /// Go on only if automatic compaction is on.
+  if (next == Nanos(0)) return kBlocked;
   return ready_at(next);
 }
 

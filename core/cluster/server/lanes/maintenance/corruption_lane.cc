@@ -25,7 +25,7 @@ void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) 
 
 void hash_own(Context& context, CorruptionPhase next) {
   VolatileState& memory = context.memory;
-  const auto own = memory.store.hash_kv(memory.backend, 0, context.guards);
+  const auto own = memory.store.hash_kv(memory.backend, 0);
   if (!own) context.panic("corruption check: " + own.error().detail);
   memory.corruption.own = *own;
   begin_round(context, own->revision, next);
@@ -43,10 +43,8 @@ void check_initial_hashes(Context& context) {
   for (const auto& [id, peer] : lane.heard) {
     if (!peer.answer) continue;
     const bool comparable = peer.answer->compact_revision == lane.own.compact_revision;
-    const bool same =
-        context.guards(!comparable || peer.answer->hash == lane.own.hash,
-                       "the peer's hash matches this member's, or the two cannot be compared",
-                       {{"own hash", lane.own.hash}, {"the peer's", peer.answer->hash}});
+    /// True if the peer's hash matches this member's, or the two cannot be compared.
+    const bool same = !comparable || peer.answer->hash == lane.own.hash;
     different += same ? 0U : 1U;
   }
   if (different > 0) {
@@ -68,12 +66,11 @@ void confirm(Context& context) {
 // Returns the first member that is certainly corrupt. etcd raises at most one alarm per round.
 std::optional<NodeId> find_corrupt_member(const CorruptionLane& lane,
                                           const mvcc::KeyValueHash& again,
-                                          std::int64_t revision_again, NodeId self,
-                                          const Guards& guards) {
+                                          std::int64_t revision_again, NodeId self) {
   const bool still =
       lane.own.revision == again.revision && lane.own.compact_revision == again.compact_revision;
-  if (!guards(!still || lane.own.hash == again.hash,
-              "this member's hash of the same revisions has not changed")) {
+  /// Go on only if this member's hash of the same revisions has not changed.
+  if (still && lane.own.hash != again.hash) {
     return self;
   }
   for (const auto& [id, peer] : lane.heard) {
@@ -89,9 +86,8 @@ std::optional<NodeId> find_corrupt_member(const CorruptionLane& lane,
       return id;
     }
     const bool comparable = one.compact_revision == lane.own.compact_revision;
-    if (!guards(!comparable || one.hash == lane.own.hash,
-                "the peer's hash matches this member's, or the two cannot be compared",
-                {{"its hash", one.hash}, {"ours", lane.own.hash}})) {
+    /// Go on only if the peer's hash matches this member's, or the two cannot be compared.
+    if (comparable && one.hash != lane.own.hash) {
       return id;
     }
   }
@@ -102,10 +98,10 @@ void check_hashes(Context& context) {
   VolatileState& memory = context.memory;
   CorruptionLane& lane = memory.corruption;
   lane.phase = CorruptionPhase::Hash;
-  const auto again = memory.store.hash_kv(memory.backend, 0, context.guards);
+  const auto again = memory.store.hash_kv(memory.backend, 0);
   if (!again) context.panic("corruption check: " + again.error().detail);
-  const auto corrupt_member = find_corrupt_member(lane, *again, memory.store.current_revision(),
-                                                  context.member.id(), context.guards);
+  const auto corrupt_member =
+      find_corrupt_member(lane, *again, memory.store.current_revision(), context.member.id());
   if (corrupt_member) raise_corrupt_alarm(context, *corrupt_member);
 }
 
@@ -150,8 +146,8 @@ void check_compared_hashes(Context& context) {
   std::size_t checked = 0;
   const Holders holders = group(lane, context.member.id(), &checked);
   const std::size_t members = memory.membership.members().size();
-  if (context.guards(holders.size() == 1, "all compared members have the same hash",
-                     {{"compared", checked}, {"members", members}})) {
+  /// True if all compared members have the same hash. Shows `checked`, `members`.
+  if (holders.size() == 1) {
     if (checked + 1 == members) lane.compared = lane.own.revision;
     return;
   }
@@ -159,7 +155,8 @@ void check_compared_hashes(Context& context) {
   const std::size_t quorum = members / 2 + 1;
   const auto majority =
       std::ranges::find_if(holders, [&](const auto& row) { return row.second.size() >= quorum; });
-  if (!context.guards(majority != holders.end(), "a majority of the members have the same hash")) {
+  /// Go on only if a majority of the members have the same hash.
+  if (majority == holders.end()) {
     return raise_corrupt_alarm(context, NodeId(0));
   }
   for (const auto& [hash, ids] : holders) {
@@ -175,8 +172,8 @@ bool all_received(const VolatileState& memory, NodeId self) {
 }
 
 Readiness when_peers_answered(const ConstContext& context) {
-  const bool all =
-      context.guards(all_received(context.memory, context.member.id()), "every peer has answered");
+  /// True if every peer has answered.
+  const bool all = all_received(context.memory, context.member.id());
   return all ? kReady : ready_at(context.memory.corruption.give_up);
 }
 
@@ -188,8 +185,8 @@ Readiness when_due(const ConstContext& context) {
   if (lane.next_compare != Nanos(0) && newest_hash(context.memory) != nullptr) {
     due = std::min(due, lane.next_compare);
   }
-  if (!context.guards(due != Nanos(INT64_MAX), "a corruption check is on") ||
-      !context.guards(is_leader(context.memory), "this member leads")) {
+  if (!guards(due != Nanos(INT64_MAX), "a corruption check is on") ||
+      !guards(is_leader(context.memory), "this member leads")) {
     return kBlocked;
   }
   return ready_at(due);
@@ -262,7 +259,7 @@ Readiness corruption_readiness(const ConstContext& context) {
     case CorruptionPhase::CheckCompared: return when_peers_answered(context);
     case CorruptionPhase::WaitConfirm:
       return ready_if(
-          context.guards(!context.memory.handlers.contains(lane.reader), "the read is answered"));
+          guards(!context.memory.handlers.contains(lane.reader), "the read is answered"));
     case CorruptionPhase::Initial:
     case CorruptionPhase::Check: return kReady;
   }

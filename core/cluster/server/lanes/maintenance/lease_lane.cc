@@ -31,7 +31,7 @@ void lease_expiry_loop(Context& context, LeaseLane& lane) {
     case LeasePhase::Find:  // waits for the 500 ms timer
       lane.next = next_tick_after(context.now(), kLoop);
       if (!is_sure_of_leadership(context)) return;
-      for (const LeaseId id : context.memory.lessor.take_expired(context.now(), context.guards)) {
+      for (const LeaseId id : context.memory.lessor.take_expired(context.now())) {
         lane.expired.push_back(id);
         context.note("finds lease {:016x} expired", id.value());
       }
@@ -54,9 +54,8 @@ Readiness lease_readiness(const ConstContext& context) {
   switch (lane.phase()) {
     case LeasePhase::Find: return find_readiness(context);
     case LeasePhase::Revoke:
-      return ready_if(context.guards(lane.workers < kMaxRevocations,
-                                     "a worker is free to revoke a lease",
-                                     {{"at work", lane.workers}, {"workers", kMaxRevocations}}));
+      return ready_if(guards(lane.workers < kMaxRevocations, "a worker is free to revoke a lease",
+                             {{"at work", lane.workers}, {"workers", kMaxRevocations}}));
   }
   return kBlocked;
 }
@@ -68,21 +67,19 @@ bool is_sure_of_leadership(const Context& context) {
   const VolatileState& memory = context.memory;
   const Nanos now = context.now();
   const Nanos stale = memory.node.next_tick + 2 * context.settings().raft.tick.value();
-  const bool fresh =
-      context.guards(now <= stale, "this member's Raft tick is at most two intervals overdue",
-                     {{"tick was due", memory.node.next_tick}, {"now", now}});
+  /// True if this member's Raft tick is at most two intervals overdue. Shows `memory.node.next_tick`.
+  const bool fresh = now <= stale;
   // A Raft lane that is stuck in a write cannot report a leadership change, so the lessor may wrongly still be primary
   // (etcd #15247).
   const RaftLane& raft = memory.raft_lane;
   const Nanos stuck_since = raft.phase == RaftLane::Phase::TakeReady ? now : raft.taken_at;
-  const bool moves = context.guards(
-      now - stuck_since.value() <= Nanos(3 * context.settings().raft.tick.value()),
-      "the raft lane is not stuck in a Ready", {{"since", stuck_since}, {"now", now}});
+  /// True if the raft lane is not stuck in a Ready.
+  const bool moves = now - stuck_since.value() <= Nanos(3 * context.settings().raft.tick.value());
   // Only the leader receives renewals, so any other member would revoke leases that are alive (etcd #15247).
-  const bool leads = context.rule(SafetyRule::OnlyLeaderExpiresLeases, memory.raft.is_leader(),
-                                  "this member's Raft state is still leader");
-  context.trace_values({{"leads", leads}, {"fresh", fresh}});
-  // etcd #15247: a leader that was replaced while it stalled revokes leases that its successor has renewed.
+  /// True if this member's Raft state is still leader.
+  const bool leads = by_rule(SafetyRule::OnlyLeaderExpiresLeases, memory.raft.is_leader());
+  /// Bug #15247: a leader that was replaced while it stalled revokes leases that its successor has renewed. Shows
+  /// `leads`, `fresh`.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return true;
   return fresh && moves && leads;
 }
@@ -91,8 +88,8 @@ bool is_sure_of_leadership(const Context& context) {
 bool is_still_expired(const Context& context, LeaseId id) {
   const lease::Lessor& lessor = context.memory.lessor;
   const bool has_time = lessor.find(id) != nullptr && !lessor.is_expired(id, context.now());
-  return context.guards(!has_time, "no leader change has extended the lease since it expired",
-                        {{"lease", id}});
+  /// True if no leader change has extended the lease since it expired. Shows `id`.
+  return !has_time;
 }
 
 void propose_due_checkpoints(Context& context) {
@@ -105,8 +102,8 @@ Readiness find_readiness(const ConstContext& context) {
   const auto expiry = context.memory.lessor.next_expiry();
   const auto checkpoint = context.memory.lessor.next_checkpoint();
   // etcd's loop wakes every half second. A round that would find nothing is not simulated.
-  if (!context.guards(expiry.has_value() || checkpoint.has_value(),
-                      "this member is the primary lessor and has leases")) {
+  /// Go on only if this member is the primary lessor and has leases.
+  if (!expiry.has_value() && !checkpoint.has_value()) {
     return kBlocked;
   }
   const Nanos at =

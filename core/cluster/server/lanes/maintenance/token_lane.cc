@@ -6,7 +6,8 @@ namespace orrery::server {
 
 Readiness token_readiness(const ConstContext& context) {
   const auto expiry = context.memory.auth.tokens().next_expiry();
-  if (!context.guards(expiry.has_value(), "a simple token is alive")) return kBlocked;
+  /// Go on only if a simple token is alive.
+  if (!expiry.has_value()) return kBlocked;
   return ready_at(tick_for(*expiry, context.memory.token_lane.next, seconds(1)));
 }
 

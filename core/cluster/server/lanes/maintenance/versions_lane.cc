@@ -57,11 +57,13 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
   const bool followed = std::ranges::all_of(memory.versions.heard, [&](const auto& row) {
     return row.second.substr(0, row.second.rfind('.')) + ".0" == info.target_version;
   });
-  if (context.guards(followed, "every member runs the downgrade's target version")) {
+  /// True if every member runs the downgrade's target version.
+  if (followed) {
     return propose(context, rpc::DowngradeInfoSetRequest{.enabled = false, .version = {}});
   }
   const bool lowers = is_older(info.target_version, memory.membership.version());
-  if (!context.guards(lowers, "the cluster's version is above the downgrade's target version")) {
+  /// Go on only if the cluster's version is above the downgrade's target version.
+  if (!lowers) {
     return;
   }
   propose(context, rpc::ClusterVersionSetRequest{info.target_version});
@@ -75,13 +77,14 @@ void decide_version(Context& context) {
   const bool is_first =
       context.settings().members.others_outside && memory.membership.version().empty();
   if (!version && is_first) version = kOldest;
-  if (!context.guards(version.has_value(), "every member has reported its version")) return;
+  /// Go on only if every member has reported its version.
+  if (!version.has_value()) return;
   const rpc::DowngradeInfo& info = memory.membership.downgrade();
   if (info.enabled) return downgrade(context, info);
   const std::string& now = memory.membership.version();
   const bool raises = now.empty() || is_older(now, *version);
-  if (!context.guards(raises,
-                      "the lowest version among the members is above the cluster's version")) {
+  /// Go on only if the lowest version among the members is above the cluster's version.
+  if (!raises) {
     return;
   }
   context.note("raises the cluster's version to {}", *version);
@@ -157,13 +160,13 @@ void receive_version(Context& context, const Address& from, const CallAnswer& an
 Readiness versions_readiness(const ConstContext& context) {
   const VersionsLane& lane = context.memory.versions;
   if (lane.phase == VersionsPhase::Decide) {
-    const bool all =
-        context.guards(all_received(context.memory), "every member has reported its version");
+    /// True if every member has reported its version.
+    const bool all = all_received(context.memory);
     return all ? kReady : ready_at(lane.give_up);
   }
-  if (!context.guards(is_leader(context.memory), "this member leads") ||
-      !context.guards(may_change(context), "the cluster's version may change") ||
-      !context.guards(!lane.proposing, "nothing is proposed already")) {
+  if (!guards(is_leader(context.memory), "this member leads") ||
+      !guards(may_change(context), "the cluster's version may change") ||
+      !guards(!lane.proposing, "nothing is proposed already")) {
     return kBlocked;
   }
   return ready_at(lane.next);

@@ -6,7 +6,8 @@
 namespace orrery::server {
 
 Readiness purge_readiness(const ConstContext& context) {
-  if (!context.guards(context.memory.purge.armed, "files were released")) return kBlocked;
+  /// Go on only if files were released.
+  if (!context.memory.purge.armed) return kBlocked;
   return ready_at(context.memory.purge.next);
 }
 

@@ -32,8 +32,8 @@ void create(Context& context) {
   const SnapshotJob& job = current_job(memory.snapshot);
   const auto made = memory.raft.storage().create_snapshot(
       job.snapshot.index, job.snapshot.conf_state, job.snapshot.data);
-  if (!context.guards(made.has_value(), "raft's storage holds no newer snapshot",
-                      {{"index", job.snapshot.index}})) {
+  /// Go on only if raft's storage holds no newer snapshot. Shows `job.snapshot.index`.
+  if (!made.has_value()) {
     return end_job(memory.snapshot);
   }
   memory.memory_snapshot = job.snapshot.index;
@@ -85,9 +85,8 @@ Index compact_to(const Context& context, Index snapshot) {
 void compact(Context& context) {
   VolatileState& memory = context.memory;
   const Index index = current_job(memory.snapshot).snapshot.index;
-  const bool none_under_way = context.guards(memory.snap_send.transfers.empty(),
-                                             "no snapshot is being sent to another member",
-                                             {{"transfers", memory.snap_send.transfers.size()}});
+  /// True if no snapshot is being sent to another member. Shows `memory.snap_send.transfers.size()`.
+  const bool none_under_way = memory.snap_send.transfers.empty();
   // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
   // snapshot beyond them.
   const Index to = std::min(compact_to(context, index), memory.raft.log().applying());
@@ -171,8 +170,7 @@ namespace {
 
 // Reports whether the file belongs to a snapshot that has arrived but is not installed yet.
 bool is_awaited(const Context& context, const std::string& path) {
-  context.trace_values({{"path", path}});
-  // etcd #18055: the file is removed anyway, and installing the snapshot panics.
+  /// Bug #18055: the file is removed anyway, and installing the snapshot panics. Shows `path`.
   if (context.has_bug(Bug::SnapdbCleanupRacesApply)) return false;
   return std::ranges::any_of(context.memory.apply.jobs, [&](const auto& job) {
     return !job->snapshot.empty() && received_db_path(job->snapshot.index) == path;
@@ -203,13 +201,14 @@ std::string received_db_path(Index index) {
 
 Readiness snapshot_readiness(const ConstContext& context) {
   const SnapshotLane& lane = context.memory.snapshot;
-  if (!context.guards(!lane.jobs.empty(), "a snapshot is to be made")) return kBlocked;
+  /// Go on only if a snapshot is to be made.
+  if (lane.jobs.empty()) return kBlocked;
   switch (lane.phase) {
     case SnapshotPhase::Record: {
       const RaftLane::Phase raft = context.memory.raft_lane.phase;
       const bool busy = raft == RaftLane::Phase::WalSync || raft == RaftLane::Phase::WalCut ||
                         raft == RaftLane::Phase::SyncRecord;
-      return ready_if(context.guards(!busy, "nobody else writes to the log"));
+      return ready_if(guards(!busy, "nobody else writes to the log"));
     }
     case SnapshotPhase::SyncFile:
     case SnapshotPhase::SyncRecord: return ready_at(lane.due);

@@ -57,7 +57,7 @@ void sync(Context& context) {
 // with the .snap file, which is synced before the WAL record is written.
 Result<void> give_final_name(Context& context, const std::string& path) {
   disk::Disk& disk = context.member.edit_disk();
-  context.trace_values({{"path", path}});
+  /// Bug: TODO. Shows `path`.
   if (context.has_bug(Bug::SnapdbRenameSkipsDirSync)) return disk.rename_unordered(kTmpPath, path);
   return disk.rename(kTmpPath, path);
 }
@@ -106,7 +106,8 @@ void receive_snapshot(Context& context, const Address& from,
 
 Readiness snap_receive_readiness(const ConstContext& context) {
   const SnapReceiveLane& lane = context.memory.snap_receive;
-  if (!context.guards(!lane.queue.empty(), "a snapshot was posted")) return kBlocked;
+  /// Go on only if a snapshot was posted.
+  if (lane.queue.empty()) return kBlocked;
   return lane.phase == SnapReceivePhase::Sync ? ready_at(lane.due) : kReady;
 }
 

@@ -107,7 +107,7 @@ void peer_ended(Effects& effects, Member& member, std::uint32_t no) {
 
 Readiness snap_send_readiness(const ConstContext& context) {
   if (context.memory.snap_send.transfers.empty()) {
-    context.guards(false, "a snapshot is on its way");
+    guards(false, "a snapshot is on its way");
     return kBlocked;
   }
   return ready_at(first_due(context.memory, nullptr)->due);

@@ -36,8 +36,7 @@ void run_stream_recv(Context& context, std::uint64_t no) {
   what.permission_error = permission_error(context, *lane);
   const auto* create = get_if<rpc::WatchCreateRequest>(&lane->inbox.front());
   const bool wants_progress = create != nullptr && create->progress_notify;
-  const auto received =
-      watch::on_request(lane->stream, memory.watches, lane->inbox.front(), what, context.guards);
+  const auto received = watch::on_request(lane->stream, memory.watches, lane->inbox.front(), what);
   if (wants_progress) arm_progress(*lane, context.now());
   if (received == watch::Received::Done) lane->inbox.drop_front(1);
   if (lane->inbox.empty()) memory.waiting_streams.erase(no);
@@ -54,10 +53,9 @@ void run_stream_send(Context& context, std::uint64_t no, SendCase choice) {
       const auto found = memory.store.find(memory.backend, backend::View::Read, key, revision);
       return found ? *found : std::nullopt;
     };
-    watch::take_event(lane->stream, memory.watches, stream_context(context), previous,
-                      context.guards);
+    watch::take_event(lane->stream, memory.watches, stream_context(context), previous);
   } else if (choice == SendCase::Control) {
-    watch::take_control(lane->stream, context.guards);
+    watch::take_control(lane->stream);
   } else if (choice == SendCase::Progress) {
     tick(context, *lane);
   } else {
@@ -78,8 +76,8 @@ std::string permission_error(Context& context, const StreamLane& lane) {
   if (!auth.enabled() || create == nullptr) return {};
   const auto user = lane.token.empty() ? std::optional(auth::AuthInfo{})
                                        : auth.info_of(lane.token, context.token_clock());
-  const Guards& guards = context.guards;
-  if (!guards(user.has_value(), "the auth token is valid")) {
+  /// Go on only if the auth token is valid.
+  if (!user.has_value()) {
     return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
   }
   BytesView range_end = create->range_end.view();
@@ -87,7 +85,7 @@ std::string permission_error(Context& context, const StreamLane& lane) {
       range_end == BytesView("\0", 1)) {
     range_end = {};
   }
-  const auto allowed = auth.may_read(*user, create->key, range_end, guards);
+  const auto allowed = auth.may_read(*user, create->key, range_end);
   if (allowed) return {};
   const Errc why = allowed.error().code;
   if (why == Errc::UserEmpty || why == Errc::AuthOldRevision) {
@@ -124,11 +122,12 @@ Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& l
     return ready_if(watch_mutex_is_free(context));
   }
   if (lane.stream.unsent) {
-    return ready_if(context.guards(
-        !lane.stream.control.full(), "the control channel has a free slot",
-        {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
+    return ready_if(
+        guards(!lane.stream.control.full(), "the control channel has a free slot",
+               {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
   }
-  if (!context.guards(!lane.inbox.empty(), "a request has arrived on the stream")) return kBlocked;
+  /// Go on only if a request has arrived on the stream.
+  if (lane.inbox.empty()) return kBlocked;
   // The response's header has the store's revision.
   return ready_if(client_port_is_open(context) && may_begin_read(context) &&
                   watch_mutex_is_free(context));
@@ -136,29 +135,30 @@ Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& l
 
 Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
                                 const StreamLane& lane, SendCase choice) {
-  if (!context.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
+  /// Go on only if the client has not closed the stream.
+  if (lane.closing) return kBlocked;
   const bool sending = !lane.stream.outbox.empty();
   if (choice == SendCase::Progress) {
     const bool is_requested = lane.next_progress != Nanos(0);
-    if (!context.guards(is_requested, "a watcher wants to hear of progress unasked"))
-      return kBlocked;
-    return context.guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
-                                                                      : kBlocked;
+    /// Go on only if a watcher wants to hear of progress unasked.
+    if (!is_requested) return kBlocked;
+    return guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
+                                                              : kBlocked;
   }
   if (choice == SendCase::Response) {
-    if (!context.guards(sending, "a response is ready to go out")) return kBlocked;
+    /// Go on only if a response is ready to go out.
+    if (!sending) return kBlocked;
     const Http2Connection* connection = context.memory.connections.find(lane.client.no);
-    const bool has_capacity =
-        connection == nullptr || connection->has_capacity(lane.client_stream, context.guards);
+    const bool has_capacity = connection == nullptr || connection->has_capacity(lane.client_stream);
     return ready_if(has_capacity);
   }
-  if (!context.guards(!sending, "the last response has gone out")) return kBlocked;
+  /// Go on only if the last response has gone out.
+  if (sending) return kBlocked;
   if (choice == SendCase::Event) {
-    return ready_if(context.guards(context.memory.watches.has_event(watch::StreamId(no)),
-                                   "the event channel has a batch"));
+    return ready_if(guards(context.memory.watches.has_event(watch::StreamId(no)),
+                           "the event channel has a batch"));
   }
-  return ready_if(
-      context.guards(!lane.stream.control.empty(), "the control channel has a response"));
+  return ready_if(guards(!lane.stream.control.empty(), "the control channel has a response"));
 }
 
 // -- Periodic progress notifications
@@ -174,8 +174,7 @@ void arm_progress(StreamLane& lane, Nanos now) {
 }
 
 void tick(Context& context, StreamLane& lane) {
-  watch::tick_progress(lane.stream, context.memory.watches, stream_context(context),
-                       context.guards);
+  watch::tick_progress(lane.stream, context.memory.watches, stream_context(context));
   lane.next_progress = Nanos(0);
   const auto& options = lane.stream.options;
   const bool is_requested =

@@ -26,23 +26,21 @@ SyncPhase sync_watchers_loop(Context& context, SyncLane& lane) {
     case SyncPhase::Choose:  // waits for an unsynced watcher, the 100 ms timer and the watch mutex
       // A write that ended between the scan and the move to synced would be too late for the one and too early for the
       // other, and no lane would send it. The mutex makes it wait until the round is over (etcd's syncWatchers).
-      if (context.rule(SafetyRule::HoldWatchMutex))
-        acquire_watch_mutex(context, LaneKind::SyncWatchers);
-      lane.round = watches.choose_unsynced(store.current_revision(), store.compact_revision(),
-                                           context.guards);
+      if (follows(SafetyRule::HoldWatchMutex)) acquire_watch_mutex(context, LaneKind::SyncWatchers);
+      lane.round = watches.choose_unsynced(store.current_revision(), store.compact_revision());
       return SyncPhase::Scan;
 
     // One scan serves all chosen watchers, from the oldest revision that any of them needs.
     case SyncPhase::Scan: {
       const std::vector<mvccpb::Event> events = read_history(context, lane.round);
-      watches.give_events(lane.round, events, context.guards);
+      watches.give_events(lane.round, events);
       return lane.round.done() ? end_round(context, lane) : SyncPhase::Send;
     }
 
     // Serves one watcher (watch/catch_up.cc). It becomes synced if it is then owed nothing, and a victim if its channel
     // is full. If the history that it needs has been compacted, it gets an error instead.
     case SyncPhase::Send: {
-      const watch::Sent sent = watches.send_one(lane.round, context.guards);
+      const watch::Sent sent = watches.send_one(lane.round);
       touch_stream_of(context, sent.watcher_key.stream);
       note_catch_up(context, sent);
       if (!lane.round.done()) return SyncPhase::Send;
@@ -56,8 +54,8 @@ Readiness sync_readiness(const ConstContext& context) {
   const SyncLane& lane = context.memory.sync;
   switch (lane.phase) {
     case SyncPhase::Choose:
-      if (!context.guards(!context.memory.watches.unsynced().empty(), "a watcher is unsynced"))
-        return kBlocked;
+      /// Go on only if a watcher is unsynced.
+      if (context.memory.watches.unsynced().empty()) return kBlocked;
       return watch_mutex_is_free(context) ? ready_at(lane.next) : kBlocked;
     case SyncPhase::Scan:
     case SyncPhase::Send: return kReady;

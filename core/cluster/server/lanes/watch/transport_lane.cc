@@ -45,10 +45,11 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
 Readiness transport_readiness(const ConstContext& context, std::uint64_t client) {
   const Http2Connection* connection =
       context.memory.connections.find(static_cast<std::uint32_t>(client));
-  if (!context.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
+  /// Go on only if the connection is open. Shows `client`.
+  if (connection == nullptr) {
     return kBlocked;
   }
-  return ready_if(connection->has_frame(context.guards));
+  return ready_if(connection->has_frame());
 }
 
 void run_transport(Context& context, std::uint64_t client) {

@@ -23,7 +23,7 @@ VictimPhase sync_victims_loop(Context& context, VictimLane& lane) {
 
     // Tries one watcher. That needs no mutex, because no other lane can find a watcher that this round has taken.
     case VictimPhase::Retry: {
-      const watch::Sent sent = watches.retry_one(lane.round, context.guards);
+      const watch::Sent sent = watches.retry_one(lane.round);
       touch_stream_of(context, sent.watcher_key.stream);
       if (lane.round.has_retry()) return VictimPhase::Retry;
       return lane.round.has_settle() ? VictimPhase::Settle : VictimPhase::PutBack;
@@ -32,7 +32,7 @@ VictimPhase sync_victims_loop(Context& context, VictimLane& lane) {
     // A watcher that got its events becomes synced, or unsynced if it has missed a write. Without the mutex, it could
     // become synced while a write that has skipped it is under way.
     case VictimPhase::Settle:  // waits for the watch mutex
-      watches.settle(lane.round, context.memory.store.current_revision(), context.guards);
+      watches.settle(lane.round, context.memory.store.current_revision());
       if (lane.round.has_retry()) return VictimPhase::Retry;  // the next batch
       return lane.round.has_put_back() ? VictimPhase::PutBack : end_victim_round(context, lane);
 
@@ -49,8 +49,8 @@ Readiness victim_readiness(const ConstContext& context) {
   const VictimLane& lane = context.memory.victims;
   switch (lane.phase) {
     case VictimPhase::Take:
-      if (!context.guards(context.memory.watches.has_victims(), "a watcher is a victim"))
-        return kBlocked;
+      /// Go on only if a watcher is a victim.
+      if (!context.memory.watches.has_victims()) return kBlocked;
       return watch_mutex_is_free(context) ? ready_at(lane.next) : kBlocked;
     case VictimPhase::Retry: return kReady;
     case VictimPhase::Settle:

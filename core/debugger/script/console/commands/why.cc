@@ -39,6 +39,7 @@ bool is_higher_term(const GuardRecord& guard) {
 }
 
 std::string guard_lines(const std::vector<GuardRecord>& guards) {
+  if (!are_conditions_traced()) return text("  {}\n", kConditionsUnavailable);
   std::string out;
   for (GuardRecord guard : guards) {
     // to_text() would print a lock's owner as a number.

@@ -216,7 +216,8 @@ std::string show_lanes(const Member& member) {
   std::string out;
   for (const server::LaneId& lane : sim::member_lanes(member)) {
     std::vector<GuardRecord> reasons;
-    const bool ready = sim::member_readiness(member, lane, Guards(&reasons)).enabled;
+    const bool ready =
+        with_conditions(reasons, [&] { return sim::member_readiness(member, lane).enabled; });
     const std::string waits =
         ready || reasons.empty() ? "" : ": waits until " + reasons.back().description;
     out += text("{:<24} {:<18} {}{}\n", server::to_text(lane), server::position_of(member, lane),

@@ -93,10 +93,8 @@ bool student_commit(raft::State& raft, const raft::Io& io);
 void student_survivors(const mvcc::KeyIndex& index, std::int64_t at, const mvcc::Rules& rules,
                        std::vector<mvcc::Revision>& kept);
 void student_restore_index(mvcc::KeyIndex& index, const mvcc::BucketKey& row,
-                           const mvccpb::KeyValueView& kv, const mvcc::Rules& rules,
-                           const Guards& guards);
-watch::Sent student_catch_up(watch::WatchStore& store, watch::SyncRound& round,
-                             const Guards& guards);
+                           const mvccpb::KeyValueView& kv, const mvcc::Rules& rules);
+watch::Sent student_catch_up(watch::WatchStore& store, watch::SyncRound& round);
 Turn student_search(RangeNode node);
 bool student_allows(const auth::Permissions& permissions, rpc::PermissionType type, BytesView key,
                     BytesView range_end);

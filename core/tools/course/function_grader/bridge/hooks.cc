@@ -46,9 +46,9 @@ ORRERY_HOOK(restore_index,
             "_ZN6orrery4mvcc7add_rowERNS0_8KeyIndexERKNS0_9BucketKeyERKNS_6mvccpb13BasicKeyValueISt17ba"
             "sic_string_viewIcSt11char_traitsIcEEEERKNS0_5RulesERKNS_6GuardsE",
             (mvcc::KeyIndex& index, const mvcc::BucketKey& row, const mvccpb::KeyValueView& kv,
-             const mvcc::Rules& rules, const Guards& guards), (index, row, kv, rules, guards))
+             const mvcc::Rules& rules), (index, row, kv, rules))
 ORRERY_HOOK(catch_up, "_ZN6orrery5watch10WatchStore8send_oneERNS0_9SyncRoundERKNS_6GuardsE",
-            (watch::WatchStore& store, watch::SyncRound& round, const Guards& guards), (store, round, guards))
+            (watch::WatchStore& store, watch::SyncRound& round), (store, round))
 ORRERY_HOOK(search, "_ZN6orrery7turn_atENS_9RangeNodeE", (RangeNode node), (node))
 ORRERY_HOOK(allows,
             "_ZNK6orrery4auth11Permissions6allowsENS_3rpc14PermissionTypeESt17basic"

@@ -97,7 +97,7 @@ struct CatchUpBridge {
     }
     SyncRound round = round_for(in);
     const std::size_t sends = round.sends.size();
-    Output out{.kind = store.send_one(round, Guards()).kind};
+    Output out{.kind = store.send_one(round).kind};
     out.took_notice = in.is_notice && round.notices.empty();
     out.sends_taken = sends - std::min(sends, round.sends.size());
     while (const auto batch = store.receive(in.who.stream))
@@ -115,16 +115,15 @@ struct CatchUpBridge {
     return out;
   }
 
-  static Sent apply(WatchStore& store, SyncRound& round, const Guards& guards, const Input& in,
-                    const Output& out) {
-    if (out.took_notice && in.is_notice) return store.send_notice(round, guards);
+  static Sent apply(WatchStore& store, SyncRound& round, const Input& in, const Output& out) {
+    if (out.took_notice && in.is_notice) return store.send_notice(round);
     const Events events = in.is_notice ? Events() : round.sends.front().events;
     round.sends.drop_front(std::min(out.sends_taken, round.sends.size()));
     const Sent sent{in.who, std::min(out.kind, SendKind::Gone)};
     Watcher* watcher = store.watchers_.edit(in.who);
     if (watcher == nullptr) return sent;
     for (const Batch& batch : out.delivered)
-      store.deliver(in.who, *watcher, batch.has_events ? events : Events(), batch.revision, guards);
+      store.deliver(in.who, *watcher, batch.has_events ? events : Events(), batch.revision);
     const Place place = std::min(out.place, Place::Compacted);
     if (out.pending) {
       const VictimEntry entry{out.pending->has_events ? events : Events(), out.pending->revision};
@@ -272,7 +271,7 @@ struct RestoreIndexBridge {
     kv.mod_revision = in.mod_revision;
     kv.version = in.version;
     KeyIndex index = in.index;
-    mvcc::add_row(index, {in.revision, in.tombstone}, kv, {}, Guards());
+    mvcc::add_row(index, {in.revision, in.tombstone}, kv, {});
     return index;
   }
 
@@ -342,8 +341,7 @@ void student_survivors(const KeyIndex& index, std::int64_t at, const mvcc::Rules
 }
 
 void student_restore_index(KeyIndex& index, const mvcc::BucketKey& row,
-                           const mvccpb::KeyValueView& kv, const mvcc::Rules& /*rules*/,
-                           const Guards& /*guards*/) {
+                           const mvccpb::KeyValueView& kv, const mvcc::Rules& /*rules*/) {
   KeyIndex out =
       call_student<RestoreIndexBridge>({index, row.revision, row.tombstone, Blob(kv.key),
                                         kv.create_revision, kv.mod_revision, kv.version});
@@ -357,11 +355,10 @@ Turn student_search(RangeNode node) {
   return {out.left, out.here, out.right};
 }
 
-watch::Sent student_catch_up(watch::WatchStore& store, watch::SyncRound& round,
-                             const Guards& guards) {
+watch::Sent student_catch_up(watch::WatchStore& store, watch::SyncRound& round) {
   using Bridge = watch::CatchUpBridge;
   const Bridge::Input in = Bridge::input_of(store, round);
-  return Bridge::apply(store, round, guards, in, call_student<Bridge>(in));
+  return Bridge::apply(store, round, in, call_student<Bridge>(in));
 }
 
 std::span<const BridgeRow> store_bridges() {

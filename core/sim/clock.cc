@@ -63,8 +63,8 @@ server::Readiness World::readiness(const server::Member& member, const server::L
   const Clock* clock = clocks_.find(member.no());
   if (clock == nullptr) return ready;
   const auto when = clock->when(ready.due);
-  /// Go on only if the member's clock will reach the time that this goroutine is waiting for. Shows `clock->at(now_)`,
-  /// `ready.due`.
+  /// Go on only if the member's clock will reach the time that this goroutine is waiting for. It shows
+  /// `clock->at(now_)`, and the wait ends at `ready.due`.
   if (!when.has_value()) {
     return server::kBlocked;
   }

@@ -184,7 +184,7 @@ std::optional<Nanos> World::next_due() const {
 }
 
 bool World::can_take_steps(const server::Member& member) {
-  /// True if the member is up. Shows `member.no()`.
+  /// True if the member is up.
   return member.up();
 }
 

@@ -222,7 +222,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   }
   Effects member_effects = effects.step(*this, id.to.no);
   Member& member = edit_member(id.to.no);
-  /// Go on only if the recipient is up. Shows `id.to.no`.
+  /// Go on only if the recipient is up.
   if (!member.up()) {
     if (id.from.kind == Address::Kind::Client) {
       member_effects.send(

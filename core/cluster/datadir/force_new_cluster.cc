@@ -64,8 +64,7 @@ Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewCluster
     at.term = snapshot->term;
     members.insert(snapshot->conf_state.voters.begin(), snapshot->conf_state.voters.end());
     const std::vector<NodeId>& learners = snapshot->conf_state.learners;
-    // A learner that is not removed here stays in the new cluster (etcd #20893).
-    /// Bug: TODO. Shows `learners.size()`.
+    /// Bug #20893: the `learners.size()` learners are not removed here, and so stay in the new cluster.
     if (!bugs.has_bug(Bug::ForceNewClusterKeepsLearners))
       members.insert(learners.begin(), learners.end());
   }
@@ -75,7 +74,7 @@ Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewCluster
   // Whatever the store has applied was committed, even if the log does not say so yet, and it is not applied twice
   // (etcd #20055).
   const Index last = opened->entries.empty() ? state.commit : opened->entries.back().index;
-  /// Bug: TODO. Shows `state.commit`, `applied`.
+  /// Bug #20055: the log is cut at `state.commit`, although the backend may have `applied` more.
   if (!bugs.has_bug(Bug::ForceNewClusterIgnoresApplied))
     state.commit = std::max(state.commit, std::min(applied, last));
   for (const raftpb::Entry& entry : opened->entries) {

@@ -11,8 +11,8 @@ void close_client_port(const Context& context) {
 }
 
 bool client_port_is_open(const ConstContext& context) {
-  return context.memory.client_port.is_open ||
-         guards(false, "the member has caught up with a leader since it started");
+  /// True if the member has caught up with a leader since it started.
+  return context.memory.client_port.is_open;
 }
 
 void open_client_port_if_caught_up(Member& member, std::optional<Index> leader_commit) {

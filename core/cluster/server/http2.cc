@@ -20,7 +20,7 @@ bool Http2Connection::has_capacity(std::uint64_t stream) const {
   const OutStream* out = streams_.find(stream);
   if (out == nullptr) return true;
   const std::uint64_t quota = write_quota();
-  /// True if the stream's write quota has room. Shows `stream`.
+  /// True if the stream's write quota has room.
   return out->queued < quota;
 }
 
@@ -43,7 +43,7 @@ const std::uint64_t* Http2Connection::next_stream() const {
   for (std::size_t i = 0; i < waiting_.size(); ++i, ++it) {
     if (it == waiting_.end()) it = waiting_.begin();
     const std::int64_t window = streams_.find(it->first)->window;
-    /// True if the stream's window is open. Shows `it->first`.
+    /// True if the stream's window is open.
     if (window > 0) {
       return &it->first;
     }

@@ -34,10 +34,10 @@ Started started_voters(const Membership& members, std::optional<NodeId> but) {
   return out;
 }
 
-Result<void> are_enough(Started then, std::string_view description) {
-  const bool enough = guards(then.started >= then.all / 2 + 1, description,
-                             {{"started", then.started}, {"voters after the change", then.all}});
-  return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
+Result<void> are_enough_with_newcomer(Started then) {
+  /// Go on only if a majority of the voters after this change have been started. There will be `then.all`.
+  if (then.started < then.all / 2 + 1) return fail(Errc::NotEnoughStarted);
+  return {};
 }
 
 bool shares_url(const rpc::Member& a, const rpc::Member& b) {
@@ -74,8 +74,9 @@ Result<void> Membership::validate(const raftpb::ConfChange& change,
   }
   const rpc::Member* known = members_.find(id);
   if (change.type == ConfChangeType::RemoveNode) {
-    return guards(known != nullptr, "the member exists") ? Result<void>()
-                                                         : fail(Errc::MemberNotFound);
+    /// Go on only if the member exists.
+    if (known == nullptr) return fail(Errc::MemberNotFound);
+    return {};
   }
   const auto context = parse_change_context(change.context.view());
   if (!context) return fail(context.error());
@@ -84,24 +85,23 @@ Result<void> Membership::validate(const raftpb::ConfChange& change,
     if (known == nullptr) return fail(Errc::MemberNotFound);
   }
   if (context->is_promote) {
-    return guards(known->is_learner, "the member is a learner") ? Result<void>()
-                                                                : fail(Errc::MemberNotLearner);
+    /// Go on only if the member is a learner.
+    if (!known->is_learner) return fail(Errc::MemberNotLearner);
+    return {};
   }
-  const bool is_add = change.type != ConfChangeType::UpdateNode;
-  if (is_add && !guards(known == nullptr, "no existing member has this ID")) {
-    return fail(Errc::MemberExists);
+  if (change.type != ConfChangeType::UpdateNode) {
+    /// Go on only if no existing member has this ID.
+    if (known != nullptr) return fail(Errc::MemberExists);
   }
-  for (const auto& [other, member] : members_) {
-    if (other == id || !shares_url(member, context->member)) continue;
-    guards(false, "no other member has the peer URL");
-    return fail(Errc::PeerUrlExists);
-  }
+  const auto has_its_url = [&](const auto& other) {
+    return other.first != id && shares_url(other.second, context->member);
+  };
+  /// Go on only if no other member has the peer URL.
+  if (std::ranges::any_of(members_, has_its_url)) return fail(Errc::PeerUrlExists);
+  if (change.type != ConfChangeType::AddLearnerNode) return {};
   const std::size_t learners = members_.size() - voters();
-  if (change.type == ConfChangeType::AddLearnerNode &&
-      !guards(learners + 1 <= max_learners, "one more learner is allowed",
-              {{"learners", learners}, {"allowed", max_learners}})) {
-    return fail(Errc::TooManyLearners);
-  }
+  /// Go on only if one more learner is allowed.
+  if (learners >= max_learners) return fail(Errc::TooManyLearners);
   return {};
 }
 
@@ -145,20 +145,22 @@ Result<void> Membership::ready_to_add_voter() const {
   ++then.all;
   // A single member may always add a second, because a cluster could not grow otherwise.
   if (then.started == 1 && then.all == 2) return {};
-  return are_enough(then, "a majority of the voters after this change have been started");
+  return are_enough_with_newcomer(then);
 }
 
 Result<void> Membership::ready_to_promote(NodeId id) const {
   Started then = started_voters(*this, id);
   ++then.all;
   ++then.started;  // the learner itself counts
-  return are_enough(then, "a majority of the voters after this change have been started");
+  return are_enough_with_newcomer(then);
 }
 
 Result<void> Membership::ready_to_remove(NodeId id) const {
   if (is_learner(id)) return {};
-  return are_enough(started_voters(*this, id),
-                    "a majority of the remaining voters have been started");
+  const Started then = started_voters(*this, id);
+  /// Go on only if a majority of the remaining voters have been started. There will be `then.all`.
+  if (then.started < then.all / 2 + 1) return fail(Errc::NotEnoughStarted);
+  return {};
 }
 
 std::optional<NodeId> id_of_member_key(std::string_view key) {

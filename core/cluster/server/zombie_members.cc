@@ -62,7 +62,7 @@ bool has_v2_record_for(const Context& context, const raftpb::ConfChange& change)
 }
 
 bool remove_zombie_members(const Context& context) {
-  // etcd #20967: before 3.5.26, the records stay.
+  /// Bug #20967: before 3.5.26, the records stay.
   if (context.has_bug(Bug::ZombieMembersInBackend)) return false;
   if (!context.member.plan().is_recovered) return false;
   VolatileState& memory = context.memory;

@@ -133,7 +133,7 @@ void tried(ProgramApi& api, LockHold& work, const rpc::TxnResponse& txn) {
   work.revision =
       txn.succeeded ? txn.header.revision : range_in(txn.responses.at(0)).kvs.at(0).create_revision;
   const bool first = owners.empty() || owners.front().create_revision == work.revision;
-  /// True if no older key exists under the lock's prefix. Shows `work.revision`.
+  /// True if no older key exists under the lock's prefix. The client's own key has `work.revision`.
   if (first) {
     return held(api, work, txn.header);
   }
@@ -164,7 +164,7 @@ void renewed(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) 
   }
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
-  /// Go on only if the lease still exists. Shows `work.lease`.
+  /// Go on only if the lease still exists. It is `work.lease`.
   if (alive.ttl <= 0) {
     const bool goes_on = api.program().style.as_etcdctl || work.ignores_expiry;
     return goes_on ? session_ended(api, work) : lose_session(api, work);

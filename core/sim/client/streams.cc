@@ -508,7 +508,7 @@ void Client::try_elsewhere(Effects& effects, std::uint64_t number, bool refused)
   const bool waits = watch.fixed_via || watch.attempts >= endpoint_count(watch.among);
   ++watch.attempts;
   if (!watch.fixed_via) watch.via = endpoint_after(watch.among, watch.via);
-  /// True if there is an endpoint that has not been tried. Shows `watch.attempts - 1`, `refused`.
+  /// True if there is an endpoint that has not been tried. This is one of `watch.attempts`.
   if (!waits) {
     begin_watch(effects, number);
   } else {

@@ -1,5 +1,6 @@
 #include "server/lanes/backend_defrag.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/assert.h"
@@ -21,7 +22,7 @@ Result<void> write(Context& context, const backend::PageWrite& page) {
 
 // The new file begins as every bbolt file does, with two meta pages.
 Result<backend::Backend> new_file(Context& context) {
-  // etcd #11613: the file of an interrupted defragmentation is reused, with records that may have been deleted since.
+  /// Bug #11613: the file of an interrupted defragmentation is reused, with records that may have been deleted since.
   if (context.has_bug(Bug::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath)) {
     return open_backend(context.effects, context.member.disk(), kNewFilePath);
   }
@@ -69,7 +70,7 @@ Result<void> copy(Context& context, DefragFrame& frame) {
 Result<void> commit(Context& context, DefragFrame& frame) {
   if (!frame.commit) {
     frame.commit = CommitFrame{};
-    // etcd #14685: the keys reach the file, but the consistent index of their entries does not.
+    /// Bug #14685: the keys reach the file, but the consistent index of their entries does not.
     if (context.has_bug(Bug::DefragCommitSkipsHook)) {
       plan_commit(context, *frame.commit);
       return {};
@@ -86,6 +87,7 @@ void abandon_defragmentation(Context& context, const Error& error) {
   (void)disk.remove(kNewFilePath);  // it may not have been created
   disk.sync_dir(kSnapDir);          // frees its space
   context.note("failed to defragment: {}", error.detail);
+  /// Bug #18842: the backend is left without a transaction.
   if (context.has_bug(Bug::DefragFailureLeavesNilTx)) {
     context.member.edit_faults().backend_tx_is_nil = true;
   }
@@ -95,6 +97,7 @@ void abandon_defragmentation(Context& context, const Error& error) {
 void rename(Context& context, DefragFrame& frame) {
   disk::Disk& disk = context.member.edit_disk();
   // Until the directory is synced, a power failure can bring back the old file, without any later write.
+  /// Bug: the directory is not synced after the rename.
   if (context.has_bug(Bug::DefragRenameSkipsDirSync)) {
     must(context, disk.rename_unordered(kNewFilePath, kDbPath), "defragment: rename");
   } else {
@@ -108,11 +111,11 @@ void rename(Context& context, DefragFrame& frame) {
 // A snapshot is a read transaction that lasts until its client has the whole file.
 bool no_snapshot_is_open(const ConstContext& context) {
   if (!context.has_correction(Correction::DefragWaitsForSnapshots)) return true;
-  for (const auto& [no, handler] : context.memory.handlers) {
-    if (handler.phase == HandlerLane::Phase::SnapshotSend)
-      return guards(false, "no client is downloading a snapshot");
-  }
-  return true;
+  const auto sends_snapshot = [](const auto& one) {
+    return one.second.phase == HandlerLane::Phase::SnapshotSend;
+  };
+  /// True if no client is downloading a snapshot.
+  return std::ranges::none_of(context.memory.handlers, sends_snapshot);
 }
 
 }  // namespace

@@ -59,9 +59,9 @@ void replace_users(Context& context) {
   auth::AuthStore& users = context.memory.auth;
   const bool had_provider = users.enabled() && !users.provider_is_off();
   recover_auth(context);
-  // etcd #14571: the permission cache stays empty, so only root has access until a user or role changes.
+  /// Bug #14571: the permission cache stays empty, so only root has access until a user or role changes.
   if (context.has_bug(Bug::AuthCacheNotRebuiltOnSnapshot)) users.bug_forget_permissions();
-  // etcd #13172: if the snapshot enables auth, the token provider is not started.
+  /// Bug #13172: if the snapshot enables auth, the token provider is not started.
   if (context.has_bug(Bug::AuthRecoverKeepsTokenProviderOff) && users.enabled() && !had_provider) {
     users.bug_switch_provider_off();
   }
@@ -136,12 +136,14 @@ Readiness readiness(const ConstContext& context, const InstallFrame& frame) {
     /// True if the raft lane has it on disk.
     const bool persisted = context.memory.raft_lane.persisted_job >= job;
     if (!persisted) return kBlocked;
+    /// Bug #20271: a defragmentation does not hold the backend's lock against a snapshot.
     if (context.has_bug(Bug::DefragUnlockedVsSnapshot) && bug_ignores_defrag_lock(context)) {
       return kReady;
     }
     return ready_if(batch_tx_is_free(context));
   }
   if (frame.phase == InstallPhase::Store) {
+    /// Bug #20271: a defragmentation does not hold the backend's lock against a snapshot.
     if (context.has_bug(Bug::DefragUnlockedVsSnapshot) && bug_ignores_defrag_lock(context)) {
       return kBlocked;
     }

@@ -20,6 +20,7 @@ raftpb::ConfChangeV2 as_v2(const raftpb::ConfChange& change) {
 
 void change_members(const Context& context, Membership& members, const raftpb::ConfChange& change) {
   members.apply(change);
+  /// Bug #21694: an update makes a voter of a learner.
   if (context.has_bug(Bug::MemberUpdateClearsLearner)) bug_overwrite_learner_flag(members, change);
   if (context.release_does(Change::UpdateClearsLearner)) {
     bug_overwrite_learner_flag(members, change);
@@ -27,8 +28,7 @@ void change_members(const Context& context, Membership& members, const raftpb::C
 }
 
 void store_member(Context& context, const raftpb::ConfChange& change, bool was_member) {
-  /// Bug #19557: an existing member's record is never rewritten, so a learner's promotion is not stored. Shows
-  /// `was_member`.
+  /// Bug #19557: if it `was_member` already, its record is not rewritten, so a learner's promotion is not stored.
   if (context.has_bug(Bug::MemberUpdateNotOverwritten) && was_member &&
       change.type != raftpb::ConfChangeType::RemoveNode) {
     return;
@@ -53,6 +53,7 @@ void apply_to_backend(Context& context, const raftpb::ConfChange& change) {
 }
 
 void apply_to_v2_store(Context& context, const raftpb::ConfChange& change) {
+  /// Bug #20340: a replayed promotion is checked against the backend, which is ahead of the log.
   if (context.has_bug(Bug::PromoteReplayChecksBackend) && bug_skips_promotion(context, change)) {
     return;
   }
@@ -63,6 +64,7 @@ void apply_to_v2_store(Context& context, const raftpb::ConfChange& change) {
 // The v2 store follows the log alone, so every member and every replay validates a change against the same list.
 // The backend's list can differ from it after disaster recovery (zombie_members.h).
 const Membership& members_to_validate(const Context& context, bool is_new) {
+  /// Bug #20340: a replayed promotion is checked against the backend, which is ahead of the log.
   if (context.has_bug(Bug::PromoteReplayChecksBackend)) {
     return bug_members_to_validate(context, is_new);
   }

@@ -203,7 +203,7 @@ HandlerPhase update(Context& context, HandlerLane& handler,
   member.id = request.id;
   member.peer_urls = request.peer_urls;
   member.is_learner = context.memory.membership.is_learner(request.id);
-  // etcd #21694: the change does not say that the member is a learner.
+  /// Bug #21694: the change does not say that the member is a learner.
   if (context.has_bug(Bug::MemberUpdateClearsLearner)) member.is_learner = false;
   if (context.release_does(Change::UpdateClearsLearner)) member.is_learner = false;
   return propose(context, handler, ConfChangeType::UpdateNode, member);

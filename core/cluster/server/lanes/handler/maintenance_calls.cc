@@ -114,11 +114,9 @@ rpc::StatusResponse status(const Context& context) {
 
 Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
   const VolatileState& memory = context.memory;
-  if (!context.release_does(Change::HashesCompactedRevision) &&
-      !guards(revision <= 0 || revision > memory.store.compact_revision(),
-              "the revision is above the compaction revision (required only by etcd 3.4)",
-              {{"asked", revision}})) {
-    return fail(Errc::Compacted);
+  if (!context.release_does(Change::HashesCompactedRevision)) {
+    /// Go on only if the revision is above the compaction revision (required only by etcd 3.4).
+    if (revision > 0 && revision <= memory.store.compact_revision()) return fail(Errc::Compacted);
   }
   const auto hash = memory.store.hash_kv(memory.backend, revision);
   if (!hash) return fail(hash.error());

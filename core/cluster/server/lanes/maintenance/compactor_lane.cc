@@ -32,14 +32,10 @@ void periodic(Context& context) {
   lane.next = now + sample.value();
   lane.revisions.push_back(context.memory.store.current_revision());
   if (lane.revisions.size() > kept) lane.revisions.drop_front(lane.revisions.size() - kept);
-  /// True if this member leads.
-  const bool leads = is_leader(context.memory);
-  const bool whole = lane.revisions.size() == kept && now - lane.last >= interval.value();
-  if (!leads || !guards(whole,
-                        "revisions have been sampled for a whole retention period, "
-                        "and the next compaction is due")) {
-    return;
-  }
+  /// Go on only if this member leads.
+  if (!is_leader(context.memory)) return;
+  /// Go on only if revisions have been sampled for a whole retention period, and the next compaction is due.
+  if (lane.revisions.size() != kept || now - lane.last < interval.value()) return;
   if (context.release_does(Change::CompactorSkipsIdleRounds) &&
       lane.revisions.front() == lane.compacted)
     return;

@@ -76,15 +76,10 @@ std::optional<NodeId> find_corrupt_member(const CorruptionLane& lane,
   for (const auto& [id, peer] : lane.heard) {
     if (!peer.answer) continue;
     const rpc::HashKVResponse& one = *peer.answer;
-    if (!guards(one.header.revision <= revision_again,
-                "the peer's revision is not above the one that this member read afterward",
-                {{"its revision", one.header.revision}, {"ours", revision_again}}) ||
-        !guards(
-            one.compact_revision <= again.compact_revision,
-            "the peer's compaction revision is not above this member's",
-            {{"the peer's", one.compact_revision}, {"this member's", again.compact_revision}})) {
-      return id;
-    }
+    /// Go on only if the peer's revision is not above the one that this member read afterward.
+    if (one.header.revision > revision_again) return id;
+    /// Go on only if the peer's compaction revision is not above this member's.
+    if (one.compact_revision > again.compact_revision) return id;
     const bool comparable = one.compact_revision == lane.own.compact_revision;
     /// Go on only if the peer's hash matches this member's, or the two cannot be compared.
     if (comparable && one.hash != lane.own.hash) {
@@ -146,7 +141,7 @@ void check_compared_hashes(Context& context) {
   std::size_t checked = 0;
   const Holders holders = group(lane, context.member.id(), &checked);
   const std::size_t members = memory.membership.members().size();
-  /// True if all compared members have the same hash. Shows `checked`, `members`.
+  /// True if all compared members have the same hash. Of the `members`, `checked` peers have answered.
   if (holders.size() == 1) {
     if (checked + 1 == members) lane.compared = lane.own.revision;
     return;
@@ -185,10 +180,10 @@ Readiness when_due(const ConstContext& context) {
   if (lane.next_compare != Nanos(0) && newest_hash(context.memory) != nullptr) {
     due = std::min(due, lane.next_compare);
   }
-  if (!guards(due != Nanos(INT64_MAX), "a corruption check is on") ||
-      !guards(is_leader(context.memory), "this member leads")) {
-    return kBlocked;
-  }
+  /// Go on only if a corruption check is on.
+  if (due == Nanos(INT64_MAX)) return kBlocked;
+  /// Go on only if this member leads.
+  if (!is_leader(context.memory)) return kBlocked;
   return ready_at(due);
 }
 
@@ -258,8 +253,9 @@ Readiness corruption_readiness(const ConstContext& context) {
     case CorruptionPhase::CheckInitial:
     case CorruptionPhase::CheckCompared: return when_peers_answered(context);
     case CorruptionPhase::WaitConfirm:
-      return ready_if(
-          guards(!context.memory.handlers.contains(lane.reader), "the read is answered"));
+      /// Go on only if the read is answered.
+      if (context.memory.handlers.contains(lane.reader)) return kBlocked;
+      return kReady;
     case CorruptionPhase::Initial:
     case CorruptionPhase::Check: return kReady;
   }

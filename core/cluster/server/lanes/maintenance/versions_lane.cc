@@ -164,11 +164,12 @@ Readiness versions_readiness(const ConstContext& context) {
     const bool all = all_received(context.memory);
     return all ? kReady : ready_at(lane.give_up);
   }
-  if (!guards(is_leader(context.memory), "this member leads") ||
-      !guards(may_change(context), "the cluster's version may change") ||
-      !guards(!lane.proposing, "nothing is proposed already")) {
-    return kBlocked;
-  }
+  /// Go on only if this member leads.
+  if (!is_leader(context.memory)) return kBlocked;
+  /// Go on only if the cluster's version may change.
+  if (!may_change(context)) return kBlocked;
+  /// Go on only if nothing is proposed already.
+  if (lane.proposing) return kBlocked;
   return ready_at(lane.next);
 }
 

@@ -32,7 +32,7 @@ void create(Context& context) {
   const SnapshotJob& job = current_job(memory.snapshot);
   const auto made = memory.raft.storage().create_snapshot(
       job.snapshot.index, job.snapshot.conf_state, job.snapshot.data);
-  /// Go on only if raft's storage holds no newer snapshot. Shows `job.snapshot.index`.
+  /// Go on only if raft's storage holds no newer snapshot. This one is at `job.snapshot.index`.
   if (!made.has_value()) {
     return end_job(memory.snapshot);
   }
@@ -85,7 +85,7 @@ Index compact_to(const Context& context, Index snapshot) {
 void compact(Context& context) {
   VolatileState& memory = context.memory;
   const Index index = current_job(memory.snapshot).snapshot.index;
-  /// True if no snapshot is being sent to another member. Shows `memory.snap_send.transfers.size()`.
+  /// True if no snapshot is being sent to another member.
   const bool none_under_way = memory.snap_send.transfers.empty();
   // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
   // snapshot beyond them.
@@ -170,7 +170,7 @@ namespace {
 
 // Reports whether the file belongs to a snapshot that has arrived but is not installed yet.
 bool is_awaited(const Context& context, const std::string& path) {
-  /// Bug #18055: the file is removed anyway, and installing the snapshot panics. Shows `path`.
+  /// Bug #18055: the file `path` is removed anyway, and installing the snapshot panics.
   if (context.has_bug(Bug::SnapdbCleanupRacesApply)) return false;
   return std::ranges::any_of(context.memory.apply.jobs, [&](const auto& job) {
     return !job->snapshot.empty() && received_db_path(job->snapshot.index) == path;
@@ -208,7 +208,9 @@ Readiness snapshot_readiness(const ConstContext& context) {
       const RaftLane::Phase raft = context.memory.raft_lane.phase;
       const bool busy = raft == RaftLane::Phase::WalSync || raft == RaftLane::Phase::WalCut ||
                         raft == RaftLane::Phase::SyncRecord;
-      return ready_if(guards(!busy, "nobody else writes to the log"));
+      /// Go on only if nobody else writes to the log.
+      if (busy) return kBlocked;
+      return kReady;
     }
     case SnapshotPhase::SyncFile:
     case SnapshotPhase::SyncRecord: return ready_at(lane.due);

@@ -57,7 +57,7 @@ void sync(Context& context) {
 // with the .snap file, which is synced before the WAL record is written.
 Result<void> give_final_name(Context& context, const std::string& path) {
   disk::Disk& disk = context.member.edit_disk();
-  /// Bug: TODO. Shows `path`.
+  /// Bug #22340: the directory is not synced, so a power failure can undo the rename to `path`.
   if (context.has_bug(Bug::SnapdbRenameSkipsDirSync)) return disk.rename_unordered(kTmpPath, path);
   return disk.rename(kTmpPath, path);
 }

@@ -106,10 +106,8 @@ void peer_ended(Effects& effects, Member& member, std::uint32_t no) {
 }
 
 Readiness snap_send_readiness(const ConstContext& context) {
-  if (context.memory.snap_send.transfers.empty()) {
-    guards(false, "a snapshot is on its way");
-    return kBlocked;
-  }
+  /// Go on only if a snapshot is on its way.
+  if (context.memory.snap_send.transfers.empty()) return kBlocked;
   return ready_at(first_due(context.memory, nullptr)->due);
 }
 

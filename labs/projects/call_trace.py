@@ -52,7 +52,7 @@ def read_calls(events: str) -> dict[int, Call]:
                     stack[-1].lines.append(Line(int(line), False if kind == "if" else None))
             case ["taken"]:
                 stack[-1].lines[-1].is_taken = True
-            case ["value", name, value] if value and name not in ("guards", "rules", "backend"):
+            case ["value", name, value] if value and name != "backend":
                 stack[-1].lines[-1].values.append((name, value))
             case ["result", _, value]:
                 stack[-1].result = value

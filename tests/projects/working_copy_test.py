@@ -2,6 +2,7 @@
 
 import fnmatch
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,7 @@ from xml.etree import ElementTree
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "labs/projects"))
 from call_trace import read_calls, rows_of  # noqa: E402
+from editions import FIRST_EDITION, working_copy_of_first_edition  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
 from project import project_names, read_project  # noqa: E402
 from stage_checks import Case, Checker, cases_of, run_limited  # noqa: E402
@@ -43,7 +45,7 @@ class Stages(unittest.TestCase):
                 defined = {function.name for in_file in functions.values() for function in in_file}
                 self.assertCountEqual(listed, defined, f"update labs/projects/{project.name}/stages.ini")
                 for file, text in emptied_files(project, functions).items():
-                    self.assertNotRegex(text, r"has_bug\(|\bguards[(.]", file)
+                    self.assertNotRegex(text, r"has_bug\(", file)
 
     def test_every_pattern_names_tests_that_need_no_bug_switch_guard_or_pinned_digest(self):
         for check in (check for project in PROJECTS for stage in project.stages for check in stage.checks):
@@ -128,6 +130,30 @@ class WorkingCopy(unittest.TestCase):
             self.assertEqual([case.get("name") for case in report.iter("testcase")], names)
             self.assertEqual((report.get("failures"), report.get("errors")), (str(len(names)), "0"))
             self.assertIn(reason, report.findtext(".//failure"))
+
+    def test_a_submission_is_graded_in_its_own_edition_and_leaves_the_working_copy_as_it_was(self):
+        if run("git", "-C", ROOT, "cat-file", "-e", FIRST_EDITION).returncode != 0:
+            self.skipTest("this clone lacks the first edition's commit")
+        with tempfile.TemporaryDirectory() as scratch:
+            copy, new, old = (Path(scratch) / name for name in ("copy", "new", "old"))
+            start("mvcc", copy)
+            earlier = working_copy_of_first_edition(read_project("mvcc"), copy)
+            for place, submission in ((copy, new), (earlier, old)):
+                files = run(place / "labs/projects/check", "--files").stdout.split()
+                # In place of the compiler, this shows which edition was asked, and with which file.
+                script = f'cd "$(dirname "$0")/../.."; echo FAILED: a.o; echo "a.cc:1: error: $PWD $(tail -n 1 {files[0]})"; exit 1'
+                (place / "labs/projects/build").write_text(f"#!/bin/sh\n{script}\n")
+                for file in files:
+                    (submission / file).parent.mkdir(parents=True, exist_ok=True)
+                    (submission / file).write_text((place / file).read_text() + f"// {submission.name} work\n")
+                done = run(copy / "labs/projects/check", "--submission", submission, "1")
+                self.assertIn(f"{place.resolve()} // {submission.name} work", done.stdout, done.stderr)
+                self.assertEqual(run("git", "-C", place, "diff", "--name-only").stdout, "labs/projects/build\n")
+
+            self.assertIn("lacks core/cluster/mvcc/", run(copy / "labs/projects/check", "--submission", scratch).stderr)
+            shutil.copytree(old, copy, dirs_exist_ok=True)
+            self.assertIn("--submission", run(copy / "labs/projects/check").stderr)
+            self.assertIn("has your own changes", run(copy / "labs/projects/check", "--submission", new).stderr)
 
     def test_wrong_use_says_what_would_be_right(self):
         self.assertIn("the projects are: leases-auth, mvcc, watch", start("raft").stderr)

@@ -7,6 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/function_grader/earlier_form.h"
 #include "course/function_grader/toolchain.h"
 #include "debugger/code_outline/probed_copy.h"
 #include "platform/files.h"
@@ -42,6 +43,13 @@ constexpr std::array<std::string_view, 8> kLinkedLayers{"tools/analysis", "base"
                                                         "tools/platform", "sim"};
 constexpr std::array<std::string_view, 6> kUnlinkedFolders{
     "CMakeFiles", "authoring", "confirm", "gradebook", "mirror", "raft_grader"};
+
+void add_headers(std::vector<std::string>& to) {
+  for (const std::string_view root : kIncludeRoots) {
+    to.push_back(text("-I{}/{}", platform::share_folder(), root));
+  }
+  to.insert(to.end(), {"-include", "course/function_grader/earlier_names.h"});
+}
 
 void add_archives(const std::string& folder, std::vector<std::string>& to) {
   for (const std::string& name : platform::names_in(folder)) {
@@ -170,9 +178,7 @@ std::vector<std::string> command_for(const Sources& sources, const Toolchain& to
                                file,
                                "-o",
                                sources.program};
-  for (const std::string_view root : kIncludeRoots) {
-    out.push_back(text("-I{}/{}", platform::share_folder(), root));
-  }
+  add_headers(out);
   std::ranges::copy(tools.compile_flags(), std::back_inserter(out));
   // With a single --trace, only gold lists the objects inside a library.
   out.emplace_back("-Wl,--trace,--trace,--start-group");
@@ -206,9 +212,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
                                "-Wl,--gc-sections,--strip-all,-z,stack-size=8388608",
                                "-o",
                                sources.program};
-  for (const std::string_view root : kIncludeRoots) {
-    out.push_back(text("-I{}/{}", platform::share_folder(), root));
-  }
+  add_headers(out);
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
   add_archives(own, out);
   add_archives(sources.build + "/gui/scene", out);
@@ -337,13 +341,14 @@ std::string linked_copy(const std::string& name, std::string_view source, bool h
   for (const char c : source) {
     if (c != '\0') literal += text("\\{:03o}", static_cast<unsigned char>(c));
   }
+  const std::string adapted = in_todays_form(source);
   const code_outline::Outline outline =
-      has_probes ? code_outline::outline_of(name, source) : code_outline::Outline();
+      has_probes ? code_outline::outline_of(name, adapted) : code_outline::Outline();
   return text(
       "namespace orrery::debugger {{ bool link_student_file(const char*, const char*, bool); }}\n"
       "static const bool orrery_is_linked = orrery::debugger::link_student_file(\"{}\", \"{}\", "
       "{});\n{}",
-      name, literal, has_probes, code_outline::probed_copy(name, source, outline));
+      name, literal, has_probes, code_outline::probed_copy(name, adapted, outline));
 }
 
 Result<void> compile_for_page(const Sources& sources) {
@@ -376,7 +381,8 @@ Result<void> compile(const Sources& sources, const std::string& source) {
   // Compiles a copy, so that files next to the student's cannot shadow the core's headers.
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   if (const auto written = platform::write_file(main, kMain); !written) return written;
-  if (const auto written = platform::write_file(copy, source); !written) return written;
+  if (const auto written = platform::write_file(copy, in_todays_form(source)); !written)
+    return written;
   const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),
                                           kCompiling, sandbox_paths_of(sources, tools->folders()));
   if (!done) {

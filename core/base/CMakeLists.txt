@@ -11,7 +11,6 @@ orrery_library(base
 set_source_files_properties(json.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Only programs call it. As an object of its own, it does not make the public library need mimalloc.
 set_source_files_properties(allocator.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-orrery_replaceable(containers/range_search.cc)
 target_compile_definitions(orrery_base PRIVATE ORRERY_RELEASE="${PROJECT_VERSION}" ORRERY_PROBES=$<BOOL:${ORRERY_PROBES}>)
 
 # Memory for every program; a sanitizer watches the library's own instead, and a browser's build has none but that.

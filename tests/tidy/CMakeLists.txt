@@ -6,7 +6,8 @@ endif()
 orrery_test(tidy
   SOURCES tree.cc invariants_test.cc code_test.cc comment_test.cc document_test.cc switch_test.cc
           link_graph_test.cc ../debugger/plain_code/plain_code_test.cc wording_test.cc
-  USES base plain_code)
+          ../debugger/code_outline/marked_conditions_test.cc
+  USES base plain_code code_outline)
 
 # Sets `result` to one line for each library in the folder and below it: "NAME FOLDER LINKED...".
 function(orrery_link_graph folder result)

@@ -3,4 +3,3 @@ orrery_library(auth
     allows.cc auth_checks.cc auth_records.cc auth_roles.cc auth_store.cc bcrypt.cc blowfish.cc jwt.cc permissions.cc
     tokens.cc
   USES base proto backend)
-orrery_replaceable(allows.cc)

@@ -3,4 +3,3 @@ orrery_library(mvcc
     store_compact.cc store_events.cc store_hash.cc store_txn_plan.cc store_range.cc store_restore.cc
     restore_index.cc store_txn.cc survivors.cc tree_index.cc compat_switches.cc
   USES base proto backend)
-orrery_replaceable(restore_index.cc survivors.cc)

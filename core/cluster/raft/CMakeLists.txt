@@ -7,4 +7,3 @@ orrery_library(raft
     rules/commit.cc rules/repair.cc rules/vote.cc
     tracker/progress.cc tracker/read_only.cc tracker/roles.cc
   USES base proto)
-orrery_replaceable(rules/commit.cc rules/repair.cc rules/vote.cc)

@@ -23,4 +23,3 @@ orrery_library(server
     lanes/handler/write_call.cc lanes/handler/call_kind.cc lanes/handler/leadership_check.cc
     lanes/handler/renewal_admission.cc stop_reason.cc
   USES base proto raft disk wal backend mvcc datadir watch lease auth v2watch compat)
-orrery_replaceable(lanes/apply/save_index.cc)

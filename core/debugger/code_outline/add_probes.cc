@@ -4,16 +4,20 @@
 //   add_probes ROOT TO LIST [--strict]
 //
 // LIST has a line for each file below ROOT: "probed PATH", "marked PATH" if only its conditions get probes, or "plain
-// PATH". With --strict, a /// comment that becomes no probe is an error.
+// PATH". After those, "cut PATH FUNCTION EXERCISE" moves a function to TO/exercises/EXERCISE.cc, and TO/plain gets both
+// files without probes. With --strict, a /// comment that becomes no probe is an error, and so is a missing function.
 //
 // It is compiled as one unit for the machine that builds, before anything else.
 #include <array>
 #include <cstdio>
+#include <map>
+#include <sstream>
 #include <string>
 #include <sys/stat.h>
 
 // NOLINTBEGIN(bugprone-suspicious-include)
 #include "debugger/code_outline/cpp_tokens.cc"
+#include "debugger/code_outline/cut_functions.cc"
 #include "debugger/code_outline/declarations.cc"
 #include "debugger/code_outline/function_body.cc"
 #include "debugger/code_outline/macro_uses.cc"
@@ -58,16 +62,23 @@ struct ListedFile {
   bool is_probed = false;
   bool is_copied = false;
   std::string text;
+  std::map<std::string, std::vector<std::string>> exercises = {};  // the functions of each
 };
 
 std::vector<ListedFile> listed_files(const std::string& root, const std::string& list) {
   std::vector<ListedFile> files;
-  for (std::size_t at = 0, end = 0; (end = list.find('\n', at)) != std::string::npos;
-       at = end + 1) {
-    const std::size_t name = list.find(' ', at) + 1;
-    const std::string path = list.substr(name, end - name);
-    files.push_back({path, list.compare(at, 6, "probed") == 0, list.compare(at, 5, "plain") != 0,
-                     contents_of(root + path)});
+  std::istringstream words(list);
+  for (std::string kind, path; words >> kind >> path;) {
+    if (kind != "cut") {
+      files.push_back({path, kind == "probed", kind != "plain", contents_of(root + path)});
+      continue;
+    }
+    std::string function;
+    std::string exercise;
+    words >> function >> exercise;
+    for (ListedFile& file : files) {
+      if (file.path == path) file.exercises[exercise].push_back(function);
+    }
   }
   return files;
 }
@@ -90,21 +101,53 @@ std::string with_rooted_includes(const ListedFile& file, const std::string& root
   return out.append(file.text, done);
 }
 
-bool write_copy(const ListedFile& file, const std::string& root, const std::string& to,
-                bool is_strict) {
-  const std::string text = with_rooted_includes(file, root);
+// The text of each file to write, by its path below TO.
+using Copies = std::map<std::string, std::string>;
+
+// A helper is left unused in one of the two parts of a file that is cut.
+std::string with_unused_helpers(const std::string& text) {
+  return "#pragma GCC diagnostic push\n#pragma GCC diagnostic ignored \"-Wunused-function\"\n"
+         "#ifdef __clang__\n#pragma GCC diagnostic ignored \"-Wunused\"\n"
+         "#pragma GCC diagnostic ignored \"-Wunneeded-internal-declaration\"\n#endif\n" +
+         text + "\n#pragma GCC diagnostic pop\n";
+}
+
+void add_copy(const ListedFile& file, const std::string& original, const std::string& folder,
+              const std::pair<outlines::Outline, std::vector<outlines::Insertion>>& probes,
+              Copies& copies) {
+  const auto& [outline, marks] = probes;
+  const std::string head = outlines::head_of_copy(original, outline, marks);
+  const std::string whole = outlines::body_of_copy(file.text, outline, marks);
+  std::string rest = whole;
+  for (const auto& [exercise, functions] : file.exercises) {
+    copies[std::string(folder).append("exercises/").append(exercise).append(".cc")] +=
+        with_unused_helpers(head + outlines::with_only_functions({file.text, whole, functions}));
+    rest = outlines::without_functions({file.text, rest, functions});
+  }
+  rest = head + rest + outlines::tail_of_copy(outline);
+  copies[folder + file.path] = file.exercises.empty() ? rest : with_unused_helpers(rest);
+}
+
+// Returns the number of problems that fail a strict build.
+std::size_t add_copies(ListedFile file, const std::string& root, bool is_strict, Copies& copies) {
+  file.text = with_rooted_includes(file, root);
   const outlines::Outline outline =
-      file.is_probed ? outlines::outline_of(file.path, text) : outlines::Outline();
-  const outlines::MarkedConditions marks = outlines::marked_conditions_in(text);
+      file.is_probed ? outlines::outline_of(file.path, file.text) : outlines::Outline();
+  outlines::MarkedConditions marks = outlines::marked_conditions_in(file.text);
+  for (const auto& [exercise, functions] : file.exercises) {
+    for (const std::string& name : outlines::missing_functions({file.text, file.text, functions}))
+      marks.problems.push_back(
+          {1, "core/cmake/exercises.cmake expects this file to define " + name});
+  }
   std::string notices = outlines::probe_notices(file.path, outline);
   for (const outlines::MarkProblem& problem : marks.problems) {
     notices.append(file.path).append(":").append(std::to_string(problem.line));
     notices.append(is_strict ? ": error: " : ": note: ").append(problem.what).append("\n");
   }
   static_cast<void>(std::fputs(notices.c_str(), stderr));
-  if (is_strict && !marks.problems.empty()) return false;
-  return update(to + file.path,
-                outlines::probed_copy(root + file.path, text, outline, marks.probes));
+  add_copy(file, root + file.path, "", {outline, marks.probes}, copies);
+  if (!file.exercises.empty()) add_copy(file, root + file.path, "plain/", {}, copies);
+  return marks.problems.size();
 }
 
 std::string source_table(const std::vector<ListedFile>& files) {
@@ -120,18 +163,42 @@ std::string source_table(const std::vector<ListedFile>& files) {
   return out + "  };\n  return kSources;\n}\n";
 }
 
+std::string exercise_table(const std::vector<ListedFile>& files) {
+  std::string rows;
+  for (const ListedFile& file : files) {
+    for (const auto& [exercise, functions] : file.exercises) {
+      for (const std::string& name : functions)
+        rows.append("{\"")
+            .append(file.path)
+            .append("\", \"")
+            .append(name)
+            .append("\", \"")
+            .append(exercise)
+            .append(".cc\"},\n");
+    }
+  }
+  return "std::span<const orrery::debugger::ExerciseFunction> "
+         "orrery::debugger::exercise_functions() {\n"
+         "  static constexpr ExerciseFunction kFunctions[] = {\n" +
+         rows + "  };\n  return kFunctions;\n}\n";
+}
+
 }  // namespace
 
 int main(int count, char** words) {
   if (count != 4 && count != 5) return 2;
   const bool is_strict = count == 5;
-  bool has_failed = false;
   const std::string root = std::string(words[1]) + "/";
   const std::string to = std::string(words[2]) + "/";
   const std::vector<ListedFile> files = listed_files(root, contents_of(words[3]));
+  Copies copies;
+  std::size_t problems = 0;
   for (const ListedFile& file : files) {
-    if (file.is_copied && !write_copy(file, root, to, is_strict)) has_failed = true;
+    if (file.is_copied) problems += add_copies(file, root, is_strict, copies);
   }
-  if (has_failed) return 1;
-  return update(to + "embedded_sources.cc", source_table(files)) ? 0 : 1;
+  if (is_strict && problems > 0) return 1;
+  for (const auto& [path, text] : copies) {
+    if (!update(to + path, text)) return 1;
+  }
+  return update(to + "embedded_sources.cc", source_table(files) + exercise_table(files)) ? 0 : 1;
 }

@@ -7,11 +7,22 @@ namespace orrery::code_outline {
 
 std::string probed_copy(std::string_view original, std::string_view text, const Outline& outline,
                         const std::vector<Insertion>& marks) {
+  return head_of_copy(original, outline, marks) + body_of_copy(text, outline, marks) +
+         tail_of_copy(outline);
+}
+
+std::string head_of_copy(std::string_view original, const Outline& outline,
+                         const std::vector<Insertion>& marks) {
   std::string out = outline.probes.empty() ? "" : "#include \"base/probes/probe.h\"\n";
   if (!marks.empty()) out += "#include \"base/probes/condition_probe.h\"\n";
   out += "#line 1 \"";
   for (const char c : original) out.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
-  out += "\"\n";
+  return out + "\"\n";
+}
+
+std::string body_of_copy(std::string_view text, const Outline& outline,
+                         const std::vector<Insertion>& marks) {
+  std::string out;
   // A byte order mark is allowed only at the start of a file.
   std::size_t done = text.starts_with("\xef\xbb\xbf") ? 3 : 0;
   // A condition lies inside its statement, so where both end, its probe closes first.
@@ -22,7 +33,11 @@ std::string probed_copy(std::string_view original, std::string_view text, const 
     out.append(text.substr(done, probe.offset - done)).append(probe.code);
     done = probe.offset;
   }
-  out.append(text.substr(done));
+  return out.append(text.substr(done));
+}
+
+std::string tail_of_copy(const Outline& outline) {
+  std::string out;
   for (const NameOutline& one : outline.leading_names) {
     out.append("\n\n#ifdef ").append(one.name).append("\n#line ").append(std::to_string(one.line));
     out.append("\n#error the macro ").append(one.name).append(" may hide a statement\n#endif\n");

@@ -18,10 +18,16 @@
 
 namespace orrery::code_outline {
 
-// `original` is the path by which the compiler would have opened the file.
-// `marks` are the probes of its marked conditions (marked_conditions.h).
+// `original` is the path by which the compiler would have opened the file, and `marks` are the probes of its marked
+// conditions (marked_conditions.h). The parts are the three below, in their order.
 std::string probed_copy(std::string_view original, std::string_view text, const Outline& outline,
                         const std::vector<Insertion>& marks = {});
+std::string head_of_copy(std::string_view original, const Outline& outline,
+                         const std::vector<Insertion>& marks);
+// It has the same lines as `text`.
+std::string body_of_copy(std::string_view text, const Outline& outline,
+                         const std::vector<Insertion>& marks);
+std::string tail_of_copy(const Outline& outline);
 
 // One line for each function that could not be followed; empty if there is none.
 std::string probe_notices(std::string_view path, const Outline& outline);

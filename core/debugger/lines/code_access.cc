@@ -25,7 +25,8 @@ LineTrace shown_trace(StepTrace step, const CodeAccess& access) {
   LineTrace trace(access.hides_rules ? without_lines(std::move(step)) : std::move(step), exercise);
   for (std::uint32_t call = 0; exercise != nullptr && call < trace.calls().size(); ++call) {
     const SourceFile* file = trace.calls()[call].file;
-    if (file != nullptr && file != exercise && replaces(*exercise, *file)) trace.hide_text(call);
+    if (file != nullptr && replaces(*exercise, *file, trace.recording().calls[call].line))
+      trace.hide_text(call);
   }
   return trace;
 }
@@ -39,15 +40,27 @@ unsigned line_defining(const SourceFile& file, std::string_view function) {
   return 0;
 }
 
-// Two core files may have the exercise's name, but only one has its function.
-bool replaces(const SourceFile& exercise, const SourceFile& core) {
-  const auto file_name = [](const SourceFile& file) {
-    return file.path().substr(file.path().rfind('/') + 1);
-  };
-  return file_name(exercise) == file_name(core) &&
-         std::ranges::any_of(core.functions(), [&](const SourceFunction& one) {
-           return line_defining(exercise, one.name) != 0;
-         });
+bool replaces(const SourceFile& exercise, const SourceFile& core, unsigned line) {
+  const std::string_view student_file =
+      std::string_view(exercise.path()).substr(exercise.path().rfind('/') + 1);
+  return std::ranges::any_of(exercise_functions(), [&](const ExerciseFunction& one) {
+    if (one.student_file != student_file || one.path != core.path()) return false;
+    const SourceFunction* function = core.function_at(line);
+    return function != nullptr && function->name == one.name;
+  });
+}
+
+std::vector<std::string_view> lines_without_solution(const SourceFile& file,
+                                                     const SourceFile* exercise) {
+  std::vector<std::string_view> lines(file.lines().begin(), file.lines().end());
+  for (const code_outline::FunctionOutline& one : file.outline().functions) {
+    if (exercise == nullptr || one.is_lambda || !replaces(*exercise, file, one.first_line))
+      continue;
+    for (unsigned line = one.brace_line + 1; line < one.last_line; ++line)
+      lines[line - 1] =
+          line == one.brace_line + 1 ? "  // You write this function in the lab's exercise." : "";
+  }
+  return lines;
 }
 
 }  // namespace orrery::debugger

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <string_view>
+#include <vector>
 
 #include "debugger/lines/line_trace.h"
 
@@ -23,7 +24,10 @@ LineTrace shown_trace(StepTrace step, const CodeAccess& access);
 
 // The first line outside comments that has the function's name before a parenthesis; 0 if there is none.
 unsigned line_defining(const SourceFile& file, std::string_view function);
-// Whether the exercise's file stands for this file of the member.
-bool replaces(const SourceFile& exercise, const SourceFile& core);
+// Whether the exercise's file stands for the function of the member that has this line.
+bool replaces(const SourceFile& exercise, const SourceFile& core, unsigned line);
+// The file's lines. The body of a function that `exercise` stands for is left empty. `exercise` may be null.
+std::vector<std::string_view> lines_without_solution(const SourceFile& file,
+                                                     const SourceFile* exercise);
 
 }  // namespace orrery::debugger

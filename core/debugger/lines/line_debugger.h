@@ -59,6 +59,8 @@ class LineDebugger {
   std::vector<LineNote> notes_at(StopIndex stop) const;
   // The traced conditions that this line evaluated itself.
   std::vector<const GuardRecord*> guards_at(StopIndex stop) const;
+  // The file that is shown in place of a solution, or null.
+  const SourceFile* exercise() const { return exercise_.get(); }
   // After the cursor's line.
   std::vector<ShownValue> variables(const std::set<std::string>& folds = {}) const;
   Result<ShownValue> variable_at(std::string_view field_path) const;

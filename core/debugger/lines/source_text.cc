@@ -63,8 +63,13 @@ std::string listing_text(const LineDebugger& debugger, const SourcePlace& place,
                          unsigned last, const ExecutionCounts& counts) {
   const SourceFile& file = *place.file;
   const FileMarks marks = debugger.marks_in(file);
+  const std::vector<std::string_view> lines = lines_without_solution(file, debugger.exercise());
   std::string out;
   for (unsigned line = first; line <= last; ++line) {
+    if (lines[line - 1].data() != file.line(line).data()) {
+      if (!lines[line - 1].empty()) out += text(" {:>4}  {}\n", line, lines[line - 1]);
+      continue;
+    }
     const auto ran = marks.ran.find(line);
     const bool has_run = ran != marks.ran.end();
     const std::string code = text(" {}{}{}", has_run ? '|' : ' ', file.line(line),

@@ -17,4 +17,13 @@ struct EmbeddedSource {
 // Sorted by path.
 std::span<const EmbeddedSource> embedded_sources();
 
+// A function that a student writes in a lab (core/cmake/exercises.cmake).
+struct ExerciseFunction {
+  std::string_view path;
+  std::string_view name;
+  std::string_view student_file;  // "vote.cc"
+};
+
+std::span<const ExerciseFunction> exercise_functions();
+
 }  // namespace orrery::debugger

@@ -95,13 +95,15 @@ std::shared_ptr<const std::vector<PlainLine>> lines_to_show(const CodeModel& mod
   }
   const bool is_as_written = scene.view.opened.contains(kAsWritten);
   const plain_code::FoldOptions options = fold_options(model, scene);
-  std::tuple input(file, options.shown_line, columns, is_as_written, options.opened,
-                   options.behavior);
+  const debugger::SourceFile* exercise = model.run.exercise_file().get();
+  std::tuple input(file, exercise == nullptr ? "" : exercise->path(), options.shown_line, columns,
+                   is_as_written, options.opened, options.behavior);
   static Memo<std::vector<PlainLine>, 32, decltype(input)> memo;
   return memo.get(input, [&] {
-    return plain_code::wrapped(is_as_written ? plain_code::as_written(file->lines())
-                                             : plain_code::folded(file->lines(), options),
-                               columns);
+    const std::vector<std::string_view> lines = debugger::lines_without_solution(*file, exercise);
+    return plain_code::wrapped(
+        is_as_written ? plain_code::as_written(lines) : plain_code::folded(lines, options),
+        columns);
   });
 }
 

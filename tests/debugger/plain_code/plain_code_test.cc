@@ -58,14 +58,8 @@ std::vector<std::string_view> lines_of(const tidy::File& file) {
   return {file.lines.begin(), file.lines.end()};
 }
 
-TEST(PlainCode, TracingCallsAroundAConditionAreStrippedToTheBareCondition) {
-  EXPECT_EQ(plain("  if (io.guards(a > b, \"a, then b\",\n"
-                  "                {{\"a\", a}, {\"b\", b}})) {\n"
-                  "    g(a, context.step.guards());\n"
-                  "  }\n"),
-            "2|  if (a > b) {\n4|    g(a);\n5|  }\n");
-  EXPECT_EQ(plain("  const bool x = step.guards().rule(\n"
-                  "      SafetyRule::CommitOwnTerm, a == b, \"same\", {});\n"),
+TEST(PlainCode, ARuleAroundAConditionIsStrippedToTheBareCondition) {
+  EXPECT_EQ(plain("  const bool x = by_rule(\n      SafetyRule::CommitOwnTerm, a == b);\n"),
             "2|  const bool x = a == b;\n");
 }
 
@@ -84,8 +78,8 @@ std::string diff_text(const Statements& all) {
 
 TEST(CodeExcerpt, ARuleThatIsOffRemovesOrReplacesItsStatement) {
   constexpr std::string_view kBody =
-      "  const bool x = guards.rule(SafetyRule::CommitOwnTerm,\n      a < b, \"\");\n"
-      "  if (!guards.rule(SafetyRule::CommitOwnTerm, a == b, \"\")) {\n    return;\n  }\n";
+      "  const bool x = by_rule(SafetyRule::CommitOwnTerm,\n      a < b);\n"
+      "  if (!by_rule(SafetyRule::CommitOwnTerm, a == b)) {\n    return;\n  }\n";
   EXPECT_EQ(diff_text(statements_in(kBody, false)),
             " void f() {\n-  const bool x = a < b;\n-  if (a != b) return;\n+  const bool x = "
             "true;\n }\n");
@@ -109,12 +103,16 @@ TEST(CodeExcerpt, BreaksALongStatementAfterItsCondition) {
 }
 
 TEST(PlainCode, ParenthesesStayWhereTheyChangeTheMeaning) {
-  EXPECT_EQ(plain("  x = !guards(a > b, \"\");\n"), "2|  x = a <= b;\n");
-  EXPECT_EQ(plain("  x = !guards(a > b || c, \"\");\n"), "2|  x = !(a > b || c);\n");
-  EXPECT_EQ(plain("  x = !guards(a.empty(), \"\");\n"), "2|  x = !a.empty();\n");
-  EXPECT_EQ(plain("  x = !guards(!a, \"\");\n"), "2|  x = a;\n");
-  EXPECT_EQ(plain("  x = c && guards(a || b, \"\");\n"), "2|  x = c && (a || b);\n");
-  EXPECT_EQ(plain("  x = c || guards(a && b, \"\");\n"), "2|  x = c || a && b;\n");
+  EXPECT_EQ(plain("  x = !by_rule(SafetyRule::CommitOwnTerm, a > b);\n"), "2|  x = a <= b;\n");
+  EXPECT_EQ(plain("  x = !by_rule(SafetyRule::CommitOwnTerm, a > b || c);\n"),
+            "2|  x = !(a > b || c);\n");
+  EXPECT_EQ(plain("  x = !by_rule(SafetyRule::CommitOwnTerm, a.empty());\n"),
+            "2|  x = !a.empty();\n");
+  EXPECT_EQ(plain("  x = !by_rule(SafetyRule::CommitOwnTerm, !a);\n"), "2|  x = a;\n");
+  EXPECT_EQ(plain("  x = c && by_rule(SafetyRule::CommitOwnTerm, a || b);\n"),
+            "2|  x = c && (a || b);\n");
+  EXPECT_EQ(plain("  x = c || by_rule(SafetyRule::CommitOwnTerm, a && b);\n"),
+            "2|  x = c || a && b;\n");
 }
 
 TEST(PlainCode, TheCodeOfADisabledBugIsFoldedWithItsCommentAndCanBeExpanded) {
@@ -154,7 +152,7 @@ TEST(PlainCode, OnlyTheBranchTakenWithBugsOffAndRulesOnIsShown) {
   EXPECT_EQ(plain("  if (a) {\n    b();\n  } else if (has_bug(Bug::TxnEndBeforePanic)) {\n"
                   "    c();\n  } else {\n    d();\n  }\n"),
             "2|  if (a) {\n3|    b();\n4|  } else {[+]\n7|    d();\n8|  }\n");
-  EXPECT_EQ(plain("  x = io.guards.rule(SafetyRule::CommitQuorum)\n      ? a(b, c)\n      : d;\n"),
+  EXPECT_EQ(plain("  x = follows(SafetyRule::CommitQuorum)\n      ? a(b, c)\n      : d;\n"),
             "2|  x = a(b, c);[+]\n");
 }
 
@@ -163,14 +161,14 @@ TEST(PlainCode, TheCommentAboveAFoldedBranchStaysOnlyIfItGivesARulesReason) {
     return plain(text("  // Reason.\n  if ({}) return;\n  b();\n", condition)).find("Reason") !=
            std::string::npos;
   };
-  EXPECT_TRUE(keeps_comment_above("!context.rule(SafetyRule::SaveConsistentIndex)"));
+  EXPECT_TRUE(keeps_comment_above("!follows(SafetyRule::SaveConsistentIndex)"));
   EXPECT_FALSE(keeps_comment_above("has_bug(Bug::TxnEndBeforePanic)"));
 }
 
 TEST(PlainCode, TheCheckOfADisabledSafetyRuleIsShownAsWritten) {
   FoldOptions options = without_bugs();
   options.behavior.omitted_rules.set(SafetyRule::CommitOwnTerm, true);
-  const std::string line = "  x = guards.rule(SafetyRule::CommitOwnTerm, a == b, \"same\");\n";
+  const std::string line = "  x = by_rule(SafetyRule::CommitOwnTerm, a == b);\n";
   EXPECT_EQ(plain(line, options), "2|" + line);
 }
 
@@ -205,7 +203,7 @@ void expect_true_to(const tidy::File& file, const std::vector<PlainLine>& lines)
 }
 
 TEST(PlainCode, FoldingKeepsTheOriginalLineNumbersInEveryClusterSourceFile) {
-  ASSERT_GT(cluster_files().size(), 300U);
+  ASSERT_GT(cluster_files().size(), 200U);
   for (const tidy::File* file : cluster_files()) {
     expect_true_to(*file, folded(lines_of(*file), without_bugs()));
     expect_true_to(*file, folded(lines_of(*file), with_all_bugs()));
@@ -234,8 +232,7 @@ TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCallsAndCorrectio
       const auto last = std::min<std::size_t>(line.last_line + 3, file->lines.size());
       for (unsigned at = first; at <= last; ++at) written += file->lines[at - 1];
       const auto has = [&](const char* word) { return written.find(word) != std::string::npos; };
-      EXPECT_TRUE(has("guards") || has(".rule(") || has("trace_values") || has("note") ||
-                  has("noting") || has("Guards") || has("has_correction"))
+      EXPECT_TRUE(has("by_rule(") || has("note") || has("noting") || has("has_correction"))
           << tidy::place(*file, line.first_line - 1) << ": " << line.code;
     }
   }
@@ -250,8 +247,8 @@ TEST(PlainCode, WithAllBugsOffNoTracingCallOrBugSwitchIsShown) {
   for (const tidy::File* file : cluster_files()) {
     if (file->is_header() || file->in("core/cluster/compat")) continue;
     const std::vector<PlainLine> lines = folded(lines_of(*file), without_bugs());
-    for (const char* forbidden : {"has_bug(Bug::", "release_does(Change::",
-                                  "has_correction(Correction::", "guards(", "\", {{\""}) {
+    for (const char* forbidden :
+         {"has_bug(Bug::", "release_does(Change::", "has_correction(Correction::", "by_rule("}) {
       EXPECT_EQ(lines_with(lines, forbidden), 0U) << file->path << ": " << forbidden;
     }
   }

@@ -40,7 +40,8 @@ debugger::SourcePlace shown_place(const Interpreter& run, std::string_view path,
   const debugger::SourceFile* exercise = run.exercise_file().get();
   if (exercise != nullptr && path == exercise->path()) return {exercise, line};
   const debugger::SourceFile* core = debugger::source_file(path);
-  if (exercise == nullptr || core == nullptr || !replaces(*exercise, *core)) return {core, line};
+  if (exercise == nullptr || core == nullptr || !replaces(*exercise, *core, line))
+    return {core, line};
   return {exercise, matching_line(*exercise, *core, std::clamp(line, 1U, core->line_count()))};
 }
 

@@ -40,6 +40,7 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     // These named one function when fewer had probes.
     {"digest", "World::digest"},
     {"list", "Membership::list"},
+#include "debugger/source/former_functions.inc"
 });
 
 constexpr auto kFormerPhases = std::to_array<FormerPhase>({
@@ -99,10 +100,34 @@ constexpr auto kFormerPhases = std::to_array<FormerPhase>({
     {"auth_calls.cc", "confirm_token", "login_call", "Confirm"},
 });
 
+constexpr auto kFormerLines = std::to_array<FormerLines>({
+#include "debugger/source/former_lines.inc"
+});
+
+// Any end of a path names a file, and a function needs no class.
+bool is_named_by(std::string_view whole, std::string_view end) {
+  if (!whole.ends_with(end) || whole == end) return whole == end;
+  const char before = whole[whole.size() - end.size() - 1];
+  return before == '/' || before == ':';
+}
+
 }  // namespace
 
 std::span<const FormerPhase> former_phases() {
   return kFormerPhases;
+}
+
+std::span<const FormerLines> former_lines() {
+  return kFormerLines;
+}
+
+const FormerLines* find_former_lines(std::string_view file, unsigned line) {
+  const FormerLines* found = nullptr;
+  for (const FormerLines& one : kFormerLines) {
+    if (!is_named_by(one.path, file)) continue;
+    if (found == nullptr || (one.path == found->path && one.first_line <= line)) found = &one;
+  }
+  return found;
 }
 
 std::span<const FormerName> former_names() {
@@ -112,8 +137,9 @@ std::span<const FormerName> former_names() {
 std::string_view current_name(std::string_view name) {
   for (const FormerName& one : kFormerNames) {
     if (one.was == name) return one.is;
-    // Any end of a path names a file.
-    if (one.was.ends_with(name) && one.was[one.was.size() - name.size() - 1] == '/') return one.is;
+  }
+  for (const FormerName& one : kFormerNames) {
+    if (is_named_by(one.was, name)) return one.is;
   }
   return name;
 }

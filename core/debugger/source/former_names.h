@@ -20,7 +20,18 @@ struct FormerPhase {
   std::string_view phase;  // the enumerator
 };
 
+// The lines from `first_line` on of a file that is gone, up to the file's next row.
+struct FormerLines {
+  std::string_view path;
+  unsigned first_line = 0;
+  std::string_view function;       // that has their code now
+  std::string_view sentence = {};  // of the traced condition that they were, if any
+};
+
 std::span<const FormerPhase> former_phases();
+std::span<const FormerLines> former_lines();
+// Null if no file that is gone had this name, which may be any end of its path.
+const FormerLines* find_former_lines(std::string_view file, unsigned line);
 std::span<const FormerName> former_names();
 // Returns the name itself if it is not a former one.
 std::string_view current_name(std::string_view name);

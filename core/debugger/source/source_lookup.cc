@@ -42,11 +42,16 @@ std::vector<std::string_view> paths_ending_in(std::string_view end) {
   return out;
 }
 
-Result<const SourceFile*> find_source_file(std::string_view name) {
-  // As a shell or a compiler spells it: with "./" or the checkout's folder before it.
+// A shell or a compiler spells it with "./" or the checkout's folder before it.
+std::string_view without_checkout(std::string_view name) {
   if (const std::size_t core = name.rfind("/core/"); core != std::string_view::npos)
     name.remove_prefix(core + 1);
   if (name.starts_with("./")) name.remove_prefix(2);
+  return name;
+}
+
+Result<const SourceFile*> find_source_file(std::string_view name) {
+  name = without_checkout(name);
   const std::vector<std::string_view> paths = paths_ending_in(name);
   if (paths.size() == 1) return source_file(paths.front());
   if (paths.empty() && current_name(name) != name) return find_source_file(current_name(name));
@@ -137,7 +142,7 @@ Result<SourcePlace> find_definition(std::string_view name) {
   if (current_name(name) != name) return find_definition(current_name(name));
   if (found.empty()) {
     return fail(Errc::NotFound, text("Orrery's source code has no function {}; expected a name "
-                                     "such as maybe_commit, or a file such as commit.cc",
+                                     "such as maybe_commit, or a file such as election.cc",
                                      excerpt(name)));
   }
   std::vector<std::string> names;
@@ -147,6 +152,27 @@ Result<SourcePlace> find_definition(std::string_view name) {
   return fail(Errc::InvalidArgument, text("several {} are named {}; specify {}",
                                           found.front().is_function ? "functions" : "definitions",
                                           name, joined(names, " or ")));
+}
+
+// Null unless FILE or FILE:LINE names a file that is gone.
+const FormerLines* former_lines_at(std::string_view name) {
+  const std::size_t colon = std::min(name.find(':'), name.size());
+  const std::string_view file = without_checkout(name.substr(0, colon));
+  if (!paths_ending_in(file).empty()) return nullptr;
+  return find_former_lines(file,
+                           leading_number<unsigned>(name.substr(std::min(colon + 1, name.size()))));
+}
+
+// The condition with the same sentence, preferably in the function, or else the function.
+Result<SourcePlace> place_of_former(const FormerLines& former) {
+  const Result<SourcePlace> function = find_place(former.function);
+  if (!function || former.sentence.empty()) return function;
+  std::optional<SourcePlace> found;
+  for (const SourceSite& site : function->file->guards()) {
+    if (function->file->condition_at(site).sentence != former.sentence) continue;
+    if (!found || found->line < function->line) found = {function->file, site.first_line};
+  }
+  return found.value_or(*function);
 }
 
 std::string_view folder_of_module(std::string_view path) {
@@ -199,6 +225,7 @@ std::string to_text(const SourceSite& site) {
 
 Result<SourcePlace> find_place(std::string_view name) {
   if (name.find('.') == std::string_view::npos) return find_definition(name);
+  if (const FormerLines* former = former_lines_at(name)) return place_of_former(*former);
   const std::size_t colon = name.find(':');
   const auto file = find_source_file(name.substr(0, colon));
   if (!file) return fail(file.error());
@@ -208,6 +235,20 @@ Result<SourcePlace> find_place(std::string_view name) {
   return fail(Errc::NotFound,
               text("{} has no line {}; expected a number from 1 to {}", name.substr(0, colon),
                    excerpt(name.substr(colon + 1)), (*file)->line_count()));
+}
+
+std::string moved_code_notice(std::string_view name) {
+  const auto place = find_place(name);
+  if (!place) return {};
+  const SourceFunction* function = place->file->function_at(place->line);
+  const std::string_view file = without_checkout(name.substr(0, name.find(':')));
+  const bool is_current = name.find('.') == std::string_view::npos
+                              ? function == nullptr || function->name.ends_with(name)
+                              : place->file->path().ends_with(file);
+  if (is_current) return {};
+  return text("{} is from an earlier release; its code is now {}at {}:{}", name,
+              function == nullptr ? "" : text("in {}, ", function->name),
+              short_file_name(place->file->path()), place->line);
 }
 
 std::optional<SourcePlace> find_former_phase(std::string_view file, std::string_view function) {

@@ -12,13 +12,15 @@ namespace orrery::debugger {
 
 // Null if no embedded file has this path. A file is read when it is first asked for.
 const SourceFile* source_file(std::string_view path);
-// The shortest end of the path that names no other file: "commit.cc", but "raft/membership.cc".
+// The shortest end of the path that names no other file: "election.cc", but "raft/membership.cc".
 std::string short_file_name(std::string_view path);
-// For example "commit.cc:19".
+// For example "election.cc:19".
 std::string to_text(const SourceSite& site);
 
 // Accepts FILE, FILE:LINE, or the name of a function or type. Any end of a path will do for FILE.
 Result<SourcePlace> find_place(std::string_view name);
+// Says where the code is now, if find_place() takes the name for one of an earlier release. Otherwise it is empty.
+std::string moved_code_notice(std::string_view name);
 // The case into which a function of an earlier release has moved, at its first statement. `file` is any end of the
 // path that the function had.
 std::optional<SourcePlace> find_former_phase(std::string_view file, std::string_view function);

@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "debugger/flow/run_flow.h"
+#include "debugger/source/source_lookup.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/history_scan.h"
@@ -262,8 +263,10 @@ Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) 
   return Trigger{.kind = Trigger::Kind::Condition, .expression = arguments.expression("CONDITION")};
 }
 
-Result<Trigger> checked_trigger(const Interpreter& on, const Arguments& arguments) {
+Result<Trigger> checked_trigger(Interpreter& on, const Arguments& arguments) {
   auto trigger = trigger_of(on.world(), arguments);
+  if (trigger && debugger::source_file(trigger->site.file) != nullptr)
+    note_moved_code(on, arguments);
   const bool is_line = trigger && trigger->kind == Trigger::Kind::Line;
   if (!is_line || on.world().config().program.empty()) return trigger;
   // Before the first reply no file is known, and the breakpoint waits for one, as in gdb.

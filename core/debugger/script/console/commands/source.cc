@@ -170,6 +170,7 @@ Result<void> list_source(Interpreter& on, const Arguments& arguments) {
   const auto place = arguments.has("PLACE") ? find_shown_place(on, arguments.text("PLACE"))
                                             : place_of_work(on, debugger.first_line());
   if (!place) return fail(place.error());
+  if (place->file != on.exercise_file().get()) note_moved_code(on, arguments);
   if (const auto stop = debugger.stop_near(*place)) debugger.move_to(*stop);
   if (place->file == on.exercise_file().get()) {
     on.say_prose(Piece::Wording::Free, exercise_listing(on, *place, debugger));
@@ -321,6 +322,14 @@ constexpr std::array kSourceCommands{
 };
 
 }  // namespace
+
+void note_moved_code(Interpreter& on, const Arguments& arguments) {
+  if (!on.world().config().program.empty() ||
+      !(arguments.has("PLACE") || arguments.has("FILE:LINE")))
+    return;
+  const std::string notice = debugger::moved_code_notice(named_place(arguments));
+  if (!notice.empty()) on.note(notice);
+}
 
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments) {
   const auto site = world.config().program.empty() ? etcd_site_of(world, named_place(arguments))

@@ -12,8 +12,10 @@ class Interpreter;
 
 Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments);
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments);
+// Tells the user if the arguments name a file or function of an earlier release.
+void note_moved_code(Interpreter& on, const Arguments& arguments);
 // As trigger_of(), but it also checks a line of an external program against the program's files.
-Result<Trigger> checked_trigger(const Interpreter& on, const Arguments& arguments);
+Result<Trigger> checked_trigger(Interpreter& on, const Arguments& arguments);
 
 // What a script can rely on in a line "N: TRIGGER ...". A line of Orrery's source has its number only in this release.
 inline Piece::Wording wording_of(const Trigger& trigger) {

@@ -164,13 +164,13 @@ async function book() {
   const place = await top();
   const seeTheRemovedLine = async () => {
     await see(`${figure} .caption`, /so n1 commits and applies it/);
-    await see(`${figure} s`, /is_own_term/);
+    await see(`${figure} s`, /entry_term/);
     assert(Math.abs(await top() - place) <= 2, 'the figure is where it was');
   };
   await seeTheRemovedLine();
   for (const goBack of [() => leaveBy('#book-link', 'Back'), () => leave(() => page.ask('void setTimeout(() => history.back())'))]) {
     await leaveBy(`${figure} button`, 'Open in the debugger');
-    await see('#panel-source', /is_own_term/);
+    await see('#panel-source', /entry_term/);
     await see('#actions', /Crash Partition Compact/);
     await screenshot(`figure-in-debugger-${await page.ask('innerWidth')}`);
     await goBack();

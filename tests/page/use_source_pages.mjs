@@ -36,7 +36,7 @@ try {
   await page.until('Boolean(document.querySelector(".source .target"))');
   assert.match(await page.ask('location.href'), /\/source\/core\/cluster\/watch\/\w+\.cc\.html#L\d+$/);
 
-  await page.go(`${address}source/core/cluster/raft/leader.cc.html`);
+  await page.go(`${address}source/core/cluster/raft/membership.cc.html`);
   await leaveBy('[...document.querySelectorAll(".source a")].find((one) => one.textContent === "maybe_commit")');
   await page.until('Boolean(document.querySelector(".source .target"))');
   assert.match(await page.text('.source .target'), /^bool maybe_commit\(/);

@@ -1,18 +1,6 @@
 #include "raft/config.h"
 
-#include "base/switches/bugs.h"
-
 namespace orrery::raft {
-
-std::array<switches::NamedSwitch, 5> Bugs::named() const {
-  return {{
-      {"commits_unwritten", set.has(Bug::RaftEmitsUnstableCommitted)},
-      {"reads_before_commit", set.has(Bug::ReadindexBeforeTermCommit)},
-      {"drops_early_reads", set.has(Bug::ReadindexDroppedUntilTimeout)},
-      {"ignores_old_pre_votes", set.has(Bug::PrevoteIgnoresLowerTermSilently)},
-      {"learners_refuse_votes", set.has(Bug::LearnerRefusesVote)},
-  }};
-}
 
 Result<void> validate(const Config& config) {
   const auto invalid = [](const char* why) { return fail(Errc::InvalidArgument, why); };

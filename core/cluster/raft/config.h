@@ -17,7 +17,7 @@
 namespace orrery::raft {
 
 inline constexpr NodeId kNobody{0};
-// Addresses of the two local storage workers used with async_storage_writes (ready.h).
+// Addresses of the two local storage workers used with async_storage_writes (async_storage.cc).
 inline constexpr NodeId kAppendThread{std::numeric_limits<std::uint64_t>::max()};
 inline constexpr NodeId kApplyThread{std::numeric_limits<std::uint64_t>::max() - 1};
 
@@ -34,7 +34,7 @@ enum class ReadOnlyOption : std::uint8_t {
 
 using switches::Bug;
 
-// The historical bugs that this node has (docs/museum.md), normally none.
+// The historical bugs that this node has (bugs.cc), normally none.
 struct Bugs {
   switches::BugSet set;
 
@@ -68,7 +68,7 @@ struct Config {
   bool pre_vote = false;  // ask first whether an election could be won (thesis 9.6)
   // The leader steps down if no majority replies within an election timeout.
   bool check_quorum = false;
-  bool async_storage_writes = false;  // storage as messages to two local workers (ready.h)
+  bool async_storage_writes = false;  // storage as messages to two local workers
   ReadOnlyOption read_only = ReadOnlyOption::Safe;
   bool disable_proposal_forwarding = false;     // a follower refuses proposals
   bool disable_conf_change_validation = false;  // the leader accepts any configuration change

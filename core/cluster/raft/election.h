@@ -1,47 +1,67 @@
-// Implements leader election: campaigning, answering vote requests and counting votes.
+// Leader election: how the members replace a leader that has fallen silent (sections 5.2 and 5.4.1).
 //
-// A follower that hears from no leader starts a new term, votes for itself and requests the other votes. It wins with a
-// majority. Two rules make that safe (rules/vote.cc): a member votes once per term, so a term has at most one leader,
-// and it votes only for a log at least as up to date as its own, so the winner has every committed entry.
+// No member can tell a dead leader from a distant one, so any follower that has heard nothing for a while may try to
+// take over. It starts a new term, votes for itself and asks the others. With a majority of the votes, it leads.
 //
-// etcd adds two rules that protect availability, not safety. Without them, a member that returns from a partition, or
-// has been removed, deposes a healthy leader with its higher term.
-// - Pre-vote: a member first asks whether it would win, and starts a new term only if a majority agrees.
-// - Leader lease: for one election timeout after hearing from a leader, a member ignores vote requests. This is
-//   unrelated to the leases that clients attach keys to.
+//                                          times out again
+//                                             +-------+
+//                                             v       |
+//   +----------+ ------- times out -------> +-----------+ --- has a majority ---> +--------+
+//   | Follower |                            | Candidate |                         | Leader |
+//   +----------+ <-- loses, or hears of --- +-----------+                         +--------+
+//        ^           a leader or a higher term                                         |
+//        +----------------------------- hears of a higher term ------------------------+
 //
-//   also in: rules/vote.cc (on_vote_request)
-//   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
-//         etcd raft raft.go (hup, campaign, poll, Step)
+// The voters make this safe, with two rules. A member votes once per term, so a term has at most one leader. And it
+// votes only for a log that is at least as up to date as its own, so the winner has every committed entry.
+//
+// Example: n1, the leader of term 1, has crashed. It got five entries to n2, but only four to n3.
+//
+//                                                    n2                           n3
+//   n3 times out first, and asks for votes           follower, term 1             candidate, term 2
+//   n2 adopts the term, but refuses the shorter log  follower, term 2, no vote    has 1 vote of 3, and waits
+//   n2 times out, and asks for votes                 candidate, term 3            candidate, term 2
+//   n3 adopts the term, and grants its vote          has 1 vote of 3              follower, term 3, voted for n2
+//   the vote arrives                                 leader, appends entry 6      follower
+//
+// Term 2 never had a leader, which does no harm. Had n3 won it, entry 5 would be lost, although it was on a majority
+// and n1 may have told its client so. replication.h continues the example.
+//
+//   from: raft paper 5.2, 5.4.1, Figure 4; etcd raft raft.go (tickElection, hup, campaign, poll, Step, becomeLeader)
 #pragma once
 
 #include "raft/state.h"
 
 namespace orrery::raft {
 
-enum class Campaign : std::uint8_t {
-  PreElection,  // a pre-vote, which does not increment the term
-  Election,
-  Transfer  // leadership transfer: voters ignore the leader lease
-};
+// Why a member campaigns: of its own accord, or because the leader has chosen it as successor (leader_transfer.cc).
+enum class Campaign : std::uint8_t { Election, Transfer };
 
-// The context that marks a vote request as part of a leadership transfer.
-inline constexpr std::string_view kTransferContext = "CampaignTransfer";
+// ---- The steps of an election, in order
 
-// Starts an election after a timeout or on request (etcd's MsgHup). A member that may not lead does nothing.
+// A tick at a member that does not lead.
+void tick_election(State& raft, const Io& io);
+
+// Campaigns, unless this member may not lead.
 void stand_for_election(State& raft, const Io& io, Campaign kind);
-
-// Requests votes from all voters, including this member. A member that stopped being promotable after its pre-vote
-// still campaigns, but without its own vote.
 void campaign(State& raft, const Io& io, Campaign kind);
 
-// Answers MsgVote and MsgPreVote whose term is at least this member's.
+// Asks every voter, this member included, for its vote in `term`. `type` is Vote or PreVote.
+void request_votes(State& raft, const Io& io, MessageType type, Term term, Campaign kind);
+
+// The voter decides on a Vote or a PreVote, and replies with answer_vote.
+// requires: m.term >= raft.term
 void on_vote_request(State& raft, const Io& io, const Message& m);
+void answer_vote(State& raft, const Io& io, const Message& request, bool granted);
 
-// Vote requests are ignored within an election timeout of hearing from a leader, so that they cannot disrupt it.
-bool is_within_lease(const State& raft, const Io& io, const Message& m);
+// The candidate adds the reply to its `votes`, and acts once they decide the election.
+void on_vote_answer(State& raft, const Io& io, const Message& m);
+VoteResult count_vote(const State& raft, const Io& io, Votes& votes, const Message& m);
 
-// The (pre-)candidate's rules.
-Result<void> step_candidate(State& raft, const Io& io, const Message& m);
+// ---- The arrows of the diagram. Each restarts the election timer, and discards what the old role knew.
+
+void become_follower(State& raft, const Io& io, Term term, NodeId leader);
+void become_candidate(State& raft, const Io& io);
+void become_leader(State& raft, const Io& io);
 
 }  // namespace orrery::raft

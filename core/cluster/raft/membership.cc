@@ -1,95 +1,68 @@
 #include "raft/membership.h"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
 #include "base/safety_rules.h"
+#include "raft/election.h"
+#include "raft/extensions.h"
+#include "raft/log_lines.h"
 #include "raft/replication.h"
-#include "raft/step.h"
 
 namespace orrery::raft {
 
-namespace {
+// ---- One change at a time
 
-void send_what_is_due(State& raft, const Io& io) {
-  if (maybe_commit(raft, io)) {
-    // The new configuration has let the commit index advance, so tell the followers.
-    broadcast_append(raft, io);
-    return;
+// Returns why this change may not be proposed now, or an empty string.
+static std::string objection(const State& raft, const raftpb::ConfChangeV2& change) {
+  const Index pending = raft.leader().pending_conf_index;
+  const Index applied = raft.log.applied();
+  // With two changes under way, the oldest and the newest configuration could each commit on their own (thesis 4.1).
+  /// Go on only if every earlier conf change is applied.
+  if (!by_rule(SafetyRule::OneChangeAtATime, pending <= applied)) {
+    return text("possible unapplied conf change at index {} (applied to {})", pending.value(),
+                applied.value());
   }
-  for (const auto& [id, progress] : raft.leader().progress) {
-    if (id != raft.id()) send_append(raft, io, id, IfEmpty::Skip);
-  }
+  // An empty change asks to leave the joint configuration.
+  const bool joint = raft.cluster.voters.is_joint();
+  const bool leaves = change.changes.empty();
+  /// Go on only if the configuration is not joint, or this change leaves it.
+  if (joint && !leaves) return "must transition out of joint config first";
+  /// Go on only if the configuration is joint, or this change does not ask to leave a joint one.
+  if (!joint && leaves) return "not in joint state; refusing empty conf change";
+  return "";
 }
 
-bool is_named(const raftpb::ConfState& state, NodeId id) {
-  return std::ranges::count(state.voters, id) + std::ranges::count(state.learners, id) +
-             std::ranges::count(state.voters_outgoing, id) >
-         0;
-}
-
-std::string ids_field(std::string_view name, const std::vector<NodeId>& ids) {
-  std::string out;
-  for (const NodeId id : ids) out += text("{}:{} ", name, id.value());
-  return out;
-}
-
-void say_fast_forward(const State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
-  const EntryId last = raft.log.last_entry();
-  say(io, LogLevel::Info,
-      "{} [commit: {}, lastindex: {}, lastterm: {}] fast-forwarded commit to snapshot [index: {}, "
-      "term: {}]",
-      raft.id(), raft.log.committed(), last.index, last.term, snapshot.index, snapshot.term);
-}
-
-void say_restored(const State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
-  const EntryId last = raft.log.last_entry();
-  say(io, LogLevel::Info,
-      "{} [commit: {}, lastindex: {}, lastterm: {}] restored snapshot [index: {}, term: {}]",
-      raft.id(), raft.log.committed(), last.index, last.term, snapshot.index, snapshot.term);
-}
-
-void say_not_in_snapshot(const State& raft, const Io& io, const raftpb::ConfState& members) {
-  say(io, LogLevel::Warn,
-      "{} attempted to restore snapshot but it is not in the ConfState {}{}{}{}auto_leave:{}; "
-      "should never happen",
-      raft.id(), ids_field("voters", members.voters), ids_field("learners", members.learners),
-      ids_field("voters_outgoing", members.voters_outgoing),
-      ids_field("learners_next", members.learners_next), members.auto_leave);
-}
-
-// Reports whether this member may install the snapshot.
-bool accepts(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
-  // An older snapshot, delayed in the network, would roll back committed entries.
-  /// Go on only if the snapshot's index is above this member's commitIndex.
-  if (snapshot.index <= raft.log.committed()) {
-    return false;
-  }
-  const raftpb::ConfState& members = snapshot.conf_state;
-  /// Go on only if the snapshot's configuration names this member.
-  if (!is_named(members, raft.id())) {
-    say_not_in_snapshot(raft, io, members);
-    return false;
-  }
-  return true;
-}
-
-}  // namespace
-
-void adapt_progress(ProgressMap& progress, const Reconfiguration& next, Index last_index,
-                    const Inflights& window) {
-  for (const NodeId id : next.forgotten) progress.remove(id);
-  for (const NodeId id : next.config.members()) {
-    if (!progress.contains(id)) {
-      Progress fresh;
-      fresh.next = std::max(last_index, Index(1));
-      fresh.recent_active = true;
-      fresh.inflights = window;
-      progress.add(id, std::move(fresh));
+Result<void> admit_conf_changes(State& raft, const Io& io, std::vector<raftpb::Entry>& entries) {
+  Index index = raft.log.last_index();
+  for (raftpb::Entry& entry : entries) {
+    ++index;
+    if (!is_conf_change(entry.type)) continue;
+    const auto change = change_of(entry);
+    if (!change) return fail(Errc::Corrupt, "raft: the proposed conf change cannot be read");
+    const std::string why_not = objection(raft, *change);
+    if (why_not.empty() || raft.config.disable_conf_change_validation) {
+      raft.leader().pending_conf_index = index;
+    } else {
+      note_conf_change_ignored(raft, io, entry, why_not);
+      entry = {};
     }
-    progress.find(id)->is_learner = next.config.is_learner(id);
   }
+  return {};
 }
+
+// A member that is slow to apply can be two changes behind. If it campaigned, its majority might not overlap the
+// current one, and both could elect a leader (etcd #7280).
+bool has_unapplied_conf_change(const State& raft) {
+  const Index first = std::max(raft.log.applied() + 1, raft.log.first_index());
+  for (Index index = first; index <= raft.log.committed(); ++index) {
+    if (is_conf_change(raft.log.at(index).type)) return true;
+  }
+  return false;
+}
+
+// ---- A change takes effect
 
 raftpb::ConfState apply_change(State& raft, const Io& io, const raftpb::ConfChangeV2& change) {
   const auto next = reconfigure(raft.cluster, change);
@@ -100,69 +73,52 @@ raftpb::ConfState apply_change(State& raft, const Io& io, const raftpb::ConfChan
 
 void switch_to(State& raft, const Io& io, const Reconfiguration& next) {
   raft.cluster = next.config;
-  say(io, LogLevel::Info, "{} switched to configuration {}", raft.id(), raft.cluster);
+  note_new_configuration(raft, io);
   if (!raft.is_leader()) return;
-  adapt_progress(raft.leader().progress, next, raft.log.last_index(),
-                 {raft.config.max_inflight_msgs, raft.config.max_inflight_bytes});
-  const bool still_voter = raft.cluster.is_voter(raft.id());
-  /// Go on only if the leader is still a voter. Shows `raft.id()`.
-  if (!still_voter) {
+
+  Leader& leader = raft.leader();
+  adapt_progress(leader.progress, next, raft.log.last_index(), empty_window(raft));
+  /// Go on only if the leader is still a voter.
+  if (!raft.cluster.is_voter(raft.id())) {
     // Without this option, a removed leader keeps leading until it is deposed (thesis 4.2.2).
     if (raft.config.step_down_on_removal) become_follower(raft, io, raft.term, kNobody);
     return;
   }
-  send_what_is_due(raft, io);
-  Leader& leader = raft.leader();
-  if (leader.transferee != kNobody && !raft.cluster.is_voter(leader.transferee)) {
-    leader.transferee = kNobody;
+  if (!raft.cluster.is_voter(leader.transferee)) leader.transferee = kNobody;
+
+  // A smaller majority may already have more entries, and all members must then hear that those are committed.
+  // Otherwise only members that lack entries need a message, such as one that was just added.
+  const IfEmpty if_empty = maybe_commit(raft, io) ? IfEmpty::Send : IfEmpty::Skip;
+  for (const auto& [id, progress] : leader.progress) {
+    if (id != raft.id()) send_append(raft, io, id, if_empty);
   }
 }
 
-bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
-  if (!accepts(raft, io, snapshot)) return false;
-  if (raft.log.has({snapshot.term, snapshot.index})) {
-    // The log already contains the snapshot's last entry, so only the commit index advances. Replacing the log would
-    // discard later entries that the leader may have counted toward a majority (Figure 13).
-    say_fast_forward(raft, io, snapshot);
-    raft.log.commit_to(snapshot.index);
-    return false;
+void adapt_progress(ProgressMap& progress, const Reconfiguration& next, Index last_index,
+                    const Inflights& window) {
+  for (const NodeId id : next.forgotten) progress.remove(id);
+  for (const NodeId id : next.config.members()) {
+    if (!progress.contains(id)) {
+      Progress added;
+      added.next = std::max(last_index, Index(1));
+      added.inflights = window;
+      // Otherwise a quorum check could depose the leader before the new member has had time to reply.
+      added.recent_active = true;
+      progress.add(id, std::move(added));
+    }
+    progress.find(id)->is_learner = next.config.is_learner(id);
   }
-  raft.log.restore(io, snapshot);
-  // The snapshot replaces the log's configuration changes, too. A member that missed them would count its majorities
-  // among the wrong voters (section 7).
-  if (follows(SafetyRule::SnapshotRestoresConfig)) {
-    switch_to(raft, io, {config_of(snapshot.conf_state), {}});
-  }
-  say_restored(raft, io, snapshot);
-  return true;
 }
 
-void on_applied(State& raft, const Io& io, Index index, std::uint64_t bytes) {
-  const Index applied = std::max(index, raft.log.applied());
-  raft.log.applied_to(applied, bytes);
+void leave_joint_if_due(State& raft, const Io& io) {
   if (!raft.is_leader() || !raft.cluster.auto_leave) return;
   /// Go on only if the change into the joint configuration is applied.
-  if (applied < raft.leader().pending_conf_index) {
-    return;
-  }
+  if (raft.log.applied() < raft.leader().pending_conf_index) return;
   // The proposal is refused during a leadership transfer. The next applied entry then tries again.
-  Message leave;
-  leave.type = MessageType::Prop;
-  leave.entries.push_back(
-      {.type = raftpb::EntryType::ConfChangeV2, .term = {}, .index = {}, .data = {}});
-  if (const auto proposed = step(raft, io, leave); !proposed) {
-    say(io, LogLevel::Debug,
-        "not initiating automatic transition out of joint configuration {}: {}", raft.cluster,
-        proposed.error().detail);
-  } else {
-    say(io, LogLevel::Info, "initiating automatic transition out of joint configuration {}",
-        raft.cluster);
-  }
-}
-
-void on_snapshot_applied(State& raft, const Io& io, Index index) {
-  raft.log.stable_snapshot_to(index);
-  on_applied(raft, io, index, 0);
+  raftpb::Entry leave;
+  leave.type = raftpb::EntryType::ConfChangeV2;
+  const Result<void> proposed = propose(raft, io, {leave});
+  note_leaving_joint(raft, io, proposed);
 }
 
 }  // namespace orrery::raft

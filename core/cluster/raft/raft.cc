@@ -3,8 +3,10 @@
 #include "base/assert.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
-#include "raft/leader.h"
+#include "raft/election.h"
 #include "raft/membership.h"
+#include "raft/replication.h"
+#include "raft/step.h"
 
 namespace orrery::raft {
 
@@ -132,6 +134,15 @@ Result<void> Raft::step(const Io& io, const Message& m) {
   if (is_answer(m.type) && !is_storage_thread(m.from) && !state_.cluster.is_member(m.from)) {
     return fail(Errc::InvalidArgument, "raft: cannot step as peer not found");
   }
+  // The two workers of async_storage.cc report with messages, in place of advance().
+  if (m.type == MessageType::StorageAppendResp) {
+    on_written(state_, io, {m.term, {m.log_term, m.index}, m.snapshot.index});
+    return {};
+  }
+  if (m.type == MessageType::StorageApplyResp) {
+    if (!m.entries.empty()) on_applied(state_, io, applied_of(m.entries));
+    return {};
+  }
   return raft::step(state_, io, m);
 }
 
@@ -149,11 +160,8 @@ Result<void> Raft::propose_conf_change(const Io& io, const raftpb::ConfChangeV2&
 
 raftpb::ConfState Raft::apply_conf_change(const Io& io, Index entry,
                                           const raftpb::ConfChangeV2& change) {
-  const Index first = state_.log.first_index();
   /// Go on only if no snapshot has already replaced this configuration change.
-  if (entry < first) {
-    return state_.cluster.conf_state();
-  }
+  if (entry < state_.log.first_index()) return state_.cluster.conf_state();
   return apply_conf_change(io, change);
 }
 

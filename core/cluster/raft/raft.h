@@ -1,10 +1,8 @@
-// Raft is the public interface of one Raft node, like etcd's RawNode: it takes messages and ticks and produces a
-// Ready. It is a copyable value that owns its log storage and has no randomness, clock, output or blocking, so two
-// copies given the same calls stay equal. The caller calls tick, step or propose and then, while has_ready(), calls
-// take_ready(), processes the Ready (ready.h) and calls advance().
-// The algorithm itself is introduced in state.h.
+// Raft is what the server holds: one member's State (state.h, where the algorithm is introduced) behind methods, like
+// etcd's RawNode. The server feeds it ticks, messages and proposals, and takes the resulting work out as a Ready
+// (ready.h). It is a plain value without a clock, randomness or output, so two copies fed alike stay equal.
 //   differs: where etcd's Raft panics, Orrery throws raft::Panic, which stops that member but not the simulation.
-//   also in: ready.cc (the Ready)
+//   also in: ready.cc, async_storage.cc
 //   from: etcd raft rawnode.go (RawNode)
 #pragma once
 
@@ -17,7 +15,6 @@
 #include "raft/quorum/conf_change.h"
 #include "raft/ready.h"
 #include "raft/state.h"
-#include "raft/step.h"
 
 namespace orrery::raft {
 

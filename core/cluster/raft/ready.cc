@@ -1,77 +1,18 @@
-// Implements Raft::has_ready, take_ready and advance, which collect pending work into a Ready and acknowledge it.
 #include "raft/ready.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "base/assert.h"
+#include "raft/extensions.h"
+#include "raft/log_lines.h"
+#include "raft/membership.h"
 #include "raft/raft.h"
 #include "raft/step.h"
 
 namespace orrery::raft {
 
-namespace {
-
-// Builds the acknowledgment that everything handed out so far is on disk, identified by the log's last entry. Returns
-// nothing if there is nothing to acknowledge.
-std::optional<Written> when_written(const State& raft, const Ready& ready) {
-  const bool has_entries = raft.log.unstable().size() > 0;
-  if (!has_entries && ready.snapshot.empty()) return std::nullopt;
-  return Written{raft.term, has_entries ? raft.log.last_entry() : EntryId{}, ready.snapshot.index};
-}
-
-Message append_done(const State& raft, const Ready& ready, const Written& written) {
-  Message m;
-  m.type = MessageType::StorageAppendResp;
-  m.to = raft.id();
-  m.from = kAppendThread;
-  m.term = written.term;
-  m.index = written.last.index;
-  m.log_term = written.last.term;
-  m.snapshot = ready.snapshot;
-  return m;
-}
-
-Message apply_done(const State& raft, const Ready& ready) {
-  Message m;
-  m.type = MessageType::StorageApplyResp;
-  m.to = raft.id();
-  m.from = kApplyThread;
-  m.entries = ready.committed_entries;
-  return m;
-}
-
-Message storage_append(State& raft, const Ready& ready) {
-  Message m;
-  m.type = MessageType::StorageAppend;
-  m.to = kAppendThread;
-  m.from = raft.id();
-  m.entries = ready.entries;
-  if (ready.hard_state) {
-    m.term = ready.hard_state->term;
-    m.vote = ready.hard_state->vote;
-    m.commit = ready.hard_state->commit;
-  }
-  m.snapshot = ready.snapshot;
-  m.responses = std::exchange(raft.after_append, {});
-  if (const auto written = when_written(raft, ready)) {
-    m.responses.push_back(append_done(raft, ready, *written));
-  }
-  return m;
-}
-
-Message storage_apply(const State& raft, const Ready& ready) {
-  Message m;
-  m.type = MessageType::StorageApply;
-  m.to = kApplyThread;
-  m.from = raft.id();
-  m.entries = ready.committed_entries;
-  m.responses.push_back(apply_done(raft, ready));
-  return m;
-}
-
-}  // namespace
+// ---- Handing the work out
 
 bool Raft::has_ready() const {
   const Log& log = state_.log;
@@ -86,40 +27,39 @@ Ready Raft::take_ready() {
   check(!is_advance_due(), "a Ready is advanced before the next one is taken");
   Ready ready;
   Log& log = state_.log;
+
+  // What to write. Other members rely on the entries, the term and the vote, so a change to those must be synced.
   const raftpb::HardState now = hard_state();
   ready.entries = log.unstable().next_entries();
-  ready.committed_entries = log.next_committed_entries(applies_unstable());
-  if (soft_state() != last_soft_state_) ready.soft_state = last_soft_state_ = soft_state();
-  // Other members rely on the entries, term and vote, so they must be synced. The commit index can be relearned.
   ready.must_sync = !ready.entries.empty() || now.term != last_hard_state_.term ||
                     now.vote != last_hard_state_.vote;
   if (now != last_hard_state_ && !now.empty()) ready.hard_state = last_hard_state_ = now;
   if (const auto* snapshot = log.unstable().next_snapshot()) ready.snapshot = *snapshot;
+
+  // What to apply, and what to tell clients.
+  ready.committed_entries = log.next_committed_entries(applies_unstable());
   ready.read_states = std::exchange(state_.read_states, {});
+  if (soft_state() != last_soft_state_) ready.soft_state = last_soft_state_ = soft_state();
+
+  // What to send.
   ready.messages = std::exchange(state_.messages, {});
   if (state_.config.async_storage_writes) {
     add_storage_messages(ready);
   } else {
     schedule_own_answers(ready);
   }
+
+  // None of it is to be handed out again.
   log.accept_unstable();
   if (!ready.committed_entries.empty()) {
-    const std::uint64_t bytes =
-        due_.applied ? due_.applied->encoded_bytes : encoded_bytes(ready.committed_entries);
-    log.accept_applying(ready.committed_entries.back().index, bytes, applies_unstable());
+    const Applied applied = due_.applied ? *due_.applied : applied_of(ready.committed_entries);
+    log.accept_applying(applied.index, applied.encoded_bytes, applies_unstable());
   }
   return ready;
 }
 
-void Raft::add_storage_messages(Ready& ready) {
-  const bool writes = !ready.entries.empty() || ready.hard_state || !ready.snapshot.empty() ||
-                      !state_.after_append.empty();
-  if (writes) ready.messages.push_back(storage_append(state_, ready));
-  if (!ready.committed_entries.empty()) ready.messages.push_back(storage_apply(state_, ready));
-}
-
-// Messages that wait for the disk are sent with this Ready, after its writes. Those addressed to this member are
-// delivered by advance().
+// The replies that wait for the disk go out with this Ready, since it is sent after its writes. Those that the member
+// has addressed to itself are kept for advance(), along with the news that the work is done.
 void Raft::schedule_own_answers(Ready& ready) {
   std::vector<Message>& waiting = state_.after_append;
   const auto is_own = [this](const Message& m) { return m.to == id(); };
@@ -134,6 +74,19 @@ void Raft::schedule_own_answers(Ready& ready) {
   if (!ready.committed_entries.empty()) due_.applied = applied_of(ready.committed_entries);
 }
 
+// The log's last entry stands for everything that has been handed out so far.
+std::optional<Written> when_written(const State& raft, const Ready& ready) {
+  const bool has_entries = raft.log.unstable().size() > 0;
+  if (!has_entries && ready.snapshot.empty()) return std::nullopt;
+  return Written{raft.term, has_entries ? raft.log.last_entry() : EntryId{}, ready.snapshot.index};
+}
+
+Applied applied_of(std::span<const raftpb::Entry> entries) {
+  return {entries.back().index, encoded_bytes(entries), payload_bytes(entries)};
+}
+
+// ---- Hearing that it is done
+
 void Raft::advance(const Io& io) {
   check(!state_.config.async_storage_writes, "asynchronous storage answers by messages");
   for (const Message& m : due_.answers) static_cast<void>(raft::step(state_, io, m));
@@ -142,6 +95,31 @@ void Raft::advance(const Io& io) {
   due_.answers.clear();
   due_.written.reset();
   due_.applied.reset();
+}
+
+void on_written(State& raft, const Io& io, const Written& written) {
+  if (written.last.index != Index(0)) {
+    // A new leader may have replaced the entries while they were being written. Marking them stable could then discard
+    // entries that are not on disk yet. Those of the current term get their own acknowledgment.
+    /// True if the log write began in the current term.
+    if (written.term == raft.term) {
+      raft.log.stable_to(io, written.last);
+    } else {
+      note_write_outdated(raft, io, written.term);
+    }
+  }
+  // A snapshot holds only committed state, which no leader overwrites, so its acknowledgment is valid in any term.
+  if (written.snapshot != Index(0)) {
+    raft.log.stable_snapshot_to(written.snapshot);
+    on_applied(raft, io, {.index = written.snapshot});
+  }
+}
+
+void on_applied(State& raft, const Io& io, const Applied& applied) {
+  // A snapshot may have overtaken these entries.
+  raft.log.applied_to(std::max(applied.index, raft.log.applied()), applied.encoded_bytes);
+  leave_joint_if_due(raft, io);
+  reduce_uncommitted(raft, applied.payload_bytes);
 }
 
 }  // namespace orrery::raft

@@ -1,24 +1,32 @@
-// Ready is the batch of work that Raft hands to its caller: what to persist, send and apply.
+// Ready is the batch of work that Raft hands to its server: what to write, send and apply.
 //
-// The paper says "updated on stable storage before responding to RPCs" (Figure 2). Raft itself does no disk or network
-// I/O here, so that rule becomes the caller's duty, and it matters for each of the three persistent fields:
+// The paper says "updated on stable storage before responding to RPCs" (Figure 2). Raft itself has no disk or network
+// here, so that rule becomes the server's duty, and it matters for each of the three persistent fields:
 // - A member that forgot its term would follow a leader that it has helped to depose.
 // - A member that forgot its vote could vote twice in a term, which elects two leaders.
 // - A member that forgot an acknowledged entry would leave a committed entry on less than a majority.
 // The commit index needs no fsync, because the leader tells it again.
 //
-// The caller takes a Ready (Raft::take_ready), performs all of it in the order given below, adds the persisted data to
-// Storage (storage.h) and calls Raft::advance. One Ready covers many messages, so one fsync serves many proposals.
+// The server's loop (server/lanes/raft_lane.h) comes down to this:
 //
-//   note: only etcd's test scripts use Config::async_storage_writes. In that mode, writes are MsgStorageAppend and
-//            MsgStorageApply messages to two local workers, each carrying the responses to deliver on completion.
-//            Several Readys may be outstanding, and advance() is not used.
+//   while raft.has_ready():
+//     ready = raft.take_ready()
+//     write ready.snapshot, ready.entries and ready.hard_state, and fsync if ready.must_sync
+//     add them to raft.storage()
+//     send ready.messages
+//     apply ready.committed_entries
+//     raft.advance()
+//
+// Messages and proposals keep arriving meanwhile, and their work piles up for the next Ready. So under load, one fsync
+// serves many proposals. A leader may send before it writes, because its own vote and acknowledgment are not among the
+// messages: advance() delivers those.
+//
 //   from: raft paper Figure 2 (persistent state before responding), thesis 10.2.1; etcd raft node.go (Ready),
 //         rawnode.go
 #pragma once
 
 #include <optional>
-#include <string>
+#include <span>
 #include <vector>
 
 #include "base/field_reflection.h"
@@ -35,9 +43,6 @@ struct SoftState {
   friend bool operator==(const SoftState&, const SoftState&) = default;
 };
 
-// Process a Ready in this order: persist the snapshot, entries and hard state, send the messages, then apply the
-// committed entries. A leader may send before its write completes, because its own vote and acknowledgment are not
-// among the messages. A follower must not.
 struct Ready {
   // Set when the leader or role has changed. It has no ordering requirement.
   std::optional<SoftState> soft_state;
@@ -69,5 +74,35 @@ struct Ready {
                 must_sync);
   friend bool operator==(const Ready&, const Ready&) = default;
 };
+
+// ---- What Raft is told when the work is done
+
+// Acknowledges that the data handed out for writing is on disk.
+struct Written {
+  Term term;       // the term in which the data was handed out
+  EntryId last;    // the log's last entry at that time; index 0 = no entry was unstable
+  Index snapshot;  // the index of the snapshot that was written, or 0
+
+  ORRERY_FIELDS(term, last, snapshot);
+  friend bool operator==(const Written&, const Written&) = default;
+};
+
+// Returns nothing if the Ready leaves nothing to acknowledge.
+std::optional<Written> when_written(const State& raft, const Ready& ready);
+void on_written(State& raft, const Io& io, const Written& written);
+
+// Entries up to `index` are applied.
+struct Applied {
+  Index index;
+  std::uint64_t encoded_bytes = 0;  // released from the limit on applying bytes
+  std::uint64_t payload_bytes = 0;  // released from the limit on uncommitted bytes
+
+  ORRERY_FIELDS(index, encoded_bytes, payload_bytes);
+  friend bool operator==(const Applied&, const Applied&) = default;
+};
+
+// requires: at least one entry
+Applied applied_of(std::span<const raftpb::Entry> entries);
+void on_applied(State& raft, const Io& io, const Applied& applied);
 
 }  // namespace orrery::raft

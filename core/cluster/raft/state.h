@@ -1,29 +1,44 @@
-// State holds all of one Raft node's state, following Figure 2 of the paper. Term, vote and log are persistent, the
-// commit and applied indexes are in the log, and nextIndex and matchIndex are in the Leader role.
+// Raft: how the members of a cluster agree on one log, although some of them crash and messages get lost.
 //
-// Raft makes all members apply the same entries in the same order. The argument has four steps, and each rests on the
-// ones before it (Figure 3):
+// One member, the leader, decides the order of the entries and copies them to the others, its followers. An entry is
+// committed once nothing can take it back, and every member then applies it to its store. When the leader falls silent,
+// the others elect a new one, for a new term. Four claims make this safe, and each rests on those before it (Figure 3):
 // 1. Election Safety: a term has at most one leader, because a member votes once per term and any two majorities
 //    overlap (election.h).
 // 2. Log Matching: logs that share an entry are identical up to it, because a follower appends only after an entry that
-//    matches the leader's (follower.h).
+//    matches the leader's (log.h).
 // 3. Leader Completeness: every later leader has each committed entry, because the majority that stored it overlaps the
-//    majority that votes, and voters refuse an older log (replication.h, rules/vote.cc).
+//    majority that votes, and voters refuse an older log (replication.h).
 // 4. State Machine Safety: members apply only committed entries, so no two apply different entries at one index.
-// All four assume that a member remembers after a crash what it has told others (ready.h). None depends on timing:
-// timeouts decide only whether the cluster makes progress.
+// All four assume that a member remembers after a crash what it has told others. None depends on timing: timeouts
+// decide only whether the cluster makes progress.
 //
-// Unlike the paper, the code has no RPCs. A request and its reply are separate messages, and either may be lost,
-// delayed or duplicated. Each protocol rule is a free function that edits a State and queues messages in it, without
-// blocking, printing or randomness. Time advances through tick() (step.h), every 100 ms in etcd. The raftpb types are
-// etcd's own (proto/raftpb.h).
+// The code has no RPCs, threads, clock or disk. A request and its reply are separate messages, and either may be lost,
+// delayed or duplicated. Each rule of the paper's Figure 2 is a function that edits one State and queues messages in
+// it. The server collects what has piled up as a Ready, and does the writing and the sending:
 //
-// Reading order: this file and step.h; election.h and rules/vote.cc; replication.h, follower.h, log.h, rules/repair.cc
-// and rules/commit.cc; then raft.h and ready.h, through which the server uses it. reads.h, membership.h, tracker/ and
-// quorum/ can wait.
+//   a message -------> step() ---+                      +--> write the term, the vote and new entries to disk,
+//   every 100 ms ----> tick() ---+--> State --> Ready --+--> then send the messages,
+//   a client's put --> propose() +                      +--> and apply the committed entries.
 //
-//   invariant: the term never decreases, and within a term the vote changes only from unset to set.
-//   invariant: a message in `after_append` must not be sent until the state that it reports is on disk.
+// Most functions take `raft`, which is that State, and `io`, which has only a random number and a logger. The message
+// being handled is `m`. Its types and fields have etcd's names (proto/raftpb.h):
+//
+//   in the paper      request     reply            fields of the request
+//   RequestVote       Vote        VoteResp         index, log_term = lastLogIndex, lastLogTerm
+//   AppendEntries     App         AppResp          index, log_term = prevLogIndex, prevLogTerm; commit = leaderCommit
+//   (without entries) Heartbeat   HeartbeatResp    commit
+//   InstallSnapshot   Snap        AppResp          snapshot
+//
+// For all of Figure 2, read this file and then step, election, replication and log, each header before its source file.
+// ready.h and raft.h show how the server drives them. Later come reads.h, membership.h, and extensions.h with
+// everything else that etcd adds. You can skip invariants/, log_lines.cc, async_storage.cc and bugs.cc.
+//
+// Four marks in the code serve the debugger. A comment with three slashes is the sentence that Why? shows for the
+// condition below it. Read `follows(rule)` as true and `by_rule(rule, condition)` as the condition: a user can switch
+// the rule off to see what it prevents. Read `has_bug(...)` as false: it brings back a mistake that etcd once made. And
+// a `note_...` call only writes a line of etcd's log.
+//
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
 #pragma once
 
@@ -41,67 +56,59 @@ namespace orrery::raft {
 using raftpb::Message;
 using raftpb::MessageType;
 
+// Everything that one member knows.
+//   invariant: the term never decreases, and within a term the vote changes only from unset to set.
 struct State {
-  // This member's id, timeouts and limits (config.h). The paper's "configuration" is `cluster`.
-  Config config;
-  Term term;    // latest seen; 0 on first boot
-  NodeId vote;  // votedFor in this term; 0 = kNobody
-  Log log;  // with commitIndex and lastApplied; its end is "unstable" until it is on disk (log.h)
-  ClusterConfig cluster;  // voters and learners; changed by a ConfChange
-  Role role;              // tracker/roles.h
+  Config config;          // this member's ID, timeouts and limits
+  Term term;              // currentTerm
+  NodeId vote;            // votedFor in this term, or kNobody
+  Log log;                // log[], with commitIndex and lastApplied
+  ClusterConfig cluster;  // the voters, and the learners, which get entries but do not count
+  Role role;              // a Follower, a Candidate with its votes, or a Leader (tracker/roles.h)
 
-  // Ticks since hearing from a leader, voting, or (leader) a quorum check
-  int election_elapsed = 0;
-  // In [election_ticks, 2 * election_ticks), set at each reset
-  int randomized_election_timeout = 0;
+  int election_elapsed = 0;             // ticks since the election timer was last reset
+  int randomized_election_timeout = 0;  // the number of ticks at which it fires
 
-  std::vector<Message> messages;         // may be sent at once
-  std::vector<Message> after_append;     // replies and votes, sent once the state is on disk
-  std::vector<ReadState> read_states;    // reads that may be served, and from which index (reads.h)
-  std::vector<Message> postponed_reads;  // arrived before the leader's first commit in its term
+  std::vector<Message> messages;         // to be sent at once
+  std::vector<Message> after_append;     // to be sent once the term, vote and log are on disk
+  std::vector<ReadState> read_states;    // reads that may be served (reads.h)
+  std::vector<Message> postponed_reads;  // reads that wait for the leader's first commit
 
   NodeId id() const { return config.id; }
-  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
-    return config.bugs.set.has_bug(bug, where);
-  }
 
   bool is_leader() const { return holds_alternative<Leader>(role); }
 
   // requires: is_leader()
   Leader& leader() { return get<Leader>(role); }
-
   const Leader& leader() const { return get<Leader>(role); }
 
-  // Returns the leader of this term, or 0 if none is known.
+  // Returns the leader of this term, or kNobody if none is known.
   NodeId known_leader() const {
     if (const auto* follower = get_if<Follower>(&role)) return follower->leader;
     return is_leader() ? id() : kNobody;
   }
 
-  raftpb::HardState hard_state() const { return {term, vote, log.committed()}; }
-
-  // Only a voter with no snapshot awaiting installation may become leader.
+  // Only a voter may become leader, and not while a snapshot waits to replace its log.
   bool is_promotable() const { return cluster.is_voter(id()) && !log.unstable().has_snapshot(); }
 
-  bool past_election_timeout() const { return election_elapsed >= randomized_election_timeout; }
+  // What goes to disk beside the entries.
+  raftpb::HardState hard_state() const { return {term, vote, log.committed()}; }
+
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return config.bugs.set.has_bug(bug, where);
+  }
 
   ORRERY_FIELDS(config, term, vote, log, cluster, role, election_elapsed,
                 randomized_election_timeout, messages, after_append, read_states, postponed_reads);
   friend bool operator==(const State&, const State&) = default;
 };
 
-// Queues a message with its sender and term set, and returns it for the caller to fill in. The reference is valid
-// until the next send. Replies to appends and votes wait for the disk; all other messages may leave at once, so a
-// leader writes in parallel with its followers (thesis 10.2.1). For vote messages, the caller sets the term.
+// Queues a message from this member in its current term, and returns it for the caller to fill in. The reference is
+// valid until the next send.
 Message& send(State& raft, MessageType type, NodeId to);
 
-// -- transitions (paper Figure 4). Each restarts the election timer but become_pre_candidate.
-
-void become_follower(State& raft, const Io& io, Term term, NodeId leader);
-// Changes neither term nor vote.
-void become_pre_candidate(State& raft, const Io& io);
-void become_candidate(State& raft, const Io& io);
-// Appends the empty entry of the new term.
-void become_leader(State& raft, const Io& io);
+// Passes on a request that only the leader can serve, and returns the copy. The leader answers the original sender.
+// requires: a follower that knows its leader
+Message& forward_to_leader(State& raft, const Message& m);
 
 }  // namespace orrery::raft

@@ -142,7 +142,7 @@ Result<SourcePlace> find_definition(std::string_view name) {
   if (current_name(name) != name) return find_definition(current_name(name));
   if (found.empty()) {
     return fail(Errc::NotFound, text("Orrery's source code has no function {}; expected a name "
-                                     "such as maybe_commit, or a file such as election.cc",
+                                     "such as maybe_commit, or a file such as replication.cc",
                                      excerpt(name)));
   }
   std::vector<std::string> names;

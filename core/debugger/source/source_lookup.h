@@ -12,9 +12,9 @@ namespace orrery::debugger {
 
 // Null if no embedded file has this path. A file is read when it is first asked for.
 const SourceFile* source_file(std::string_view path);
-// The shortest end of the path that names no other file: "election.cc", but "raft/membership.cc".
+// The shortest end of the path that names no other file: "replication.cc", but "raft/membership.cc".
 std::string short_file_name(std::string_view path);
-// For example "election.cc:19".
+// For example "replication.cc:237".
 std::string to_text(const SourceSite& site);
 
 // Accepts FILE, FILE:LINE, or the name of a function or type. Any end of a path will do for FILE.

@@ -17,7 +17,7 @@ inline constexpr std::size_t kMaxStackHops = 500;
 struct StackFrame {
   LinePoint point;
   std::string function;
-  std::string place;  // "commit.cc:32"
+  std::string place;  // "replication.cc:237"
 };
 
 // `trail` chooses among the causes of a batch, and may be null. Without it, the step's own subject does.

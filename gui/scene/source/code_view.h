@@ -76,7 +76,7 @@ Picture draw_calls(const CodeModel& model, const LineNavigator& lines, const Sce
 // A click on a value gives `origin PATH`, and one on a struct's name `toggle PATH`.
 Picture draw_values(const CodeModel& model, const Scene& scene);
 
-// For example "commit.cc:19".
+// For example "replication.cc:237".
 std::string place_text(const debugger::SourcePlace& place);
 
 }  // namespace orrery::scene

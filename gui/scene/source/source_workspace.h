@@ -65,7 +65,8 @@ class SourceWorkspace {
 
 // The link from a step's sentence to its code.
 struct SourceLink {
-  std::string text;  // "commit.cc:19" or "breakpoint: commit.cc:19 is false"; empty if no code ran
+  std::string
+      text;  // "replication.cc:237" or "breakpoint: replication.cc:237 is false"; empty if no code ran
   std::string tooltip = {};
   std::string path = {};  // of the file, if it is one of Orrery's
 };

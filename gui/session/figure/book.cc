@@ -14,10 +14,11 @@ namespace {
 
 // The first row whose text is in the path applies.
 constexpr auto kSectionsOfFiles = std::to_array<std::pair<std::string_view, std::string_view>>({
-    {"/vote.cc", "02-elections.md#who-may-win"},
     {"/election.cc", "02-elections.md#an-election"},
-    {"/commit.cc", "03-replication.md#why-is-a-majority-not-enough"},
-    {"/repair.cc", "03-replication.md#repairing-a-log"},
+    {"/leader_stability.cc", "02-elections.md#why-ask-before-campaigning"},
+    {"/leader_transfer.cc", "02-elections.md#how-long-is-a-cluster-without-a-leader"},
+    {"/replication_flow.cc", "03-replication.md#does-the-leader-wait-for-each-reply"},
+    {"/raft/log.cc", "03-replication.md#repairing-a-log"},
     {"/reads.cc", "04-reads.md#readindex"},
     {"/read_lane", "04-reads.md#readindex"},
     {"/serve_read", "08-revisions.md#the-key-index"},

@@ -17,9 +17,9 @@ namespace orrery::gui {
 namespace {
 
 constexpr std::array<std::pair<std::string_view, int>, 10> kSolutionFiles{{
-    {"/rules/vote.cc", 3},
-    {"/rules/repair.cc", 4},
-    {"/rules/commit.cc", 5},
+    {"/raft/election.cc", 3},
+    {"/raft/log.cc", 4},
+    {"/raft/replication.cc", 5},
     {"/catch_up.cc", 9},
     {"/range_search.cc", 10},
     {"/survivors.cc", 13},

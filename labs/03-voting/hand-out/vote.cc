@@ -28,7 +28,6 @@
 //
 // Grade it with: orrery grade 3 vote.cc
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

@@ -1,6 +1,5 @@
 // Reference solution for the RequestVote handler.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

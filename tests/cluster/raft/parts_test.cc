@@ -445,9 +445,11 @@ TEST(Why, TheExplanationOfARejectedVoteComparesTheTwoLogs) {
                                          &GuardRecord::description);
   ASSERT_NE(decided, records.end());
   EXPECT_FALSE(decided->held);
-  EXPECT_EQ(decided->facts.front(),
-            std::make_pair(std::string("candidate's last term"), std::int64_t{1}));
-  EXPECT_EQ(decided->facts.back(), std::make_pair(std::string("last index"), std::int64_t{2}));
+  const decltype(decided->facts) both_logs{{"raft.log.last_entry().term", 2},
+                                           {"raft.log.last_index()", 2},
+                                           {"m.log_term", 1},
+                                           {"m.index", 9}};
+  EXPECT_EQ(decided->facts, both_logs);
 }
 
 TEST(Why, TheExplanationOfAnUncommittedEntryCitesTheCurrentTermRule) {

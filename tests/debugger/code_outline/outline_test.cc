@@ -77,13 +77,12 @@ TEST(Outline, AMacroWithinOneStatementCostsNoProbes) {
 }
 
 TEST(Outline, NoPrefixOfAFileMakesItFail) {
-  const auto vote =
-      std::ranges::find(debugger::embedded_sources(), "core/cluster/raft/rules/vote.cc",
-                        &debugger::EmbeddedSource::path);
-  ASSERT_NE(vote, debugger::embedded_sources().end());
-  for (std::size_t size = 0; size < vote->text.size(); ++size) {
+  const auto file = std::ranges::find(debugger::embedded_sources(), "core/cluster/raft/reads.cc",
+                                      &debugger::EmbeddedSource::path);
+  ASSERT_NE(file, debugger::embedded_sources().end());
+  for (std::size_t size = 0; size < file->text.size(); ++size) {
     for (const char* end : {"", "}", "}}", ")}}"}) {
-      const std::string code = std::string(vote->text.substr(0, size)) + end;
+      const std::string code = std::string(file->text.substr(0, size)) + end;
       EXPECT_GE(with_probes(code).size(), code.size());
     }
   }

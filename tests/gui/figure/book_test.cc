@@ -149,15 +149,14 @@ TEST(Listing, OfASolutionIsFoldedUntilTheReaderAsks) {
 constexpr const char* kChosenCommit =
     "  code maybe_commit at commit_to => committed {committed}\n"
     "    line const Term entry_term => {entry_term}\n"
-    "    line is_own_term .. return false\n";
+    "    line entry_term != .. return false\n";
 
 TEST(Listing, HasOnlyTheChosenStatementsAndValuesEvenOfASolution) {
   const Figure figure = figure_with(kChosenCommit).value();
   EXPECT_EQ(listing_as_markdown(figure.listings().at(0)),
-            "```cpp\n// maybe_commit in commit.cc, as it ran on n1\n"
+            "```cpp\n// maybe_commit in replication.cc, as it ran on n1\n"
             "const Term entry_term = raft.log.term_or_zero(on_majority);  // 2\n"
-            "const bool is_own_term = entry_term == raft.term;\n"
-            "if (!is_own_term) return false;\n"
+            "if (entry_term != raft.term) return false;\n"
             "raft.log.commit_to(on_majority);" +
                 std::string(29, ' ') + "// \u25c0 committed 2 \u2192 3\n```");
   EXPECT_THAT(figure.draw(kStillWidth).back().picture.text_twin(), HasSubstr("entry_term"));

@@ -67,7 +67,8 @@ TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
   ASSERT_EQ(session().position(), 0U);
   user_.click(window().tools().continue_button());
   ASSERT_EQ(session().position(), stop);
-  ASSERT_TRUE(link().startsWith(u"breakpoint: commit.cc:"_s) && link().endsWith(u" is false"_s))
+  ASSERT_TRUE(link().startsWith(u"breakpoint: replication.cc:"_s) &&
+              link().endsWith(u" is false"_s))
       << link().toStdString();
   const std::uint32_t leader = scene::mark_of(session().timeline().action_before(stop)).owner;
   const Index committed = log_of(leader).committed();
@@ -122,7 +123,7 @@ TEST_F(SourceWindow, FollowLeadsThroughAPutAndTheStackBackToItsCall) {
     }
     return view(u"source"_s).picture().subtitle;
   };
-  EXPECT_EQ(follow_until("commits entry"), "core/cluster/raft/rules/commit.cc");
+  EXPECT_EQ(follow_until("commits entry"), "core/cluster/raft/replication.cc");
   EXPECT_EQ(view(u"stack"_s).picture().subtitle, "c1: put a 1");
   const std::size_t committed = session().position();
   click(u"stack"_s, "send_messages at");
@@ -169,7 +170,7 @@ TEST_F(SourceWindow, TheHeadlineLinksToTheSourceFileAndEachViewKeepsItsOwnLayout
   EXPECT_EQ(link(), u"Code"_s);
   user_.click(window().shell().headline()->source());
   EXPECT_EQ(window().view(), WindowView::Source);
-  EXPECT_EQ(view(u"source"_s).picture().subtitle, "core/cluster/raft/rules/commit.cc");
+  EXPECT_EQ(view(u"source"_s).picture().subtitle, "core/cluster/raft/replication.cc");
   EXPECT_FALSE(window().shell().panel(u"inspector"_s)->isVisible());
   user_.press(Qt::Key_F7);
   EXPECT_TRUE(window().shell().panel(u"inspector"_s)->isVisible());

@@ -32,7 +32,7 @@ std::string line_with(std::string_view file, std::string_view needle) {
 }
 
 std::string commit_rule_line() {
-  return line_with("commit.cc", "SafetyRule::CommitOwnTerm");
+  return line_with("replication.cc", "SafetyRule::CommitOwnTerm");
 }
 
 std::vector<std::size_t> line_stops(TestConsole& console, const std::string& command) {
@@ -58,7 +58,7 @@ TEST(EmbeddedSources, EachTracedFileOfAMemberNamesItsCounterpartInEtcd) {
       continue;
     EXPECT_NE(file.counterpart(1), "") << one.path << " or its header needs a `from:` line";
   }
-  EXPECT_TRUE(has(debugger::find_place("commit.cc")->file->counterpart(1), "maybeCommit"));
+  EXPECT_TRUE(has(debugger::find_place("replication.cc")->file->counterpart(1), "maybeCommit"));
 }
 
 TEST(EmbeddedSources, EachTracedLineCanBeNamedInABreakpoint) {
@@ -144,16 +144,16 @@ TEST(LineBreakpoint, OnOneMemberIgnoresTheOthersAndReplacesTheOneOnItsLine) {
 
 TEST(LineBreakpoint, AnInvalidFileLineOrMemberIsRejectedWithASpecificError) {
   TestConsole console;
-  EXPECT_TRUE(has(console.error("break comit.cc:19"), "the nearest name is commit.cc"));
+  EXPECT_TRUE(has(console.error("break replicaton.cc:19"), "the nearest name is replication.cc"));
   EXPECT_TRUE(
       has(console.error("break membership.cc:19"), "raft/membership.cc or server/membership.cc"));
   for (const char* line : {"0", "9999", "x", "", "99999999999999999999"}) {
     EXPECT_TRUE(
-        has(console.error(text("break commit.cc:{}", line)), "expected a number from 1 to"));
+        has(console.error(text("break replication.cc:{}", line)), "expected a number from 1 to"));
   }
-  EXPECT_TRUE(
-      has(console.error("break " + line_with("vote.cc", "// A second vote")), "has no statement"));
-  EXPECT_TRUE(has(console.error("break commit.cc"), "the nearest one is commit.cc:"));
+  EXPECT_TRUE(has(console.error("break " + line_with("election.cc", "// A second vote")),
+                  "has no statement"));
+  EXPECT_TRUE(has(console.error("break replication.cc"), "the nearest one is replication.cc:"));
   EXPECT_TRUE(has(
       console.error("break " + line_with("raft_lane.cc", "const wal::Next next = write_to_wal(") +
                     " false"),
@@ -178,7 +178,7 @@ TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections)
   EXPECT_TRUE(0 < visited[0] && visited[0] < visited[1] && visited[1] < visited[2]);
   EXPECT_EQ(visited[3], visited[2]);
   EXPECT_TRUE(has(console.run("source maybe_commit"),
-                  "[not taken: index 6, term of the entry 2, term 2; ran 3 times, never taken"));
+                  "[not taken: entry_term 2, raft.term 2; ran 3 times, never taken"));
   console.run("previous-execution " + line);
   EXPECT_EQ(console.interpreter.timeline().position(), visited[1]);
   EXPECT_TRUE(

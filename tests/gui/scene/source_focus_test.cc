@@ -40,7 +40,7 @@ std::string expected_for_raft(const raftpb::Message& message, const raft::Raft& 
       {MessageType::Vote, "on_vote_request"},
       {MessageType::PreVote, "on_vote_request"},
       {MessageType::VoteResp, campaigns ? "on_vote_answer" : "step"},
-      {MessageType::PreVoteResp, campaigns ? "on_vote_answer" : "step"},
+      {MessageType::PreVoteResp, campaigns ? "on_pre_vote_answer" : "step"},
       {MessageType::Prop, leads ? "propose" : "on_propose"},
       {MessageType::ReadIndex, leads ? "on_read_index" : "pass_on_read_index"},
       {MessageType::ReadIndexResp, "on_read_index_answer"},
@@ -110,7 +110,8 @@ std::string expected_for_effect(const sim::World& before, const sim::World& afte
     const raft::Raft& was = before.member(no).running().raft;
     const raft::Raft& is = after.member(no).running().raft;
     if (is.is_leader() && !was.is_leader()) return "become_leader";
-    if (is.role() != was.role() && is.role() != raft::RoleName::Follower) return "campaign";
+    if (is.role() != was.role() && is.role() != raft::RoleName::Follower)
+      return is.role() == raft::RoleName::Candidate ? "campaign" : "pre_campaign";
     if (is.is_leader() && is.log().committed() > was.log().committed()) return "maybe_commit";
   }
   return {};

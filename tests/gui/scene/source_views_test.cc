@@ -66,7 +66,7 @@ TEST_F(SourceViews, AStepShowsItsFunctionsInOrderAndItsConditionsInline) {
   click("step-functions", "receive_raft in ");
   EXPECT_EQ(picture("step-functions").items.size(), rows) << "a click rearranges no row";
   click("step-functions", "on_append_accepted in ");
-  EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/leader.cc");
+  EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/replication.cc");
 
   click("step-functions", "maybe_commit in ");
   const std::string code = picture("source").text_twin();
@@ -78,10 +78,10 @@ TEST_F(SourceViews, AStepShowsItsFunctionsInOrderAndItsConditionsInline) {
 
 TEST_F(SourceViews, ANameLeadsToItsDefinitionAndBack) {
   apply("source", "lookup on_vote_request");
-  click("source", "The definition of answer_vote");
-  EXPECT_NE(picture("source").subtitle, "core/cluster/raft/rules/vote.cc");
-  click("source", "Go back to vote.cc:");
-  EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/rules/vote.cc");
+  click("source", "The definition of is_up_to_date");
+  EXPECT_NE(picture("source").subtitle, "core/cluster/raft/election.cc");
+  click("source", "Go back to election.cc:");
+  EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/election.cc");
 }
 
 TEST_F(SourceViews, TypingANameLeavesOnePlaceToReturnTo) {
@@ -90,7 +90,7 @@ TEST_F(SourceViews, TypingANameLeavesOnePlaceToReturnTo) {
     apply("source", "lookup " + typed);
   EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/log.cc");
   apply("source", "return");
-  EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/rules/vote.cc");
+  EXPECT_EQ(picture("source").subtitle, "core/cluster/raft/election.cc");
 }
 
 TEST_F(SourceViews, ALineStepMovesTheCodeTheCallsAndTheVariablesButNotTheWorld) {
@@ -242,10 +242,10 @@ TEST_F(SourceViews, NoItemOverflowsASmallPanel) {
 
 TEST_F(SourceViews, TracingIsHiddenUntilTheFileIsShownAsWritten) {
   apply("source", "lookup maybe_commit");
-  EXPECT_TRUE(has(picture("source").text_twin(), "if (!is_own_term)"));
-  EXPECT_FALSE(has(picture("source").text_twin(), "guards"));
+  EXPECT_TRUE(has(picture("source").text_twin(), "if (entry_term != raft.term)"));
+  EXPECT_FALSE(has(picture("source").text_twin(), "by_rule("));
   click("source", "Show as written");
-  EXPECT_TRUE(has(picture("source").text_twin(), "io.guards.rule("));
+  EXPECT_TRUE(has(picture("source").text_twin(), "by_rule("));
 }
 
 TEST_F(SourceViews, ABugIsFoldedUnlessItIsOpenedOrOn) {

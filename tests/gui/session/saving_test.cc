@@ -28,7 +28,7 @@ std::string with_replaced(std::string bytes, std::string_view old, std::string_v
 }
 
 const debugger::SourceSite& commit_site() {
-  return debugger::find_place("commit.cc")->file->guards().back();
+  return debugger::find_place("replication.cc")->file->guards().back();
 }
 
 TEST(Saving, BranchesMarksPinsBreakpointsAndThePositionAreReopened) {
@@ -75,7 +75,8 @@ TEST(Saving, ASourceBreakpointFollowsItsFunctionWhenLinesHaveMoved) {
   const std::string line = debugger::to_text(commit_site());
   on.type("break " + line);
   const std::string bytes = saved_bytes(on);
-  ASSERT_TRUE(on.open({on.write("moved.orrery", with_replaced(bytes, line, "commit.cc:900"))}));
+  ASSERT_TRUE(
+      on.open({on.write("moved.orrery", with_replaced(bytes, line, "replication.cc:900"))}));
   ASSERT_EQ(on.breakpoints().size(), 1U);
   EXPECT_EQ(on.breakpoints()[0].trigger.site, commit_site());
 

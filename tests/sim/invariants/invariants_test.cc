@@ -11,6 +11,7 @@
 #include "auth/auth_store.h"
 #include "base/invariant_catalog.h"
 #include "lease/lessor.h"
+#include "raft/election.h"
 #include "raft/invariants/cluster_invariants.h"
 #include "raft/invariants/raft_invariants.h"
 #include "sim/invariants/index_order.h"

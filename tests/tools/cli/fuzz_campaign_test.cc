@@ -80,9 +80,6 @@ TEST(FuzzCampaign, TheCoverageReportListsConditionOutcomesThatWereNeverReached) 
   EXPECT_THAT(result.out, HasSubstr(": never false: the entry is of the leader's own term\n"));
   // The false outcome of a lane's readiness is not a step.
   EXPECT_THAT(result.out, Not(HasSubstr("a committed entry waits to be applied")));
-  // This condition is the constant `true`.
-  EXPECT_THAT(orrery("fuzz --members 3 --budget 100 --seeds 1 --coverage").out,
-              Not(HasSubstr("term {} is higher than {}")));
   EXPECT_EQ(orrery("fuzz --coverage --program true").status, 2);
 }
 

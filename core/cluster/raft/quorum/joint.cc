@@ -8,14 +8,17 @@ IdSet JointConfig::ids() const {
   return out;
 }
 
-VoteResult vote_result(const IdSet& voters, const Votes& votes) {
-  std::size_t granted = 0;
-  std::size_t rejected = 0;
+VoteTally tally(const IdSet& voters, const Votes& votes) {
+  VoteTally count;
   for (const auto& [id, grant] : votes) {
-    if (!voters.contains(id)) continue;
-    grant ? ++granted : ++rejected;
+    if (voters.contains(id)) ++(grant ? count.granted : count.rejected);
   }
-  return vote_result(voters.size(), granted, rejected);
+  return count;
+}
+
+VoteResult vote_result(const IdSet& voters, const Votes& votes) {
+  const VoteTally count = tally(voters, votes);
+  return vote_result(voters.size(), count.granted, count.rejected);
 }
 
 VoteResult vote_result(const JointConfig& config, const Votes& votes) {

@@ -30,6 +30,14 @@ struct JointConfig {
 
 using Votes = IdMap<bool>;  // true = granted; absent = no reply yet
 
+struct VoteTally {
+  std::size_t granted = 0;
+  std::size_t rejected = 0;
+};
+
+// Counts the replies of these voters, and ignores any others.
+VoteTally tally(const IdSet& voters, const Votes& votes);
+
 VoteResult vote_result(const IdSet& voters, const Votes& votes);
 VoteResult vote_result(const JointConfig& config, const Votes& votes);
 

@@ -11,11 +11,11 @@ void ReadOnly::add(const raftpb::Message& request, Index committed) {
   queue_.push_back({request, committed, {}});
 }
 
-const Votes* ReadOnly::acknowledge(NodeId from, const Blob& context) {
+Votes ReadOnly::acknowledge(NodeId from, const Blob& context) {
   const auto read = std::ranges::find(queue_, context, &PendingRead::context);
-  if (read == queue_.end()) return nullptr;
+  if (read == queue_.end()) return {};
   read->acks.add(from, true);
-  return &read->acks;
+  return read->acks;
 }
 
 std::vector<PendingRead> ReadOnly::release(const Blob& context) {

@@ -39,8 +39,8 @@ class ReadOnly {
   // Queues a read at this commit index, unless one with the same context is queued already.
   void add(const raftpb::Message& request, Index committed);
 
-  // Counts a heartbeat reply. Returns the replies so far, or null if no such read is waiting.
-  const Votes* acknowledge(NodeId from, const Blob& context);
+  // Counts a heartbeat reply. Returns the replies so far, which are none if no such read is waiting.
+  Votes acknowledge(NodeId from, const Blob& context);
 
   // Removes and returns the read with this context and all earlier ones.
   std::vector<PendingRead> release(const Blob& context);

@@ -131,7 +131,7 @@ std::string explain_deposal(Inquiry& inquiry, KnownLeader old, const TermEnd& en
   std::string seen = text("n{} sees term {} in a message from n{}, and steps down.", old.member,
                           end.higher.value(), no);
   inquiry.add_rule(end.step, seen, {"cluster", old.member},
-                   inquiry.condition_at(end.step, {"on_higher_term"}));
+                   inquiry.condition_at(end.step, {"compare_terms"}));
   const std::string rule = "and any higher term deposes a leader.";
   if (raised == 0) return seen;
   const raft::Raft& raft = inquiry.world_at(raised).member(no).running().raft;

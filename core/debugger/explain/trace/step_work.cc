@@ -19,14 +19,19 @@ bool has_any_prefix(std::string_view name, std::initializer_list<std::string_vie
   return std::ranges::any_of(prefixes, [&](std::string_view one) { return name.starts_with(one); });
 }
 
+bool is_in_raft(const probes::RecordedCall& call) {
+  return std::string_view(call.file).starts_with("core/cluster/raft/");
+}
+
 // A lane runs its phases from a `switch`, and the names of message handlers say what they are.
 bool is_handler(const probes::RecordedCall& call, bool is_called_by_case) {
   constexpr auto kNames = std::to_array<std::string_view>(
       {"World::act", "Client::on", "Client::begin", "Client::submit", "restart", "step", "campaign",
-       "become_leader", "apply_conf_change", "apply_service", "send_response",
-       "WatchStore::notify_one", "WatchStore::send_one", "WatchStore::retry_one",
-       "WatchStore::watch", "WatchStore::cancel"});
+       "pre_campaign", "pass_on_read_index", "pass_on_transfer", "become_leader",
+       "apply_conf_change", "apply_service", "send_response", "WatchStore::notify_one",
+       "WatchStore::send_one", "WatchStore::retry_one", "WatchStore::watch", "WatchStore::cancel"});
   if (std::ranges::count(kNames, call.name) > 0) return true;
+  if (is_in_raft(call) && std::string_view(call.name) == "propose") return true;
   return call.changes_first_argument &&
          (is_called_by_case ||
           has_any_prefix(name_without_class(call), {"on_", "receive", "run_", "tick_", "step_"}));
@@ -37,10 +42,6 @@ bool is_main_function(std::string_view name, std::string_view caller) {
   if (caller == "run_lane") return name.ends_with("_loop");
   if (caller == "run_handler" || caller == "shared_phase") return name.ends_with("_call");
   return name == "save_leader_snapshot" || name == "snapshots_between_jobs";
-}
-
-bool is_in_raft(const probes::RecordedCall& call) {
-  return std::string_view(call.file).starts_with("core/cluster/raft/");
 }
 
 class WorkFinder {
@@ -134,8 +135,10 @@ class WorkFinder {
     state.is_refused = state.is_refused || (guard.rule && !guard.held && !guard.ignored);
     state.has_line = true;
     state.has_false = state.has_false || (!guard.held && !guard.ignored);
-    // Raft's rules are functions of their own, which decide more than their callers do.
-    const bool is_rule = guard.rule && guard.file.starts_with("core/cluster/raft/rules/");
+    // These rules of Raft decide more than their callers do.
+    constexpr std::array<std::string_view, 3> kRules{"on_vote_request", "Log::maybe_append",
+                                                     "maybe_commit"};
+    const bool is_rule = guard.rule && std::ranges::count(kRules, call.name) > 0;
     if (is_rule && !state.is_folded && call.changes_first_argument) work_ = std::max(work_, index);
   }
 

@@ -1,6 +1,5 @@
 // Another design: decides a PreVote first, and records a vote before it replies.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

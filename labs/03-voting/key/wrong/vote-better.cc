@@ -1,6 +1,5 @@
 // Bug: requires a strictly more up-to-date log, so members with equal logs never elect a leader.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

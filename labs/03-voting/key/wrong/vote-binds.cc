@@ -1,6 +1,5 @@
 // Bug: records a PreVote as if it were a real vote.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

@@ -1,6 +1,5 @@
 // Bug: does not record votedFor.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

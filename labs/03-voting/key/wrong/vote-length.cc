@@ -1,6 +1,5 @@
 // Bug: compares logs by length and ignores their last terms.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

@@ -1,6 +1,5 @@
 // Bug: omits the election restriction.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

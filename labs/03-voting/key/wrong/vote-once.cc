@@ -1,6 +1,5 @@
 // Bug: refuses a repeated request from the candidate that it voted for.
 #include "raft/election.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

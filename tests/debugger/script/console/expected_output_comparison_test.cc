@@ -52,9 +52,9 @@ TEST(ProseMatch, ATraceMayBeRewordedButNotItsRequestAndResult) {
 
 TEST(ProseMatch, ALineOfOrrerysSourceMayHaveAnotherNumber) {
   const std::string line =
-      "commit.cc:" + std::to_string(debugger::find_place("maybe_commit")->line);
-  EXPECT_EQ(prose_mismatch("break " + line + "\nbreakpoints", "1: commit.cc:3 (0 hits)"), "");
-  EXPECT_EQ(prose_mismatch("executions " + line, "commit.cc:3 ran once"), "");
+      "replication.cc:" + std::to_string(debugger::find_place("maybe_commit")->line);
+  EXPECT_EQ(prose_mismatch("break " + line + "\nbreakpoints", "1: replication.cc:3 (0 hits)"), "");
+  EXPECT_EQ(prose_mismatch("executions " + line, "replication.cc:3 ran once"), "");
   EXPECT_NE(prose_mismatch("break key a\nbreakpoints", "1: key b changes (0 hits)"), "");
 }
 

@@ -118,7 +118,7 @@ TEST(LineDebugger, ALoopShowsTheRoundThatTheDebuggerIsIn) {
 
 TEST(LineDebugger, ABreakpointOnAPlainIfKnowsItsOutcome) {
   TestConsole console = elected();
-  const std::string line = name_of_place(place_with("vote.cc", "if (granted &&"));
+  const std::string line = name_of_place(place_with("election.cc", "if (granted &&"));
   EXPECT_THAT(console.run("executions " + line), HasSubstr("false"));
   console.run("previous-execution " + line + " true");
   const std::uint32_t voter = debugger::acting_member(
@@ -196,7 +196,7 @@ TEST(LineDebugger, TheFormerFunctionOfAPhaseLeadsToItsCase) {
   EXPECT_EQ(debugger::find_place("wal_write"), place_with("raft_lane.cc", "next = write_to_wal("));
   // A field and a function of the v2 store have this name too.
   EXPECT_EQ(debugger::find_place("notify"), place_with("apply_lane.cc", "acquire_watch_mutex("));
-  EXPECT_FALSE(debugger::find_former_phase("leader.cc", "propose"));
+  EXPECT_FALSE(debugger::find_former_phase("replication.cc", "propose"));
 }
 
 TEST(LineDebugger, BreakTakesAFunctionByItsPresentOrFormerName) {

@@ -27,7 +27,7 @@ std::string line_containing(std::string_view file, std::string_view code) {
 TestConsole stopped_at_commit() {
   TestConsole console = elected();
   console.run(
-      text("break {}\nput a 1 &\ncontinue", line_containing("rules/commit.cc", "commit_to(")));
+      text("break {}\nput a 1 &\ncontinue", line_containing("replication.cc", "commit_to(on_")));
   return console;
 }
 

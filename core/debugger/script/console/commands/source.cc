@@ -290,19 +290,19 @@ constexpr std::array kSourceCommands{
         .usage = "FILE:LINE [on MEMBER]",
         .help = "counts how often this run executed the statement at FILE:LINE in Orrery's source, "
                 "and how often its condition was false",
-        .example = "executions commit.cc:27",
+        .example = "executions replication.cc:237",
         .act = print_executions},
     CommandRow{.name = "previous-execution",
                .usage = "FILE:LINE [true | false] [on MEMBER]",
                .help = "goes back to the most recent step that executed the statement at "
                        "FILE:LINE in Orrery's source",
-               .example = "previous-execution commit.cc:27 false",
+               .example = "previous-execution replication.cc:237 false",
                .act = previous_execution},
     CommandRow{.name = "next-execution",
                .usage = "FILE:LINE [true | false] [on MEMBER]",
                .help = "goes forward to the next recorded step that executed the statement "
                        "at FILE:LINE in Orrery's source",
-               .example = "next-execution commit.cc:27 on n1",
+               .example = "next-execution replication.cc:237 on n1",
                .act = next_execution},
     CommandRow{
         .name = "counterexample",

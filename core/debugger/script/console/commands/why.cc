@@ -35,7 +35,7 @@ void say_explanation(Interpreter& on, std::string_view lines) {
 
 // A higher term overrides every other check on a message, since even a leader steps down for it.
 bool is_higher_term(const GuardRecord& guard) {
-  return narration::is_tested_in(guard, "on_higher_term");
+  return narration::is_tested_in(guard, "compare_terms");
 }
 
 std::string guard_lines(const std::vector<GuardRecord>& guards) {

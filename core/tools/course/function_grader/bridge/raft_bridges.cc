@@ -5,7 +5,6 @@
 #include "course/function_grader/bridge/bridge.h"
 #include "raft/election.h"
 #include "raft/replication.h"
-#include "raft/vote_answer.h"
 
 namespace orrery::raft {
 

@@ -11,7 +11,7 @@ namespace orrery::raft {
 
 // ---- 1. A follower times out
 
-// The timer is reset by each message from the leader, so it runs out only if those stop.
+// The timer is reset by each append, heartbeat or snapshot from the leader, so it runs out only if those stop.
 void tick_election(State& raft, const Io& io) {
   ++raft.election_elapsed;
   /// Go on only if the election timeout has run out.
@@ -35,7 +35,8 @@ void stand_for_election(State& raft, const Io& io, Campaign kind) {
     note_unpromotable(raft, io);
     return;
   }
-  // Otherwise it would count votes among an outdated set of voters (membership.h).
+  // A conf change is an entry that adds or removes members (membership.h). A candidate that had not applied one would
+  // count votes among an outdated set of voters.
   /// Go on only if every committed conf change is applied. One could lie between `raft.log.applied()` and
   /// `raft.log.committed()`.
   if (has_unapplied_conf_change(raft)) {
@@ -83,7 +84,8 @@ void request_votes(State& raft, const Io& io, MessageType type, Term term, Campa
 // the candidate may know of their promotion before they do.
 void on_vote_request(State& raft, const Io& io, const Message& m) {
   // A second vote in one term could complete a second majority, and elect a second leader (section 5.2). But the same
-  // candidate may ask again, and a pre-vote for a later term does not use up this term's vote.
+  // candidate may ask again, and a pre-vote for a later term does not use up this term's vote. Once this term
+  // has a leader, a vote for anybody else would be of no use.
   const bool repeated = raft.vote == m.from;
   const bool free = raft.vote == kNobody && raft.known_leader() == kNobody;
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;
@@ -119,7 +121,7 @@ void answer_vote(State& raft, const Io& io, const Message& request, bool granted
 // ---- 4. The candidate counts
 
 void on_vote_answer(State& raft, const Io& io, const Message& m) {
-  // At a pre-candidate, a real vote belongs to an election that it has given up.
+  // A member that is asking for pre-votes gets here too. For it, a real vote belongs to an election it has given up.
   auto* candidate = get_if<Candidate>(&raft.role);
   if (candidate == nullptr) return;
   const VoteResult result = count_vote(raft, io, candidate->votes, m);

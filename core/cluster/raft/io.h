@@ -29,7 +29,7 @@ struct LogSink {
   std::vector<LogLine> lines;
 };
 
-// Lives for one call; never part of a world.
+// Lives for one call, and is never stored.
 struct Io {
   // A reset election timer expires after election_ticks + entropy % election_ticks.
   std::uint64_t entropy = 0;

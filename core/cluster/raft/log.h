@@ -24,7 +24,8 @@
 //
 //   invariant 1: applied <= applying <= committed <= last_index.
 //   invariant 2: committed never falls.
-//   invariant 3: the stable part ends where the unstable one begins, unless a snapshot waits to replace it.
+//   invariant 3: there is no gap between the two parts, unless a snapshot waits to replace the storage. They overlap
+//                while entries that replace stored ones are being written, and then the unstable part counts.
 //   from: raft paper Figure 2 (log[], commitIndex, lastApplied), 5.3, 5.4.1; etcd raft log.go (isUpToDate, maybeAppend)
 #pragma once
 
@@ -94,7 +95,7 @@ class Log {
   Index last_index() const { return unstable_.end() - 1; }
   EntryId last_entry() const { return {term_or_zero(last_index()), last_index()}; }
 
-  // Returns nothing beyond the end of the log, or for a compacted entry other than the last, whose term is kept.
+  // Knows the terms from first_index() - 1, the last compacted entry, to last_index(). Returns nothing for any other.
   std::optional<Term> term(Index index) const;
   Term term_or_zero(Index index) const { return term(index).value_or(Term(0)); }
   bool has(EntryId id) const { return term(id.index) == id.term; }
@@ -135,7 +136,7 @@ class Log {
   friend bool operator==(const Log&, const Log&) = default;
 
  private:
-  friend struct LogRepairBridge;  // repeats here what a student's maybe_append did in its sandbox
+  friend struct LogRepairBridge;  // for the lab in which students write maybe_append
 
   Index find_conflict(const Io& io, std::span<const raftpb::Entry> entries) const;
   Index max_appliable(bool allow_unstable) const;

@@ -100,6 +100,7 @@ void adapt_progress(ProgressMap& progress, const Reconfiguration& next, Index la
   for (const NodeId id : next.config.members()) {
     if (!progress.contains(id)) {
       Progress added;
+      // Unlike a new leader's guess, this one leaves an entry to send, so that switch_to probes the member at once.
       added.next = std::max(last_index, Index(1));
       added.inflights = window;
       // Otherwise a quorum check could depose the leader before the new member has had time to reply.

@@ -43,6 +43,7 @@ class Raft {
   // Errc::ProposalDropped means retry later or on another member. Success does not guarantee a commit: watch the
   // committed entries.
   Result<void> propose(const Io& io, Blob data);
+  // A ConfChange is about one member. A ConfChangeV2, etcd's later format, can be about several (membership.h).
   Result<void> propose_conf_change(const Io& io, const raftpb::ConfChange& change);
   Result<void> propose_conf_change(const Io& io, const raftpb::ConfChangeV2& change);
   // Must be called when each committed configuration change is applied, with node ID 0 if the state machine rejects
@@ -60,7 +61,7 @@ class Raft {
   void transfer_leader(const Io& io, NodeId to);
   // Makes a follower forget its leader without starting a new term.
   Result<void> forget_leader(const Io& io);
-  // Reports from the transport: a message to the member was lost, or a MsgSnap succeeded or failed.
+  // Reports from the transport: a message to the member was lost, or a Snap succeeded or failed.
   void report_unreachable(const Io& io, NodeId id);
   void report_snapshot(const Io& io, NodeId id, bool ok);
 
@@ -85,7 +86,7 @@ class Raft {
 
   const State& state() const { return state_; }
 
-  // For an external node, the state that it reports is stored here so that it can be inspected.
+  // For the simulator, which switches bugs on, and stores here what a member run by a user's own program reports.
   State& edit_state() { return state_; }
 
   NodeId id() const { return state_.id(); }

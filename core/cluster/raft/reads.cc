@@ -64,7 +64,7 @@ static void start_read(State& raft, const Message& request) {
 }
 
 void on_read_index(State& raft, const Io& /*io*/, const Message& m) {
-  // A sole voter is its own majority, so no other leader can exist.
+  // A sole voter is its own majority, so no other leader can exist. Like etcd, it skips condition 1 as well.
   if (raft.cluster.is_singleton()) return answer_read(raft, m, raft.log.committed());
   if (knows_commit_index(raft)) return start_read(raft, m);
   /// Bug #7331: the read starts anyway, at `raft.log.committed()`, which may be too low.
@@ -88,7 +88,8 @@ void on_read_acknowledged(State& raft, const Message& m) {
   ReadOnly& reads = raft.leader().reads;
   const Votes acks = reads.acknowledge(m.from, m.context);
   const VoteResult result = vote_result(raft.cluster.voters, acks);
-  // A later leader needs a majority too. So none had been elected when this read arrived, whose writes it could miss.
+  // A majority was still in this term after the read arrived. So no later leader had been elected by then, and the read
+  // cannot miss such a leader's writes.
   /// Go on only if a majority has answered the heartbeat that confirms leadership for this read. So far `acks.size()`
   /// of `raft.cluster.voters.incoming.size()` have.
   if (!by_rule(SafetyRule::ReadIndexQuorum, result == VoteResult::Won)) return;

@@ -63,6 +63,7 @@ Ready Raft::take_ready() {
 void Raft::schedule_own_answers(Ready& ready) {
   std::vector<Message>& waiting = state_.after_append;
   const auto is_own = [this](const Message& m) { return m.to == id(); };
+  // This shortcut has the same result as the loop below.
   if (ready.messages.empty() && std::ranges::none_of(waiting, is_own)) {
     ready.messages.swap(waiting);
   }
@@ -100,7 +101,7 @@ void Raft::advance(const Io& io) {
 void on_written(State& raft, const Io& io, const Written& written) {
   if (written.last.index != Index(0)) {
     // A new leader may have replaced the entries while they were being written. Marking them stable could then discard
-    // entries that are not on disk yet. Those of the current term get their own acknowledgment.
+    // entries that are not on disk yet. They stay unstable until a write of the current term is acknowledged.
     /// True if the log write began in the current term.
     if (written.term == raft.term) {
       raft.log.stable_to(io, written.last);

@@ -63,7 +63,7 @@ struct Ready {
   // Apply these in order, once each. They may also be in this Ready's `entries`, so persist those first.
   std::vector<raftpb::Entry> committed_entries;
 
-  // Except on a leader, to be sent after all of the above is on disk. When a MsgSnap is among them, its outcome must be
+  // Except on a leader, to be sent after all of the above is on disk. When a Snap is among them, its outcome must be
   // reported (Raft::report_snapshot).
   std::vector<Message> messages;
 

@@ -73,8 +73,8 @@ ProgressMap fresh_progress(const State& raft) {
   const Index last = raft.log.last_index();
   for (const NodeId id : raft.cluster.members()) {
     Progress progress;
-    // A wrong `next` costs one rejected message, so it can be optimistic. `match` must be proven: a guessed one would
-    // let a follower commit entries that differ from the leader's (Figure 2).
+    // A wrong `next` costs one rejected message, so it can be optimistic. `match` must be proven (Figure 2). Heartbeats
+    // tell a follower to commit as far as its `match`, so a guess could commit entries that differ from the leader's.
     progress.next = last + 1;
     progress.match = follows(SafetyRule::ResetMatchIndex) ? Index(0) : last;
     progress.inflights = empty_window(raft);
@@ -170,12 +170,14 @@ void on_append(State& raft, const Io& io, const Message& m) {
 // ---- 4. The leader hears back
 
 static void on_append_accepted(State& raft, const Io& io, Progress& progress, const Message& m) {
-  // A delayed acknowledgment must not lower `match`. One that repeats it is news only while `next` is a guess.
+  // Raise `match`. An acknowledgment that does not raise it is an old one, and is ignored. But in Probe, one for
+  // exactly `match` is the answer that the leader is waiting for.
   const bool confirms_guess = progress.state == ProgressState::Probe && m.index == progress.match;
   if (!progress.maybe_update(m.index) && !confirms_guess) return;
   resume_replication(raft, io, progress, m);
 
-  // The followers cannot apply an entry until they hear that it is committed, so tell them now.
+  // The followers cannot apply an entry until they hear that it is committed, so tell them now. If nothing new is
+  // committed, this follower may still have to hear of what the others committed without it.
   if (maybe_commit(raft, io)) {
     release_postponed_reads(raft, io);
     broadcast_append(raft, io);
@@ -183,6 +185,7 @@ static void on_append_accepted(State& raft, const Io& io, Progress& progress, co
     send_append(raft, io, m.from);
   }
 
+  // Send it whatever else it lacks. If it is the leader's chosen successor, it may now be ready to take over.
   fill_window(raft, io, m.from);
   continue_transfer(raft, io, progress, m.from);
 }
@@ -192,7 +195,8 @@ static void on_append_rejected(State& raft, const Io& io, Progress& progress, co
   // Repeating the same guess would fail forever, and the follower would never catch up (section 5.3).
   if (!follows(SafetyRule::RetryRejectedAppend)) return;
   // Up to its hint, the follower has no term later than m.log_term. The leader's entries of later terms cannot match
-  // there, so it skips those as well.
+  // there, so it skips those as well. With terms 1 3 3 3 here and 1 2 2 there, the hint is entry 3 of term 2. The
+  // leader skips its entries 3 and 2, and tries again after entry 1.
   Index hint = m.reject_hint;
   if (m.log_term > Term(0)) hint = raft.log.find_conflict_by_term(hint, m.log_term).index;
   // A delayed rejection says nothing about the current `next`, and would make the leader send entries twice.
@@ -239,7 +243,8 @@ bool maybe_commit(State& raft, const Io& /*io*/) {
   return true;
 }
 
-// This is the median of the voters' `match`. If five have reached 2, 4, 7, 7 and 9, then three of them have entry 7.
+// This is the median of the voters' `match`, or the lower of the middle two. If five have reached 2, 4, 7, 7 and 9,
+// then three of them have entry 7.
 Index highest_on_majority(const State& raft, const ProgressMap& progress) {
   // An entry on fewer members may be missing from the whole majority that elects the next leader (section 5.3).
   if (!follows(SafetyRule::CommitQuorum)) return raft.log.last_index();

@@ -8,7 +8,8 @@
 //   1. propose: append to the own log
 //   2. send_append: entries from `next` on   ------- App ------->    3. on_append: do they fit onto my log?
 //   4. on_append_accepted: raise `match`     <-- yes, after fsync --
-//      on_append_rejected: lower `next`, 2.  <-------- no ----------
+//      on_append_rejected: lower `next`,     <-------- no ----------
+//      and go back to step 2
 //   5. maybe_commit
 //
 // An entry is committed when no future leader can lack it. The leader is sure of that when a majority has the entry,
@@ -25,6 +26,9 @@
 //   "5 and 6, which follow 4 of term 1" is accepted     7           0  6  6               6
 //
 // Entry 5 was not committed by counting its copies, but along with entry 6. maybe_commit shows why that matters.
+//
+// While `next` is unconfirmed, the Progress is in the state Probe, and the leader sends one append at a time. Once an
+// append is accepted, the state is Replicate: the leader sends ahead, and notes in `inflights` what is still under way.
 //
 // Nothing here has a timer for retransmission, because heartbeats find out what was lost. How much may be under way at
 // once is left to replication_flow.cc, and a follower that needs discarded entries to install_snapshot.cc.
@@ -59,7 +63,7 @@ enum class IfEmpty : std::uint8_t { Send, Skip };
 bool send_append(State& raft, const Io& io, NodeId to, IfEmpty if_empty = IfEmpty::Send);
 void broadcast_append(State& raft, const Io& io);
 
-// Every message from the leader begins with this at the follower.
+// The follower calls this first for every append, heartbeat and snapshot.
 void on_leader_contact(State& raft, const Message& m);
 void on_append(State& raft, const Io& io, const Message& m);
 // Tells the leader that this member has its log up to `index`.

@@ -7,7 +7,7 @@
 //   | Probe |                                                  | Replicate |
 //   +-------+ <------- one is rejected or undeliverable ------ +-----------+
 //     |   ^                                                      |     ^
-//     |   +-- the transfer ends -- +----------+ <- compacted ----+     |
+//     |   +-- delivered or lost -- +----------+ <- compacted ----+     |
 //     +--- `next` is compacted --> | Snapshot | ---- acknowledged -----+
 //                                  +----------+
 //

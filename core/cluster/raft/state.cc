@@ -6,7 +6,8 @@ namespace orrery::raft {
 
 // These replies are promises: "I have this entry" or "you have my vote". If one left before the fsync, a crash could
 // break a promise that another member has already counted toward a majority (Figure 2). Other messages promise nothing,
-// so a leader may send entries while it is still writing them (thesis 10.2.1).
+// so a leader may send entries while it is still writing them (thesis 10.2.1). Refusals and replies to a pre-vote
+// promise nothing either, but etcd lets them wait with the rest.
 static bool waits_for_disk(MessageType type) {
   return type == MessageType::AppResp || type == MessageType::VoteResp ||
          type == MessageType::PreVoteResp;

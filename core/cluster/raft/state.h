@@ -29,15 +29,18 @@
 //   AppendEntries     App         AppResp          index, log_term = prevLogIndex, prevLogTerm; commit = leaderCommit
 //   (without entries) Heartbeat   HeartbeatResp    commit
 //   InstallSnapshot   Snap        AppResp          snapshot
+//   a client's write  Prop        none             entries
 //
 // For all of Figure 2, read this file and then step, election, replication and log, each header before its source file.
 // ready.h and raft.h show how the server drives them. Later come reads.h, membership.h, and extensions.h with
 // everything else that etcd adds. You can skip invariants/, log_lines.cc, async_storage.cc and bugs.cc.
 //
-// Four marks in the code serve the debugger. A comment with three slashes is the sentence that Why? shows for the
-// condition below it. Read `follows(rule)` as true and `by_rule(rule, condition)` as the condition: a user can switch
-// the rule off to see what it prevents. Read `has_bug(...)` as false: it brings back a mistake that etcd once made. And
-// a `note_...` call only writes a line of etcd's log.
+// This code runs in a simulator, under a debugger that explains each step. Four marks serve that debugger:
+// - A comment with three slashes is what it says about the condition below, when a user asks why something happened.
+// - Read `follows(rule)` as true, and `by_rule(rule, condition)` as the condition. A user can switch the rule off to
+//   see what it prevents.
+// - Read `has_bug(...)` as false. It brings back a mistake that etcd once made.
+// - A `note_...` call only writes a line of etcd's diagnostic output.
 //
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
 #pragma once
@@ -69,7 +72,7 @@ struct State {
   int election_elapsed = 0;             // ticks since the election timer was last reset
   int randomized_election_timeout = 0;  // the number of ticks at which it fires
 
-  std::vector<Message> messages;         // to be sent at once
+  std::vector<Message> messages;         // to be sent, with no need to wait for the disk
   std::vector<Message> after_append;     // to be sent once the term, vote and log are on disk
   std::vector<ReadState> read_states;    // reads that may be served (reads.h)
   std::vector<Message> postponed_reads;  // reads that wait for the leader's first commit
@@ -107,7 +110,7 @@ struct State {
 // valid until the next send.
 Message& send(State& raft, MessageType type, NodeId to);
 
-// Passes on a request that only the leader can serve, and returns the copy. The leader answers the original sender.
+// Passes on a request that only the leader can serve, and returns the copy, which keeps the original sender.
 // requires: a follower that knows its leader
 Message& forward_to_leader(State& raft, const Message& m);
 

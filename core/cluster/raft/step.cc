@@ -24,7 +24,7 @@ static bool is_sent_by_leaders(const Message& m) {
 
 // Returns whether the message is still to be handled.
 static bool on_higher_term(State& raft, const Io& io, const Message& m) {
-  // etcd makes two exceptions, so that a healthy leader is not deposed for nothing (leader_stability.cc).
+  // The two exceptions of step.h: the leader's lease, and a term that a pre-vote only asks about.
   if (is_vote_request(m) && is_within_lease(raft, io, m)) return false;
   if (is_of_possible_term(m)) return true;
 
@@ -35,7 +35,7 @@ static bool on_higher_term(State& raft, const Io& io, const Message& m) {
   return true;
 }
 
-// Every message of an earlier term is refused, and each kind for its own reason.
+// Always true, unless a user has switched a rule off. Each kind of message is refused for its own reason.
 static bool refuses_old_term(const Message& m) {
   // A deposed leader's entries would overwrite those that its successor has committed.
   if (is_sent_by_leaders(m)) return follows(SafetyRule::RejectStaleLeader);
@@ -50,7 +50,8 @@ static bool refuses_old_term(const Message& m) {
 static void on_lower_term(State& raft, const Io& io, const Message& m) {
   /// Bug #8501: a sender that is still in `m.term` never hears of `raft.term`.
   if (raft.has_bug(Bug::PrevoteIgnoresLowerTermSilently) && bug_stays_silent(raft, io, m)) return;
-  // An old leader normally learns it from this member's next vote request, but these two options hold that back.
+  // An old leader normally learns the term from this member's next vote request. But with check_quorum it ignores that
+  // request, and with pre_vote there may be none. So it gets an empty reply, which only carries the term.
   const bool holds_back = raft.config.check_quorum || raft.config.pre_vote;
   if (holds_back && (m.type == MessageType::Heartbeat || m.type == MessageType::App)) {
     send(raft, MessageType::AppResp, m.from);
@@ -121,6 +122,7 @@ static void step_about_member(State& raft, const Io& io, const Message& m) {
   if (m.type == MessageType::TransferLeader) return on_transfer(raft, io, *progress, m);
 }
 
+// Beat and CheckQuorum are how etcd's leader tells itself that a timer has fired. Here, tick_leader does not need them.
 static Result<void> step_leader(State& raft, const Io& io, const Message& m) {
   if (m.type == MessageType::Prop) return propose(raft, io, m.entries);
   if (m.type == MessageType::Beat) {

@@ -10,8 +10,11 @@
 //   1 to 4               the sender           it refuses the message
 //   0                    neither              it handles the message: proposals, reads and local ones have no term
 //
-// Every handler can therefore assume that its message belongs to the current term. The one exception is a pre-vote,
-// which asks about a term that has not begun (leader_stability.cc).
+// So no handler has to deal with a message from another term. Two options of etcd make exceptions to the first row, so
+// that a healthy leader is not deposed for nothing (leader_stability.cc):
+// - With pre_vote, a member first asks whether it would win the next term. Nobody adopts a term that is only asked
+//   about, so this PreVote and a reply that grants it reach their handlers with the higher term.
+// - With check_quorum, a member that has just heard from its leader ignores vote requests. That is the leader's lease.
 //
 //   from: raft paper 5.1, Figure 2 (All Servers); etcd raft raft.go (Step, stepFollower, stepCandidate, stepLeader)
 #pragma once

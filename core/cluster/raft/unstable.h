@@ -32,10 +32,10 @@ class Unstable {
   // requires: offset() <= index < offset() + size()
   const raftpb::Entry& at(Index index) const { return entries_[index - offset_]; }
 
-  // One past the last entry of the log; the stable part ends where this one begins.
+  // One past the last entry of the whole log, even if no entry is unstable.
   Index end() const { return offset_ + entries_.size(); }
 
-  // Returns the term of an unstable entry or of the snapshot, or nothing if the stable storage must be asked.
+  // Returns the term of an unstable entry or of the snapshot, and nothing for any other index.
   std::optional<Term> term(Index index) const {
     if (index >= offset_) {
       return index < end() ? std::optional(at(index).term) : std::nullopt;

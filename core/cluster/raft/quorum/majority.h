@@ -1,6 +1,6 @@
-// Computes the commit index and the election result for one set of voters. An index is committed once n/2+1 voters
-// have it (section 5.3). An election is won with n/2+1 votes, and lost once that many can no longer be reached
-// (section 5.2).
+// Computes the commit index and the election result for one set of voters. An index can be committed once n/2+1 voters
+// have it (section 5.3), and maybe_commit then checks its term. An election is won with n/2+1 votes, and lost once that
+// many can no longer be reached (section 5.2).
 //   from: raft paper 5.2, 5.3; etcd raft quorum/majority.go, quorum/quorum.go
 #pragma once
 

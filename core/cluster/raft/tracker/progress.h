@@ -1,7 +1,7 @@
-// Progress is the leader's replication state for one follower: matchIndex, nextIndex and one of three modes.
+// Progress is the leader's replication state for one follower: matchIndex, nextIndex and one of three states.
 //
 // matchIndex is knowledge: it rises only when the follower acknowledges entries, and commitment is counted from it.
-// nextIndex is a guess: a wrong one costs a rejected message, but never safety. The mode says how good the guess is:
+// nextIndex is a guess: a wrong one costs a rejected message, but never safety. The state says how good the guess is:
 // - In Probe, it is unconfirmed, so the leader sends one append and waits for a reply to it or to a heartbeat.
 // - In Replicate, the leader streams entries, and next runs ahead of match by up to the in-flight window (inflights.h).
 // - In Snapshot, the entry before next has been compacted, and nothing is sent until the snapshot transfer ends.
@@ -29,7 +29,7 @@ std::string_view to_text(ProgressState state);
 struct Progress {
   Index match;             // matchIndex: highest entry known to be replicated; grows within a term
   Index next;              // the first entry to send
-  Index sent_commit;       // the highest commit index that may have reached the follower
+  Index sent_commit;       // the commit index last sent; lowered if it may not have arrived
   Index pending_snapshot;  // in Snapshot, the index of the snapshot sent; otherwise 0
   ProgressState state = ProgressState::Probe;
   bool recent_active = false;  // heard from since the last quorum check

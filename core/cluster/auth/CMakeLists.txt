@@ -1,5 +1,6 @@
+# Start reading at auth_store.h.
 orrery_library(auth
   SOURCES
-    allows.cc auth_checks.cc auth_records.cc auth_roles.cc auth_store.cc bcrypt.cc blowfish.cc jwt.cc permissions.cc
-    tokens.cc
+    auth_records.cc auth_store.cc bcrypt.cc blowfish.cc invariants.cc jwt.cc permissions.cc simulated_passwords.cc
+    tokens.cc users_and_roles.cc
   USES base proto backend)

@@ -1,119 +1,23 @@
-// Implements enabling and disabling authentication, and AuthStore's operations on users and tokens.
+// Follows a client through the auth store: it logs in, its token is turned back into a user, and that user's request is
+// authorized.
+//   from: etcd server/auth/store.go (CheckPassword, Authenticate, AuthInfoFromCtx, isOpPermitted, IsAdminPermitted)
 #include "auth/auth_store.h"
 
 #include <algorithm>
 
-#include "auth/bcrypt.h"
 #include "auth/certificate_user.h"
-#include "base/assert.h"
+#include "auth/simulated_passwords.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 
 namespace orrery::auth {
-namespace {
 
-bool holds(const rpc::UserRow& user, std::string_view role) {
-  return std::ranges::find(user.roles, role) != user.roles.end();
-}
+using rpc::PermissionType;
 
-}  // namespace
+// ---- Logging in
 
-Result<void> AuthStore::enable(Backend& backend) {
-  if (enabled_) return {};
-  const rpc::UserRow* root = users_.find(std::string(kRoot));
-  /// Go on only if there is a user root.
-  if (root == nullptr) return fail(Errc::RootUserNotExist);
-  /// Go on only if the user root has the role root.
-  if (!holds(*root, kRoot)) {
-    return fail(Errc::RootRoleNotExist);
-  }
-  enabled_ = true;
-  provider_off_ = false;
-  write_enabled(backend);
-  refresh_cache();
-  return {};
-}
-
-void AuthStore::disable(Backend& backend) {
-  if (!enabled_) return;
-  enabled_ = false;
-  write_enabled(backend);
-  bump(backend);
-  tokens_.clear();
-}
-
-Result<void> AuthStore::add_user(Backend& backend, const rpc::AuthUserAddRequest& request,
-                                 BytesView hash) {
-  if (request.name.empty()) return fail(Errc::UserEmpty);
-  if (users_.contains(request.name)) return fail(Errc::UserAlreadyExist);
-  rpc::UserRow row;
-  row.name = Blob(request.name);
-  row.password = Blob(hash);
-  row.options = request.options.value_or(rpc::UserAddOptions{});
-  put_user(backend, request.name, std::move(row));
-  bump(backend);
-  return {};
-}
-
-Result<void> AuthStore::change_password(Backend& backend, const std::string& name, BytesView hash) {
-  const rpc::UserRow* user = users_.find(name);
-  if (user == nullptr) return fail(Errc::UserNotFound);
-  rpc::UserRow row = *user;
-  row.password = Blob(hash);
-  put_user(backend, name, std::move(row));
-  tokens_.forget_user(name);
-  bump(backend);
-  return {};
-}
-
-Result<void> AuthStore::delete_user(Backend& backend, const std::string& name) {
-  if (enabled_ && name == kRoot) return fail(Errc::InvalidAuthMgmt);
-  if (!users_.erase(name)) return fail(Errc::UserNotFound);
-  cache_.erase(name);
-  backend.erase(backend::Bucket::AuthUsers, name);
-  tokens_.forget_user(name);
-  bump(backend);
-  return {};
-}
-
-Result<void> AuthStore::grant_role(Backend& backend, const std::string& user,
-                                   const std::string& role) {
-  const rpc::UserRow* found = users_.find(user);
-  if (found == nullptr) return fail(Errc::UserNotFound);
-  if (role != kRoot && !roles_.contains(role)) return fail(Errc::RoleNotFound);
-  if (holds(*found, role)) return {};  // the auth revision stays, as in etcd
-  rpc::UserRow row = *found;
-  row.roles.push_back(role);
-  std::ranges::sort(row.roles);
-  put_user(backend, user, std::move(row));
-  bump(backend);
-  return {};
-}
-
-Result<void> AuthStore::revoke_role(Backend& backend, const std::string& user,
-                                    const std::string& role) {
-  if (enabled_ && user == kRoot && role == kRoot) return fail(Errc::InvalidAuthMgmt);
-  const rpc::UserRow* found = users_.find(user);
-  if (found == nullptr) return fail(Errc::UserNotFound);
-  if (!holds(*found, role)) return fail(Errc::RoleNotGranted);
-  rpc::UserRow row = *found;
-  std::erase(row.roles, role);
-  put_user(backend, user, std::move(row));
-  bump(backend);
-  return {};
-}
-
-Result<rpc::AuthUserGetResponse> AuthStore::get_user(const std::string& name) const {
-  const rpc::UserRow* user = users_.find(name);
-  if (user == nullptr) return fail(Errc::UserNotFound);
-  return rpc::AuthUserGetResponse{.header = {}, .roles = user->roles};
-}
-
-rpc::AuthUserListResponse AuthStore::list_users() const {
-  rpc::AuthUserListResponse out;
-  for (const auto& [name, row] : users_) out.users.push_back(name);
-  return out;
-}
-
+// Only the member that receives the login does this. An unknown name gets the same error as a wrong password, so that
+// the error does not give away who has an account.
 Result<std::uint64_t> AuthStore::check_password(const std::string& name,
                                                 const std::string& password) const {
   if (!enabled_) return fail(Errc::AuthNotEnabled);
@@ -123,35 +27,106 @@ Result<std::uint64_t> AuthStore::check_password(const std::string& name,
     return fail(Errc::Unmapped,
                 "auth: authentication failed, password was given for no password user");
   }
-  // A simulated client may send the hash in place of the password, so that runs store no passwords. An accidental
-  // match would need a 60-character password.
-  const bool proves = user->password.view() == password && is_hash(password);
-  if (!proves && !password_matches(user->password.view(), password)) return fail(Errc::AuthFailed);
+  const BytesView stored_hash = user->password.view();
+  if (!verify_password(stored_hash, password)) return fail(Errc::AuthFailed);
   return revision_;
 }
 
+// Every member does this when it applies the login's entry, so the client can take its token to any of them.
 Result<std::string> AuthStore::assign_token(const std::string& name, const std::string& prefix,
                                             std::uint64_t index, Nanos now) {
   if (!enabled_) return fail(Errc::AuthNotEnabled);
   if (!users_.contains(name)) return fail(Errc::AuthFailed);
   const Nanos expiry = now + seconds(rules_.token_ttl).value();
   if (rules_.jwt) {
-    return make_jwt({.username = name, .revision = revision_}, expiry.value() / 1'000'000'000,
-                    rules_.jwt_key);
+    const AuthInfo user{.username = name, .revision = revision_};
+    return make_jwt(user, jwt_time(expiry), rules_.jwt_key);
   }
   std::string token = text("{}.{}", prefix, index);
-  if (!provider_off_) tokens_.assign(token, name, expiry);
+  if (provider_off_) return token;  // only with bug #13172
+  tokens_.assign(token, name, expiry);
   return token;
 }
 
+// ---- Authentication: who is calling?
+
 std::optional<AuthInfo> AuthStore::info_of(const std::string& token, Nanos now) {
+  // A client with a TLS certificate needs no login. The API server has verified it, and passes on the name in it.
   if (const auto name = name_in_certificate_word(token)) {
     return AuthInfo{.username = *name, .revision = revision_};
   }
-  if (rules_.jwt) return read_jwt(token, now.value() / 1'000'000'000, rules_.jwt_key);
-  const std::string* user = tokens_.use(token, now + seconds(rules_.token_ttl).value());
-  if (user == nullptr) return std::nullopt;
-  return AuthInfo{.username = *user, .revision = revision_};
+  // A JWT cannot be taken back, so it keeps the auth revision of its login, and goes stale with the next change.
+  if (rules_.jwt) return read_jwt(token, jwt_time(now), rules_.jwt_key);
+  // A simple token is forgotten when the password changes. One that we still know is therefore good as of now.
+  const Nanos new_expiry = now + seconds(rules_.token_ttl).value();
+  const std::string* name = tokens_.use(token, new_expiry);
+  if (name == nullptr) return std::nullopt;
+  return AuthInfo{.username = *name, .revision = revision_};
+}
+
+// ---- Authorization: may this user do that?
+
+// The verdict depends only on the request and on replicated state, never on a token or a clock.
+Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView key,
+                            BytesView range_end) const {
+  if (!enabled_) return {};
+  /// Go on only if the request names a user.
+  if (user.revision == 0) return fail(Errc::UserEmpty);
+
+  // Some user or role may have changed since the request was authenticated. We cannot tell whether it was this user's
+  // password, so any change makes the client log in again.
+  /// Go on only if the request's auth revision is not older than the auth store's.
+  if (!by_rule(SafetyRule::AuthRevisionCheck, user.revision >= revision_)) {
+    return fail(Errc::AuthOldRevision);
+  }
+
+  // A certificate, for one, can name somebody who has no record.
+  /// Go on only if the user exists.
+  if (!users_.contains(user.username)) return fail(Errc::PermissionDenied);
+  if (has_role(user.username, kRoot)) return {};
+
+  // Without this, anybody who can log in could read and write every key.
+  const Permissions* permissions = cache_.find(user.username);
+  const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
+  /// Go on only if the user's roles, taken together, permit this access.
+  if (!by_rule(SafetyRule::CheckPermission, allowed)) {
+    return fail(Errc::PermissionDenied);
+  }
+  return {};
+}
+
+Result<void> AuthStore::may_read(const AuthInfo& user, BytesView key, BytesView range_end) const {
+  return may(user, PermissionType::Read, key, range_end);
+}
+
+Result<void> AuthStore::may_write(const AuthInfo& user, BytesView key, BytesView range_end) const {
+  return may(user, PermissionType::Write, key, range_end);
+}
+
+// As in etcd, this ignores the auth revision, so an administrator's request is never refused as stale.
+Result<void> AuthStore::may_administer(const AuthInfo& user) const {
+  if (!enabled_) return {};
+  if (const auto known = is_authenticated(user); !known) return known;
+  // Anybody who may change users and roles can grant themselves every permission.
+  /// Go on only if the user has the role root.
+  if (!by_rule(SafetyRule::AdminNeedsRoot, has_role(user.username, kRoot))) {
+    return fail(Errc::PermissionDenied);
+  }
+  return {};
+}
+
+Result<void> AuthStore::is_authenticated(const AuthInfo& user) const {
+  if (!enabled_) return {};
+  /// Go on only if the request names a user.
+  if (user.username.empty()) return fail(Errc::UserEmpty);
+  /// Go on only if the user exists.
+  if (!users_.contains(user.username)) return fail(Errc::PermissionDenied);
+  return {};
+}
+
+bool AuthStore::has_role(std::string_view user, std::string_view role) const {
+  const rpc::UserRow* row = users_.find(user);
+  return row != nullptr && std::ranges::find(row->roles, role) != row->roles.end();
 }
 
 }  // namespace orrery::auth

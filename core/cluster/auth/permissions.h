@@ -1,11 +1,18 @@
-// Permissions holds the key ranges that a user's roles allow, as one interval tree for reads and one for writes.
+// Permissions holds the key ranges that one user's roles permit, and decides whether they cover a request.
 //
-// Permissions only add up: nothing is allowed by default, and no role can forbid what another allows. Adjacent ranges
-// from different roles combine, so [a, m) and [m, z) together permit a request for [c, p). A range request must be
-// covered without gaps. If an overlap were enough, permission for one key would expose every range that contains it.
+// Permissions only add up: nothing is allowed by default, and no role can forbid what another allows. A request for a
+// range must be covered without a gap, whichever keys exist at the moment. If an overlap were enough, the permission
+// for one key would expose every range that contains it. But the cover may be pieced together from several roles:
 //
-//   also in: allows.cc
-//   from: etcd server/auth/range_perm_cache.go
+//   keys      a   c   e   g   i   k   m   o   q
+//   granted   [-----------)                        [a, g)
+//                 [---)                            [c, e)
+//                         [-------)                [g, k)
+//                                     [-------)    [m, q)
+//   wanted        [-----------)                    [c, i) is allowed
+//                 [-----------------------)        [c, o) is not: nothing covers k
+//
+//   from: etcd server/auth/range_perm_cache.go (checkKeyInterval), pkg/adt/interval_tree.go (Contains)
 #pragma once
 
 #include "base/blob.h"
@@ -15,15 +22,17 @@
 
 namespace orrery::auth {
 
-// The keys that a request or a permission names. An empty range_end means the key alone, and "\0" every key from it on.
+// Returns the keys that a request or a permission names. On the wire, an empty range_end means `key` alone, and "\0"
+// means every key from it on. In an Interval, it is an empty end that means no upper bound.
 Interval interval_of(BytesView key, BytesView range_end);
 
 struct Permissions {
+  // Two sets of ranges, whose values mean nothing. Neither kind of permission includes the other.
   IntervalTree<bool> readable;
   IntervalTree<bool> writable;
 
   void add(const rpc::Permission& permission);
-  // `type` is Read or Write.
+  // requires: `type` is Read or Write
   bool allows(rpc::PermissionType type, BytesView key, BytesView range_end) const;
 
   ORRERY_FIELDS(readable, writable);

@@ -9,11 +9,8 @@
 #include "base/text.h"
 
 namespace orrery::auth {
-namespace {
 
-constexpr std::string_view kAlgorithm = "HS256";
-
-}  // namespace
+// ---- Simple tokens
 
 std::string simple_token_prefix(std::uint64_t random) {
   static constexpr std::string_view kLetters =
@@ -59,11 +56,19 @@ void SimpleTokens::expire(Nanos now) {
 }
 
 std::optional<Nanos> SimpleTokens::next_expiry() const {
-  std::optional<Nanos> out;
+  std::optional<Nanos> earliest;
   for (const auto& [token, row] : tokens_) {
-    if (!out || row.expiry < *out) out = row.expiry;
+    if (!earliest || row.expiry < *earliest) earliest = row.expiry;
   }
-  return out;
+  return earliest;
+}
+
+// ---- JWTs. jwt.h has their text format.
+
+constexpr std::string_view kAlgorithm = "HS256";  // the signature is an HMAC with SHA-256
+
+std::int64_t jwt_time(Nanos time) {
+  return time.value() / seconds(1).value();
 }
 
 std::string make_jwt(const AuthInfo& user, std::int64_t expires, std::string_view key) {
@@ -74,6 +79,7 @@ std::string make_jwt(const AuthInfo& user, std::int64_t expires, std::string_vie
 
 std::optional<AuthInfo> read_jwt(std::string_view token, std::int64_t now, std::string_view key) {
   const auto jwt = parse_jwt(token);
+  // The token names its own algorithm. If we went by that, a forger would simply name "none".
   if (!jwt || jwt->algorithm != kAlgorithm) return std::nullopt;
   if (jwt->signature != hmac_sha256(key, jwt->signed_bytes)) return std::nullopt;
   const std::optional<std::int64_t>& expires = jwt->claims.expires;

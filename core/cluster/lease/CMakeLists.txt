@@ -1,4 +1,5 @@
+# Start reading at lessor.h.
 orrery_library(lease
   SOURCES
-    countdown.cc lessor.cc promotion.cc
+    checkpoints.cc countdown.cc invariants.cc lessor.cc
   USES base proto backend)

@@ -1,4 +1,15 @@
-// Countdown is the primary lessor's decision about one lease: when it expires, and whether to revoke it now.
+// A countdown is the time that the primary keeps for one lease. It has two parts: the expiry, from which on the lease
+// cannot be renewed, and the next check, at which the primary looks at the lease again.
+//
+// The two are equal until the lease expires. The primary then proposes a revocation, but a proposal can be lost. So the
+// next check moves on, while the expiry stays in the past. With a TTL of 10 s, and a retry after 3 s:
+//
+//   time                                         expiry  next check  revoke
+//   0     the lease is granted                   10      10          no
+//   4     it is renewed                          14      14          no
+//   14    it is checked; that proposal is lost   14      17          yes
+//   17    it is checked again                    14      20          yes
+//
 //   from: etcd server/lease/lessor.go (refresh, findExpiredLeases)
 #pragma once
 
@@ -10,13 +21,13 @@
 
 namespace orrery::lease {
 
-// The times of one Lease (lessor.h).
+// What count_down needs to know of a Lease (lessor.h).
 struct LeaseTimes {
   std::int64_t ttl = 0;        // as granted. units: seconds
-  std::int64_t remaining = 0;  // as last checkpointed; 0 = the whole TTL
+  std::int64_t remaining = 0;  // the seconds left at its last checkpoint, or 0 if it has none
   // Unset if the countdown must start: the lease was granted or renewed, or this member has become the primary.
   std::optional<Nanos> expiry = {};
-  Nanos next_check = {};  // its time in the expiry queue, if it has an expiry
+  Nanos next_check = {};  // meaningful only with an expiry
 
   ORRERY_FIELDS(ttl, remaining, expiry, next_check);
 };
@@ -24,17 +35,16 @@ struct LeaseTimes {
 struct Countdown {
   Nanos expiry;
   Nanos next_check;
-  bool revoke = false;
+  bool revoke = false;  // the primary is to propose the revocation now
 
   ORRERY_FIELDS(expiry, next_check, revoke);
-
   friend bool operator==(const Countdown&, const Countdown&) = default;
 };
 
-// `extend` is added to a countdown that starts. A revocation is repeated after `retry`.
+// Starts a countdown, with `extend` on top, or checks one that is running. Each row of the table above is one call.
 Countdown count_down(const LeaseTimes& lease, Nanos now, Nanos extend, Nanos retry);
 
-// Converts seconds to a duration, saturating at the maximum. In lessor.cc.
+// Converts seconds to a duration that is short enough to be added to any time.
 Nanos ttl_time(std::int64_t ttl);
 
 }  // namespace orrery::lease

@@ -1,20 +1,28 @@
-// Lessor tracks leases, their expiry times and their attached keys.
+// Leases: how keys disappear when their owner dies.
 //
-// A lease is a time to live (TTL) that a client keeps renewing. When it runs out, the keys attached to it are deleted,
-// which releases a dead client's locks. The holder relies on one promise: a lease may end late, but never early.
+// A client that has crashed cannot release its locks. So it asks beforehand for a lease, which has a time to live
+// (TTL), attaches its keys to it, and keeps renewing it. When the renewals stop, the lease expires and is revoked, and
+// that deletes the keys. The client relies on one promise: a lease may end late, but never early.
 //
-// Clocks differ, so members that expired leases on their own would diverge. Grants and revocations therefore go through
-// the log, and only the primary (the promoted leader) keeps time. On expiry it proposes a revocation, and every member
-// deletes the same keys when it applies that entry. Renewals are too frequent for the log, and only the primary sees
-// them. This has three consequences:
-// - No other member, not even a recently deposed leader, may expire a lease, because it misses the renewals (etcd
-//   #15247).
-// - A new primary cannot know how much time was left, so it restarts every TTL. Frequent elections can then keep a
-//   lease alive forever, unless checkpoints record the remaining TTL in the log (etcd #9888).
-// - An expired lease must not be renewed, because its revocation may be in the log already.
+// Time does not fit into a replicated state machine. If each member revoked leases by its own clock, they would delete
+// the keys at different places in the log, and diverge. So the work is split. Every member has a lessor, which holds
+// the leases and their keys, and changes them only by applying entries. Only the leader's lessor, the primary, keeps
+// time. Renewals are too frequent to pay for an fsync each, so they bypass the log, and only the primary sees them.
 //
-// A key belongs to the lease of its latest put. That is stored in the key's record, not the lease's, so a restart
-// rebuilds the attachments from the keys.
+//   the client           the primary, in its memory        every member, when it applies the entry
+//
+//   asks for a lease ------------------------------------> stores the lease
+//                        starts a countdown <------------------'
+//   puts a key with it ----------------------------------> attaches the key
+//   renews it ---------> restarts the countdown
+//   dies                 sees the countdown end, and
+//                        proposes a revocation ----------> deletes the keys, and then the lease
+//
+// Three rules keep the promise:
+// 1. Only the leader expires leases. Any other member, even one that led a moment ago, has missed renewals.
+// 2. A new leader restarts every countdown, since its predecessor may have renewed any lease just before it fell. It
+//    adds an election timeout, because nobody could renew while there was no leader.
+// 3. An expired lease is never renewed, because its revocation may be in the log already.
 //
 // Example: a lease of 10 s, with an election timeout of 1 s. Times are in seconds.
 //
@@ -25,13 +33,17 @@
 //   20    n2 finds it expired, and proposes its revocation  none          20
 //   20    both apply that entry, which deletes its keys     no lease      no lease
 //
-// Each call is atomic, which stands in for the mutex of etcd's lessor. Renewal and revocation take several calls,
-// because etcd releases it in between: begin_renew, a checkpoint through the log, finish_renew; and keys_of, each
-// deletion, erase.
+// The lease ended 6 s late, which is the price of rule 2. If elections come more often than its TTL, a lease never ends
+// at all. The remedy is a checkpoint: an entry in which the leader tells its successors how much time is left.
 //
-// Reading order: Lease and Lessor below; countdown.cc; grant, the renewal and take_expired in lessor.cc; then
-// promotion.cc. The server's side is in server/lanes: apply/apply_leases.cc grants and revokes leases,
-// handler/lease_renewal.cc renews them, and maintenance/lease_lane.cc finds those that have expired.
+// Read on in lessor.cc, for what every member does, and in countdown.h and countdown.cc, for the primary. The lessor
+// itself neither proposes entries nor deletes keys. Its callers in server/lanes do: apply/apply_leases.cc grants and
+// revokes, handler/lease_renewal.cc renews, and maintenance/lease_lane.cc looks for expired leases. Checkpoints are off
+// by default, so leave checkpoints.cc for last. You can skip lessor_rules.h and invariants.cc.
+//
+// Some marks in the code are for the debugger. It shows a comment with three slashes to explain the condition below it.
+// It can switch a safety rule off, to show what the rule prevents: read follows(rule) as true, and by_rule(rule, c) as
+// c. And it can bring back one of etcd's old bugs: read has_bug(bug) as false.
 //
 //   invariant: each attached key belongs to exactly one lease, which items() names.
 //   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
@@ -42,12 +54,10 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <utility>
 #include <vector>
 
 #include "backend/backend.h"
-#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
@@ -63,78 +73,88 @@ using backend::Backend;
 
 inline constexpr std::int64_t kSecond = 1'000'000'000;  // units: nanoseconds
 inline constexpr std::int64_t kMaxTtl = 9'000'000'000;  // units: seconds
-inline constexpr std::size_t kCheckpointBatch = 1000;
+inline constexpr std::size_t kCheckpointBatch = 1000;   // leases in one checkpoint entry
 
 struct Lease {
-  std::int64_t ttl = 0;             // as granted. units: seconds
-  std::int64_t remaining = 0;       // as last checkpointed; 0 = the whole TTL
-  std::optional<Nanos> expiry;      // unset unless this member is the primary
-  std::optional<Nanos> queued;      // its time in the expiry queue
-  std::optional<Nanos> checkpoint;  // its time in the checkpoint queue
+  std::int64_t ttl = 0;        // as granted
+  std::int64_t remaining = 0;  // the seconds left at its last checkpoint, or 0 if it has none
+
+  // These three are set only on the primary.
+  std::optional<Nanos> expiry;      // when its countdown ends
+  std::optional<Nanos> queued;      // when it is next checked, which is its place in `queue_`
+  std::optional<Nanos> checkpoint;  // when its next checkpoint is due, if it needs one
+
+  // The attached keys, as a set: the values mean nothing.
   OrderedMap<Blob, bool> keys;
 
-  // Returns the TTL with which a promotion or a renewal restarts the lease.
+  // The seconds with which a countdown starts.
   std::int64_t start_ttl() const { return remaining > 0 ? remaining : ttl; }
 
   ORRERY_FIELDS(ttl, remaining, expiry, queued, checkpoint, keys);
   friend bool operator==(const Lease&, const Lease&) = default;
 };
 
+// Each call is atomic, which stands in for the mutex of etcd's lessor. Where etcd releases that mutex halfway, in a
+// renewal and in a revocation, the work takes several calls, and other goroutines can run between them.
 class Lessor {
  public:
   Lessor() = default;
 
   explicit Lessor(LessorRules rules) : rules_(rules) {}
 
-  // -- leases
-  // Errors: LeaseNotFound (id 0), LeaseTtlTooLarge, LeaseExist.
+  // ---- On every member (lessor.cc)
+
   Result<void> may_grant(LeaseId id, std::int64_t ttl) const;
-  // Returns the granted TTL.
+  // Adds the lease, and returns the TTL that it got.
   // requires: may_grant(id, ttl)
   std::int64_t grant(Backend& backend, LeaseId id, std::int64_t ttl, Nanos now);
   const Lease* find(LeaseId id) const { return leases_.find(id); }
-  // Returns the lease's keys, sorted. If members deleted them in different orders, their tombstones would get different
-  // revisions (etcd #6558).
+
+  // Moves the key to this lease. Here and in lease_of, the ID 0 means no lease.
+  // requires: id is 0, or find(id)
+  void attach(const Blob& key, LeaseId id);
+  LeaseId lease_of(const Blob& key) const;
+  // Returns the keys in ascending order, and none for an unknown lease.
   std::vector<Blob> keys_of(LeaseId id) const;
-  // Deletes the lease and its record. Its keys must already be deleted.
+
+  // Ends a revocation, once the caller has deleted the keys from the store.
   // requires: find(id)
   void erase(Backend& backend, LeaseId id);
-  // Seconds left, rounded down. requires: find(id)
-  std::int64_t time_to_live(LeaseId id, Nanos now) const;
 
-  // -- keys
-  LeaseId lease_of(const Blob& key) const;
-  // Attaches the key to a lease (0 for none), detaching it from any previous one.
-  // requires: id is 0 or known
-  void attach(const Blob& key, LeaseId id);
+  // Reloads the leases after a restart or a snapshot. The caller then attaches the keys.
+  Result<void> restore(const Backend& backend);
 
-  // -- the primary
+  // ---- On the primary (countdown.cc)
+
   bool is_primary() const { return primary_; }
-  // Restarts every lease at its TTL, or its checkpointed remainder, plus `extend`, and spreads out the expiries.
+  // Starts every lease's countdown, with `extend` on top.
   void promote(Nanos now, Nanos extend);
   void demote();
-  // Checks that a renewal may proceed. Errors: NotLeader (not primary), LeaseNotFound.
+
+  // The two halves of a renewal, of which the second returns the TTL. Both fail with NotLeader or LeaseNotFound.
   Result<void> begin_renew(LeaseId id) const;
-  bool is_expired(LeaseId id, Nanos now) const;
-  bool must_clear_checkpoint(LeaseId id) const;
-  // Restarts the lease's time and returns its TTL. Errors: as begin_renew.
   Result<std::int64_t> finish_renew(LeaseId id, Nanos now);
-  // Returns expired leases, at most half a second's worth at the revoke rate. A lease is returned again after `retry`
-  // unless it has been revoked by then.
+
+  // Returns the leases whose revocation the caller is to propose now. It erases nothing.
   std::vector<LeaseId> take_expired(Nanos now);
   // Returns the earliest time at which take_expired will return a lease.
   std::optional<Nanos> next_expiry() const;
+  bool is_expired(LeaseId id, Nanos now) const;
+  // Returns the whole seconds that are left.
+  // requires: find(id)
+  std::int64_t time_to_live(LeaseId id, Nanos now) const;
 
-  // -- checkpoints
+  // ---- Checkpoints (checkpoints.cc)
+
+  // Returns the checkpoints that the caller is to propose now.
   std::vector<rpc::LeaseCheckpoint> take_due_checkpoints(Nanos now);
   std::optional<Nanos> next_checkpoint() const;
-  // Returns false if there is no such lease. With `keeps`, the checkpoint survives a restart regardless of the rules.
+  // Applies a checkpoint, or returns false if the lease is gone. With `keeps`, it is stored whatever the rules say.
   bool set_checkpoint(Backend& backend, LeaseId id, std::int64_t remaining, Nanos now,
                       bool keeps = false);
+  bool must_clear_checkpoint(LeaseId id) const;
 
-  // -- restart: reads the lease records. The server passes no keys: recover.cc attaches them afterward
-  Result<void> restore(const Backend& backend,
-                       const std::vector<std::pair<Blob, LeaseId>>& attached);
+  // ---- Accessors, and what the simulator needs
 
   const OrderedMap<LeaseId, Lease>& leases() const { return leases_; }
   const OrderedMap<Blob, LeaseId>& items() const { return items_; }
@@ -143,25 +163,26 @@ class Lessor {
 
   ORRERY_FIELDS(rules_, primary_, leases_, items_, queue_, checkpoints_);
   friend bool operator==(const Lessor&, const Lessor&) = default;
-
   friend Violations violations(const Lessor& lessor);
 
  private:
+  // A set of (time, lease), so its first element is the one that is due first.
   using Queue = OrderedMap<std::pair<Nanos, LeaseId>, bool>;
 
   void write_row(Backend& backend, LeaseId id, const Lease& lease) const;
   void refresh(LeaseId id, Lease& lease, Nanos now, Nanos extend);
   void set_countdown(LeaseId id, Lease& lease, const Countdown& countdown);
   void unqueue(LeaseId id, Lease& lease);
-  void schedule_checkpoint(LeaseId id, Lease& lease, Nanos now);
+  std::vector<LeaseId> all_ids() const;
   void spread(Nanos now, Nanos extend);
+  void schedule_checkpoint(LeaseId id, Lease& lease, Nanos now);
 
   LessorRules rules_;
   bool primary_ = false;
   OrderedMap<LeaseId, Lease> leases_;
-  OrderedMap<Blob, LeaseId> items_;
-  Queue queue_;        // (time of the next expiry check, lease)
-  Queue checkpoints_;  // (checkpoint time, lease)
+  OrderedMap<Blob, LeaseId> items_;  // the lease of each attached key
+  Queue queue_;                      // every lease, by the time of its next check
+  Queue checkpoints_;                // the long leases, by the time of their next checkpoint
 };
 
 }  // namespace orrery::lease

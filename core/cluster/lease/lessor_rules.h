@@ -1,5 +1,5 @@
 // LessorRules is the configuration of a Lessor, which the server derives from its flags and its release.
-//   in: lessor.cc
+//   in: checkpoints.cc
 //   from: etcd server/lease/lessor.go (LessorConfig)
 #pragma once
 
@@ -13,12 +13,11 @@ namespace orrery::lease {
 
 using switches::Bug;
 
-// A TTL below min_ttl is raised to it.
 struct LessorRules {
   std::int64_t min_ttl = 2;         // 1.5 election timeouts, rounded up. units: seconds
-  std::int64_t revoke_rate = 1000;  // leases per second
-  Nanos retry = seconds(3);         // until take_expired returns a lease again
-  bool checkpoints = false;         // periodically persist the remaining TTL
+  std::int64_t revoke_rate = 1000;  // the most leases that expire in one second
+  Nanos retry = seconds(3);         // until a revocation is proposed again
+  bool checkpoints = false;         // the primary proposes checkpoints
   Nanos checkpoint_interval = seconds(300);
   bool persist_checkpoints = false;  // checkpoints survive a restart
   switches::BugSet bugs = {};        // the member's historical bugs, normally none
@@ -26,11 +25,15 @@ struct LessorRules {
   bool reads_checkpoints = false;
   bool old_always_clears = false;  // only in runs of earlier server models
 
+  // Whether a renewal forgets the lease's checkpoint.
   bool clears_checkpoints() const { return checkpoints || old_always_clears; }
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return bugs.has_bug(bug, where);
   }
+
+  // ---- What the simulator's digests cover
+
   bool has_any_lease_bug() const;
 
   template <class F>

@@ -21,5 +21,5 @@ orrery_library(server
     lanes/watch/stream_lanes.cc lanes/watch/sync_lane.cc lanes/watch/transport_lane.cc lanes/watch/v2_watch.cc
     lanes/watch/victim_lane.cc
     lanes/handler/write_call.cc lanes/handler/call_kind.cc lanes/handler/leadership_check.cc
-    lanes/handler/renewal_admission.cc stop_reason.cc
+    lanes/handler/renewal_admission.cc lanes/auth_by_release.cc stop_reason.cc
   USES base proto raft disk wal backend mvcc datadir watch lease auth v2watch compat)

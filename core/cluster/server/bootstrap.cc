@@ -56,7 +56,7 @@ void write_members(const Context& context, bool all_simulated, const std::string
   if (all_simulated) {
     memory.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(version));
   }
-  // Later releases get this record with their first user or role (AuthStore::bump).
+  // Later releases get this record with their first user or role (AuthStore::bump_revision).
   if (context.release_does(Change::AuthRevisionAtBootstrap)) {
     memory.backend.put(backend::Bucket::Auth, "authRevision", Blob(big_endian(std::uint64_t{1})));
   }

@@ -47,7 +47,7 @@ void recover_position(VolatileState& memory, const raftpb::Snapshot& snapshot) {
 
 void recover_lessor(const Context& context, const backend::Backend& backend) {
   context.memory.lessor = lease::Lessor(lease_rules(context));
-  must(context.effects, context.memory.lessor.restore(backend, {}), "restore leases");
+  must(context.effects, context.memory.lessor.restore(backend), "restore leases");
 }
 
 void recover_store(const Context& context) {

@@ -26,7 +26,7 @@ constexpr std::array<std::pair<std::string_view, int>, 10> kSolutionFiles{{
     {"/countdown.cc", 14},
     {"/restore_index.cc", 17},
     {"/save_index.cc", 18},
-    {"/allows.cc", 30},
+    {"/auth/permissions.cc", 30},
 }};
 
 // In each overload of the function, the statement that has the text, or else the heading.

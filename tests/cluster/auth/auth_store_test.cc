@@ -187,6 +187,16 @@ TEST_F(AuthStoreTest, AnInvertedRangeIsRefusedUnlessRangeChecksAreOff) {
   store = old;
 }
 
+TEST_F(AuthStoreTest, CheckPasswordLetsASimulatedClientSendTheStoredHashButNoOther) {
+  make_root();
+  const std::string stored(store.users().find("root")->password.view());
+  const std::string with_other_salt = hash_password("root", 4, 987).value();
+  ASSERT_NE(stored, with_other_salt);
+  EXPECT_TRUE(store.check_password("root", stored));
+  EXPECT_EQ(error_of(store.check_password("root", with_other_salt)), error_of(Errc::AuthFailed));
+  EXPECT_FALSE(password_matches(stored, stored)) << "bcrypt itself must not take the shortcut";
+}
+
 TEST_F(AuthStoreTest, CheckPasswordFailsForAWrongPasswordAnUnknownUserOrDisabledAuth) {
   EXPECT_EQ(error_of(store.check_password("root", "root")), error_of(Errc::AuthNotEnabled));
   make_root();

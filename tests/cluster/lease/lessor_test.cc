@@ -144,6 +144,28 @@ TEST_F(LessorTest, PromotionSpreadsExpiriesToThreeQuartersOfTheRevokeRate) {
   EXPECT_EQ(violated(), "");
 }
 
+// The example in the comment on Lessor::spread.
+TEST_F(LessorTest, PromotionDelaysTheSecondHalfOf1500Leases) {
+  for (int i = 1; i <= 1500; ++i) grant(LeaseId(i), 10);
+  lessor.promote(Nanos(0), Nanos(0));
+  EXPECT_EQ(lessor.find(LeaseId(750))->expiry, seconds(10));
+  EXPECT_EQ(lessor.find(LeaseId(751))->expiry, Nanos(11'001'333'333));
+  EXPECT_EQ(lessor.find(LeaseId(1500))->expiry, seconds(12));
+}
+
+// The table in countdown.h.
+TEST_F(LessorTest, AnExpiredLeaseKeepsItsExpiryWhileItsNextCheckMovesOn) {
+  const auto row = [](const LeaseTimes& lease, std::int64_t now) {
+    return count_down(lease, seconds(now), Nanos(0), seconds(3));
+  };
+  EXPECT_EQ(row({.ttl = 10}, 0), (Countdown{seconds(10), seconds(10), false}));
+  EXPECT_EQ(row({.ttl = 10}, 4), (Countdown{seconds(14), seconds(14), false}));
+  EXPECT_EQ(row({10, 0, seconds(14), seconds(14)}, 14),
+            (Countdown{seconds(14), seconds(17), true}));
+  EXPECT_EQ(row({10, 0, seconds(14), seconds(17)}, 17),
+            (Countdown{seconds(14), seconds(20), true}));
+}
+
 TEST_F(LessorTest, ExpiredLeasesAreReportedInBatchesOfHalfTheRevokeRate) {
   lessor = Lessor(LessorRules{.revoke_rate = 10});
   lessor.promote(Nanos(0), Nanos(0));
@@ -171,20 +193,20 @@ TEST_F(LessorTest, ARestartRecoversLeasesWithoutExpiringThem) {
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 600);
   grant(LeaseId(8), 5);
+  lessor.attach(Blob("k"), kId);
   lessor.erase(backend, LeaseId(8));
   Lessor again;
-  ASSERT_TRUE(again.restore(backend, {{Blob("k"), kId}, {Blob("orphan"), LeaseId(8)}}));
+  ASSERT_TRUE(again.restore(backend));
   ASSERT_EQ(again.leases().size(), 1U);
   EXPECT_EQ(again.find(kId)->ttl, 600);
-  EXPECT_EQ(again.keys_of(kId), std::vector{Blob("k")});
-  EXPECT_EQ(again.lease_of(Blob("orphan")), LeaseId(0));
+  EXPECT_TRUE(again.keys_of(kId).empty()) << "a lease's record does not list its keys";
   EXPECT_FALSE(again.is_primary());
   EXPECT_TRUE(violations(again).empty());
 }
 
 TEST_F(LessorTest, ACorruptLeaseRecordIsReported) {
   backend.put(backend::Bucket::Lease, "12345678", Blob("\x08"));
-  const auto restored = lessor.restore(backend, {});
+  const auto restored = lessor.restore(backend);
   ASSERT_EQ(error_of(restored), error_of(Errc::Corrupt));
   EXPECT_EQ(restored.error().detail,
             "cannot read the record 3132333435363738 of the lease bucket: the data (1 bytes) "
@@ -202,7 +224,7 @@ TEST_F(LessorTest, WithCheckpointsANewPrimaryKnowsTheRemainingTtl) {
   EXPECT_TRUE(lessor.set_checkpoint(backend, kId, 700, seconds(300)));
 
   Lessor again(lessor.rules());
-  ASSERT_TRUE(again.restore(backend, {}));
+  ASSERT_TRUE(again.restore(backend));
   again.promote(seconds(2000), Nanos(0));
   EXPECT_EQ(again.next_expiry(), seconds(2700));
   EXPECT_TRUE(again.must_clear_checkpoint(kId));
@@ -267,7 +289,7 @@ TEST_F(LessorTest, PromotionDelaysExpiriesThatExceedTheRate) {
 
 TEST_F(LessorTest, ARestartKeepsOnlyWhatTheBackendHas) {
   grant(kId, 5);
-  ASSERT_TRUE(lessor.restore(Backend::create(), {}));
+  ASSERT_TRUE(lessor.restore(Backend::create()));
   EXPECT_TRUE(lessor.leases().empty());
 }
 

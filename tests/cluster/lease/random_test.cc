@@ -43,11 +43,9 @@ class Walk {
   }
 
   void agree_with_rows() {
-    std::vector<std::pair<Blob, LeaseId>> attached;
-    attached.reserve(keys_.size());
-    for (const auto& [key, id] : keys_) attached.emplace_back(Blob(key), id);
     Lessor again;
-    ASSERT_TRUE(again.restore(backend_, attached));
+    ASSERT_TRUE(again.restore(backend_));
+    for (const auto& [key, id] : keys_) again.attach(Blob(key), id);
     lessor_.demote();
     EXPECT_EQ(again, lessor_);
   }

@@ -187,7 +187,7 @@ TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections)
 
 TEST(Executions, ANoteSaysWhetherTheBranchWasTaken) {
   const debugger::SourceSite site =
-      debugger::find_site(line_with("auth_checks.cc", "CheckPermission")).value();
+      debugger::find_site(line_with("auth_store.cc", "CheckPermission")).value();
   GuardRecord denied;
   denied.description = "it is permitted";
   denied.held = false;

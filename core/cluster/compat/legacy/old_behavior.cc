@@ -4,14 +4,19 @@
 
 namespace orrery::server {
 
-Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user) {
-  return auth.may_administer(user);
+Result<void> old_may_apply(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                           const rpc::Request& request) {
+  if (holds_alternative<rpc::CompactionRequest>(request)) return auth.may_administer(user);
+  if (get_if<rpc::LeaseGrantRequest>(get_if<rpc::LeaseRequest>(&request)) == nullptr) return {};
+  return auth.is_authenticated(user);
 }
 
-Result<void> old_may_grant(const auth::AuthStore& auth, const auth::AuthInfo& user,
-                           const rpc::LeaseRequest& request) {
-  if (!holds_alternative<rpc::LeaseGrantRequest>(request)) return {};
+Result<void> old_require_user(const auth::AuthStore& auth, const auth::AuthInfo& user) {
   return auth.is_authenticated(user);
+}
+
+Result<void> old_require_root(const auth::AuthStore& auth, const auth::AuthInfo& user) {
+  return auth.may_administer(user);
 }
 
 Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& backend,

@@ -16,10 +16,13 @@
 
 namespace orrery::server {
 
-// Before GrantAndCompactCheckedOnArrival, these two checks ran when the entry was applied.
-Result<void> old_may_compact(const auth::AuthStore& auth, const auth::AuthInfo& user);
-Result<void> old_may_grant(const auth::AuthStore& auth, const auth::AuthInfo& user,
-                           const rpc::LeaseRequest& request);
+// Before GrantAndCompactCheckedOnArrival, a lease's grant and a compaction were checked when the entry was applied.
+Result<void> old_may_apply(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                           const rpc::Request& request);
+
+// Before OnlyRootCallsLookUpUsers, a name without a user record got "permission denied" for every call.
+Result<void> old_require_user(const auth::AuthStore& auth, const auth::AuthInfo& user);
+Result<void> old_require_root(const auth::AuthStore& auth, const auth::AuthInfo& user);
 
 // Before CheckpointSkipsMissingLeases, a checkpoint entry failed at the first lease that no longer existed.
 Result<rpc::Response> old_checkpoint(lease::Lessor& lessor, backend::Backend& backend,

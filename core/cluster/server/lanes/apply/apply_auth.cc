@@ -1,88 +1,32 @@
-// Authorizes an entry when it is applied, by naming each key range that it reads or writes. AuthStore decides about one
-// range (auth/auth_checks.cc). Every member does this, at the same place in the log, so all reach the same verdict.
+// Authorizes an entry when it is applied (auth/auth_store.h says why so late). The auth store judges one key range at a
+// time, so the work here is to name every range that a request reaches. Any that we overlook is a way around the
+// permissions, and some are easy to overlook:
+//
+//   a request that                  needs the permission to
+//   reads or compares keys          read them
+//   puts or deletes keys            write them
+//   asks for the previous values    read them as well
+//   uses or revokes a lease         write all of that lease's keys
+//   is a transaction                do all that is in it, in both branches
+//
+// The functions go from the parts to the whole, which is authorize_entry. The code is today's etcd: read release_does()
+// and has_correction() as true. ../auth_by_release.h has what older releases left unchecked, and can be skipped.
+//
 //   from: etcd server/etcdserver/apply/apply_auth.go
 #include "base/overloaded.h"
 #include "base/safety_rules.h"
 #include "compat/legacy/old_behavior.h"
 #include "server/lanes/apply/apply_parts.h"
+#include "server/lanes/auth_by_release.h"
 
 namespace orrery::server {
 
-namespace {
+// ---- Keys
 
-Result<void> may_range(const Context& context, const auth::AuthInfo& user,
-                       const rpc::RangeRequest& range);
-Result<void> may_put(const Context& context, const auth::AuthInfo& user,
-                     const rpc::PutRequest& put);
-Result<void> may_delete(const Context& context, const auth::AuthInfo& user,
-                        const rpc::DeleteRangeRequest& erase);
-Result<void> may_run_op(const Context& context, const auth::AuthInfo& user,
-                        const rpc::RequestOp& op);
-Result<void> may_put_in_txn(const Context& context, const auth::AuthInfo& user,
-                            const rpc::PutRequest& put);
-Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user,
-                              const rpc::LeaseRequest& request);
-Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& auth_info,
-                             const rpc::AuthRequest& request);
-Result<void> may_compact(const Context& context, const auth::AuthInfo& user);
-
-}  // namespace
-
-// Cluster and Maintenance requests were authorized when they arrived (handler/request_checks.cc).
-Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
-                             const rpc::Request& request) {
-  return visit(Overloaded{
-                   [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
-                   [&](const rpc::PutRequest& r) { return may_put(context, user, r); },
-                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
-                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, user, r); },
-                   [&](const rpc::CompactionRequest&) { return may_compact(context, user); },
-                   [&](const rpc::LeaseRequest& r) { return may_change_lease(context, user, r); },
-                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, user, r); },
-                   [](const auto&) { return Result<void>(); },
-               },
-               request);
-}
-
-Result<void> require_user(const Context& context, const auth::AuthInfo& user) {
-  const auth::AuthStore& auth = context.memory.auth;
-  if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers))
-    return auth.is_authenticated(user);
-  if (!auth.enabled() || guards(!user.username.empty(), "the request names a user")) return {};
-  return fail(Errc::UserEmpty);
-}
-
-Result<void> require_root(const Context& context, const auth::AuthInfo& user) {
-  const auth::AuthStore& auth = context.memory.auth;
-  const auto allowed = auth.may_administer(user);
-  if (allowed || user.username.empty() || auth.users().contains(user.username)) return allowed;
-  if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers)) return allowed;
-  return fail(Errc::UserNotFound);
-}
-
-// Both branches must be allowed, whichever will be taken.
-Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
-                         const rpc::TxnRequest& txn) {
-  for (const rpc::Compare& compare : txn.compare) {
-    const auto allowed = context.memory.auth.may_read(user, compare.key, compare.range_end);
-    if (!allowed) return allowed;
-  }
-  for (const auto* branch : {&txn.success, &txn.failure}) {
-    for (const rpc::RequestOp& op : *branch) {
-      // Otherwise a user could wrap any forbidden operation in a transaction (etcd's checkTxnReqsPermission).
-      if (!follows(SafetyRule::CheckTxnPermissions)) continue;
-      const auto allowed = may_run_op(context, user, op);
-      if (!allowed) return allowed;
-    }
-  }
-  return {};
-}
-
-// Using a lease requires write permission on all its keys, since they expire together.
+// A lease's keys live and die together, so whoever has a hand in the lease has a hand in all of them.
 Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
   for (const Blob& key : context.memory.lessor.keys_of(id)) {
-    const auto allowed = context.memory.auth.may_write(user, key, {});
-    if (!allowed) return allowed;
+    if (const auto allowed = context.memory.auth.may_write(user, key, {}); !allowed) return allowed;
   }
   return {};
 }
@@ -97,90 +41,138 @@ Result<void> may_range(const Context& context, const auth::AuthInfo& user,
 Result<void> may_put(const Context& context, const auth::AuthInfo& user,
                      const rpc::PutRequest& put) {
   const auth::AuthStore& auth = context.memory.auth;
-  auto allowed = auth.may_write(user, put.key, {});
-  if (allowed) allowed = may_write_lease_keys(context, user, put.lease);
-  if (allowed && put.prev_kv) allowed = auth.may_read(user, put.key, {});
-  return allowed;
+  if (const auto allowed = auth.may_write(user, put.key, {}); !allowed) return allowed;
+  if (const auto allowed = may_write_lease_keys(context, user, put.lease); !allowed) return allowed;
+  if (put.prev_kv) return auth.may_read(user, put.key, {});
+  return {};
 }
 
 Result<void> may_delete(const Context& context, const auth::AuthInfo& user,
                         const rpc::DeleteRangeRequest& erase) {
   const auth::AuthStore& auth = context.memory.auth;
-  auto allowed = auth.may_write(user, erase.key, erase.range_end);
-  if (allowed && erase.prev_kv) {
-    allowed = auth.may_read(user, erase.key, erase.range_end);
-  }
-  return allowed;
+  const auto allowed = auth.may_write(user, erase.key, erase.range_end);
+  if (!allowed) return allowed;
+  if (erase.prev_kv) return auth.may_read(user, erase.key, erase.range_end);
+  return {};
 }
 
+// ---- Transactions
+
+// An operation needs the same permissions inside a transaction as outside.
 Result<void> may_run_op(const Context& context, const auth::AuthInfo& user,
                         const rpc::RequestOp& op) {
+  if (const auto verdict = older_release_verdict(context, user, op)) return *verdict;
   return visit(Overloaded{
-                   [](std::monostate) { return Result<void>(); },
                    [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
-                   [&](const rpc::PutRequest& r) { return may_put_in_txn(context, user, r); },
+                   [&](const rpc::PutRequest& r) { return may_put(context, user, r); },
                    [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
-                   [&](const rpc::TxnRequest& r) {
-                     if (!context.release_does(Change::NestedTxnsAreAuthorized)) {
-                       return Result<void>();
-                     }
-                     return may_run_txn(context, user, r);
-                   },
+                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, user, r); },
+                   [](std::monostate) { return Result<void>(); },
                },
                op.request);
 }
 
-Result<void> may_put_in_txn(const Context& context, const auth::AuthInfo& user,
-                            const rpc::PutRequest& put) {
-  const auth::AuthStore& auth = context.memory.auth;
-  auto allowed = auth.may_write(user, put.key, {});
-  if (context.release_does(Change::TxnPutLeaseNeedsWrite) && allowed) {
-    allowed = may_write_lease_keys(context, user, put.lease);
-  }
-  if (context.release_does(Change::TxnPutPrevKvNeedsRead) && allowed && put.prev_kv) {
-    allowed = auth.may_read(user, put.key, {});
-  }
-  return allowed;
-}
+}  // namespace
 
-Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user,
-                              const rpc::LeaseRequest& request) {
-  const auth::AuthStore& auth = context.memory.auth;
-  if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
-    if (context.release_does(Change::RootMayRevokeAnyLease) && auth.may_administer(user)) {
-      return {};
-    }
-    return may_write_lease_keys(context, user, revoke->id);
+Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
+                         const rpc::TxnRequest& txn) {
+  // The response tells whether the comparisons held, so with enough of them a client can find out any value.
+  for (const rpc::Compare& compare : txn.compare) {
+    const auto allowed = context.memory.auth.may_read(user, compare.key, compare.range_end);
+    if (!allowed) return allowed;
   }
-  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
-    return old_may_grant(auth, user, request);
+  // Nothing has been compared yet, so either branch may turn out to be the one that runs.
+  for (const auto* branch : {&txn.success, &txn.failure}) {
+    for (const rpc::RequestOp& op : *branch) {
+      // Without this, a user could wrap any forbidden operation in a transaction.
+      if (follows(SafetyRule::CheckTxnPermissions)) {
+        if (const auto allowed = may_run_op(context, user, op); !allowed) return allowed;
+      }
+    }
+  }
   return {};
 }
 
-// Only root may manage users and roles, but any user may read its own record and those of its roles.
-Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& auth_info,
-                             const rpc::AuthRequest& request) {
+// ---- Revocations, users and roles
+
+namespace {
+
+// The leader revokes expired leases as root. Root is spared the check of each key, because that would refuse even root
+// if the auth revision had changed on the way.
+Result<void> may_revoke(const Context& context, const auth::AuthInfo& user, LeaseId id) {
   const auth::AuthStore& auth = context.memory.auth;
-  if (holds_alternative<rpc::InternalAuthenticateRequest>(request)) return {};
-  if (context.release_does(Change::AuthStatusIsPublic) &&
-      holds_alternative<rpc::AuthStatusRequest>(request)) {
-    return {};
-  }
-  const auto admin = require_root(context, auth_info);
-  if (admin) return admin;
-  const auto* user = get_if<rpc::AuthUserGetRequest>(&request);
-  const auto* role = get_if<rpc::AuthRoleGetRequest>(&request);
-  const bool reads_own = (user != nullptr && user->name == auth_info.username) ||
-                         (role != nullptr && auth.has_role(auth_info.username, role->role));
-  return reads_own ? Result<void>() : admin;
+  if (context.release_does(Change::RootMayRevokeAnyLease) && auth.may_administer(user)) return {};
+  return may_write_lease_keys(context, user, id);
 }
 
-Result<void> may_compact(const Context& context, const auth::AuthInfo& user) {
+// Reports whether the request only reads the user's own record, or that of one of the user's roles.
+bool reads_own_record(const auth::AuthStore& auth, const auth::AuthInfo& user,
+                      const rpc::AuthRequest& request) {
+  const auto* get_user = get_if<rpc::AuthUserGetRequest>(&request);
+  if (get_user != nullptr) return get_user->name == user.username;
+  const auto* get_role = get_if<rpc::AuthRoleGetRequest>(&request);
+  return get_role != nullptr && auth.has_role(user.username, get_role->role);
+}
+
+Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& user,
+                             const rpc::AuthRequest& request) {
+  // A login has no user yet. Its password was checked before it was proposed.
+  if (holds_alternative<rpc::InternalAuthenticateRequest>(request)) return {};
+  if (is_public_in_release(context, request)) return {};
+  const auto as_root = require_root(context, user);
+  if (as_root || reads_own_record(context.memory.auth, user, request)) return {};
+  return as_root;
+}
+
+// ---- A whole entry
+
+// Any other request was authorized when it arrived (handler/request_checks.cc).
+Result<void> may_do_other(const Context& context, const auth::AuthInfo& user,
+                          const rpc::Request& request) {
   if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
-    return old_may_compact(context.memory.auth, user);
+    return old_may_apply(context.memory.auth, user, request);
   return {};
 }
 
 }  // namespace
+
+Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
+                             const rpc::Request& request) {
+  const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request);
+  if (revoke != nullptr) return may_revoke(context, user, revoke->id);
+  return visit(Overloaded{
+                   [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
+                   [&](const rpc::PutRequest& r) { return may_put(context, user, r); },
+                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
+                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, user, r); },
+                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, user, r); },
+                   [&](const auto&) { return may_do_other(context, user, request); },
+               },
+               request);
+}
+
+// ---- Calls that need only a login, or need root
+
+// A certificate can name somebody who has no record. That is enough here, since nothing looks the name up.
+Result<void> require_user(const Context& context, const auth::AuthInfo& user) {
+  const auth::AuthStore& auth = context.memory.auth;
+  if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers))
+    return old_require_user(auth, user);
+  if (!auth.enabled()) return {};
+  /// Go on only if the request names a user.
+  if (user.username.empty()) return fail(Errc::UserEmpty);
+  return {};
+}
+
+// This is may_administer, except that a name without a record gets an error of its own.
+Result<void> require_root(const Context& context, const auth::AuthInfo& user) {
+  const auth::AuthStore& auth = context.memory.auth;
+  if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers))
+    return old_require_root(auth, user);
+  const auto allowed = auth.may_administer(user);
+  const bool lacks_record = !user.username.empty() && !auth.users().contains(user.username);
+  if (allowed || !lacks_record) return allowed;
+  return fail(Errc::UserNotFound);
+}
 
 }  // namespace orrery::server

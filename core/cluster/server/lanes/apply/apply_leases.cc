@@ -1,5 +1,5 @@
-// Applies what entries mean for leases: a grant creates one, a key joins or leaves it, a revocation deletes its keys,
-// and a new leader starts to keep its time.
+// What entries mean for leases (lease/lessor.h). A grant creates one, a put attaches a key to it, a revocation deletes
+// it with its keys, and the first entry of a term makes the new leader keep its time. Every member runs all of this.
 //   from: etcd server/lease/lessor.go (Grant, Attach, Revoke, Promote)
 #include <vector>
 
@@ -9,49 +9,65 @@
 
 namespace orrery::server {
 
-// A grant is proposed like a put, so every member stores the lease. Only the primary lessor starts its time.
+// ---- A grant
+
 Result<rpc::Response> grant_lease(Context& context, const rpc::LeaseGrantRequest& request) {
   VolatileState& memory = context.memory;
   const auto allowed = memory.lessor.may_grant(request.id, request.ttl);
   if (!allowed) return fail(allowed.error());
-  rpc::LeaseGrantResponse out;
-  out.id = request.id;
-  out.ttl = memory.lessor.grant(memory.backend, request.id, request.ttl, context.now());
-  return rpc::LeaseResponse(out);
+  rpc::LeaseGrantResponse response;
+  response.id = request.id;
+  response.ttl = memory.lessor.grant(memory.backend, request.id, request.ttl, context.now());
+  return rpc::LeaseResponse(response);
 }
 
-// A key belongs to the lease of its latest put.
+// ---- A put or a deletion
+
+// `kv` is the record that was just written. A key belongs to the lease of its latest put, and to no other.
 void move_lease(Context& context, const mvccpb::KeyValue& kv) {
   lease::Lessor& lessor = context.memory.lessor;
-  if (kv.lease == LeaseId(0) && lessor.items().empty()) return;
-  // A key that stayed attached after a put without a lease would be deleted when that lease ends (etcd's put).
-  const bool drops_lease = kv.lease == LeaseId(0) && !mvcc::is_tombstone(kv);
-  if (drops_lease && !follows(SafetyRule::DetachOverwrittenKey)) return;
-  lessor.attach(kv.key, mvcc::is_tombstone(kv) ? LeaseId(0) : kv.lease);
+  if (kv.lease == LeaseId(0) && lessor.items().empty()) return;  // no key has a lease
+  if (mvcc::is_tombstone(kv)) {
+    lessor.attach(kv.key, LeaseId(0));
+  } else if (kv.lease != LeaseId(0)) {
+    lessor.attach(kv.key, kv.lease);
+  } else {
+    // The client means this value to stay. If the key kept its old lease, it would vanish when that ends.
+    if (follows(SafetyRule::DetachOverwrittenKey)) lessor.attach(kv.key, LeaseId(0));
+  }
 }
 
-// Deletes the lease's keys in one transaction and in key order, so that every member writes the same records.
+// ---- A revocation, whether a client asked for it or the lease has expired
+//
+//   list the lease's keys, and begin a write transaction     plan_revocation
+//   for each key: delete it                                  revoke_next, once for each
+//   erase the lease                                          revoke_next, one last time
+//
+// The apply loop makes one of these calls in each phase, and keeps the list in `lane.keys` in between. Since it is one
+// transaction, all the keys go in the same revision, and no reader sees only some of them gone.
+
 ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
+  // A revocation that was thought lost, and proposed again, can be in the log twice.
   /// Go on only if the lease exists.
-  if (memory.lessor.find(request.id) == nullptr) {
+  if (!memory.lessor.leases().contains(request.id)) {
     return refuse(lane, fail(Errc::LeaseNotFound).value());
   }
-  lane.work = ApplyLane::Work::Revocation;
-  lane.keys = {};
   std::vector<Blob> keys = memory.lessor.keys_of(request.id);
-  /// Bug: TODO. Shows `keys.size()`.
+  /// Bug #6558: each member deletes the `keys.size()` keys in an order of its own.
   if (context.has_bug(Bug::LeaseRevokeUnsorted)) bug_shuffle_keys(context, keys);
-  // Nothing else ever deletes these keys, so a dead client would hold its lock forever (etcd's lessor.Revoke).
-  if (!follows(SafetyRule::RevokeDeletesKeys)) keys.clear();
-  for (const Blob& key : keys) lane.keys.push_back(key);
+  lane.keys = {};
+  // Nothing else will ever delete these keys, so without this a dead client would hold its lock forever.
+  if (follows(SafetyRule::RevokeDeletesKeys)) {
+    for (const Blob& key : keys) lane.keys.push_back(key);
+  }
+  lane.work = ApplyLane::Work::Revocation;
   lane.txn = {};
   lane.txn.txn = memory.store.begin_write();
   return ApplyPhase::TakeTx;
 }
 
-// Deletes the next key of the revoked lease, and after the last one the lease itself.
 Writes revoke_next(Context& context) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
@@ -63,16 +79,19 @@ Writes revoke_next(Context& context) {
     if (deleted) note_change(context, lane.txn.txn.changes.back());
     return Writes::Remain;
   }
-  const auto& lease = get<rpc::LeaseRequest>(lane.request.request);
-  memory.lessor.erase(memory.backend, get<rpc::LeaseRevokeRequest>(lease).id);
-  touch_renewals(context);
+  const LeaseId id = lease_request<rpc::LeaseRevokeRequest>(lane.request.request)->id;
+  memory.lessor.erase(memory.backend, id);
+  touch_renewals(context);  // a renewal that came too late has been waiting for this
   return Writes::Done;
 }
 
-// A term begins with an empty entry. Once the leader applies it, it has every earlier lease and can keep their time.
+// ---- The empty entry that begins a term
+
+// Winning the election is not enough to start the countdowns. Only at this entry has the leader applied every earlier
+// grant and checkpoint. The way back needs no entry: the Raft loop demotes the lessor when the member steps down.
 void promote_lessor(Context& context) {
   VolatileState& memory = context.memory;
-  // Renewals do not go through the log. A second member that counted time would miss them (etcd's lessor.Promote).
+  // A second member with countdowns would miss the renewals, and revoke leases that are alive.
   /// Go on only if this member leads.
   if (!by_rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(memory))) {
     return;

@@ -1,4 +1,17 @@
-// Handles the calls of the Auth service. A login checks the password outside the log, and then proposes a token.
+// Handles the calls of the Auth service: logins, and changes to users and roles.
+//
+// Checking a password takes tens of milliseconds, which would stall every write if the apply loop did it. So only the
+// member that receives a login checks the password, and only the token goes through the log. Written as one function:
+//
+//   wait until this member has applied all that is committed     Admit, WaitRead
+//   repeat
+//     check the password, and note the auth revision             CheckPassword
+//     propose a token, and wait until the entry is applied       Propose, WaitApply
+//   until the auth revision is still the same                    Confirm
+//   send the token                                               Answer
+//
+// On the right are the phases that login_call cuts this into. Each is atomic, and anything can happen between two.
+//
 //   from: etcd server/etcdserver/v3_server.go (Authenticate, UserAdd, UserChangePassword)
 #include <string>
 
@@ -8,12 +21,12 @@
 
 namespace orrery::server {
 
-// Hashing a password is too slow for the apply loop, so only this member checks it, and only the token goes through the
-// log. The password may change in between, which Confirm detects.
+// ---- A login
+
 NextPhase login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   const auth::AuthStore& auth = context.memory.auth;
   switch (handler.phase) {
-    // The password is checked against this member's own state, which must be current.
+    // A member that lags would still accept an old password, so a login begins like a linearizable read.
     case HandlerPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return HandlerPhase::Answer;
       join_next_read_round(context, no);
@@ -31,6 +44,8 @@ NextPhase login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
       return HandlerPhase::Propose;  // and WaitApply, as for a write
     }
 
+    // A new password may have got into the log ahead of our entry. The old one would then have bought a valid token,
+    // which the client must never see.
     case HandlerPhase::Confirm: {
       /// True if the auth revision has not changed since the password was checked.
       const bool is_current = handler.password_revision == auth.revision();
@@ -43,7 +58,9 @@ NextPhase login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   }
 }
 
-// Every other call goes through the log, even one that only reads users or roles.
+// ---- Users and roles
+
+// These calls are proposed like a put, even those that only read, and are authorized when they are applied.
 NextPhase auth_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   switch (handler.phase) {
     case HandlerPhase::Admit:  // waits until the member serves clients
@@ -59,32 +76,36 @@ NextPhase auth_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   }
 }
 
-// -- What goes into the log
+// ---- What goes into the log
+//
+// Applying an entry must give the same result on every member. So whatever is random, a token's letters or a hash's
+// salt, is chosen before the proposal. This also keeps passwords out of the log, which etcd 3.4 did not.
 
 namespace {
 
-// Replaces the password with its hash, so that the log holds no password and all members store the same salt.
+std::uint64_t random_number(Context& context, Purpose purpose) {
+  return context.effects.draw(purpose, context.member.no(), context.member.next_draw());
+}
+
+rpc::AuthRequest token_proposal(Context& context, const rpc::AuthenticateRequest& login) {
+  rpc::InternalAuthenticateRequest entry;
+  entry.name = login.name;
+  entry.simple_token = auth::simple_token_prefix(random_number(context, Purpose::AuthToken));
+  if (context.release_does(Change::PlaintextPasswordsInLog)) entry.password = login.password;
+  return entry;
+}
+
+// `request` adds a user, or changes a password.
 template <class Request>
 rpc::AuthRequest with_hashed_password(Context& context, Request request) {
   if (context.release_does(Change::PlaintextPasswordsInLog)) return request;
-  if (!request.hashed_password.empty()) return request;
-  const std::uint64_t salt =
-      context.effects.draw(Purpose::PasswordSalt, context.member.no(), context.member.next_draw());
+  if (!request.hashed_password.empty()) return request;  // the client has hashed it already
+  const std::uint64_t salt = random_number(context, Purpose::PasswordSalt);
   const auto hash =
       auth::hash_password(request.password, context.settings().users.bcrypt_cost, salt);
   request.hashed_password = base64(hash.value_or(""));
   request.password.clear();
   return request;
-}
-
-// The proposing member chooses the token's random prefix, so that all members issue the same token.
-rpc::AuthRequest token_proposal(Context& context, const rpc::AuthenticateRequest& request) {
-  const std::uint64_t random =
-      context.effects.draw(Purpose::AuthToken, context.member.no(), context.member.next_draw());
-  rpc::InternalAuthenticateRequest out{
-      .name = request.name, .password = {}, .simple_token = auth::simple_token_prefix(random)};
-  if (context.release_does(Change::PlaintextPasswordsInLog)) out.password = request.password;
-  return out;
 }
 
 }  // namespace
@@ -96,9 +117,11 @@ rpc::Request auth_proposal(Context& context, const rpc::AuthRequest& request) {
   if (const auto* change = get_if<rpc::AuthUserChangePasswordRequest>(&request)) {
     return with_hashed_password(context, *change);
   }
-  const auto* user = get_if<rpc::AuthUserAddRequest>(&request);
-  if (user == nullptr || (user->options && user->options->no_password)) return request;
-  return with_hashed_password(context, *user);
+  if (const auto* user = get_if<rpc::AuthUserAddRequest>(&request)) {
+    const bool has_password = !user->options || !user->options->no_password;
+    if (has_password) return with_hashed_password(context, *user);
+  }
+  return request;
 }
 
 }  // namespace orrery::server

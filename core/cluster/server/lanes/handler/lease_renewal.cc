@@ -1,5 +1,20 @@
-// Renews a lease. A renewal does not go through the log: the primary lessor, on the leader, serves it from memory, and
-// any other member forwards it. A TTL of 0 in the answer tells the client that its lease is gone.
+// Renews a lease. A renewal does not go through the log: the primary lessor serves it from memory (lease/lessor.h). The
+// answer promises the client a whole TTL from now on, or says with a TTL of 0 that its lease is gone. Either had better
+// be true, and that explains each line of the procedure:
+//
+//   if this leader has stalled: make sure that it still leads     Admit, WaitRead
+//   if its apply loop is behind: wait, for it may lack the grant  Admit, CatchUp
+//   if this member is not the primary: ask the leader instead     Renew, Forward
+//   if there is no such lease: answer 0                           Renew
+//   if it has expired: wait until it is revoked, and look again   Renew, WaitRevoked
+//   if it has a checkpoint: clear that through the log            Renew, Propose
+//   restart its countdown, if it is still there                   Refresh
+//   answer with its TTL                                           Answer
+//
+// On the right are the phases that renew_call cuts this into. Each is atomic, and anything can happen between two. A
+// renewal at a healthy leader takes no detour: Admit, Renew, Refresh, Answer. The details of the first two lines are in
+// leadership_check.cc and renewal_admission.cc.
+//
 //   differs: an etcd follower forwards a renewal without trying it first, and tries again 50 ms after a failure.
 //            Orrery's follower asks its own lessor first, and tries again after 500 ms.
 //   from: etcd server/etcdserver/v3_server.go (LeaseRenew), server/lease/lessor.go (Renew)
@@ -10,10 +25,19 @@ namespace orrery::server {
 
 namespace {
 
-HandlerPhase answer_ttl(HandlerLane& handler, std::int64_t ttl);
-HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler);
+// The response is begun when the call arrives, and filled in as it goes.
+rpc::LeaseKeepAliveResponse& response_of(HandlerLane& renewal) {
+  return get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(renewal.response));
+}
+
+HandlerPhase answer_ttl(HandlerLane& handler, std::int64_t ttl) {
+  response_of(handler).id = renewed(handler);
+  response_of(handler).ttl = ttl;
+  return HandlerPhase::Answer;
+}
+
 void set_ttl_if_revoked(const Context& context, HandlerLane& handler);
-HandlerPhase after_lost_lease(HandlerLane& handler, Errc why);
+HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler);
 
 }  // namespace
 
@@ -24,11 +48,11 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
     case HandlerPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return HandlerPhase::Answer;
       begin_response_on_arrival(context, handler);
-      if (must_confirm_leadership(context, handler)) {  // a stalled leader may have been replaced
+      if (must_confirm_leadership(context, handler)) {
         join_next_read_round(context, no);
         return HandlerPhase::WaitRead;  // and then Admit again
       }
-      if (must_apply_first(context, handler)) {  // a leader that lags may not know the lease yet
+      if (must_apply_first(context, handler)) {
         begin_catch_up(context, no, handler, last_handed_over(context.memory));
         return HandlerPhase::CatchUp;  // and then Admit again
       }
@@ -41,7 +65,8 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
       const auto found = lessor.begin_renew(id);
       if (!lessor.is_primary()) return HandlerPhase::Forward;
       if (!found) return answer_ttl(handler, 0);
-      // An expired lease's revocation may be in the log already, and would break the promise of a new TTL.
+      // An expired lease's revocation may be in the log already, so we cannot promise a TTL. Nor can we answer 0 yet:
+      // that proposal may be lost, and the next leader would then restart the countdown.
       /// Go on only if the lease has not expired.
       if (!by_rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now()))) {
         return HandlerPhase::WaitRevoked;
@@ -51,16 +76,17 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
       return HandlerPhase::Refresh;
     }
 
-    // Restarts the lease's time. etcd has released the lessor's mutex since Renew, so finish_renew checks again.
+    // etcd has released the lessor's mutex since Renew, so this member may have been deposed, or the lease revoked.
     case HandlerPhase::Refresh: {
       const auto ttl = lessor.finish_renew(id, context.now());
-      if (!ttl) return after_lost_lease(handler, ttl.error().code);
-      return answer_ttl(handler, *ttl);
+      if (!lessor.is_primary()) return HandlerPhase::Forward;
+      const std::int64_t ttl_if_revoked = response_of(handler).ttl;  // 0, as Renew has set it
+      return answer_ttl(handler, ttl.value_or(ttl_if_revoked));
     }
 
     case HandlerPhase::Answer: send_answer(context, handler); return kDone;
 
-    // The detours. Forward (forwarding.cc), CatchUp and a checkpoint's proposal are shared with other calls.
+    // The detours. Forward, CatchUp and Propose are shared with other calls.
     case HandlerPhase::WaitRead:  // waits until read_loop has heard from a majority, or has failed
       return after_leadership_check(handler);
     case HandlerPhase::WaitRevoked:  // waits for the revocation, a demotion or the deadline
@@ -69,64 +95,48 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   }
 }
 
+// ---- Rare cases: the lease has expired, is revoked halfway, or has a checkpoint
+
+Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const lease::Lessor& lessor = context.memory.lessor;
+  const LeaseId id = renewed(handler);
+  /// True if the expired lease is revoked, or another member is the primary.
+  const bool is_decided = !lessor.leases().contains(id) || !lessor.is_primary();
+  return is_decided ? kReady : ready_at(handler.deadline);
+}
+
+// A revocation or a demotion calls this, so that the simulator asks the function above again.
+void touch_renewals(Context& context) {
+  for (const auto& [no, handler] : context.memory.handlers) {
+    if (handler.phase == HandlerPhase::WaitRevoked) context.touch_handler(no);
+  }
+}
+
 namespace {
 
-rpc::LeaseKeepAliveResponse& response_of(HandlerLane& renewal) {
-  return get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(renewal.response));
-}
-
-HandlerPhase answer_ttl(HandlerLane& handler, std::int64_t ttl) {
+// Prepares the answer for the case that the lease is revoked between Renew and Refresh.
+void set_ttl_if_revoked(const Context& context, HandlerLane& handler) {
+  const lease::Lessor& lessor = context.memory.lessor;
   rpc::LeaseKeepAliveResponse& response = response_of(handler);
-  response.id = renewed(handler);
-  response.ttl = ttl;
-  return HandlerPhase::Answer;
+  response.ttl = 0;
+  /// Bug #20590: the lease is reported as renewed, even if it has been revoked by then.
+  if (context.has_bug(Bug::LeaseRenewNoRecheck)) response.ttl = lessor.find(renewed(handler))->ttl;
 }
 
-// A checkpoint in the log says how little time the lease had left, and the next leader would start from that.
+// The checkpoint says how little time the lease had left, and the next leader would start from that. A checkpoint of 0
+// replaces it, and stands for the whole TTL.
 HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler) {
-  handler.proposal = rpc::LeaseRequest(rpc::LeaseCheckpointRequest{{{renewed(handler), 0}}});
+  const rpc::LeaseCheckpoint none{.id = renewed(handler), .remaining_ttl = 0};
+  handler.proposal = rpc::LeaseRequest(rpc::LeaseCheckpointRequest{{none}});
   handler.after_apply = HandlerPhase::Refresh;
   return HandlerPhase::Propose;
 }
 
-// Prepares the answer for the case that the lease is revoked before Refresh.
-void set_ttl_if_revoked(const Context& context, HandlerLane& handler) {
-  response_of(handler).ttl = 0;
-  // etcd #20590: the lease is renewed as it was found here, even if it has been revoked by then.
-  if (context.has_bug(Bug::LeaseRenewNoRecheck)) {
-    response_of(handler).ttl = context.memory.lessor.find(renewed(handler))->ttl;
-  }
-}
-
-// Since Renew, the lease has been revoked or this member has been demoted.
-HandlerPhase after_lost_lease(HandlerLane& handler, Errc why) {
-  if (why == Errc::LeaseNotFound) return answer_ttl(handler, response_of(handler).ttl);
-  return HandlerPhase::Forward;
-}
-
 }  // namespace
 
+// The response to that checkpoint's entry must not replace the one that the client is to get.
 bool has_own_response(const HandlerLane& handler) {
   return handler.after_apply == HandlerPhase::Refresh;
-}
-
-// -- What WaitRevoked waits for
-
-Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane& handler) {
-  const auto& request = get<rpc::LeaseKeepAliveRequest>(get<rpc::LeaseRequest>(handler.request));
-  const bool ending =
-      context.memory.lessor.is_primary() && context.memory.lessor.find(request.id) != nullptr;
-  return guards(!ending, "the expired lease is revoked, or another member is the primary",
-                {{"lease", request.id}})
-             ? kReady
-             : ready_at(handler.deadline);
-}
-
-void touch_renewals(Context& context) {
-  for (const auto& [no, handler] : context.memory.handlers) {
-    if (handler.phase != HandlerPhase::WaitRevoked) continue;
-    context.touch_handler(no);
-  }
 }
 
 }  // namespace orrery::server

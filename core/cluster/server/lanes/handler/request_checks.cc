@@ -1,9 +1,19 @@
-// Authorizes and validates a call on the member that receives it, before anything is proposed to Raft. A KV call is
-// only authenticated here. Its keys are authorized when it is applied or served.
+// Checks a call on the member that receives it, before anything is proposed to Raft. check_call asks three questions:
+// is the call valid, who is making it, and may they?
+//
+// For most calls the third question has to wait. Keys, users and roles are authorized when the entry is applied
+// (apply/apply_auth.cc) or the read is served (serve_read.cc). The other calls are decided here:
+//
+//   any user may    use leases, and look at the members, the alarms and a member's status
+//   only root may   compact, change the membership, and do all other maintenance, such as taking a backup
+//
+// The code is today's etcd: read release_does() and has_correction() as true. ../auth_by_release.h has what older
+// releases did instead, and can be skipped.
+//
 //   from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew)
-#include "auth/certificate_user.h"
 #include "mvcc/request.h"
 #include "server/lanes/apply/apply_parts.h"
+#include "server/lanes/auth_by_release.h"
 #include "server/lanes/handler/handler_parts.h"
 
 namespace orrery::server {
@@ -11,252 +21,153 @@ namespace orrery::server {
 namespace {
 
 Result<void> identify(Context& context, HandlerLane& handler);
-bool reads_token(const Context& context, const rpc::Request& request);
 Result<void> may_call(const Context& context, const auth::AuthInfo& user,
                       const rpc::Request& request);
-Result<void> may_renew(const Context& context, const auth::AuthInfo& user,
-                       const rpc::Request& request);
-Result<void> intercept(Context& context, HandlerLane& handler);
-bool revokes_expired_lease(const HandlerLane& handler);
+Result<void> validate_call(Context& context, HandlerLane& handler);
 
 }  // namespace
 
 Result<void> check_call(Context& context, HandlerLane& handler) {
-  const rpc::Request& request = handler.request;
-  auto checked = intercept(context, handler);
-  if (checked && !fits_quota(context, request)) checked = fail(Errc::NoSpace);
-  if (checked) {
-    checked = mvcc::validate(request, context.settings().calls.max_txn_ops);
-  }
-  if (checked && reads_token(context, request)) checked = identify(context, handler);
-  if (checked) checked = may_call(context, handler.user, request);
-  if (checked) checked = may_renew(context, handler.user, request);
-  return checked;
+  if (const auto valid = validate_call(context, handler); !valid) return valid;
+  if (const auto identified = identify(context, handler); !identified) return identified;
+  return may_call(context, handler.user, handler.request);
 }
 
 namespace {
 
-// -- Authentication
+// ---- Who is calling?
 
-// Early releases reject a token from before `auth disable`.
-// differs: before 3.4.28 and 3.5.10, etcd checks a watch's token while auth is disabled, and before 3.4.28 also a token
-//          that comes with a login. Orrery ignores both. With auth disabled, it also rejects a token from an entry that
-//          it has not applied, where those releases wait for the entry.
-bool checks_token_without_auth(const Context& context, const HandlerLane& handler) {
-  if (context.release_does(Change::TokensIgnoredWithoutAuth)) return false;
-  if (!context.has_correction(Correction::TokensCheckedByRelease)) return false;
-  return handler.is_of_client() && !auth::name_in_certificate_word(handler.token);
+bool reads_token(const Context& context, const HandlerLane& handler) {
+  const auto* login = get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&handler.request));
+  if (login != nullptr) return false;  // a client may well log in because its token has expired
+  if (older_release_ignores_token(context, handler.request)) return false;
+  return context.memory.auth.enabled() || checks_token_without_auth(context, handler);
 }
 
-// Identifies the caller from its token. A member's own requests, including those on a client's behalf, run as root.
-Result<void> identify(Context& context, HandlerLane& handler) {
-  auth::AuthStore& auth = context.memory.auth;
-  if (!auth.enabled() && !checks_token_without_auth(context, handler)) return {};
-  // etcd #11689: before 3.2.31 the revocation of an expired lease carries no user, so members that check the lease's
-  // keys at apply time reject it.
-  if (context.has_bug(Bug::LeaseRevokeWithoutRootToken) && revokes_expired_lease(handler)) {
-    return {};
-  }
-  // etcd #13172: later releases attach a root token, which a token provider that was left off rejects.
+// Members trust each other. A member's own calls run as root, and so do those that it has checked and forwarded.
+Result<void> identify_member(const Context& context, HandlerLane& handler) {
+  const auth::AuthStore& auth = context.memory.auth;
+  const bool revokes_expired =
+      handler.is_own() && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
+  /// Bug #11689: the revocation of an expired lease names no user, so members of a later release refuse it.
+  if (context.has_bug(Bug::LeaseRevokeWithoutRootToken) && revokes_expired) return {};
+  /// Bug #13172: after a snapshot, the member does not recognize the root token that it gives itself.
   if (context.has_bug(Bug::AuthRecoverKeepsTokenProviderOff) && auth.provider_is_off() &&
-      revokes_expired_lease(handler)) {
+      revokes_expired) {
     return fail(Errc::InvalidAuthToken);
   }
-  if (handler.client.kind == Address::Kind::Member) {
-    handler.user = {.username = std::string(auth::kRoot), .revision = auth.revision()};
-    return {};
-  }
-  if (handler.token.empty()) return {};
-  const auto user = auth.info_of(handler.token, context.token_clock());
+  handler.user = {.username = std::string(auth::kRoot), .revision = auth.revision()};
+  return {};
+}
+
+// Sets `handler.user`, which goes into the call's entry. The token itself stays out of the log.
+Result<void> identify(Context& context, HandlerLane& handler) {
+  if (!reads_token(context, handler)) return {};
+  if (!handler.is_of_client()) return identify_member(context, handler);
+  if (handler.token.empty()) return {};  // the call has no user, and fails any check that needs one
+  const auto user = context.memory.auth.info_of(handler.token, context.token_clock());
   /// Go on only if the auth token is valid.
-  if (!user.has_value()) {
-    return fail(Errc::InvalidAuthToken);
-  }
+  if (!user.has_value()) return fail(Errc::InvalidAuthToken);
   handler.user = *user;
   return {};
 }
 
-bool grants_or_revokes(const rpc::LeaseRequest& request) {
-  return holds_alternative<rpc::LeaseGrantRequest>(request) ||
-         holds_alternative<rpc::LeaseRevokeRequest>(request);
-}
+// ---- May they?
 
-bool lists_lease_keys(const rpc::LeaseRequest& request) {
-  const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request);
-  return ttl != nullptr && ttl->keys;
-}
-
-// The maintenance calls that early releases serve without asking who calls.
-bool was_unchecked(const rpc::MaintenanceRequest& request) {
-  return holds_alternative<rpc::StatusRequest>(request) ||
-         holds_alternative<rpc::MoveLeaderRequest>(request) ||
-         holds_alternative<rpc::DowngradeRequest>(request);
-}
-
-// A call that needs no user does not look at its token, so an invalid one is no error.
-bool reads_token(const Context& context, const rpc::Request& request) {
-  if (const auto* auth = get_if<rpc::AuthRequest>(&request)) {
-    return !holds_alternative<rpc::AuthenticateRequest>(*auth);
-  }
-  if (context.release_does(Change::AuthenticationRequired)) return true;
+// The table at the top of this file.
+Clearance clearance_for(const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
-    if (context.release_does(Change::LeaseKeysNeedRead) && lists_lease_keys(*lease)) return true;
-    return grants_or_revokes(*lease);
+    const bool is_internal = holds_alternative<rpc::LeaseCheckpointRequest>(*lease);
+    return is_internal ? Clearance::Anyone : Clearance::AnyUser;
   }
   if (const auto* cluster = get_if<rpc::ClusterRequest>(&request)) {
-    return !holds_alternative<rpc::MemberListRequest>(*cluster);
+    const bool only_looks = holds_alternative<rpc::MemberListRequest>(*cluster);
+    return only_looks ? Clearance::AnyUser : Clearance::Root;
   }
-  if (context.release_does(Change::MaintenanceNeedsRoot)) return true;
-  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
-  return maintenance == nullptr || !was_unchecked(*maintenance);
+  if (const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request)) {
+    const auto* alarm = get_if<rpc::AlarmRequest>(maintenance);
+    const bool only_looks = holds_alternative<rpc::StatusRequest>(*maintenance) ||
+                            (alarm != nullptr && alarm->action == rpc::AlarmAction::Get);
+    return only_looks ? Clearance::AnyUser : Clearance::Root;
+  }
+  if (holds_alternative<rpc::CompactionRequest>(request)) return Clearance::Root;
+  return Clearance::Anyone;  // for now: it is authorized later
 }
 
-bool revokes_expired_lease(const HandlerLane& handler) {
-  return handler.is_own() && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
-}
+// Three lease calls reach keys without going through the log, so their keys are checked here too. As for a revocation,
+// root is spared that.
 
-// -- Authorization of the calls that do not name keys. Most of it differs between releases.
-
-// Root passes without further checks, even if its auth revision is stale.
-bool may_read_any_lease(const Context& context, const auth::AuthInfo& user) {
-  if (!context.release_does(Change::RootMayReadAnyLease)) return false;
-  return context.memory.auth.may_administer(user).has_value();
+// A renewal keeps the lease's keys alive, which counts as writing them.
+Result<void> may_renew(const Context& context, const auth::AuthInfo& user, LeaseId id) {
+  if (!context.release_does(Change::RenewalNeedsWrite)) return {};
+  if (context.memory.auth.may_administer(user)) return {};
+  return may_write_lease_keys(context, user, id);
 }
 
 Result<void> may_read_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
-  if (may_read_any_lease(context, user)) return {};
-  Result<void> allowed = require_user(context, user);
+  const auth::AuthStore& auth = context.memory.auth;
+  if (!context.release_does(Change::LeaseKeysNeedRead)) return {};
+  if (context.release_does(Change::RootMayReadAnyLease) && auth.may_administer(user)) return {};
   for (const Blob& key : context.memory.lessor.keys_of(id)) {
-    if (allowed) allowed = context.memory.auth.may_read(user, key, {});
+    if (const auto allowed = auth.may_read(user, key, {}); !allowed) return allowed;
   }
-  return allowed;
+  return {};
 }
 
 Result<void> may_list_leases(const Context& context, const auth::AuthInfo& user) {
-  if (may_read_any_lease(context, user)) return {};
-  Result<void> allowed = require_user(context, user);
-  for (const auto& [key, id] : context.memory.lessor.items()) {
-    if (allowed) allowed = context.memory.auth.may_read(user, key, {});
-  }
-  return allowed;
-}
-
-Result<void> may_call_lease(const Context& context, const auth::AuthInfo& user,
-                            const rpc::LeaseRequest& request) {
-  const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request);
-  if (context.release_does(Change::LeaseKeysNeedRead) && ttl != nullptr && ttl->keys) {
-    return may_read_lease_keys(context, user, ttl->id);
-  }
+  const auth::AuthStore& auth = context.memory.auth;
   if (!context.release_does(Change::AuthenticationRequired)) return {};
-  if (holds_alternative<rpc::LeaseLeasesRequest>(request)) return may_list_leases(context, user);
-  if (holds_alternative<rpc::LeaseCheckpointRequest>(request)) return {};
-  if (!context.release_does(Change::LeaseProposalsNeedUser) && grants_or_revokes(request)) {
-    return {};
+  if (context.release_does(Change::RootMayReadAnyLease) && auth.may_administer(user)) return {};
+  for (const auto& [key, id] : context.memory.lessor.items()) {
+    if (const auto allowed = auth.may_read(user, key, {}); !allowed) return allowed;
   }
-  return require_user(context, user);
-}
-
-Result<void> may_call_cluster(const Context& context, const auth::AuthInfo& user,
-                              const rpc::ClusterRequest& request) {
-  if (holds_alternative<rpc::MemberListRequest>(request)) {
-    if (!context.release_does(Change::AuthenticationRequired)) return {};
-    if (context.release_does(Change::NonRootMayList)) {
-      return require_user(context, user);
-    }
-  }
-  return require_root(context, user);
-}
-
-// Reports whether any authenticated user may make the call, not only root.
-bool is_open_to_users(const Context& context, const rpc::MaintenanceRequest& request) {
-  if (!context.release_does(Change::AuthenticationRequired)) return false;
-  if (context.release_does(Change::NonRootMayReadStatus) &&
-      holds_alternative<rpc::StatusRequest>(request)) {
-    return true;
-  }
-  if (!context.release_does(Change::NonRootMayList)) return false;
-  const auto* alarm = get_if<rpc::AlarmRequest>(&request);
-  return alarm != nullptr && alarm->action == rpc::AlarmAction::Get;
-}
-
-Result<void> may_call_maintenance(const Context& context, const auth::AuthInfo& user,
-                                  const rpc::MaintenanceRequest& request) {
-  if (is_open_to_users(context, request)) return require_user(context, user);
-  if (!context.release_does(Change::AuthenticationRequired) &&
-      holds_alternative<rpc::AlarmRequest>(request)) {
-    return {};
-  }
-  if (!context.release_does(Change::MaintenanceNeedsRoot) && was_unchecked(request)) return {};
-  return require_root(context, user);
+  return {};
 }
 
 Result<void> may_call(const Context& context, const auth::AuthInfo& user,
                       const rpc::Request& request) {
-  if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
-    return may_call_lease(context, user, *lease);
+  const Clearance needed =
+      older_release_clearance(context, request).value_or(clearance_for(request));
+  if (needed == Clearance::Root) return require_root(context, user);
+  if (needed == Clearance::AnyUser) {
+    if (const auto known = require_user(context, user); !known) return known;
   }
-  if (const auto* cluster = get_if<rpc::ClusterRequest>(&request)) {
-    return may_call_cluster(context, user, *cluster);
-  }
-  if (const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request)) {
-    return may_call_maintenance(context, user, *maintenance);
-  }
-  if (!holds_alternative<rpc::CompactionRequest>(request)) return {};
-  if (!context.release_does(Change::AuthenticationRequired)) return {};
-  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival)) return {};
-  return require_root(context, user);
-}
-
-Result<void> may_renew(const Context& context, const auth::AuthInfo& user,
-                       const rpc::Request& request) {
-  if (!context.release_does(Change::RenewalNeedsWrite)) return {};
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
-  if (renewal == nullptr || context.memory.auth.may_administer(user)) return {};
-  return may_write_lease_keys(context, user, renewal->id);
+  const auto* ttl = lease_request<rpc::LeaseTimeToLiveRequest>(request);
+  const auto* list = lease_request<rpc::LeaseLeasesRequest>(request);
+  if (renewal != nullptr) return may_renew(context, user, renewal->id);
+  if (ttl != nullptr && ttl->keys) return may_read_lease_keys(context, user, ttl->id);
+  if (list != nullptr) return may_list_leases(context, user);
+  return {};
 }
 
-// -- Learners
+// ---- Is it valid? This has nothing to do with auth.
 
-// A learner serves only what it can answer from its own state.
+// A learner is still catching up, so it serves only calls that do not claim to be current.
 bool is_served_by_learners(const Context& context, const rpc::Request& request) {
   if (const auto* range = get_if<rpc::RangeRequest>(&request)) return range->serializable;
-  if (context.release_does(Change::LearnersServeSnapshots) &&
-      maintenance_request<rpc::SnapshotRequest>(request) != nullptr) {
-    return true;
-  }
+  const bool is_backup = maintenance_request<rpc::SnapshotRequest>(request) != nullptr;
+  if (context.release_does(Change::LearnersServeSnapshots) && is_backup) return true;
   return maintenance_request<rpc::StatusRequest>(request) != nullptr;
 }
 
-Result<void> check_learner(const Context& context, const HandlerLane& handler) {
-  const bool of_peer = handler.client.kind == Address::Kind::Member;
-  if (of_peer || !context.memory.membership.is_learner(context.member.id())) return {};
-  /// True if a learner may serve this call.
-  if (is_served_by_learners(context, handler.request)) {
-    return {};
+Result<void> validate_call(Context& context, HandlerLane& handler) {
+  const rpc::Request& request = handler.request;
+  if (handler.is_of_client() && context.memory.membership.is_learner(context.member.id())) {
+    /// Go on only if a learner may serve this call.
+    if (!is_served_by_learners(context, request)) return fail(Errc::NotForLearner);
   }
-  return fail(Errc::NotForLearner);
-}
-
-// What etcd's gRPC interceptor checks before the service gets the call.
-Result<void> intercept(Context& context, HandlerLane& handler) {
-  auto checked = check_learner(context, handler);
-  if (!context.has_correction(Correction::ValidationPrecedesAuthentication) && checked &&
-      reads_token(context, handler.request)) {
-    return identify(context, handler);
+  // An earlier Orrery identified the caller too soon, and its saved runs must still replay.
+  if (!context.has_correction(Correction::ValidationPrecedesAuthentication)) {
+    if (const auto identified = identify(context, handler); !identified) return identified;
   }
-  return checked;
-}
-
-// Up to 3.5, a refusal becomes its gRPC error only for alarms, and for the calls whose check was added later.
-bool translates_refusal(const Context& context, const rpc::MaintenanceRequest& request) {
-  if (context.release_does(Change::MaintenanceErrorsTranslated)) return true;
-  const bool is_alarm = holds_alternative<rpc::AlarmRequest>(request);
-  if (context.release_does(Change::AlarmErrorsTranslated) && is_alarm) return true;
-  if (!context.release_does(Change::AuthenticationRequired)) return false;
-  return is_alarm || was_unchecked(request);
+  if (!fits_quota(context, request)) return fail(Errc::NoSpace);
+  return mvcc::validate(request, context.settings().calls.max_txn_ops);
 }
 
 }  // namespace
+
+// ---- How older releases word a refusal
 
 Error error_for_client(const Context& context, const rpc::Request& request, Error error) {
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);

@@ -130,7 +130,7 @@ void BM_SourceContinue(benchmark::State& state) {
     const double millis = cpu_millis([&] { play(console, "continue within 100s"); });
     return static_cast<double>(console.timeline().position() - start) / millis * 1000;
   };
-  const unsigned line = debugger::find_place("save_snap").value().line;
+  const unsigned line = debugger::find_place("ask_for_merge").value().line;
   while (state.KeepRunning()) {
     state.counters["steps_per_s"] = time_of("");
     state.counters["with_breakpoint"] = time_of(text("break raft_lane.cc:{}", line).c_str());

@@ -1,4 +1,10 @@
-// Creates the data directory of a new member. The member then starts as after any restart (restart.cc).
+// A member's first start. There is no special way to run for the first time: these functions only write a data
+// directory, and the member then starts from it as after any crash (restart.cc).
+//
+// The initial members of a cluster all write the same log, with one committed entry that adds each of them, so they
+// agree on the configuration before they have exchanged a message. A member that joins later begins with an empty log,
+// and the leader fills it.
+//
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, bootstrapBackend)
 #include <algorithm>
 #include <vector>

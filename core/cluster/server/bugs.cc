@@ -1,6 +1,7 @@
 #include "server/bugs.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/digest.h"
 #include "datadir/entry_payload.h"
@@ -26,12 +27,27 @@ void strip_ranges(rpc::TxnRequest& txn) {
 
 }  // namespace
 
+HandlerLane::Phase unsafe_answer_now(const Context& context, HandlerLane& handler) {
+  rpc::PutResponse response;
+  response.header = header(context, context.memory.store.current_revision() + 1);
+  handler.response = response;
+  return HandlerLane::Phase::Answer;
+}
+
+void unsafe_commit_all(raft::Ready& ready) {
+  std::ranges::copy(ready.entries, std::back_inserter(ready.committed_entries));
+}
+
 bool bug_forgets_failed_entry(const Context& context, const raftpb::Entry& entry) {
   return !was_carried_out(context, entry);
 }
 
 bool bug_forgets_txless_entry(const Context& context, const raftpb::Entry& entry) {
   return was_carried_out(context, entry);
+}
+
+bool bug_forgets_auth_change(const EndingEntry& entry) {
+  return get_if<rpc::AuthRequest>(entry.request) != nullptr && !entry.is_refused;
 }
 
 bool bug_takes_no_lock(const rpc::Request& request) {
@@ -107,6 +123,11 @@ bool bug_ignores_defrag_lock(const ConstContext& context) {
 void bug_use_nil_backend_tx(const Context& context) {
   if (!context.member.faults().backend_tx_is_nil) return;
   context.panic("runtime error: invalid memory address or nil pointer dereference");
+}
+
+void bug_read_from_nil_tx(const Context& context, const rpc::Response& response) {
+  const auto* range = get_if<rpc::RangeResponse>(&response);
+  if (range != nullptr && !range->kvs.empty()) bug_use_nil_backend_tx(context);
 }
 
 }  // namespace orrery::server

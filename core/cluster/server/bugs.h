@@ -1,6 +1,7 @@
 // Holds the code that exists only to reproduce etcd's historical bugs (docs/museum.md). Nothing here runs on a correct
 // member: each function is called under `if (context.has_bug(Bug::Name))`, at the place where etcd had the bug. A bug
-// that only skips a line of the correct code has no function here.
+// that only skips a line of the correct code has no function here. The `unsafe_` functions are just as wrong, and run
+// only if a user has switched a safety rule off.
 #pragma once
 
 #include <string>
@@ -10,6 +11,13 @@
 
 namespace orrery::server {
 
+// -- Without a safety rule
+
+// Acknowledges a put that is only proposed, with the revision that it would get if it were applied next.
+HandlerLane::Phase unsafe_answer_now(const Context& context, HandlerLane& handler);
+// Treats the entries that a Ready appends as committed.
+void unsafe_commit_all(raft::Ready& ready);
+
 // -- Applying entries
 
 // These two return true if an entry that took no batch tx lock fails to advance the consistent index: a refused or
@@ -17,6 +25,9 @@ namespace orrery::server {
 // the index, and the member cannot restart.
 bool bug_forgets_failed_entry(const Context& context, const raftpb::Entry& entry);
 bool bug_forgets_txless_entry(const Context& context, const raftpb::Entry& entry);
+// Returns true for a change to users or roles, which etcd 3.4.7 saves without the consistent index. A restart applies
+// it again. This member's auth revision is then ahead, and it refuses writes that the others accept (etcd #11651).
+bool bug_forgets_auth_change(const EndingEntry& entry);
 // Returns true for a request that lists alarms, which takes no lock in etcd 3.5 and so triggers etcd #14382.
 bool bug_takes_no_lock(const rpc::Request& request);
 // Ends a transaction that cannot continue, to release its locks before the panic. Half of it then reaches the disk, and
@@ -49,5 +60,7 @@ const Membership& bug_members_to_validate(const Context& context, bool is_new);
 bool bug_ignores_defrag_lock(const ConstContext& context);
 // Panics if a failed defragmentation has left the backend without its transactions (etcd #18842).
 void bug_use_nil_backend_tx(const Context& context);
+// The same for a range, if it has to fetch a record.
+void bug_read_from_nil_tx(const Context& context, const rpc::Response& response);
 
 }  // namespace orrery::server

@@ -4,19 +4,8 @@
 #include "base/safety_rules.h"
 #include "server/bugs.h"
 #include "server/context.h"
-#include "server/lanes/apply/save_index.h"
 
 namespace orrery::server {
-namespace {
-
-// Such as granting a role that the user has already.
-bool leaves_auth_unchanged(const Context& context) {
-  if (!holds_alternative<rpc::AuthRequest>(context.memory.apply.request.request)) return false;
-  if (!context.has_correction(Correction::IdleAuthEntriesSaveNoIndex)) return false;
-  return !context.memory.backend.has_puts_in_tx();
-}
-
-}  // namespace
 
 void ConsistentIndex::advance_consistent_index() {
   consistent = applying;
@@ -32,18 +21,37 @@ void save_consistent_index(Context& context) {
   memory.consistent_in_tx = memory.consistent;
 }
 
-// Without this, the consistent index could fall behind a snapshot. It reaches the disk with the next commit.
+// Such an entry has no changes to stay together with, so it needs no lock. But it has to be counted. Otherwise a
+// snapshot could get ahead of the consistent index, and a restart would conclude that the backend's file is too old.
 void count_entry_without_tx(Context& context, const raftpb::Entry& entry) {
-  /// Bug: TODO. Shows `entry.index`.
-  if (context.has_bug(Bug::CiNotMovedOnFailedApply) && bug_forgets_failed_entry(context, entry)) {
+  /// Bug #13937: a refused or empty entry at `entry.index` is not counted.
+  if (context.has_bug(Bug::CiNotMovedOnFailedApply) && bug_forgets_failed_entry(context, entry))
     return;
-  }
-  /// Bug: TODO. Shows `entry.index`.
-  if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_forgets_txless_entry(context, entry)) {
+  /// Bug #14382: an entry at `entry.index` that succeeds without writing is not counted.
+  if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_forgets_txless_entry(context, entry))
     return;
-  }
   context.memory.advance_consistent_index();
 }
+
+// -- etcd 3.4
+
+// A restart applies every entry after the saved index again. That must not increment the store's revision or the auth
+// revision. etcd 3.4 saves it for nothing else, so a put that NOSPACE refused can succeed when it is applied again.
+bool must_save_index(const EndingEntry& entry) {
+  const bool changes_auth = get_if<rpc::AuthRequest>(entry.request) != nullptr && !entry.is_refused;
+  return entry.changed_keys > 0 || changes_auth;
+}
+
+namespace {
+
+// An auth request can succeed and change nothing, such as granting a role that the user has already.
+bool leaves_auth_unchanged(const Context& context) {
+  if (!holds_alternative<rpc::AuthRequest>(context.memory.apply.request.request)) return false;
+  if (!context.has_correction(Correction::IdleAuthEntriesSaveNoIndex)) return false;
+  return !context.memory.backend.has_puts_in_tx();
+}
+
+}  // namespace
 
 void save_index_in_transaction(Context& context, bool in_store) {
   const ApplyLane& lane = context.memory.apply;
@@ -52,7 +60,9 @@ void save_index_in_transaction(Context& context, bool in_store) {
       .request = lane.work == ApplyLane::Work::Operations ? nullptr : &lane.request.request,
       .changed_keys = in_store ? lane.txn.txn.changes.size() : 0,
       .is_refused = lane.error.has_value() || leaves_auth_unchanged(context)};
-  if (must_save_index(entry, context.behavior().bugs)) save_consistent_index(context);
+  /// Bug #11651: a change to users or roles reaches the disk without its `entry.index`.
+  if (context.has_bug(Bug::AuthOpsSkipCiSave) && bug_forgets_auth_change(entry)) return;
+  if (must_save_index(entry)) save_consistent_index(context);
 }
 
 }  // namespace orrery::server

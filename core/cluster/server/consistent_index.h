@@ -1,25 +1,36 @@
-// ConsistentIndex names the last log entry whose changes the backend has, so that a restart applies each entry once.
+// The consistent index: how a member applies each entry exactly once, although it may crash at any moment.
 //
 // The WAL is synced for each batch of entries, but the backend only from time to time. A restart therefore replays the
-// log from the last snapshot over a backend that already has part of it. The consistent index says which part. It must
-// be saved in the same backend transaction as its entry's changes:
-// - If it lags behind the data, a restart applies entries twice (etcd #11651).
-// - If it runs ahead of the data, a restart skips entries (etcd #13766).
-// Either way, this member silently diverges from the others, and Raft cannot notice, because the logs still match.
+// log over a backend that already has part of it. Replaying a put is not harmless, because it makes a new revision,
+// which no other member has. So the backend stores, beside its data, the index of the last entry that it contains.
 //
-// So the index moves in three steps. The apply lane advances it while it holds the batch tx lock (TakeTx in
-// lanes/apply_lane.cc), the next backend commit puts it in the batch, and that commit's last fsync makes it durable.
+// That number is right only if it reaches the disk in the same backend commit as its entry's changes. Suppose that the
+// log has puts at 7, 8 and 9, and the member crashes:
+//
+//   the file has the puts  and the index  so the restart applies
+//   7, 8                   8              9        correct
+//   7, 8                   7              8, 9     8 takes effect twice (etcd #11651)
+//   7, 8                   9              nothing  9 is lost (etcd #13766)
+//
+// In the last two rows the member silently diverges from the others, and Raft cannot notice, because the logs still
+// match. Two things prevent them. The apply lane advances the index only while it holds the batch tx lock, and keeps
+// that lock until the changes are made, so no commit can fall between the two. And every commit begins by putting the
+// index into the batch (lanes/backend_commit.cc), so no change can leave without it.
 //
 //   from: etcd server/etcdserver/cindex/cindex.go
 #pragma once
 
+#include <cstddef>
+
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
 #include "proto/raftpb.h"
+#include "proto/rpc/rpc.h"
 #include "server/lane.h"
 
 namespace orrery::server {
 
+// An entry's index passes through these four fields in turn, on its way to the disk.
 struct ConsistentIndex {
   Index applying;  // the entry that is being applied
   Term applying_term;
@@ -43,8 +54,19 @@ void save_consistent_index(Context& context);
 // Counts an entry that was refused or wrote nothing, and so never took the lock.
 void count_entry_without_tx(Context& context, const raftpb::Entry& entry);
 
-// etcd 3.4 has no commit hook, so an entry saves the consistent index in its own transaction.
-// `in_store` says whether the entry was a transaction of the MVCC store.
+// -- etcd 3.4, whose commits do not save the index. Each entry that needs it saves it with its own changes.
+
+// An entry that has made its changes, and still holds the batch tx lock.
+struct EndingEntry {
+  Index index;
+  const rpc::Request* request = nullptr;  // not state; null for a request to the KV service
+  std::size_t changed_keys = 0;
+  bool is_refused = false;  // it failed or had nothing to do, and changed nothing
+};
+
+// from: etcd 3.4 mvcc/kvstore_txn.go (End), auth/store.go (saveConsistentIndex)
+bool must_save_index(const EndingEntry& entry);
+// Saves the index if the apply lane's entry must. `in_store` says whether it was a transaction of the MVCC store.
 void save_index_in_transaction(Context& context, bool in_store);
 
 }  // namespace orrery::server

@@ -1,5 +1,6 @@
-// Context bundles what a lane needs while it runs one phase, and ConstContext what it needs to decide whether it can
-// run. This header is internal to the server.
+// Context is the first parameter of most of the server's functions. Read it as "this member, now": it leads to the
+// member's memory and disk, the clock, the settings and the network. It lasts for one phase of a lane (lane.h).
+// ConstContext is what a lane may look at to decide whether it can run. This header is internal to the server.
 #pragma once
 
 #include <string_view>
@@ -26,8 +27,7 @@ struct Context {
   Effects& effects;  // the simulator: time, seeded random values and outgoing packets
   Member& member;
   VolatileState& memory;  // the member's memory
-  const RuleScope
-      rules;  // the safety rules that a user has switched off stay off until the phase ends
+  const RuleScope rules;  // applies the member's switches to follows() and by_rule()
 
   Context(Effects& s, Member& m)
       : effects(s), member(m), memory(m.edit_running()), rules(m.behavior().omitted_rules) {}
@@ -90,7 +90,8 @@ struct ConstContext {
   bool has_correction(Correction which) const { return member.behavior().has_correction(which); }
 };
 
-// Returns the result's value, or panics the member with its error.
+// Returns the result's value, or panics the member with its error. It is for what a member cannot go on without, such
+// as a write to its disk.
 template <class T>
 T must(const Effects& effects, Result<T> result, std::string_view what,
        StopReason reason = StopReason::Other) {

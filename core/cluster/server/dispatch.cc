@@ -1,5 +1,5 @@
-// Dispatches to a member's lanes: which lanes exist, whether one can run, running one phase of it, and naming that
-// phase.
+// Connects the simulator to a member's lanes: which lanes exist, whether one can run, running one phase of it, and
+// naming that phase. It has nothing of etcd's logic, so a reader can skip it.
 //   from: etcd server/etcdserver/server.go (Start, run), which start these goroutines
 #include <string>
 #include <vector>
@@ -20,17 +20,22 @@ std::uint8_t stream_cases(const VolatileState& memory, std::uint64_t stream) {
 
 Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
   const StreamLane* stream = context.memory.streams.find(lane.no);
-  /// Go on only if the stream is open. Shows `lane.no`.
-  if (stream == nullptr) {
-    return kBlocked;
-  }
+  /// Go on only if the stream is open.
+  if (stream == nullptr) return kBlocked;
   if (lane.kind == LaneKind::StreamRecv) return stream_recv_readiness(context, *stream);
   return stream_send_readiness(context, lane.no, *stream, lane.send_case());
 }
 
+Readiness initial_check_readiness(const VolatileState& memory) {
+  /// Go on only if the corruption check of the start is over.
+  if (awaits_initial_check(memory)) return kBlocked;
+  return kReady;
+}
+
 Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
-  const bool waits = awaits_initial_check(context.memory) && lane.kind != LaneKind::Corruption;
-  if (waits && !guards(false, "the corruption check of the start is over")) return kBlocked;
+  // Few members make this check, so it appears in an explanation only while it holds the lane up.
+  if (awaits_initial_check(context.memory) && lane.kind != LaneKind::Corruption)
+    return initial_check_readiness(context.memory);
   switch (lane.kind) {
     case LaneKind::Node: return node_readiness(context);
     case LaneKind::Raft: return raft_readiness(context);
@@ -51,10 +56,8 @@ Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
     case LaneKind::Corruption: return corruption_readiness(context);
     case LaneKind::Handler: {
       const HandlerLane* handler = context.memory.handlers.find(lane.no);
-      /// Go on only if the call is in flight. Shows `lane.no`.
-      if (handler == nullptr) {
-        return kBlocked;
-      }
+      /// Go on only if the call is in flight.
+      if (handler == nullptr) return kBlocked;
       return handler_readiness(context, *handler);
     }
     case LaneKind::StreamRecv:
@@ -64,6 +67,12 @@ Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
     case LaneKind::Timer: return kBlocked;
   }
   return kBlocked;
+}
+
+Readiness readiness_under_faults(const ConstContext& context, const LaneId& lane) {
+  /// Go on only if the process is not paused.
+  if (context.member.faults().paused) return kBlocked;
+  return after_failpoint_sleep(context, lane, lane_readiness(context, lane));
 }
 
 void run_lane(Context& context, const LaneId& lane) {
@@ -134,9 +143,8 @@ std::vector<LaneId> lanes(const Member& member) {
 Readiness readiness(const Member& member, const LaneId& lane) {
   const ConstContext context(member);
   const InjectedFaults& faults = member.faults();
-  if (faults.paused && !guards(false, "the process is not paused")) return kBlocked;
-  const Readiness ready = lane_readiness(context, lane);
-  return faults.sleeping.empty() ? ready : after_failpoint_sleep(context, lane, ready);
+  const bool has_faults = faults.paused || !faults.sleeping.empty();
+  return has_faults ? readiness_under_faults(context, lane) : lane_readiness(context, lane);
 }
 
 void run(Effects& effects, Member& member, const LaneId& lane) {
@@ -154,6 +162,7 @@ void run(Effects& effects, Member& member, const LaneId& lane) {
   if (were_readers_blocked != are_new_reads_blocked(context.memory)) touch_readers(context);
   if (!was_free || context.memory.batch_tx.free()) return;
   // This phase has taken the batch tx lock.
+  /// Bug #18810: after a failed defragmentation, there is no transaction behind it.
   if (context.has_bug(Bug::DefragFailureLeavesNilTx)) bug_use_nil_backend_tx(context);
   // Lanes that are waiting for the lock, to copy or send the file, are no longer ready.
   for (const std::uint64_t no : context.memory.waiting_for_batch_tx) context.touch_handler(no);

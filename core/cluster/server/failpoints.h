@@ -14,7 +14,7 @@ namespace orrery::server {
 
 class Member;
 
-// While this failpoint is set, a read takes two steps (lanes/handler/serve_read.h).
+// While this failpoint is set, a read takes two steps (lanes/handler/held_read.h).
 inline constexpr std::string_view kHeldReadPoint = "handler.read";
 bool holds_reads(const Member& member);
 

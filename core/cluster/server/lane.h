@@ -1,12 +1,28 @@
-// Defines lanes, Orrery's model of etcd's goroutines. A lane is an explicit state machine: a struct that holds its
-// next phase, a readiness function that says whether it can proceed, and a function that runs one phase. The
-// simulator chooses which ready lane runs next.
-// The main function of a lane such as raft_loop is one switch, with its cases in the order of execution. A case runs
-// its phase and returns the next, which the dispatcher stores. Other lanes may run, or the member may crash, at each
-// return, and nowhere else.
-// Readiness is a pure function of the member, so the same code can explain why a lane is blocked. A lane that waits
-// on several things, like a Go select, has one case for each, and each ready case is an enabled action. The lanes
-// themselves are in lanes/.
+// Lanes: goroutines that can be stopped, copied and resumed.
+//
+// A goroutine that waits for a lock or for the disk just stops in the middle of a function. The simulator has to copy
+// a whole cluster at such moments, in order to come back to them, and a stack cannot be copied. So each goroutine is
+// cut into phases, at the points where it may wait or be overtaken. Its local variables become the fields of a struct,
+// and one more field says which phase comes next:
+//
+//   a goroutine             the same as a lane
+//
+//   for {                   switch (lane.phase) {
+//     batch := <-queue        case Write:  // waits for a batch
+//     file.Write(batch)         file.write(take(queue));
+//                               return Sync;
+//     file.Sync()             case Sync:   // waits for the disk
+//   }                           file.sync();
+//                               return Write;
+//                           }
+//
+// So read a lane's main function from top to bottom, and take each `return` for "and then". A phase is atomic. Other
+// lanes may run, a message may arrive and the power may fail at each return, and nowhere else.
+//
+// A phase never blocks. What it waits for is tested beforehand, by the lane's readiness function, and the simulator
+// picks one of the lanes that are ready. Readiness changes nothing, so the debugger can call it too, to explain why a
+// lane is stuck. A lane that waits for several things, like a Go select, is ready as soon as one of them has happened.
+//
 //   from: etcd server; each lane's header names its goroutine
 #pragma once
 
@@ -25,12 +41,28 @@ struct Context;
 struct ConstContext;
 struct VolatileState;
 
+// Whether a lane can run, and from when. A lane that waits for a timer or for the disk is enabled, with a later `due`.
+struct Readiness {
+  bool enabled = false;
+  Nanos due;
+};
+
+constexpr Readiness kBlocked{};
+constexpr Readiness kReady{.enabled = true, .due = Nanos(0)};
+constexpr Readiness ready_at(Nanos due) {
+  return {.enabled = true, .due = due};
+}
+
+constexpr Readiness ready_if(bool condition) {
+  return condition ? kReady : kBlocked;
+}
+
 // The kinds of lane, each with its job and its header in lanes/. A put needs Handler, Raft and Apply.
 enum class LaneKind : std::uint8_t {
   Node,          // ticks Raft's clock: node_lane.h
   Raft,          // persists and sends Raft's output: raft_lane.h
   Apply,         // applies committed entries: apply_lane.h
-  Commit,        // commits the backend every 100 ms: backend_commit_lane.h
+  Commit,        // commits the backend every 100 ms: backend_commit.h
   Compact,       // deletes the records of old revisions: maintenance/compact_lane.h
   SyncWatchers,  // catches up unsynced watchers: watch/sync_lane.h
   SyncVictims,   // retries watchers whose channel was full: watch/victim_lane.h
@@ -58,6 +90,8 @@ constexpr std::size_t kFixedLanes = 17;  // the kinds before Handler exist once 
 
 std::string_view to_text(LaneKind kind);
 
+// -- How the simulator names and schedules lanes
+
 // The cases of the select in a stream's send loop (watch/stream_lanes.h). Digests fix their order.
 enum class SendCase : std::uint8_t { Event, Control, Response, Progress };
 constexpr std::uint8_t kSendCases = 4;
@@ -77,22 +111,6 @@ struct LaneId {
 std::string to_text(const LaneId& lane);
 // Names the select case of a stream's send loop, such as "control".
 std::string_view case_of(const LaneId& send_lane);
-
-// Whether a lane's case is enabled, and from when. A `due` of 0 means as soon as it became enabled.
-struct Readiness {
-  bool enabled = false;
-  Nanos due;
-};
-
-constexpr Readiness kBlocked{};
-constexpr Readiness kReady{.enabled = true, .due = Nanos(0)};
-constexpr Readiness ready_at(Nanos due) {
-  return {.enabled = true, .due = due};
-}
-
-constexpr Readiness ready_if(bool condition) {
-  return condition ? kReady : kBlocked;
-}
 
 // A lane case's position in the world's event queue.
 struct Slot {

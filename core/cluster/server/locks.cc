@@ -1,3 +1,5 @@
+// A lock that changes hands changes which lanes are ready. So the functions here also touch the handlers and streams
+// that may be waiting, which makes the simulator look at them again (Member::touch).
 #include "server/locks.h"
 
 #include "base/assert.h"
@@ -5,12 +7,12 @@
 
 namespace orrery::server {
 
-namespace {
-
-bool is_free(const ConstContext& /*context*/, const Lock& lock, std::string_view description) {
-  return guards(lock.free(), description,
-                {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
+void acquire(Lock& lock, LaneKind owner) {
+  check(lock.free(), "a lock is taken only when it is free");
+  lock.owner = owner;
 }
+
+namespace {
 
 void release(Lock& lock) {
   check(!lock.free(), "a lock is released only by its owner");
@@ -25,15 +27,12 @@ void touch_receivers(Context& context) {
 
 }  // namespace
 
-void acquire(Lock& lock, LaneKind owner) {
-  check(lock.free(), "a lock is taken only when it is free");
-  lock.owner = owner;
-}
-
 // -- The batch tx lock
 
 bool batch_tx_is_free(const ConstContext& context) {
-  return is_free(context, context.memory.batch_tx, "the batch tx lock is free");
+  const Lock& lock = context.memory.batch_tx;
+  /// True if the batch tx lock is free. Otherwise `lock.owner` has it.
+  return lock.free();
 }
 
 void release_batch_tx(Context& context) {
@@ -44,11 +43,12 @@ void release_batch_tx(Context& context) {
 BatchTx end_batch_tx(Context& context, bool forces_commit) {
   backend::Backend& backend = context.memory.backend;
   backend.end_tx();
-  if (context.memory.commit.next <= context.now()) {
-    context.memory.commit.next =
-        next_tick_after(context.now(), context.settings().store.commit_interval);
-  }
-  // The read buffer cannot record a deletion, so a batch that has one is committed at once.
+  // The commit lane does not tick while the batch is empty, so its timer may have to catch up.
+  Nanos& next_commit = context.memory.commit.next;
+  if (next_commit <= context.now())
+    next_commit = next_tick_after(context.now(), context.settings().store.commit_interval);
+
+  // Readers see the batch through a buffer that cannot record a deletion, so a batch that has one is committed at once.
   // differs: before 3.4.30 and 3.5.12, etcd leaves a deleted record, such as a revoked lease, to the next periodic
   //          commit. Orrery commits at once as any release, so it has none of the stale reads of those releases.
   // from: etcd batch_tx.go (batchTxBuffered.Unlock)
@@ -58,45 +58,12 @@ BatchTx end_batch_tx(Context& context, bool forces_commit) {
   return BatchTx::Released;
 }
 
-// -- The read tx lock and the store lock
-
-// The owner of the batch tx lock is the only lane that can commit.
-bool is_read_tx_locked(const VolatileState& memory) {
-  if (memory.batch_tx.owner == LaneKind::Apply) return memory.apply.commit.has_value();
-  if (memory.batch_tx.owner == LaneKind::Compact) return memory.compact.commit.has_value();
-  return !memory.batch_tx.free();
-}
-
-bool store_lock_is_free(const ConstContext& context) {
-  const std::uint64_t reads = context.memory.backend.open_reads();
-  return reads == 0 || guards(false, "no read transaction is open", {{"reads", reads}});
-}
-
-bool are_new_reads_blocked(const VolatileState& memory) {
-  return is_read_tx_locked(memory) ||
-         (memory.backend.has_open_reads() && needs_store_lock(memory.apply));
-}
-
-bool may_begin_read(const ConstContext& context) {
-  if (!context.has_correction(Correction::ReadersWaitForCommit)) return true;
-  if (!are_new_reads_blocked(context.memory)) return true;
-  if (is_read_tx_locked(context.memory))
-    return is_free(context, context.memory.batch_tx, "the read tx lock is free");
-  return guards(false, "the apply loop does not wait for the store lock");
-}
-
-void touch_readers(Context& context) {
-  if (!context.has_correction(Correction::ReadersWaitForCommit)) return;
-  for (const auto& [no, handler] : context.memory.handlers) {
-    if (reads_backend(handler)) context.touch_handler(no);
-  }
-  touch_receivers(context);
-}
-
 // -- The watch mutex
 
 bool watch_mutex_is_free(const ConstContext& context) {
-  return is_free(context, context.memory.watch_mutex, "the watch store's mutex is free");
+  const Lock& lock = context.memory.watch_mutex;
+  /// True if the watch store's mutex is free. Otherwise `lock.owner` has it.
+  return lock.free();
 }
 
 void acquire_watch_mutex(Context& context, LaneKind owner) {
@@ -106,6 +73,44 @@ void acquire_watch_mutex(Context& context, LaneKind owner) {
 
 void release_watch_mutex(Context& context) {
   release(context.memory.watch_mutex);
+  touch_receivers(context);
+}
+
+// -- The read tx lock and the store lock
+
+// It is held during a commit or a defragmentation, and only the owner of the batch tx lock can be doing either.
+bool is_read_tx_locked(const VolatileState& memory) {
+  if (memory.batch_tx.owner == LaneKind::Apply) return memory.apply.commit.has_value();
+  if (memory.batch_tx.owner == LaneKind::Compact) return memory.compact.commit.has_value();
+  return !memory.batch_tx.free();
+}
+
+bool store_lock_is_free(const ConstContext& context) {
+  const std::uint64_t reads = context.memory.backend.open_reads();
+  /// True if no read transaction is open.
+  return reads == 0;
+}
+
+bool are_new_reads_blocked(const VolatileState& memory) {
+  return is_read_tx_locked(memory) ||
+         (memory.backend.has_open_reads() && needs_store_lock(memory.apply));
+}
+
+bool may_begin_read(const ConstContext& context) {
+  if (!context.has_correction(Correction::ReadersWaitForCommit)) return true;
+  const VolatileState& memory = context.memory;
+  if (!are_new_reads_blocked(memory)) return true;
+  /// Go on only if the read tx lock is free. Otherwise `memory.batch_tx.owner` has it.
+  if (is_read_tx_locked(memory)) return false;
+  /// True if the apply loop does not wait for the store lock.
+  return !needs_store_lock(memory.apply);
+}
+
+void touch_readers(Context& context) {
+  if (!context.has_correction(Correction::ReadersWaitForCommit)) return;
+  for (const auto& [no, handler] : context.memory.handlers) {
+    if (reads_backend(handler)) context.touch_handler(no);
+  }
   touch_receivers(context);
 }
 

@@ -1,10 +1,16 @@
-// Member is one simulated etcd server. Start here to read the server.
+// The server: how a member turns Raft's log into a database. Start here.
 //
-// Raft only agrees on a log. The server turns that log into a database: it writes Raft's state to disk, applies
-// committed entries to the store, answers clients, and finds its place again after a crash. etcd does this with
-// goroutines, and most of its bugs lie in how they interleave. Here each goroutine is a lane (lane.h): an explicit
-// state machine whose phases are atomic. The simulator chooses which lane runs next, and may crash the member between
-// any two phases.
+// Raft gives every member the same log, and does nothing else. It never touches a disk, a socket or a key. The server
+// saves and sends what Raft asks for, executes the committed entries against the store, answers clients, and finds its
+// place again after a crash. In doing so it must keep four promises:
+// 1. A member acknowledges an entry, or grants a vote, only after its disk has it.
+// 2. A client gets the result of a write only after its entry is committed and applied.
+// 3. Every member applies every committed entry exactly once, across crashes, and with the same outcome.
+// 4. A linearizable read sees every write that was acknowledged before the read began.
+//
+// etcd divides the work among goroutines, and most of its bugs lie in how they interleave. Here each goroutine is a
+// lane (lane.h), which runs in short atomic phases. The simulator chooses which lane runs next, and may crash the
+// member between any two phases. These five lanes matter most:
 //
 //   client --> handler --propose--> Raft --Ready--> Raft lane --> WAL, peers
 //                ^  |                ^                  |
@@ -15,28 +21,22 @@
 //                                                       v
 //                                                backend's batch --commit lane--> bbolt file
 //
-// A member has a disk, which survives a crash, and a VolatileState, which does not. The disk holds the WAL, synced for
-// every batch of entries, Raft's snapshots, and the backend's bbolt file, synced every 100 ms, or earlier when
-// a record is erased or the batch is full.
-// - A put: its handler proposes it and waits. The Raft lane sends the entry to the followers and writes it to the WAL.
-//   Once a majority has it on disk, every member's apply lane writes it to the store and notifies the watchers, and the
-//   member that received the call answers it.
-// - A linearizable read: its handler waits for the read lane, which gets the leader's commit index confirmed by a
-//   majority and waits until that index is applied here. The handler then reads the local store. Nothing is written.
-// - A restart: the member loads its last snapshot and its backend, and replays the WAL. The consistent index, stored in
-//   the backend with the data, says which entries to skip.
+// Everything is written to disk twice. The write-ahead log (WAL) holds Raft's entries. It is cheap to append to, so it
+// is synced before anybody is answered. The backend holds the result of applying them, in the B+tree of a library named
+// bbolt. A tree is costly to sync, so its changes gather in a batch in memory, which is committed every 100 ms. A crash
+// loses that batch, and the restart makes up for it from the WAL. The consistent index, which the backend stores with
+// its data, names the last entry that it already has.
 //
-// The server must keep four promises:
-// 1. A member tells no peer about a vote or an entry before its WAL has it, except that a leader may send new entries.
-// 2. A client gets a write's response only after the entry is committed and applied.
-// 3. Every member applies every committed entry exactly once, across crashes, and with the same outcome.
-// 4. A linearizable read sees every write that was acknowledged before it began.
+// Read lane.h next, and then follow a request:
+// - A put: lanes/handler/write_call.cc, lanes/raft_lane.h and .cc, lanes/apply_lane.h and .cc, consistent_index.h.
+// - A linearizable read: lanes/read_lane.h and .cc, lanes/handler/serve_read.cc.
+// - A restart: restart.cc, recover.cc.
+// volatile_state.h lists all that a member has in memory, and locks.h its locks. The rest can wait.
 //
-// Read lane.h, volatile_state.h and locks.h first. ../README.md lists the files of a put, a read and four other paths.
-// Each lane's source opens with its main function, which has one case for each phase. On a first reading, skip bugs.h
-// and every `if` that begins with has_bug, which reproduces a historical bug of etcd and is normally false;
-// `if (!has_bug` holds correct code that a bug omits. release_does marks where releases differ, and rule marks a line
-// that users can switch off to see what it prevents. Read has_correction as true.
+// A few marks in the code are for the debugger. A comment with three slashes says a condition in the words that it
+// shows. follows(RULE) is true, and by_rule(RULE, condition) is just the condition, unless a user has switched that
+// safety rule off to see what it prevents. has_bug() is false, unless a user has asked for one of etcd's historical
+// bugs. release_does() marks where etcd's releases differ, and has_correction() is true except in old saved runs.
 //
 //   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go
@@ -68,6 +68,7 @@ namespace orrery::server {
 enum class Status : std::uint8_t { Down, Running, Panicked };
 std::string_view to_text(Status status);
 
+// One simulated etcd server: a disk, which survives a crash, and its memory, which does not.
 class Member {
  public:
   Member() = default;
@@ -85,10 +86,9 @@ class Member {
   const std::string& panic_text() const { return panic_text_.message; }
   StopReason stop_reason() const { return stop_reason_; }
 
-  // The disk survives a crash.
   const disk::Disk& disk() const { return disk_; }
   disk::Disk& edit_disk() { return disk_; }
-  // Memory does not, and is meaningful only while up().
+  // Its memory, which is meaningful only while up().
   const VolatileState& running() const { return running_; }
   VolatileState& edit_running() { return running_; }
 
@@ -180,6 +180,25 @@ class Member {
   friend bool operator==(const Member&, const Member&) = default;
 };
 
+// Two things happen to a running member: a packet arrives, or a lane runs one phase.
+
+// -- receive.cc
+
+// Hands a packet to a running member, which handles it, answers it with an error, or drops it.
+void deliver(Effects& effects, Member& member, const Packet& packet);
+
+// -- dispatch.cc
+
+// Returns the member's lanes, with one entry for each case of a lane that waits for several things.
+std::vector<LaneId> lanes(const Member& member);
+// Returns whether and from when the lane can run. It changes nothing.
+Readiness readiness(const Member& member, const LaneId& lane);
+// Runs one phase of the lane.
+// requires: readiness(...).enabled
+void run(Effects& effects, Member& member, const LaneId& lane);
+// Names the lane's next phase: "wal-sync", "commit: write-meta", "idle".
+std::string position_of(const Member& member, const LaneId& lane);
+
 // -- bootstrap.cc
 
 // Creates the data directory of one of a new cluster's initial members, and starts the member.
@@ -217,23 +236,6 @@ void exit_cleanly(Effects& effects, Member& member);
 Result<disk::Disk> close(Member member, const Settings& settings);
 // Stops the member, and gives it another disk and the identity in `plan`.
 void install(Member& member, disk::Disk disk, ClusterPlan plan);
-
-// -- receive.cc
-
-// Hands a packet to a running member, which handles it, answers it with an error, or drops it.
-void deliver(Effects& effects, Member& member, const Packet& packet);
-
-// -- dispatch.cc
-
-// Returns the member's lanes, with one entry for each case of a lane that waits for several things.
-std::vector<LaneId> lanes(const Member& member);
-// Returns whether and from when the lane can run. It changes nothing.
-Readiness readiness(const Member& member, const LaneId& lane);
-// Runs one phase of the lane.
-// requires: readiness(...).enabled
-void run(Effects& effects, Member& member, const LaneId& lane);
-// Names the lane's next phase: "wal-sync", "commit: write-meta", "idle".
-std::string position_of(const Member& member, const LaneId& lane);
 
 // -- lanes/snapshots/snapshot_send.cc
 

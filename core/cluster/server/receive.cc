@@ -1,5 +1,6 @@
-// Hands each arriving packet to the code that handles it. A call starts a handler lane, and a new watch stream its two
-// lanes.
+// The way into a member. receive(), at the end, hands each arriving packet to the code that handles it. A peer's
+// message goes straight into Raft. A call only starts a handler lane, and a new watch stream its two lanes, which the
+// simulator then runs like any other.
 //   from: etcd server/etcdserver/server.go (Process), v3_server.go
 #include <utility>
 
@@ -11,6 +12,8 @@
 namespace orrery::server {
 namespace {
 
+// -- A call
+
 void on_call(Context& context, const Packet& packet, const CallRequest& request) {
   const std::uint64_t no = context.memory.next_handler++;
   HandlerLane handler;
@@ -20,10 +23,12 @@ void on_call(Context& context, const Packet& packet, const CallRequest& request)
   handler.token = request.token;
   if (request.timeout != Nanos(0))
     handler.client_deadline = context.now() + request.timeout.value();
+  // While the port is closed, the call waits for as long as its client keeps trying to connect.
   if (!context.memory.client_port.is_open && handler.is_of_client()) {
     handler.deadline = handler.client_deadline.value_or(
         context.now() + context.settings().calls.client_timeout.value());
   }
+  // A token that another member has issued is unknown here until the entry of that login is applied.
   const auto issued_at = auth::token_index(request.token);
   if (issued_at && Index(*issued_at) > context.memory.applied) {
     context.memory.waiting_for_apply.push_back(no);
@@ -31,6 +36,8 @@ void on_call(Context& context, const Packet& packet, const CallRequest& request)
   context.memory.handlers.put(no, std::move(handler));
   context.touch_handler(no);
 }
+
+// -- A request on a watch stream
 
 // The first stream of a client opens its connection.
 void open_connection(Context& context, std::uint32_t client, const WatchCall& call) {
@@ -53,34 +60,40 @@ std::optional<Errc> stream_refusal(const Context& context, const WatchCall& call
   return std::nullopt;
 }
 
+// Returns the member's number for the new stream.
+std::uint64_t open_watch_stream(Context& context, const Address& client, const WatchCall& call) {
+  VolatileState& memory = context.memory;
+  const std::uint64_t no = memory.next_stream++;
+  memory.stream_numbers.put({client, call.stream}, no);
+  StreamLane lane;
+  lane.client = client;
+  lane.client_stream = call.stream;
+  lane.token = call.token;
+  lane.needs_leader = call.needs_leader;
+  lane.stream.id = watch::StreamId(no);
+  open_progress_ticker(context, lane);
+  memory.streams.put(no, std::move(lane));
+  memory.watches.open_stream(watch::StreamId(no));
+  memory.connections.edit(client.no)->open(call.stream);
+  return no;
+}
+
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
   VolatileState& memory = context.memory;
-  const std::pair key{packet.from, call.stream};
-  const std::uint64_t* known = memory.stream_numbers.find(key);
+  const std::uint64_t* known = memory.stream_numbers.find(std::pair{packet.from, call.stream});
   const std::optional<Errc> refusal =
       known == nullptr ? stream_refusal(context, call) : std::nullopt;
   if (refusal) return send_stream_error(context, packet.from, call.stream, *refusal);
   open_connection(context, packet.from.no, call);
-  std::uint64_t no = known == nullptr ? 0 : *known;
-  if (known == nullptr) {
-    no = memory.next_stream++;
-    memory.stream_numbers.put(key, no);
-    StreamLane lane;
-    lane.client = packet.from;
-    lane.client_stream = call.stream;
-    lane.token = call.token;
-    lane.needs_leader = call.needs_leader;
-    lane.stream.id = watch::StreamId(no);
-    open_progress_ticker(context, lane);
-    memory.streams.put(no, std::move(lane));
-    memory.watches.open_stream(watch::StreamId(no));
-    memory.connections.edit(packet.from.no)->open(call.stream);
-  }
+  const std::uint64_t no =
+      known != nullptr ? *known : open_watch_stream(context, packet.from, call);
   if (memory.streams.find(no)->closing) return;
   memory.streams.edit(no)->inbox.push_back(call.request);
   memory.waiting_streams.put(no, true);
   context.member.touch_stream(no);
 }
+
+// -- Any packet
 
 void receive(Context& context, const Packet& packet) {
   if (const auto* message = get_if<raftpb::Message>(&packet.payload)) {

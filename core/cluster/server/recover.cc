@@ -8,15 +8,28 @@
 #include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/v2_store.h"
+#include "server/start_checks.h"
+#include "server/zombie_members.h"
 
 namespace orrery::server {
 
+// -- The file, and its place in the log
+
 namespace {
 
-Sequence<Blob> blocks_of(const disk::Disk& disk, std::string_view path, std::uint64_t size);
-std::uint64_t meta_number(const backend::Backend& backend, BytesView key);
-lease::LessorRules lease_rules(const Context& context);
-auth::AuthRules auth_rules(const Context& context);
+Sequence<Blob> blocks_of(const disk::Disk& disk, std::string_view path, std::uint64_t size) {
+  Sequence<Blob> out;
+  for (std::uint64_t number = 0; number * disk::kBlockBytes < size; ++number) {
+    const auto block = disk.block(path, number);
+    out.push_back(block ? *block : Blob());
+  }
+  return out;
+}
+
+std::uint64_t meta_number(const backend::Backend& backend, BytesView key) {
+  const auto value = backend.get(backend::View::Batch, backend::Bucket::Meta, key);
+  return value ? from_big_endian(value->view()).value_or(0) : 0;
+}
 
 }  // namespace
 
@@ -45,11 +58,38 @@ void recover_position(VolatileState& memory, const raftpb::Snapshot& snapshot) {
   memory.memory_snapshot = snapshot.index;
 }
 
+// -- Leases and keys
+
+namespace {
+
+lease::LessorRules lease_rules(const Context& context) {
+  const LeaseSettings& settings = context.settings().leases;
+  const std::int64_t election = context.settings().raft.election_timeout().value();
+  const bool persists =
+      context.behavior().persists_checkpoints.value_or(settings.keeps_checkpoints);
+  // A lease must outlast an election, so the shortest is one and a half election timeouts, in whole seconds.
+  lease::LessorRules rules{.min_ttl = (3 * election / 2 + 999'999'999) / 1'000'000'000,
+                           .revoke_rate = settings.revoke_rate,
+                           .retry = settings.retry,
+                           .checkpoints = settings.checkpoints,
+                           .checkpoint_interval = settings.checkpoint_interval,
+                           .persist_checkpoints = settings.checkpoints && persists,
+                           .bugs = context.behavior().bugs};
+  if (!context.has_correction(Correction::RenewalsKeepForeignCheckpoints))
+    rules.old_always_clears = true;
+  if (!context.has_correction(Correction::CheckpointsPersistByClusterVersion)) return rules;
+  rules.reads_checkpoints = true;
+  return rules;
+}
+
+}  // namespace
+
 void recover_lessor(const Context& context, const backend::Backend& backend) {
   context.memory.lessor = lease::Lessor(lease_rules(context));
   must(context.effects, context.memory.lessor.restore(backend), "restore leases");
 }
 
+// The store reads all its records, oldest first, to rebuild the key index. That is what makes a restart slow.
 void recover_store(const Context& context) {
   VolatileState& memory = context.memory;
   auto restored = must(context.effects, memory.store.restore(memory.backend), "restore store");
@@ -60,11 +100,33 @@ void recover_store(const Context& context) {
     if (memory.lessor.find(lease) != nullptr) memory.lessor.attach(key, lease);
   }
   if (!restored.resume) return;
-  // etcd schedules the compaction again, which rewrites and commits its scheduled revision.
+  // The crash has interrupted a compaction. etcd schedules it again, which rewrites and commits its scheduled revision.
   memory.compact.jobs.push_back(
       {.revision = restored.resume->revision, .waiter = 0, .job = *restored.resume});
   memory.backend.end_tx();
 }
+
+// -- Users and alarms
+
+std::int64_t token_ttl_of(const Context& context) {
+  const UserSettings& users = context.settings().users;
+  if (!users.jwt_tokens) return users.token_ttl;
+  if (!context.has_correction(Correction::JwtsHaveOwnTtl)) return users.token_ttl;
+  return users.jwt_ttl;
+}
+
+namespace {
+
+auth::AuthRules auth_rules(const Context& context) {
+  const Settings& settings = context.settings();
+  auth::AuthRules rules{.jwt = settings.users.jwt_tokens,
+                        .token_ttl = token_ttl_of(context),
+                        .jwt_key = auth::world_jwt_key(context.member.plan().cluster_id)};
+  if (!context.release_does(Change::EmptyPermissionRangeIsRejected)) rules.checks_ranges = false;
+  return rules;
+}
+
+}  // namespace
 
 void recover_auth(const Context& context) {
   auth::SimpleTokens tokens = context.memory.auth.tokens();
@@ -75,16 +137,14 @@ void recover_auth(const Context& context) {
   context.memory.auth.keep_tokens(std::move(tokens));
 }
 
-std::int64_t token_ttl_of(const Context& context) {
-  const UserSettings& users = context.settings().users;
-  if (!users.jwt_tokens) return users.token_ttl;
-  if (!context.has_correction(Correction::JwtsHaveOwnTtl)) return users.token_ttl;
-  return users.jwt_ttl;
-}
-
 void recover_alarms(const Context& context) {
   must(context.effects, context.memory.alarms.restore(context.memory.backend), "restore alarms");
 }
+
+// -- Members
+//
+// A member has two lists of them. The backend's is as new as the consistent index, so during a replay it is ahead of
+// the log. The other, which etcd keeps in its v2 store, is saved in snapshots and follows the replay.
 
 void recover_membership(const Context& context) {
   VolatileState& memory = context.memory;
@@ -147,48 +207,48 @@ std::vector<rpc::Member> initial_members(const ClusterPlan& plan) {
 
 namespace {
 
-Sequence<Blob> blocks_of(const disk::Disk& disk, std::string_view path, std::uint64_t size) {
-  Sequence<Blob> out;
-  for (std::uint64_t number = 0; number * disk::kBlockBytes < size; ++number) {
-    const auto block = disk.block(path, number);
-    out.push_back(block ? *block : Blob());
+// Configuration changes in the log are validated again, against the membership at the start of the log.
+void recover_v2_members(const Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
+  VolatileState& memory = context.memory;
+  if (snapshot) {
+    memory.v2_members = members_in_snapshot(context, *snapshot).value_or(memory.membership);
+    return;
   }
-  return out;
+  for (const rpc::Member& one : initial_members(context.member.plan())) {
+    memory.v2_members.restore_member(one);
+  }
 }
 
-std::uint64_t meta_number(const backend::Backend& backend, BytesView key) {
-  const auto value = backend.get(backend::View::Batch, backend::Bucket::Meta, key);
-  return value ? from_big_endian(value->view()).value_or(0) : 0;
+// Takes learner status from the log, because the stored records may be wrong (etcd #19557).
+void take_learners_from_v2_store(VolatileState& memory) {
+  std::vector<rpc::Member> members = memory.membership.list();
+  for (rpc::Member& one : members) {
+    if (memory.v2_members.find(one.id) == nullptr) continue;
+    one.is_learner = memory.v2_members.is_learner(one.id);
+    memory.membership.restore_member(one);
+  }
 }
 
-lease::LessorRules lease_rules(const Context& context) {
-  const LeaseSettings& settings = context.settings().leases;
-  const std::int64_t election = context.settings().raft.election_timeout().value();
-  const bool persists =
-      context.behavior().persists_checkpoints.value_or(settings.keeps_checkpoints);
-  lease::LessorRules rules{.min_ttl = (3 * election / 2 + 999'999'999) / 1'000'000'000,
-                           .revoke_rate = settings.revoke_rate,
-                           .retry = settings.retry,
-                           .checkpoints = settings.checkpoints,
-                           .checkpoint_interval = settings.checkpoint_interval,
-                           .persist_checkpoints = settings.checkpoints && persists,
-                           .bugs = context.behavior().bugs};
-  if (!context.has_correction(Correction::RenewalsKeepForeignCheckpoints))
-    rules.old_always_clears = true;
-  if (!context.has_correction(Correction::CheckpointsPersistByClusterVersion)) return rules;
-  rules.reads_checkpoints = true;
-  return rules;
-}
-
-auth::AuthRules auth_rules(const Context& context) {
-  const Settings& settings = context.settings();
-  auth::AuthRules rules{.jwt = settings.users.jwt_tokens,
-                        .token_ttl = token_ttl_of(context),
-                        .jwt_key = auth::world_jwt_key(context.member.plan().cluster_id)};
-  if (!context.release_does(Change::EmptyPermissionRangeIsRejected)) rules.checks_ranges = false;
-  return rules;
+// Without a snapshot, the v2 store gets its members from the log, and they are checked as it is replayed.
+void check_peers(const Context& context, bool has_snapshot) {
+  const Membership* peers = &context.memory.membership;
+  if (context.release_does(Change::MembersComeFromV2Store)) {
+    if (!has_snapshot) return;
+    peers = &context.memory.v2_members;
+  }
+  for (const auto& [id, peer] : peers->members()) check_peer_urls(context, peer);
 }
 
 }  // namespace
+
+void reconcile_member_lists(Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
+  VolatileState& memory = context.memory;
+  recover_v2_members(context, snapshot);
+  if (snapshot && repairs_learners_at_start(context)) repair_learner_records(context);
+  check_may_restart(context);
+  check_peers(context, snapshot.has_value());
+  if (context.release_does(Change::LearnersComeFromV2Store)) take_learners_from_v2_store(memory);
+  if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
+}
 
 }  // namespace orrery::server

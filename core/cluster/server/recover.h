@@ -1,5 +1,10 @@
-// Rebuilds a member's memory from its backend's records, at a restart and after installing a snapshot. Each function
-// panics the member if they are damaged. Internal to the server.
+// Rebuilds a member's memory from its backend, at a restart (restart.cc) and after installing a leader's snapshot.
+//
+// The backend stores only plain records. Whatever makes them fast to use is derived, and lives in memory: the index
+// from keys to revisions, the keys of each lease, and each user's merged permissions. These functions derive it all
+// again. The result must be exactly what a member that never stopped has, or the two will apply the next entry
+// differently. Each function panics the member if the records are damaged. Internal to the server.
+//
 //   also in: bootstrap.cc (recreate_empty_backend), restart.cc (choose_behavior)
 //   from: etcd server/etcdserver/server.go (NewServer, applySnapshot), bootstrap.go
 #pragma once
@@ -30,6 +35,8 @@ void recover_store(const Context& context);
 void recover_alarms(const Context& context);
 void recover_auth(const Context& context);
 void recover_membership(const Context& context);
+// Only at a restart: rebuilds the member list as of the snapshot, and settles its differences with the backend's.
+void reconcile_member_lists(Context& context, const std::optional<raftpb::Snapshot>& snapshot);
 // Returns the member list at the snapshot's index, or nothing if the snapshot has no v2 store.
 std::optional<Membership> members_in_snapshot(const Context& context,
                                               const raftpb::Snapshot& snapshot);

@@ -1,4 +1,9 @@
-// Implements the ways in which a member's process ends: a crash, a panic, a clean shutdown and a replaced disk.
+// The ways in which a member's process ends. All erase its memory, and they differ in what the disk keeps:
+// - A crash is a power failure. What was synced survives, and any part of the rest.
+// - A panic ends only the process. The kernel still has its unsynced writes.
+// - A clean shutdown hands over the leadership, syncs the WAL and commits the backend. That shortens the outage, but
+//   nothing depends on it: the restart is the same in all three cases.
+//
 //   from: etcd server/etcdserver/server.go (Stop, Cleanup)
 #include <optional>
 #include <utility>

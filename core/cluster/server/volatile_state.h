@@ -27,7 +27,7 @@
 #include "server/http2.h"
 #include "server/lane.h"
 #include "server/lanes/apply_lane.h"
-#include "server/lanes/backend_commit_lane.h"
+#include "server/lanes/backend_commit.h"
 #include "server/lanes/handler_lane.h"
 #include "server/lanes/maintenance/compact_lane.h"
 #include "server/lanes/maintenance/compactor_lane.h"

@@ -30,11 +30,11 @@
 // The code below violates one of them. Find the bug and fix it.
 //
 // Grade it with: orrery grade 18 save_index.cc
-#include "server/lanes/apply/save_index.h"
+#include "server/consistent_index.h"
 
 namespace orrery::server {
 
-bool must_save_index(const EndingEntry& entry, const switches::BugSet& /*bugs*/) {
+bool must_save_index(const EndingEntry& entry) {
   return entry.changed_keys > 0;
 }
 

@@ -111,6 +111,15 @@ inline std::size_t rows(const backend::Backend& backend, backend::Bucket bucket)
   return backend.range(backend::View::Batch, bucket, "", "", 0, [](BytesView, BytesView) {});
 }
 
+// The last index that a crash at this moment would leave in the log.
+inline Index durable_last(const World& world, std::uint32_t no) {
+  World copy = world;
+  (void)copy.perform(sim::Crash{.member = no, .survivors = {}});
+  disk::Disk disk = copy.member(no).disk();
+  const auto log = wal::open_repairing(disk, "member/wal", {});
+  return log->entries.back().index;
+}
+
 // The file after a crash at this very moment that keeps only what was synced.
 inline backend::Backend file_after_crash(const World& world, std::uint32_t no) {
   World copy = world;

@@ -11,7 +11,6 @@ namespace orrery::server {
 namespace {
 
 using namespace testing;
-using RaftPhase = RaftLane::Phase;
 
 bool raft_at(const World& world, std::uint32_t no, RaftPhase phase) {
   return memory(world, no).raft_lane.phase == phase;
@@ -21,15 +20,6 @@ std::size_t in_flight(const World& world, std::uint32_t from, std::uint32_t to, 
   const auto* state = world.network().channels().find(
       sim::ChannelId{member_address(from), member_address(to), channel});
   return state == nullptr ? 0 : state->queue.size();
-}
-
-// The last index that a crash at this moment would leave in the log.
-Index durable_last(const World& world, std::uint32_t no) {
-  World copy = world;
-  (void)copy.perform(sim::Crash{.member = no, .survivors = {}});
-  disk::Disk disk = copy.member(no).disk();
-  const auto log = wal::open_repairing(disk, "member/wal", {});
-  return log->entries.back().index;
 }
 
 TEST(RaftLane, ALeaderSendsAppendsBeforeWritingItsOwnWal) {

@@ -48,6 +48,54 @@ void run_until_backend_is_saved(World& world) {
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).backend.pending() == 0; }));
 }
 
+TEST(WorkedExamples, AnEntryIsSavedAndCommitted) {
+  World world = elected();
+  const std::uint32_t leader = leader_of(world);
+  const std::uint32_t follower = leader % 3 + 1;
+  for (const std::uint32_t no : {1U, 2U, 3U}) hold(world, lane(no, LaneKind::Raft));
+  ASSERT_TRUE(world.perform(put("a", "1", 1, leader)));
+  ASSERT_TRUE(
+      run_until(world, [&](const World& w) { return memory(w, leader).waiters.size() == 1; }));
+  const Index entry = memory(world, leader).raft.log().last_index();
+
+  ExampleTable table{
+      {"", "leader's log", "disk", "follower's log", "disk", "copies counted", "commit index"}};
+  const auto copies = [&](const World& w) {
+    std::int64_t count = 0;
+    for (const auto& [id, progress] : *memory(w, leader).raft.progress())
+      count += progress.match == entry ? 1 : 0;
+    return count;
+  };
+  const auto add = [&](const char* after) {
+    const raft::Log& log = memory(world, leader).raft.log();
+    table.push_back({after, cell(log.last_index()), cell(durable_last(world, leader)),
+                     cell(memory(world, follower).raft.log().last_index()),
+                     cell(durable_last(world, follower)), cell(copies(world)),
+                     cell(log.committed())});
+  };
+  const auto run_up_to = [&](std::uint32_t no, RaftPhase next) {
+    ASSERT_TRUE(world.perform(lane(no, LaneKind::Raft)));
+    ASSERT_TRUE(step_until(world, lane(no, LaneKind::Raft),
+                           [&](const VolatileState& now) { return now.raft_lane.phase == next; }));
+  };
+  add("the put is proposed");
+  run_up_to(leader, RaftPhase::WalWrite);
+  ASSERT_TRUE(run_until(
+      world, [&](const World& w) { return memory(w, follower).raft.log().last_index() == entry; }));
+  add("the leader's message arrives");
+  run_up_to(leader, RaftPhase::Append);
+  add("the leader syncs");
+  run_up_to(leader, RaftPhase::TakeReady);
+  add("the leader advances");
+  run_up_to(follower, RaftPhase::Append);
+  add("the follower syncs");
+  run_up_to(follower, RaftPhase::TakeReady);
+  ASSERT_TRUE(run_until(world, [&](const World& w) { return copies(w) == 2; }));
+  add("its reply arrives");
+
+  expect_table_in("server/lanes/raft_lane.h", table);
+}
+
 TEST(WorkedExamples, APut) {
   World world = alone();
   ASSERT_TRUE(world.perform(sim::testing::watch("a", 0, "w1", 2)));

@@ -33,7 +33,7 @@ TEST(BugListings, IncludeTheFunctionsThatHideTheFault) {
   std::vector<std::string> functions;
   functions.reserve(story.listings().size());
   for (const FigureListing& one : story.listings()) functions.push_back(one.function);
-  EXPECT_THAT(functions, testing::ElementsAre("plan_request", "bug_strip_ranges"));
+  EXPECT_THAT(functions, testing::ElementsAre("decode_and_plan", "bug_strip_ranges"));
 }
 
 TEST(BugDrawings, ShowWhatIsMissing) {

@@ -15,7 +15,7 @@ void expect_plain(const std::string& label) {
   for (const char* name : {"take-ready", "take-tx", "wal-sync", "general#", "append#", "calls#",
                            " mend ", " piece", "_0", "sched=", "services0"})
     EXPECT_FALSE(script::has(lead, name)) << label;
-  EXPECT_FALSE(script::has(label, "owner lane")) << label;
+  EXPECT_FALSE(script::has(label, ".owner")) << label;
 }
 
 TEST(PlainTerms, NoViewLeadsWithAnInternalName) {

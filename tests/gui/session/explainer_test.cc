@@ -154,7 +154,7 @@ TEST_F(WhyInTheWindow, Bug11651OpensAtItsHarmAndWhyMarksItsLine) {
 
   click("why", "Faulty line");
 
-  EXPECT_THAT(shown("source"), ContainsRegex("save_index.cc:[0-9]+ is the bug"));
+  EXPECT_THAT(shown("source"), ContainsRegex("consistent_index.cc:[0-9]+ is the bug"));
   EXPECT_THAT(shown("source"), HasSubstr("etcd #11651"));
 }
 
@@ -188,7 +188,7 @@ TEST_F(WhyInTheWindow, TheChosenLinkIsWrittenOutInASmallPanel) {
 TEST_F(WhyInTheWindow, SearchingForAnIssueNumberFindsTheLineOfItsBug) {
   for (const char* query : {"11651", "#11651"}) {
     ASSERT_FALSE(scene::find_bug_lines(query).empty()) << query;
-    EXPECT_THAT(scene::find_bug_lines(query).front().label, HasSubstr("save_index.cc"));
+    EXPECT_THAT(scene::find_bug_lines(query).front().label, HasSubstr("consistent_index.cc"));
   }
   EXPECT_TRUE(scene::find_bug_lines("12").empty());
   source_.apply("source", "lookup 19179", on_.interpreter(), on_.runs());

@@ -293,7 +293,7 @@ TEST(AnswerForm, AnAnswerOfAnotherKindIsMalformedAndAWrongOneIsNot) {
 TEST(FaultyLine, ABugsNameLeadsToTheLineThatTestsIt) {
   const script::Interpreter run;
   EXPECT_THAT(find_faulty_line(run, "auth_ops_skip_ci_save").value_or(""),
-              testing::StartsWith("save_index.cc:"));
+              testing::StartsWith("consistent_index.cc:"));
   EXPECT_THAT(find_faulty_line(run, "mvcc_restore_ignores_lone_tombstone").value_or(""),
               testing::StartsWith("restore_index.cc:"));
   EXPECT_FALSE(find_faulty_line(run, "no_such_thing"));

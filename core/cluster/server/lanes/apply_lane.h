@@ -1,22 +1,29 @@
-// The apply lane applies committed entries to the store, in order, and then answers the clients that wait for them. A
-// client is answered no earlier, because an entry that is only proposed may still be overwritten.
+// The apply lane is the replicated state machine. It executes the committed entries, one at a time and in the order of
+// the log, and is the only code that ever changes a key. Equal logs then give equal stores, provided that each entry
+// takes effect exactly once, and that its effect depends on nothing but the entry and the store.
 //
-//   Begin -> TakeTx -> Change -> Notify -> SendWatch -> End -> [Commit] -> Applied -> Wake
-//     |                   |                              ^                    ^
-//     |                   +------ no key changed --------+                    |
-//     +------------------- refused, empty or already applied -----------------+
+// The store never overwrites. It counts its writes, calls the count the revision, and keeps each change as a new record
+// under its revision (mvcc/store.h). Readers see only what is at or below the current revision. So an entry can write
+// its records one by one, and then reveal them all at once by advancing that number.
 //
-//   Begin      skip the entry if the backend has it (../consistent_index.h); else decode, authorize and plan it
-//   TakeTx     take the batch tx lock, and advance the consistent index
-//   Change     make one change (one record); repeats
-//   Notify     take the watch mutex and find the synced watchers; with none, End follows in the same phase
-//   SendWatch  send to one watcher's channel; repeats
-//   End        advance the store's revision, which makes the changes visible, and release both locks
-//   Commit     commit the backend (backend_commit.h), if the batch is full or the entry requires it
-//   Applied    set the applied index, whatever the outcome
-//   Wake       hand the response to the handler, if it waits on this member
+// Here is what the lane does for each entry, with its phases on the left:
 //
-// Example: a client watches a, and `put a 1` is committed as entry 3. The state after each phase is:
+//   Begin      if the backend already has the entry, go to Applied
+//              decode it and plan its changes; if it must be refused, go to Applied
+//   TakeTx     lock the backend's batch, and make this entry the consistent index
+//   Change     for each change, write a record into the batch
+//   Notify     lock the watchers, and find those of the changed keys
+//   SendWatch  for each of them, queue the events
+//   End        advance the revision, and release both locks
+//   Commit     only if the batch is full or the entry requires it, commit the batch before releasing its lock
+//   Applied    make this entry the applied index
+//   Wake       if the entry's handler waits on this member, give it the result
+//
+// The two indexes are easy to confuse. The consistent index is the last entry whose changes the backend has. It is
+// saved with them, and tells a restart which entries to skip (../consistent_index.h). The applied index is the last
+// entry that this lane has finished, whatever the outcome. It is only in memory, and linearizable reads wait for it.
+//
+// Example: a client watches a, and `put a 1` is committed as entry 3 of a cluster of one. After each phase we have:
 //
 //                 consistent index  revision  a is readable  locks held       applied  index on disk
 //   begin         2                 1         no             none             2        0
@@ -29,12 +36,13 @@
 //   wake          3                 2         yes            none             3        0
 //   100 ms later  3                 2         yes            none             3        3
 //
-// The client has its answer before the backend has anything on disk. That is safe, because the WAL has the entry.
+// The client has its answer before the backend has anything on disk (backend_commit.h). That is safe, because a
+// majority has the entry in its WAL, and a member that crashes now will apply it again.
 //
-// The Raft lane hands over entries in jobs, one for each Ready. Between jobs the lane also installs, takes and sends
-// snapshots, in the phases that apply/apply_snapshots.cc describes.
+// apply_lane.cc has the loop, and apply/apply_plan.cc the planning in Begin. A put needs nothing else of apply/, which
+// has the entries about leases, users and members, and the snapshots that this lane installs, takes and sends.
 //
-//   also in: apply/
+//   also in: apply/, ../lane.cc
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 
@@ -64,8 +72,8 @@ namespace orrery::server {
 
 // What the Raft lane hands to the apply lane: the committed part of one Ready.
 struct ApplyJob {
-  std::uint64_t no = 0;
-  raftpb::Snapshot snapshot;  // to be installed before the entries; empty = none
+  std::uint64_t no = 0;       // jobs are numbered from 1
+  raftpb::Snapshot snapshot;  // to be installed before the entries; nearly always empty
   std::vector<raftpb::Entry> entries;
 
   ORRERY_FIELDS(no, snapshot, entries);
@@ -83,7 +91,7 @@ struct ApplyLane {
     Commit,
     Applied,
     Wake,
-    // between jobs
+    // These deal with snapshots, between two jobs (apply/apply_snapshots.cc).
     Install,
     Decide,
     CommitFirst,
@@ -92,30 +100,39 @@ struct ApplyLane {
     Merge
   };
   Phase phase = Phase::Begin;
-  Sequence<CopyOnWrite<ApplyJob>> jobs;  // the front is being applied
-  std::uint64_t next_entry = 0;          // within the front job
-  std::uint64_t jobs_taken = 0;          // number of the newest job handed over
-  std::uint64_t jobs_done = 0;           // number of the newest job finished
-  std::uint64_t installed_job = 0;       // number of the newest job whose snapshot was installed
-  // -- the current entry
-  std::uint64_t request_id = 0;  // 0 = no request (a leader's first entry)
-  // What the Change phase does: run the operations of `txn`, delete one key of a revoked lease, or apply all of a
-  // Lease, Auth, Cluster or Maintenance request.
-  enum class Work : std::uint8_t { Operations, Revocation, Whole };
-  Work work = Work::Operations;
-  rpc::InternalRequest request;  // set for Revocation, Whole and a compaction
-  Sequence<Blob> keys;           // in a Revocation, the keys that are still to be deleted
-  bool schedules_compaction = false;
-  bool over_quota = false;    // the entry is still applied, but answered with NoSpace
-  bool force_commit = false;  // commit the backend before releasing the lock
-  mvcc::TxnCursor txn;
-  watch::NotifyPlan notify;
-  std::optional<Error> error;
+
+  // -- The queue from the Raft lane
+  Sequence<CopyOnWrite<ApplyJob>> jobs;  // the front one is being applied
+  std::uint64_t next_entry = 0;          // the position of the current entry in that job
+  std::uint64_t jobs_taken = 0;          // the number of the newest job that was handed over
+  std::uint64_t jobs_done = 0;           // and of the newest that is finished
+
+  // -- The current entry
+  std::uint64_t request_id = 0;  // by which its handler is found; 0 if it holds no request
+  mvcc::TxnCursor txn;           // its plan, and the changes made so far
+  watch::NotifyPlan notify;      // the watchers that are still to be told
   rpc::Response response;
-  std::optional<CommitFrame> commit;
-  // -- between jobs
+  std::optional<Error> error;         // why it was refused
+  bool over_quota = false;            // it is applied all the same, but answered with NoSpace
+  std::optional<CommitFrame> commit;  // set while this lane commits the backend
+
+  // -- Only for entries other than a put, a delete or a transaction
+  enum class Work : std::uint8_t {
+    Operations,  // Change runs one operation of `txn`, or schedules a compaction
+    Revocation,  // Change deletes one key of a revoked lease
+    Whole        // Change applies all of a request about leases, users, members or alarms
+  };
+  Work work = Work::Operations;
+  rpc::InternalRequest request;
+  Sequence<Blob> keys;  // in a Revocation, the keys that are still to be deleted
+  bool schedules_compaction = false;
+  bool force_commit = false;  // the backend must be committed before the lock is released
+
+  // -- Only for a snapshot from the leader
   std::optional<InstallFrame> install;
-  // -- for the record of slow entries
+  std::uint64_t installed_job = 0;  // the newest job whose snapshot was installed
+
+  // -- Only for the record of slow entries
   Nanos began;                  // when the current entry began
   std::string what;             // the name of its request, if every entry is traced
   Sequence<ApplyTrace> traces;  // the newest last, at most kTraces
@@ -127,10 +144,10 @@ struct ApplyLane {
 };
 std::string_view to_text(ApplyLane::Phase phase);
 
-Readiness apply_readiness(const ConstContext& context);
 // Runs one phase, and returns the next.
 ApplyLane::Phase apply_loop(Context& context, ApplyLane& lane);
-// Reports whether the lane's next phase must wait until no read transaction is open (../locks.h).
+Readiness apply_readiness(const ConstContext& context);
+// Reports whether the lane's next phase must wait until no read transaction is open (../locks.h). A put's never does.
 bool needs_store_lock(const ApplyLane& lane);
 
 }  // namespace orrery::server

@@ -2,68 +2,34 @@
 
 #include "base/assert.h"
 #include "base/big_endian.h"
-#include "base/text.h"
 #include "datadir/member_identity.h"
 #include "server/context.h"
-#include "server/lanes/handler/serve_read.h"
+#include "server/lanes/handler/held_read.h"
 
 namespace orrery::server {
-
 namespace {
 
 using CommitPhase = CommitFrame::Phase;
 
-void pre_commit_hook(Context& context);
-void write_pages(Context& context, const CommitFrame& frame);
-void store_version(Context& context);
-
-}  // namespace
-
-bool run_frame(Context& context, CommitFrame& frame) {
-  disk::Disk& disk = context.member.edit_disk();
-  const Nanos synced = context.when_synced();
-  switch (frame.phase) {
-    case CommitPhase::Hook:
-      if (context.release_does(Change::CommitHookSavesIndex)) pre_commit_hook(context);
-      plan_commit(context, frame);
-      return false;
-    case CommitPhase::WritePages:
-      write_pages(context, frame);
-      frame.due = synced;
-      frame.phase = CommitPhase::SyncPages;
-      return false;
-    case CommitPhase::SyncPages:
-      // The meta page points at the new pages, so they must be durable first. Until the meta page is written, a crash
-      // leaves the previous tree intact.
-      must(context, disk.fsync(kDbPath), "cannot commit tx: sync pages");
-      frame.phase = CommitPhase::WriteMeta;
-      return false;
-    case CommitPhase::WriteMeta:
-      must(context, disk.write_block(kDbPath, frame.plan.meta.page.value(), frame.plan.meta.bytes),
-           "cannot commit tx: write meta");
-      frame.due = synced;
-      frame.phase = CommitPhase::SyncMeta;
-      return false;
-    case CommitPhase::SyncMeta:
-      must(context, disk.fsync(kDbPath), "cannot commit tx: sync meta");
-      context.memory.backend.finish_commit();
-      context.memory.consistent_on_disk = frame.consistent;
-      return true;
+// From etcd 3.6 on, the file says which release can read it. A downgrade removes that record, which 3.5 does not know.
+// from: etcd server/etcdserver/version/monitor.go (UpdateStorageVersionIfNeeded)
+void store_version(Context& context) {
+  constexpr std::string_view kKey = "storageVersion";
+  backend::Backend& backend = context.memory.backend;
+  const std::string& version = context.memory.membership.version();
+  if (version.empty()) return;
+  const auto stored = backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
+  if (!is_older(version, "3.6.0")) {
+    if (!stored || stored->view() != version)
+      backend.put(backend::Bucket::Meta, kKey, Blob(version));
+    return;
   }
-  return true;
+  if (context.release_does(Change::DowngradeErasesStorageVersion) && stored)
+    backend.erase(backend::Bucket::Meta, kKey);
 }
 
-void plan_commit(Context& context, CommitFrame& frame) {
-  context.memory.backend.end_tx();
-  frame.plan = context.memory.backend.begin_commit();
-  frame.consistent = context.memory.consistent_in_tx;
-  frame.phase = CommitPhase::WritePages;
-}
-
-namespace {
-
-// From etcd 3.5 on, this hook puts the consistent index in every commit, so that the index and the data never reach the
-// disk without each other. In 3.4, each transaction that writes keys or auth data saves the index itself.
+// From etcd 3.5 on, this hook puts the consistent index into every commit, so that the index and the data never reach
+// the disk without each other.
 void pre_commit_hook(Context& context) {
   VolatileState& memory = context.memory;
   if (memory.consistent <= memory.consistent_in_tx) return;
@@ -77,34 +43,62 @@ void pre_commit_hook(Context& context) {
   if (context.release_does(Change::WritesStorageVersion)) store_version(context);
 }
 
-void write_pages(Context& context, const CommitFrame& frame) {
-  disk::Disk& disk = context.member.edit_disk();
-  for (const backend::PageWrite& page : frame.plan.data) {
-    must(context, disk.write_block(kDbPath, page.page.value(), page.bytes),
-         "cannot commit tx: write page");
-  }
-  show_pages_to_held_reads(context, frame.plan);
-}
-
-// from: etcd server/etcdserver/version/monitor.go (UpdateStorageVersionIfNeeded)
-void store_version(Context& context) {
-  constexpr std::string_view kKey = "storageVersion";
-  VolatileState& memory = context.memory;
-  const std::string& version = memory.membership.version();
-  if (version.empty()) return;
-  const auto stored = memory.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
-  if (is_older(version, "3.6.0")) {
-    // etcd 3.5 has no such record, so a downgrade removes it.
-    if (context.release_does(Change::DowngradeErasesStorageVersion) && stored) {
-      memory.backend.erase(backend::Bucket::Meta, kKey);
-    }
-    return;
-  }
-  if (stored && stored->view() == version) return;
-  memory.backend.put(backend::Bucket::Meta, kKey, Blob(version));
-}
-
 }  // namespace
+
+// -- One commit
+
+void plan_commit(Context& context, CommitFrame& frame) {
+  context.memory.backend.end_tx();
+  frame.plan = context.memory.backend.begin_commit();
+  frame.consistent = context.memory.consistent_in_tx;
+  frame.phase = CommitPhase::WritePages;
+}
+
+bool run_frame(Context& context, CommitFrame& frame) {
+  disk::Disk& disk = context.member.edit_disk();
+  switch (frame.phase) {
+    case CommitPhase::Hook:
+      if (context.release_does(Change::CommitHookSavesIndex)) pre_commit_hook(context);
+      plan_commit(context, frame);  // to WritePages
+      return false;
+
+    case CommitPhase::WritePages:
+      for (const backend::PageWrite& page : frame.plan.data) {
+        must(context, disk.write_block(kDbPath, page.page.value(), page.bytes),
+             "cannot commit tx: write page");
+      }
+      show_pages_to_held_reads(context, frame.plan);
+      frame.due = context.when_synced();
+      frame.phase = CommitPhase::SyncPages;
+      return false;
+
+    // A disk may reorder writes. Without this fsync, a crash could leave a meta page that points at garbage.
+    case CommitPhase::SyncPages:  // waits for the disk
+      must(context, disk.fsync(kDbPath), "cannot commit tx: sync pages");
+      frame.phase = CommitPhase::WriteMeta;
+      return false;
+
+    case CommitPhase::WriteMeta:
+      must(context, disk.write_block(kDbPath, frame.plan.meta.page.value(), frame.plan.meta.bytes),
+           "cannot commit tx: write meta");
+      frame.due = context.when_synced();
+      frame.phase = CommitPhase::SyncMeta;
+      return false;
+
+    case CommitPhase::SyncMeta:  // waits for the disk
+      must(context, disk.fsync(kDbPath), "cannot commit tx: sync meta");
+      context.memory.backend.finish_commit();
+      context.memory.consistent_on_disk = frame.consistent;
+      return true;
+  }
+  return true;
+}
+
+Readiness readiness(const ConstContext& /*context*/, const CommitFrame& frame) {
+  const bool syncing =
+      frame.phase == CommitPhase::SyncPages || frame.phase == CommitPhase::SyncMeta;
+  return syncing ? ready_at(frame.due) : kReady;
+}
 
 bool run_and_unlock(Context& context, std::optional<CommitFrame>& frame) {
   check(frame.has_value(), "the commit phase has its frame");
@@ -120,21 +114,26 @@ void commit_at_once(Context& context) {
   }
 }
 
-Readiness readiness(const ConstContext& /*context*/, const CommitFrame& frame) {
-  const bool syncing =
-      frame.phase == CommitPhase::SyncPages || frame.phase == CommitPhase::SyncMeta;
-  return syncing ? ready_at(frame.due) : kReady;
+// -- The commit lane
+
+void run_commit(Context& context) {
+  CommitLane& lane = context.memory.commit;
+  if (!lane.commit) {
+    acquire(context.memory.batch_tx, LaneKind::Commit);
+    lane.commit = CommitFrame{};
+  }
+  if (!run_and_unlock(context, lane.commit)) return;
+  lane.next = next_tick_after(context.now(), context.settings().store.commit_interval);
 }
 
-std::string_view to_text(CommitFrame::Phase phase) {
-  switch (phase) {
-    case CommitPhase::Hook: return "hook";
-    case CommitPhase::WritePages: return "write-pages";
-    case CommitPhase::SyncPages: return "sync-pages";
-    case CommitPhase::WriteMeta: return "write-meta";
-    case CommitPhase::SyncMeta: return "sync-meta";
-  }
-  return "";
+// A tick with nothing to commit has no effect, so it is not simulated.
+Readiness commit_readiness(const ConstContext& context) {
+  const CommitLane& lane = context.memory.commit;
+  if (lane.commit) return readiness(context, *lane.commit);
+  const auto pending = context.memory.backend.pending();
+  /// Go on only if changes are pending in the batch.
+  if (pending == 0) return kBlocked;
+  return batch_tx_is_free(context) ? ready_at(lane.next) : kBlocked;
 }
 
 }  // namespace orrery::server

@@ -1,5 +1,8 @@
-// A handler lane serves one client call, from its arrival (on_call in receive.cc) to its response, like a gRPC handler
-// goroutine. Requests that a member makes itself also get one. Each kind of call has a main function in handler/:
+// A handler is the lane that serves one call, from its arrival (on_call in ../receive.cc) to its response, as a gRPC
+// goroutine does in etcd. A member has as many as it has calls in flight, including those that it makes itself, such as
+// the revocation of an expired lease.
+//
+// Each kind of call has a main function of its own in handler/. Read the first two:
 //
 //   write_call        write_call.cc         Admit -> Propose -> WaitApply -> Answer
 //   read_call         serve_read.cc         Admit -> [WaitRead] -> Serve -> Answer
@@ -10,9 +13,9 @@
 //   cluster_call      cluster_calls.cc      the members
 //   maintenance_call  maintenance_calls.cc  status, alarms, defragmentation and backups
 //
-// All kinds share one enum of phases, and each uses a few of them.
+// All kinds share one struct and one enum of phases, and each uses a small part of them.
 //
-//   also in: handler/
+//   also in: handler/, ../lane.cc
 //   from: etcd server/etcdserver/v3_server.go (Put, Range, processInternalRaftRequestOnce)
 #pragma once
 
@@ -79,30 +82,36 @@ struct HandlerLane {
     Read             // the second half of Serve, only for a read that is held
   };
   Phase phase = Phase::Admit;
+
+  // -- Every call
   Address client;          // the caller: a client, a forwarding member, or 0 for this one
   std::uint64_t call = 0;  // the caller's number for the call
   rpc::Request request;
-  std::string token;                         // the auth token that came with it
-  auth::AuthInfo user;                       // the user that the token belongs to
+  std::string token;    // the auth token that came with it
+  auth::AuthInfo user;  // the user that the token belongs to
+  Nanos deadline;       // when the member gives up
+  bool woken = false;   // the apply lane or the read lane has released it
+  rpc::Response response;
+  std::optional<Error> error;            // if set, it is sent instead of the response
+  std::optional<Nanos> client_deadline;  // if the client has chosen one
+
+  // -- A call that goes through the log
+  std::uint64_t request_id = 0;       // identifies the proposal when its entry is applied
+  Phase after_apply = Phase::Answer;  // the phase that follows a successful WaitApply
+
+  // -- Only for calls other than a plain read or write
   std::optional<rpc::Request> proposal;      // if set, it is proposed instead of `request`
   std::optional<raftpb::ConfChange> change;  // if set, this membership change is proposed
   NodeId changed;                            // the member that `change` adds
-  std::optional<DefragFrame> defrag;
-  std::optional<SnapshotStream> snapshot;
-  Phase after_apply = Phase::Answer;    // the phase that follows a successful WaitApply
-  std::uint64_t password_revision = 0;  // the auth revision at CheckPassword
-  std::uint64_t request_id = 0;         // identifies the proposal when its entry is applied
+  std::uint64_t password_revision = 0;       // the auth revision at CheckPassword
   // For a NOSPACE alarm, the ID of the request that is refused once the alarm is raised, or 0.
   std::uint64_t wakes = 0;
   Address forwarded_to;  // the member to which the call was forwarded
   Nanos retry_at;
-  Nanos deadline;
-  bool woken = false;  // the apply lane or the read lane has released it
-  std::optional<Error> error;
-  rpc::Response response;
   Index awaited;  // the commit index at which CatchUp began; 0 = the call has not been there
+  std::optional<DefragFrame> defrag;
+  std::optional<SnapshotStream> snapshot;
   std::optional<CopyOnWrite<HeldRead>> held_read;
-  std::optional<Nanos> client_deadline;  // if the client has chosen one
 
   // Reports whether the member made this call itself, so that no client waits for it.
   bool is_own() const { return client.no == 0; }
@@ -126,11 +135,24 @@ struct HandlerLane {
 };
 std::string_view to_text(HandlerLane::Phase phase);
 
-// Reports whether the handler's next phase needs the backend's read tx.
-bool reads_backend(const HandlerLane& handler);
-Readiness handler_readiness(const ConstContext& context, const HandlerLane& handler);
+// Says which main function serves a call. The kind follows from the request, and is not stored.
+enum class CallKind : std::uint8_t {
+  Write,
+  Read,
+  Renewal,
+  Login,
+  Auth,
+  LeaseQuery,
+  Cluster,
+  Maintenance
+};
+CallKind kind_of_call(const rpc::Request& request);
+
 // Runs one phase, in the main function of the call's kind.
 void run_handler(Context& context, std::uint64_t no);
+Readiness handler_readiness(const ConstContext& context, const HandlerLane& handler);
+// Reports whether the handler's next phase needs the backend's read tx.
+bool reads_backend(const HandlerLane& handler);
 // Hands an entry's outcome to the handler that proposed it, if that is on this member and still waiting.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response);

@@ -4,6 +4,9 @@
 #include "server/context.h"
 
 namespace orrery::server {
+
+// -- Every call into Raft
+
 namespace {
 
 std::string_view role_text(raft::RoleName role) {
@@ -14,6 +17,14 @@ std::string_view role_text(raft::RoleName role) {
     case raft::RoleName::Leader: return "leader";
   }
   return "";
+}
+
+void note_new_role(const Context& context) {
+  const raft::Raft& raft = context.memory.raft;
+  const NodeLane& node = context.memory.node;
+  if (!context.effects.noting() || (node.role == raft.role() && node.term == raft.term())) return;
+  context.effects.note(
+      text("n{}@{} is {}", context.member.no(), raft.term().value(), role_text(raft.role())));
 }
 
 void touch_handlers(Context& context) {
@@ -30,19 +41,16 @@ raft::Io raft_io(Context& context) {
   return {.entropy = entropy, .log = nullptr};
 }
 
-// The rest of the server learns of a change only when the Raft lane takes the next Ready (see_leadership).
+// Proposals that wait for a leader learn of one here. The rest of the server learns of it only when the Raft lane takes
+// the next Ready, in see_leadership.
 void after_raft(Context& context) {
-  VolatileState& memory = context.memory;
-  NodeLane& node = memory.node;
-  if (context.effects.noting() &&
-      (node.role != memory.raft.role() || node.term != memory.raft.term())) {
-    context.effects.note(text("n{}@{} is {}", context.member.no(), memory.raft.term().value(),
-                              role_text(memory.raft.role())));
-  }
-  node.role = memory.raft.role();
-  node.term = memory.raft.term();
-  if (memory.raft.leader() == node.leader) return;
-  node.leader = memory.raft.leader();
+  const raft::Raft& raft = context.memory.raft;
+  NodeLane& node = context.memory.node;
+  note_new_role(context);
+  node.role = raft.role();
+  node.term = raft.term();
+  if (raft.leader() == node.leader) return;
+  node.leader = raft.leader();
   touch_handlers(context);
 }
 
@@ -58,9 +66,56 @@ void see_leadership(Context& context, const raft::SoftState& soft) {
   notify_leader_changed(context);
 }
 
-Readiness node_readiness(const ConstContext& context) {
-  return ready_at(context.memory.node.next_tick);
+// -- A peer's message
+
+bool accepts_sender(Context& context, std::uint32_t sender, NodeId sender_id) {
+  const bool removed = context.memory.membership.removed().contains(sender_id);
+  /// True if the sender was never removed from the cluster.
+  if (!removed) return true;
+  context.send(member_address(sender), Channel::General, RemovedNotice{sender_id});
+  return false;
 }
+
+namespace {
+
+// Such a message names its original sender, but may come from the address of a follower that has passed it on.
+bool is_forwarded(raftpb::MessageType type) {
+  return type == raftpb::MessageType::Prop || type == raftpb::MessageType::ReadIndex ||
+         type == raftpb::MessageType::TransferLeader;
+}
+
+}  // namespace
+
+// from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
+void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
+  VolatileState& memory = context.memory;
+  // A member that reuses another's address receives messages meant for that one, and must drop them.
+  const bool is_for_another = message.to != context.member.id();
+  /// Bug #17078: it does not.
+  if (!context.has_bug(Bug::AcceptMsgForOtherId)) {
+    /// Go on only if the message is for this member.
+    if (is_for_another) return;
+  }
+  const NodeId from = message.from;
+  if (!accepts_sender(context, sender, from)) return;
+  if (from != NodeId(0) && !memory.active_since.contains(from))
+    memory.active_since.put(from, context.now());
+  if (!is_forwarded(message.type) && number_of(context.member, from) == 0)
+    memory.remotes.put(from, sender);
+
+  // A message that Raft refuses, such as a reply from an unknown peer, is dropped, as in etcd.
+  (void)memory.raft.step(raft_io(context), message);
+  after_raft(context);
+}
+
+void receive_removed(Context& context, const RemovedNotice& notice) {
+  const bool is_meant = notice.member == context.member.id();
+  /// Go on only if the removal notice names this member.
+  if (!is_meant) return;
+  if (!context.memory.node.stop_at) context.memory.node.stop_at = context.now();
+}
+
+// -- The tick
 
 namespace {
 
@@ -113,56 +168,16 @@ void run_node(Context& context) {
   context.memory.raft.tick(raft_io(context));
   reopen_streams(context);
   end_leaderless_streams(context);
-  context.memory.node.next_tick =
-      context.memory.node.next_tick + context.settings().raft.tick.value();
-  if (context.memory.node.next_tick <= context.now()) {
-    context.memory.node.next_tick = context.now() + context.settings().raft.tick.value();
-  }
+  // Like Go's ticker, this one drops the ticks that a stalled member has missed.
+  const std::int64_t interval = context.settings().raft.tick.value();
+  Nanos& next_tick = context.memory.node.next_tick;
+  next_tick = next_tick + interval;
+  if (next_tick <= context.now()) next_tick = context.now() + interval;
   after_raft(context);
 }
 
-namespace {
-
-bool is_forwarded(raftpb::MessageType type) {
-  return type == raftpb::MessageType::Prop || type == raftpb::MessageType::ReadIndex ||
-         type == raftpb::MessageType::TransferLeader;
-}
-
-}  // namespace
-
-bool accepts_sender(Context& context, std::uint32_t sender, NodeId sender_id) {
-  const bool removed = context.memory.membership.removed().contains(sender_id);
-  /// True if the sender was never removed from the cluster.
-  if (!removed) return true;
-  context.send(member_address(sender), Channel::General, RemovedNotice{sender_id});
-  return false;
-}
-
-void receive_removed(Context& context, const RemovedNotice& notice) {
-  const bool is_meant = notice.member == context.member.id();
-  /// Go on only if the removal notice names this member.
-  if (!is_meant) return;
-  if (!context.memory.node.stop_at) context.memory.node.stop_at = context.now();
-}
-
-// from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
-void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
-  // A member that reuses another's address receives messages meant for that one, and must drop them (etcd #17078).
-  if (!context.has_bug(Bug::AcceptMsgForOtherId) &&
-      !guards(message.to == context.member.id(), "the message is for this member")) {
-    return;
-  }
-  if (!accepts_sender(context, sender, message.from)) return;
-  const NodeId from = message.from;
-  if (from != NodeId(0) && !context.memory.active_since.contains(from)) {
-    context.memory.active_since.put(from, context.now());
-  }
-  if (!is_forwarded(message.type) && number_of(context.member, from) == 0) {
-    context.memory.remotes.put(from, sender);
-  }
-  // A message that Raft refuses, such as a reply from an unknown peer, is dropped, as in etcd.
-  (void)context.memory.raft.step(raft_io(context), message);
-  after_raft(context);
+Readiness node_readiness(const ConstContext& context) {
+  return ready_at(context.memory.node.next_tick);
 }
 
 }  // namespace orrery::server

@@ -1,8 +1,12 @@
-// The node lane ticks Raft's clock. This header also declares the entry points into Raft that all lanes share,
-// including the one for peer messages.
+// How time and messages get into Raft.
 //
-// Its one phase, Tick, runs once per heartbeat interval. It publishes the member's name if necessary, advances Raft's
-// election or heartbeat timer, and stops the member if it was removed from the cluster.
+// Raft is passive: it has no clock and no socket, and does something only when it is called. Three kinds of call drive
+// it. Handlers propose entries, receive_raft() passes on what peers send, and the node lane ticks its clock once per
+// heartbeat interval, which is how elections and heartbeats come about. None of these calls writes or sends anything.
+// Each leaves its results in the next Ready, for the Raft lane (raft_lane.h).
+//
+// The tick also has two chores. It publishes the member's name and URLs if the cluster lacks them, and stops a member
+// that was removed.
 //
 //   from: etcd raft node.go (run), server/etcdserver/raft.go (tick)
 #pragma once

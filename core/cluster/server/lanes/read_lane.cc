@@ -1,3 +1,4 @@
+// The steps of a round in the order in which they run, then the loop itself, and last what it waits for.
 #include "server/lanes/read_lane.h"
 
 #include <algorithm>
@@ -10,20 +11,122 @@
 #include "server/context.h"
 
 namespace orrery::server {
-
 namespace {
 
 using ReadPhase = ReadLane::Phase;
 
-void ask_for_read_index(Context& context);
-std::optional<ReadCase> select_read_case(const Context& context);
-std::optional<Index> take_answer(VolatileState& memory);
-bool take_leader_change(const Context& context, ReadLane& lane);
-ReadPhase fail_round(ReadLane& lane, Errc why);
-void release_readers(Context& context);
-const raft::ReadState* answer_for(const VolatileState& memory);
+// -- Asking
+
+// A request carries some bytes, its context, which Raft returns with the answer. Ours are a request ID.
+Blob context_of(std::uint64_t id) {
+  return Blob(big_endian(id));
+}
+
+// Each retry needs a new ID. If one were reused, delayed heartbeat replies to the first request could confirm the
+// second, and with it newer reads, on a leader that has since been deposed.
+std::uint64_t next_id(Context& context) {
+  std::vector<std::uint64_t>& ids = context.memory.read.ids;
+  /// Bug #20418: after `ids.size()` tries, a retry has the same ID.
+  if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
+  ids.push_back(++context.memory.next_request_id);
+  return ids.back();
+}
+
+// Raft answers a sole voter at once, even before it has committed an entry in its term, so after a crash the index
+// could precede acknowledged writes. etcd opens its port only after such a commit. A simulated client can arrive
+// earlier, so the request is left to a retry.
+bool may_ask(const Context& context) {
+  const raft::Raft& raft = context.memory.raft;
+  const bool alone = raft.is_leader() && raft.cluster().is_singleton();
+  const raft::Log& log = raft.log();
+  /// True if the only voter has committed an entry of its own term.
+  return !alone || log.term_or_zero(log.committed()) == raft.term();
+}
+
+// A follower's Raft passes the request on to the leader. The answer comes in a Ready, and from there to `read_states`.
+void ask_for_read_index(Context& context) {
+  VolatileState& memory = context.memory;
+  ReadLane& lane = memory.read;
+  lane.retry_at = context.now() + context.settings().calls.read_index_retry.value();
+  /// Bug #12680: there is no retry, so a dropped request fails only when it times out.
+  if (context.has_bug(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
+  if (!may_ask(context)) return;
+  const std::uint64_t id = next_id(context);
+  memory.raft.read_index(raft_io(context), context_of(id));
+  after_raft(context);
+}
+
+// -- Waiting for the answer
+
+// Returns the answer to any request of this round, or null. An answer to an earlier round must not count: its index
+// may precede a write that was acknowledged before these readers arrived.
+const raft::ReadState* answer_for(const VolatileState& memory) {
+  for (const raft::ReadState& state : memory.read_states) {
+    for (const std::uint64_t id : memory.read.ids) {
+      if (state.context == context_of(id)) return &state;
+    }
+  }
+  return nullptr;
+}
+
+// Returns what has ended the wait, or nothing if it is only time to ask again. If several things have happened, Go's
+// select takes any of them, so a script may choose which goes first.
+std::optional<ReadCase> select_read_case(const Context& context) {
+  const ReadLane& lane = context.memory.read;
+  const std::array is_ready{lane.leader_changed, answer_for(context.memory) != nullptr,
+                            context.now() >= lane.give_up_at};
+  const ReadCase chosen = context.member.select_choices().read();
+  for (const ReadCase one :
+       {chosen, ReadCase::LeaderChanged, ReadCase::Answer, ReadCase::Timeout}) {
+    if (is_ready.at(static_cast<std::size_t>(one))) return one;
+  }
+  return std::nullopt;
+}
+
+// Returns this round's read index if Raft has answered, and discards all other answers.
+std::optional<Index> take_answer(VolatileState& memory) {
+  std::optional<Index> index;
+  if (const raft::ReadState* state = answer_for(memory)) index = state->index;
+  memory.read_states.clear();
+  return index;
+}
+
+// A deposed leader can get an answer and the news of its successor in one Ready. So even with an answer in hand, the
+// loop has to look for that news. Otherwise it would serve an index that rests on an old heartbeat reply.
+bool take_leader_change(const Context& context, ReadLane& lane) {
+  const bool has_changed = std::exchange(lane.leader_changed, false);
+  /// Bug #21375: the answer is used even if the leader `has_changed`.
+  if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) return false;
+  return has_changed;
+}
+
+// -- Ending the round
+
+// A read changes nothing, so its client can safely try again.
+ReadPhase fail_round(ReadLane& lane, Errc why) {
+  lane.error = fail(why).value();
+  lane.leader_changed = false;
+  return ReadPhase::Release;
+}
+
+void release_readers(Context& context) {
+  VolatileState& memory = context.memory;
+  ReadLane& lane = memory.read;
+  for (const std::uint64_t no : lane.round) {
+    HandlerLane* handler = memory.handlers.edit(no);
+    check(handler != nullptr, "a waiting reader is there");
+    handler->woken = true;
+    handler->error = lane.error;
+    context.touch_handler(no);
+  }
+  context.note("releases {} reader(s) at index {}", lane.round.size(), lane.index.value());
+  lane.round.clear();
+  lane.ids.clear();
+}
 
 }  // namespace
+
+// -- The loop
 
 // differs: etcd also repeats a ReadIndex request at once when a term's first entry is applied.
 ReadPhase read_loop(Context& context, ReadLane& lane) {
@@ -61,141 +164,38 @@ ReadPhase read_loop(Context& context, ReadLane& lane) {
   return lane.phase;
 }
 
-// The decisive condition is that of WaitApplied.
+// -- What each phase waits for
+
 Readiness read_readiness(const ConstContext& context) {
-  const ReadLane& lane = context.memory.read;
+  const VolatileState& memory = context.memory;
+  const ReadLane& lane = memory.read;
   switch (lane.phase) {
     case ReadPhase::SendReadIndex:
-      return ready_if(guards(!lane.waiting.empty(), "a linearizable read waits"));
+      /// Go on only if a linearizable read waits.
+      if (lane.waiting.empty()) return kBlocked;
+      return kReady;
+
     case ReadPhase::WaitIndex:
       if (lane.leader_changed) return kReady;
       /// True if raft has answered with a read index.
-      if (answer_for(context.memory) != nullptr) {
-        return kReady;
-      }
+      if (answer_for(memory) != nullptr) return kReady;
       return ready_at(std::min(lane.retry_at, lane.give_up_at));
-    case ReadPhase::WaitApplied:
+
+    case ReadPhase::WaitApplied: {
+      const Index applied = memory.applied;
+      const Index read_index = lane.index;
       // Until then, the store may lack writes that other members have acknowledged (thesis 6.4).
       /// True if the applied index has reached the read index.
-      return ready_if(by_rule(SafetyRule::ReadWaitsForApply, context.memory.applied >= lane.index));
+      return ready_if(by_rule(SafetyRule::ReadWaitsForApply, applied >= read_index));
+    }
+
     case ReadPhase::Release: return kReady;
   }
   return kBlocked;
 }
 
-namespace {
-
-Blob context_of(std::uint64_t id);
-std::uint64_t next_id(Context& context);
-bool may_ask(const Context& context);
-
-// Sends a ReadIndex request for the current round.
-void ask_for_read_index(Context& context) {
-  VolatileState& memory = context.memory;
-  ReadLane& lane = memory.read;
-  lane.retry_at = context.now() + context.settings().calls.read_index_retry.value();
-  // etcd #12680: there is no retry, so a dropped request fails only when it times out.
-  if (context.has_bug(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
-  if (!may_ask(context)) return;
-  const std::uint64_t id = next_id(context);
-  memory.raft.read_index(raft_io(context), context_of(id));
-  after_raft(context);
-}
-
-// Returns this round's read index if Raft has answered, and discards all other answers.
-std::optional<Index> take_answer(VolatileState& memory) {
-  std::optional<Index> index;
-  if (const raft::ReadState* state = answer_for(memory)) index = state->index;
-  memory.read_states.clear();
-  return index;
-}
-
-// A deposed leader can get an answer and the news of its successor in one Ready. Go may take either case, so the first
-// has to look at the other again. Otherwise an answer that rests on an old heartbeat reply is served (etcd #21375).
-bool take_leader_change(const Context& context, ReadLane& lane) {
-  const bool has_changed = std::exchange(lane.leader_changed, false);
-  /// Bug: TODO. Shows `has_changed`.
-  if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) return false;
-  return has_changed;
-}
-
-void release_readers(Context& context) {
-  VolatileState& memory = context.memory;
-  ReadLane& lane = memory.read;
-  for (const std::uint64_t no : lane.round) {
-    HandlerLane* handler = memory.handlers.edit(no);
-    check(handler != nullptr, "a waiting reader is there");
-    handler->woken = true;
-    handler->error = lane.error;
-    context.touch_handler(no);
-  }
-  context.note("releases {} reader(s) at index {}", lane.round.size(), lane.index.value());
-  lane.round.clear();
-  lane.ids.clear();
-}
-
-// Returns the answer to this round, or null. An answer to an earlier round must not count: its index may precede a
-// write that was acknowledged before these readers arrived.
-const raft::ReadState* answer_for(const VolatileState& memory) {
-  for (const raft::ReadState& state : memory.read_states) {
-    for (const std::uint64_t id : memory.read.ids) {
-      if (state.context == context_of(id)) return &state;
-    }
-  }
-  return nullptr;
-}
-
-ReadPhase fail_round(ReadLane& lane, Errc why) {
-  lane.error = fail(why).value();
-  lane.leader_changed = false;
-  return ReadPhase::Release;
-}
-
-// Raft returns a request's context with its answer. The context here is a request ID.
-Blob context_of(std::uint64_t id) {
-  return Blob(big_endian(id));
-}
-
-// -- Rare cases
-
-// Each retry needs a new ID. If one is reused, delayed heartbeat replies to the first request can confirm the second,
-// and with it newer reads, on a leader that has since been deposed (etcd #20418).
-std::uint64_t next_id(Context& context) {
-  std::vector<std::uint64_t>& ids = context.memory.read.ids;
-  /// Bug: TODO. Shows `ids.size()`.
-  if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
-  ids.push_back(++context.memory.next_request_id);
-  return ids.back();
-}
-
-// Raft answers a sole voter immediately, even before it has committed an entry in its term, so after a crash the
-// index could precede acknowledged writes. etcd avoids this because its port opens only after the member has
-// published itself, which is such a commit. A simulated client can arrive earlier, so the request waits.
-bool may_ask(const Context& context) {
-  const raft::Raft& raft = context.memory.raft;
-  const bool alone = raft.is_leader() && raft.cluster().is_singleton();
-  const raft::Log& log = raft.log();
-  /// True if the only voter has committed an entry of its own term.
-  return !alone || log.term_or_zero(log.committed()) == raft.term();
-}
-
-// Returns the case that the select takes, or nothing if only the retry timer has fired.
-// Go's select takes any case that is ready, so a script may choose which goes first.
-std::optional<ReadCase> select_read_case(const Context& context) {
-  const ReadLane& lane = context.memory.read;
-  const std::array is_ready{lane.leader_changed, answer_for(context.memory) != nullptr,
-                            context.now() >= lane.give_up_at};
-  const ReadCase chosen = context.member.select_choices().read();
-  for (const ReadCase one :
-       {chosen, ReadCase::LeaderChanged, ReadCase::Answer, ReadCase::Timeout}) {
-    if (is_ready.at(static_cast<std::size_t>(one))) return one;
-  }
-  return std::nullopt;
-}
-
-}  // namespace
-
-// By default the goroutine is already parked in its select, so the notification decides the case at once.
+// The old leader will never answer, so the round had better fail now than at its deadline. Normally the goroutine is
+// already parked in its select, and this news decides the case at once.
 void notify_leader_changed(Context& context) {
   ReadLane& lane = context.memory.read;
   if (lane.phase != ReadPhase::WaitIndex) return;
@@ -203,16 +203,6 @@ void notify_leader_changed(Context& context) {
   if (context.member.select_choices().read() == ReadCase::LeaderChanged) {
     lane.phase = fail_round(lane, Errc::LeaderChanged);
   }
-}
-
-std::string_view to_text(ReadLane::Phase phase) {
-  switch (phase) {
-    case ReadPhase::SendReadIndex: return "send-read-index";
-    case ReadPhase::WaitIndex: return "wait-index";
-    case ReadPhase::WaitApplied: return "wait-applied";
-    case ReadPhase::Release: return "release";
-  }
-  return "";
 }
 
 }  // namespace orrery::server

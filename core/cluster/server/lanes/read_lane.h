@@ -1,20 +1,22 @@
-// The read lane implements linearizable reads, which must see every write acknowledged before they began.
+// The read lane makes reads linearizable: each must see every write that was acknowledged before it began.
 //
-// The local store alone cannot promise that, because this member may lag or be partitioned without knowing it. The lane
-// asks the leader for a read index (raft/reads.h), which covers all such writes, and releases the readers once this
-// member has applied the log that far. Any voter can serve reads this way, and none writes to its disk.
+// The local store alone cannot promise that. This member may lag, or be cut off without knowing it, even if it thinks
+// that it leads. Sending each read through the log would be safe, but would cost an fsync. ReadIndex gets the same
+// result from two facts (thesis 6.4):
+// - Every acknowledged write is committed. So it is at or below the leader's commit index, provided that the leader
+//   still leads, which a round of heartbeats confirms (raft/reads.h). That index is the read index.
+// - A store that has applied the log up to the read index has all those writes. It may have later ones too, which
+//   does no harm.
+// So any member can serve a read, and none writes to its disk. Here is the whole loop, with its phases on the left:
 //
-// One round serves all readers that were waiting when it began. A reader that arrives later must wait for the next
-// round, because a write may have been acknowledged after this round's index was chosen.
+//   SendReadIndex  wait for readers, take all that wait as one round, and ask the leader for a read index
+//   WaitIndex      wait for the answer, and ask again every 500 ms
+//                  if the leader changes or the time is up, go to Release with an error
+//   WaitApplied    wait until this member has applied the log up to the read index
+//   Release        wake the readers of the round, and begin again
 //
-//   SendReadIndex -> WaitIndex -> WaitApplied -> Release
-//                        |                          ^
-//                        +- timeout or new leader --+
-//
-//   SendReadIndex  take the waiting readers as one round, and ask Raft with a new request ID
-//   WaitIndex      wait for the answer to any ID of this round, and retry every 500 ms
-//   WaitApplied    wait until the applied index has reached the read index
-//   Release        wake all readers of the round, with the error if there was one
+// One round serves any number of readers. But a reader that arrives during a round must wait for the next, because a
+// write may have been acknowledged after this round's index was chosen.
 //
 // Example: the leader has acknowledged `put a 1`, which is entry 5. A client asks a follower whose apply lane lags.
 //
@@ -23,8 +25,9 @@
 //   the leader answers            wait-applied  5           4        no
 //   the apply lane catches up     release       5           5        yes
 //
-// The released handler then reads the local store (handler/serve_read.h).
+// This lane reads no key. Each released handler then reads the local store itself (handler/serve_read.cc).
 //
+//   also in: ../lane.cc
 //   from: etcd server/etcdserver/v3_server.go (linearizableReadLoop); raft thesis 6.4
 #pragma once
 
@@ -48,7 +51,7 @@ struct ReadLane {
   Index index;                         // the read index of this round
   Nanos retry_at;
   Nanos give_up_at;
-  std::optional<Error> error;
+  std::optional<Error> error;   // why this round has failed
   bool leader_changed = false;  // the leader has changed while the round was in WaitIndex
 
   // -- The simulator's bookkeeping: what digests cover
@@ -62,9 +65,9 @@ struct ReadLane {
 };
 std::string_view to_text(ReadLane::Phase phase);
 
-Readiness read_readiness(const ConstContext& context);
 // Runs one phase, and returns the next.
 ReadLane::Phase read_loop(Context& context, ReadLane& lane);
+Readiness read_readiness(const ConstContext& context);
 // Tells the lane that the server has seen a new leader, which ends a round that is still waiting for its index.
 void notify_leader_changed(Context& context);
 

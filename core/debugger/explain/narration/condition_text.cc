@@ -8,10 +8,9 @@ namespace orrery::narration {
 namespace {
 
 // Conditions record only numbers, so server/locks.cc records a lock's owner as the number of its LaneKind.
-constexpr std::string_view kLockOwnerFact = "owner lane";
-
 bool tests_lock(const GuardRecord& condition) {
-  return !condition.facts.empty() && condition.facts.front().first == kLockOwnerFact;
+  return condition.file.ends_with("server/locks.cc") && !condition.facts.empty() &&
+         condition.facts.front().first.ends_with(".owner");
 }
 
 }  // namespace

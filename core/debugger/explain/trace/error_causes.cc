@@ -452,7 +452,7 @@ std::string too_many_requests(const Decision& d) {
   return text(
       "n{} has committed up to index {} but applied only up to {}, and accepts no proposal beyond "
       "a gap of {}.",
-      d.member, d.failed_fact("committed"), d.failed_fact("applied"), d.failed_fact("gap limit"));
+      d.member, d.failed_fact("committed"), d.failed_fact("applied"), d.failed_fact("gap_limit"));
 }
 
 // A traced request has more to say: see waits_for().

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "course/function_grader/task.h"
-#include "server/lanes/apply/save_index.h"
+#include "server/consistent_index.h"
 
 namespace orrery::course::function_grader {
 
@@ -23,7 +23,7 @@ std::string first_answer_mismatch(bool right, std::initializer_list<EntryCase> c
                                     .request = one.request ? &*one.request : nullptr,
                                     .changed_keys = one.changed_keys,
                                     .is_refused = one.is_refused};
-    if (server::must_save_index(entry, {}) == right) continue;
+    if (server::must_save_index(entry) == right) continue;
     return text("The entry is {}. Expected the function to return {}, but it returned {}.",
                 one.what, right, !right);
   }

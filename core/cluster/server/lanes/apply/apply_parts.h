@@ -11,18 +11,32 @@ using ApplyPhase = ApplyLane::Phase;
 // Whether the current entry needs another Change phase.
 enum class Writes : std::uint8_t { Remain, Done };
 
-// -- apply_plan.cc: decides what an entry will do, and returns the lane's next phase
-ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry);
+// -- apply_plan.cc: the Begin phase. These return the lane's next phase.
+// For an entry above the consistent index.
+ApplyPhase plan_entry(Context& context, const raftpb::Entry& entry);
+// For an entry that the backend already has.
+ApplyPhase skip_entry(Context& context, const raftpb::Entry& entry);
 // Ends the current entry with an error and without a change.
 ApplyPhase refuse(ApplyLane& lane, Error error);
-// Reports whether the current entry is a put, a delete or a transaction.
-bool is_key_value_request(const ApplyLane& lane);
-// The Change phase of any other entry.
-Writes change_other(Context& context);
 
-// -- apply_checks.cc: the checks before a request reaches the store, in etcd's order: Corrupt, NoSpace, Auth
+// -- apply_checks.cc
+// Makes the checks before a request reaches the store, in etcd's order: Corrupt, NoSpace, Auth.
 Result<void> may_apply(const Context& context, const rpc::InternalRequest& request);
 bool is_grant(const rpc::Request& request);
+// A handler also checks the quota, before it proposes.
+bool fits_quota(const Context& context, const rpc::Request& request);
+// Fails the current entry, which is over the quota. Returns true if its caller gets the error only after the alarm has
+// been raised.
+bool waits_for_no_space_alarm(Context& context);
+
+// -- apply_other.cc
+// Reports whether the current entry is a put, a delete or a transaction.
+bool is_key_value_request(const ApplyLane& lane);
+bool only_reads(const rpc::Request& request);
+// Plans a request that is one change, which apply_service makes.
+ApplyPhase plan_service(Context& context, const rpc::InternalRequest& request);
+// The Change phase of any entry but a put, a delete or a transaction.
+Writes change_other(Context& context);
 
 // -- apply_auth.cc
 Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
@@ -34,12 +48,6 @@ Result<void> require_root(const Context& context, const auth::AuthInfo& user);
 Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
                          const rpc::TxnRequest& txn);
 Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id);
-
-// -- apply_quota.cc. A handler also checks the quota, before it proposes.
-bool fits_quota(const Context& context, const rpc::Request& request);
-// Fails the current entry, which is over the quota. Returns true if its caller gets the error only after the alarm has
-// been raised.
-bool waits_for_no_space_alarm(Context& context);
 
 // -- apply_leases.cc
 Result<rpc::Response> grant_lease(Context& context, const rpc::LeaseGrantRequest& request);
@@ -67,12 +75,13 @@ ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane);
 bool is_snapshot_next(const ApplyLane& lane);
 ApplyPhase begin_job(Context& context);
 ApplyPhase end_job(Context& context);
-Readiness decide_readiness(const ConstContext& context);
+Readiness between_jobs_readiness(const ConstContext& context);
 
 // -- apply_trace.cc: etcd's "apply request took too long", and notes
 // Reports whether an entry that took this long is recorded.
 bool is_traced(const Context& context, Nanos took);
 void trace_if_slow(Context& context, const raftpb::Entry& entry);
+void note_committed_entries(const Context& context, const std::vector<raftpb::Entry>& entries);
 void note_change(const Context& context, const mvccpb::KeyValue& kv);
 void note_sent(const Context& context, const watch::Sent& sent);
 void note_applied(const Context& context, const raftpb::Entry& entry);

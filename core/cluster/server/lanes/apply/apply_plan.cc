@@ -1,8 +1,17 @@
-// Decides in the Begin phase what an entry will do. After an error here, the entry changes nothing.
+// The apply lane's Begin phase, which decides what an entry will do before anything is changed.
 //
-// This reads the store without a lock, and the changes follow in later phases. A transaction is atomic all the same,
-// because only the apply lane changes keys, and it takes one entry at a time. A backend commit or a compaction may run
-// in between, but neither changes a key's current value.
+// There is no way to undo a change, so every reason to refuse an entry has to be found first. Planning decodes the
+// request, checks alarms and permissions (apply_checks.cc), and lets the store evaluate a transaction's comparisons and
+// look for errors. An entry that is refused here changes nothing. All members plan it against the same state, so they
+// all refuse it.
+//
+// Planning reads the store without a lock, and the changes follow in later phases. A transaction is atomic all the
+// same, because only the apply lane changes keys, and it takes one entry at a time. A backend commit or a compaction
+// may run in between, but neither changes a key's current value.
+//
+// A put goes from plan_entry, at the end of this file, through check_and_plan to plan_operations. Each function returns
+// the lane's next phase: TakeTx if there is something to write, and otherwise Applied.
+//
 //   from: etcd server/etcdserver/apply/uber_applier.go (dispatch), txn/txn.go (compareToPath)
 #include <utility>
 
@@ -13,16 +22,46 @@
 
 namespace orrery::server {
 
+ApplyPhase refuse(ApplyLane& lane, Error error) {
+  lane.error = std::move(error);
+  return ApplyPhase::Applied;
+}
+
 namespace {
 
-ApplyPhase plan_request(Context& context, const rpc::InternalRequest& request);
-ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request);
-ApplyPhase plan_operations(Context& context, const rpc::Request& request);
-ApplyPhase plan_service(Context& context, const rpc::InternalRequest& request);
-bool only_reads(const rpc::Request& request);
-bool writes_backend(const rpc::Request& request);
+// -- A put, a delete or a transaction
 
-}  // namespace
+ApplyPhase plan_operations(Context& context, const rpc::Request& request) {
+  VolatileState& memory = context.memory;
+  const auto lease_known = [&](LeaseId id) { return memory.lessor.find(id) != nullptr; };
+  auto plan = memory.store.plan(memory.backend, request, lease_known);
+  if (!plan) {
+    // Damage is the one error that the other members do not share, so it is no answer to the request.
+    if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
+    return refuse(memory.apply, plan.error());
+  }
+  memory.apply.work = ApplyLane::Work::Operations;
+  memory.apply.txn = memory.store.begin(std::move(*plan));
+  return ApplyPhase::TakeTx;
+}
+
+// -- Any request
+
+ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request) {
+  ApplyLane& lane = context.memory.apply;
+  const auto allowed = may_apply(context, request);
+  if (!allowed) return refuse(lane, allowed.error());
+  // The size of the file differs between members, so the quota must not decide whether an entry is applied.
+  lane.over_quota = !fits_quota(context, request.request);
+
+  const bool compacts = holds_alternative<rpc::CompactionRequest>(request.request);
+  if (is_kv(request.request) && !compacts) return plan_operations(context, request.request);
+  lane.request = request;
+  if (compacts) return plan_compaction(lane);
+  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request))
+    return plan_revocation(context, *revoke);
+  return plan_service(context, request);
+}
 
 ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry) {
   ApplyLane& lane = context.memory.apply;
@@ -33,105 +72,54 @@ ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry) {
     context.panic(text("entry {}: {}", entry.index.value(), request.error().detail),
                   StopReason::UnreadableEntry);
   }
+  lane.request_id = request->id;
   if (is_traced(context, Nanos(0))) lane.what = name_of(request->request);
-  return plan_request(context, *request);
+
+  // A few reads go through the log too. They matter only on the member where their caller waits.
+  const bool is_awaited = context.memory.waiters.contains(request->id);
+  if (only_reads(request->request) && !is_awaited) return ApplyPhase::Applied;
+  /// Bug #18667: unless `is_awaited`, the reads within a transaction are dropped too, and with them their errors.
+  if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited)
+    return check_and_plan(context, bug_strip_ranges(*request));
+  return check_and_plan(context, *request);
 }
 
-namespace {
+// -- Any entry
 
-ApplyPhase plan_request(Context& context, const rpc::InternalRequest& request) {
-  const bool is_awaited = context.memory.waiters.contains(request.id);
-  context.memory.apply.request_id = request.id;
-  if (only_reads(request.request) && !is_awaited) return ApplyPhase::Applied;
-  /// Bug: TODO. Shows `is_awaited`.
-  if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited) {
-    return check_and_plan(context, bug_strip_ranges(request));
+bool holds_request(const raftpb::Entry& entry) {
+  return entry.type == raftpb::EntryType::Normal && !entry.data.empty();
+}
+
+// The others are Raft's own: the empty entry with which a term begins, and a membership change. Both also change what
+// is only in memory, such as Raft's configuration, so they run again after a restart even if the backend has them.
+ApplyPhase apply_raft_entry(Context& context, const raftpb::Entry& entry, bool is_new) {
+  if (entry.type == raftpb::EntryType::Normal) {
+    promote_lessor(context);
+    return ApplyPhase::Applied;
   }
-  return check_and_plan(context, request);
-}
-
-ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request) {
-  ApplyLane& lane = context.memory.apply;
-  const auto allowed = may_apply(context, request);
-  if (!allowed) return refuse(lane, allowed.error());
-  lane.over_quota = !fits_quota(context, request.request);
-  const bool compacts = holds_alternative<rpc::CompactionRequest>(request.request);
-  if (is_kv(request.request) && !compacts) return plan_operations(context, request.request);
-  lane.request = request;
-  if (compacts) return plan_compaction(lane);
-  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request)) {
-    return plan_revocation(context, *revoke);
-  }
-  return plan_service(context, request);
-}
-
-// A range, put, delete or transaction: the store evaluates its compares and checks for errors.
-ApplyPhase plan_operations(Context& context, const rpc::Request& request) {
-  VolatileState& memory = context.memory;
-  const auto lease_known = [&](LeaseId id) { return memory.lessor.find(id) != nullptr; };
-  auto plan = memory.store.plan(memory.backend, request, lease_known);
-  if (!plan) {
-    if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
-    return refuse(memory.apply, plan.error());
-  }
-  memory.apply.work = ApplyLane::Work::Operations;
-  memory.apply.txn = memory.store.begin(std::move(*plan));
-  return ApplyPhase::TakeTx;
-}
-
-ApplyPhase apply_without_lock(Context& context, const rpc::InternalRequest& request) {
-  apply_service(context, request);
-  return ApplyPhase::Applied;
-}
-
-// Any other request is one change, which apply_service makes.
-ApplyPhase plan_service(Context& context, const rpc::InternalRequest& request) {
-  if (!writes_backend(request.request)) return apply_without_lock(context, request);
-  if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_takes_no_lock(request.request)) {
-    return apply_without_lock(context, request);
-  }
-  context.memory.apply.work = ApplyLane::Work::Whole;
-  return ApplyPhase::TakeTx;
-}
-
-// These requests change nothing, so they are executed only on the member where a caller is waiting.
-bool only_reads(const rpc::Request& request) {
-  if (holds_alternative<rpc::RangeRequest>(request)) return true;
-  const auto* auth = get_if<rpc::AuthRequest>(&request);
-  if (auth == nullptr) return false;
-  return holds_alternative<rpc::AuthUserGetRequest>(*auth) ||
-         holds_alternative<rpc::AuthUserListRequest>(*auth) ||
-         holds_alternative<rpc::AuthRoleGetRequest>(*auth) ||
-         holds_alternative<rpc::AuthRoleListRequest>(*auth) ||
-         holds_alternative<rpc::AuthStatusRequest>(*auth);
-}
-
-// Tokens live only in memory, so issuing one writes nothing to the backend.
-bool writes_backend(const rpc::Request& request) {
-  const auto* login = get_if<rpc::InternalAuthenticateRequest>(get_if<rpc::AuthRequest>(&request));
-  return login == nullptr && !only_reads(request);
+  apply_conf_change(context, entry, is_new);
+  return context.memory.apply.commit ? ApplyPhase::Commit : ApplyPhase::Applied;
 }
 
 }  // namespace
 
-ApplyPhase refuse(ApplyLane& lane, Error error) {
-  lane.error = std::move(error);
+// from: etcd server/etcdserver/server.go (applyEntryNormal, getTxPostLockInsideApplyHook)
+ApplyPhase plan_entry(Context& context, const raftpb::Entry& entry) {
+  VolatileState& memory = context.memory;
+  // This becomes the consistent index only in TakeTx, under the lock.
+  memory.applying = entry.index;
+  memory.applying_term = entry.term;
+  /// Bug #13766: it does so at once, and a commit can save `entry.index` without the entry's changes.
+  if (context.has_bug(Bug::CiHookUsesApplyingEntry)) memory.advance_consistent_index();
+  if (holds_request(entry)) return decode_and_plan(context, entry);
+  return apply_raft_entry(context, entry, /*is_new=*/true);
+}
+
+ApplyPhase skip_entry(Context& context, const raftpb::Entry& entry) {
+  if (!holds_request(entry)) return apply_raft_entry(context, entry, /*is_new=*/false);
+  /// Bug #20340: a member's attributes are replayed, although the entry that added it was not.
+  if (context.has_bug(Bug::PromoteReplayChecksBackend)) bug_replay_attributes(context, entry);
   return ApplyPhase::Applied;
-}
-
-bool is_key_value_request(const ApplyLane& lane) {
-  return lane.work == ApplyLane::Work::Operations && !lane.schedules_compaction;
-}
-
-Writes change_other(Context& context) {
-  const ApplyLane& lane = context.memory.apply;
-  if (lane.work == ApplyLane::Work::Revocation) return revoke_next(context);
-  if (lane.schedules_compaction) {
-    schedule_compaction(context);
-  } else {
-    apply_service(context, lane.request);
-  }
-  return Writes::Done;
 }
 
 }  // namespace orrery::server

@@ -1,7 +1,13 @@
-// Implements the apply lane's phases between jobs: installing a snapshot from the leader before a job's entries, and
-// taking or sending one after them.
+// What the apply lane does about snapshots. A snapshot stands for the store at one index, so this work falls to the
+// lane that changes the store, at a moment when it is between two jobs:
 //
-//   [Install] -> the job's entries -> [Decide -> CommitFirst -> AwaitSnapshot] -> [CommitMerge -> Merge]
+//   Install        if the job has a snapshot from the leader, replace the store with it
+//                  apply the job's entries (../apply_lane.cc)
+//   Decide         if enough entries have been applied, take a snapshot, so that the log can be cut:
+//   CommitFirst      commit the backend, which must have all that the snapshot covers
+//   AwaitSnapshot    wait until the snapshot lane has saved it
+//   CommitMerge    if a follower needs a snapshot, commit the backend,
+//   Merge            and send its file with Raft's MsgSnap
 //
 //   from: etcd server/etcdserver/server.go (applyAll, snapshotIfNeededAndCompactRaftLog)
 #include "base/assert.h"
@@ -9,14 +15,61 @@
 #include "server/lanes/apply/apply_parts.h"
 
 namespace orrery::server {
-
 namespace {
 
-bool commit_ahead(Context& context);
-ApplyPhase make_snapshot(Context& context);
-bool follower_needs_snapshot(const VolatileState& memory);
+// Returns Begin, unless a follower needs a snapshot first.
+ApplyPhase merge_or_begin(const VolatileState& memory) {
+  return memory.snap_send.asked.empty() ? ApplyPhase::Begin : ApplyPhase::CommitMerge;
+}
+
+// Runs one phase of a backend commit, and returns true after the last. The commit precedes taking or sending a
+// snapshot, so that the file's consistent index is not behind the snapshot.
+bool commit_ahead(Context& context) {
+  ApplyLane& lane = context.memory.apply;
+  if (!lane.commit) {
+    acquire(context.memory.batch_tx, LaneKind::Apply);
+    if (!context.release_does(Change::CommitHookSavesIndex)) save_consistent_index(context);
+    lane.commit = CommitFrame{};
+  }
+  return run_and_unlock(context, lane.commit);
+}
+
+ApplyPhase make_snapshot(Context& context) {
+  begin_snapshot(context);
+  // Up to etcd 3.5, a separate goroutine saves the snapshot. From 3.6 on, the apply loop waits for it.
+  if (context.release_does(Change::ApplyWaitsForSnapshot)) return ApplyPhase::AwaitSnapshot;
+  return merge_or_begin(context.memory);
+}
 
 }  // namespace
+
+// -- The ways in from apply_loop
+
+// A follower may need a snapshot while there is nothing to apply. etcd gives its apply loop an empty job for that.
+bool is_snapshot_next(const ApplyLane& lane) {
+  if (lane.jobs.empty()) return true;
+  const ApplyJob& job = *lane.jobs.front();
+  return !job.snapshot.empty() && lane.installed_job != job.no;
+}
+
+ApplyPhase begin_job(Context& context) {
+  ApplyLane& lane = context.memory.apply;
+  if (lane.jobs.empty()) return ApplyPhase::CommitMerge;
+  lane.install = InstallFrame{};
+  return ApplyPhase::Install;
+}
+
+ApplyPhase end_job(Context& context) {
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
+  lane.jobs_done = lane.jobs.front()->no;
+  lane.jobs.drop_front(1);
+  lane.next_entry = 0;
+  if (wants_snapshot(memory, context.settings(), context.behavior())) return ApplyPhase::Decide;
+  return merge_or_begin(memory);
+}
+
+// -- The phases
 
 ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane) {
   const VolatileState& memory = context.memory;
@@ -41,7 +94,7 @@ ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane) {
       return commit_ahead(context) ? make_snapshot(context) : ApplyPhase::CommitFirst;
 
     case ApplyPhase::AwaitSnapshot:  // waits until the snapshot lane has saved it
-      return follower_needs_snapshot(memory) ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
+      return merge_or_begin(memory);
 
     // Sends Raft's MsgSnap to a follower, together with the backend file.
     case ApplyPhase::CommitMerge:  // waits for the batch tx lock, and then for the disk
@@ -63,62 +116,23 @@ ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane) {
   return lane.phase;
 }
 
-// A snapshot is taken of Raft's storage, which the Raft lane may still be filling.
-Readiness decide_readiness(const ConstContext& context) {
-  const Index stored = context.memory.raft.storage().last_index();
-  return ready_if(guards(stored >= context.memory.applied, "raft's storage has all that is applied",
-                         {{"stored", stored}, {"applied", context.memory.applied}}));
-}
-
-// A follower may need a snapshot while there is nothing to apply. etcd gives its apply loop an empty job for that.
-bool is_snapshot_next(const ApplyLane& lane) {
-  if (lane.jobs.empty()) return true;
-  const ApplyJob& job = *lane.jobs.front();
-  return !job.snapshot.empty() && lane.installed_job != job.no;
-}
-
-ApplyPhase begin_job(Context& context) {
-  ApplyLane& lane = context.memory.apply;
-  if (lane.jobs.empty()) return ApplyPhase::CommitMerge;
-  lane.install = InstallFrame{};
-  return ApplyPhase::Install;
-}
-
-ApplyPhase end_job(Context& context) {
-  VolatileState& memory = context.memory;
-  ApplyLane& lane = memory.apply;
-  lane.jobs_done = lane.jobs.front()->no;
-  lane.jobs.drop_front(1);
-  lane.next_entry = 0;
-  if (wants_snapshot(memory, context.settings(), context.behavior())) return ApplyPhase::Decide;
-  return follower_needs_snapshot(memory) ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
-}
-
-namespace {
-
-// Runs one phase of a backend commit, and returns true after the last. The commit precedes taking or sending a
-// snapshot, so that the file's consistent index is not behind the snapshot.
-bool commit_ahead(Context& context) {
-  ApplyLane& lane = context.memory.apply;
-  if (!lane.commit) {
-    acquire(context.memory.batch_tx, LaneKind::Apply);
-    if (!context.release_does(Change::CommitHookSavesIndex)) save_consistent_index(context);
-    lane.commit = CommitFrame{};
+Readiness between_jobs_readiness(const ConstContext& context) {
+  const VolatileState& memory = context.memory;
+  const ApplyLane& lane = memory.apply;
+  if (lane.phase == ApplyPhase::Install) return readiness(context, *lane.install);
+  if (lane.phase == ApplyPhase::CommitFirst || lane.phase == ApplyPhase::CommitMerge)
+    return lane.commit ? readiness(context, *lane.commit) : ready_if(batch_tx_is_free(context));
+  if (lane.phase == ApplyPhase::Decide) {
+    // A snapshot is taken of Raft's storage, which the Raft lane may still be filling.
+    const Index stored = memory.raft.storage().last_index();
+    /// Go on only if raft's storage has all that is applied.
+    if (stored < memory.applied) return kBlocked;
   }
-  return run_and_unlock(context, lane.commit);
+  if (lane.phase == ApplyPhase::AwaitSnapshot) {
+    /// Go on only if the snapshot is made.
+    if (!memory.snapshot.jobs.empty()) return kBlocked;
+  }
+  return kReady;
 }
-
-ApplyPhase make_snapshot(Context& context) {
-  begin_snapshot(context);
-  // Up to etcd 3.5, a separate goroutine saves the snapshot. From 3.6 on, the apply loop waits for it.
-  if (context.release_does(Change::ApplyWaitsForSnapshot)) return ApplyPhase::AwaitSnapshot;
-  return follower_needs_snapshot(context.memory) ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
-}
-
-bool follower_needs_snapshot(const VolatileState& memory) {
-  return !memory.snap_send.asked.empty();
-}
-
-}  // namespace
 
 }  // namespace orrery::server

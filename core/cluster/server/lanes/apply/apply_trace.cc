@@ -1,4 +1,5 @@
-// Records the entries that took long to apply, and writes the apply lane's notes for `trace`.
+// Records the entries that took long to apply, and writes the apply lane's log lines. Nothing here affects
+// what an entry does, so a reader can skip this file.
 #include "base/text.h"
 #include "server/lanes/apply/apply_parts.h"
 
@@ -30,6 +31,12 @@ void trace_if_slow(Context& context, const raftpb::Entry& entry) {
       "n{}: apply of entry {} took {} us (committed {}, applied {}, consistent {})",
       context.member.no(), entry.index.value(), took.value() / 1000,
       memory.raft.log().committed().value(), memory.applied.value(), memory.consistent.value()));
+}
+
+void note_committed_entries(const Context& context, const std::vector<raftpb::Entry>& entries) {
+  if (!context.effects.noting() || entries.empty()) return;
+  context.effects.note(text("n{}: entries {}..{} are committed", context.member.no(),
+                            entries.front().index.value(), entries.back().index.value()));
 }
 
 void note_change(const Context& context, const mvccpb::KeyValue& kv) {

@@ -59,6 +59,20 @@ HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   return HandlerPhase::WaitPeer;
 }
 
+Readiness forward_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const bool has_leader = context.memory.seen_leader != NodeId(0);
+  /// True if a leader is known.
+  if (has_leader) return kReady;
+  return ready_at(handler.deadline);
+}
+
+// The answer moves the handler out of WaitPeer. Until it comes, only the time to ask again can run it.
+Readiness peer_answer_readiness(const HandlerLane& handler) {
+  /// Go on only if the leader has answered. The call went to member `handler.forwarded_to.no`.
+  if (handler.phase == HandlerPhase::WaitPeer) return ready_at(handler.retry_at);
+  return kReady;
+}
+
 void receive_peer_answer(Context& context, const Address& from, const CallAnswer& answer) {
   if ((answer.call & kVersionsCall) != 0) return receive_version(context, from, answer);
   if ((answer.call & kCorruptionCall) != 0) return receive_hash(context, from, answer);

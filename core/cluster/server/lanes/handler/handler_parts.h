@@ -43,10 +43,14 @@ void resume_handler(Member& member, std::uint64_t no, HandlerPhase next);
 // -- write_call.cc
 // Returns Propose, or refuses the call while too many committed entries wait to be applied.
 HandlerPhase propose_unless_overloaded(const Context& context, HandlerLane& handler);
+Readiness propose_readiness(const ConstContext& context, const HandlerLane& handler);
+Readiness outcome_readiness(const ConstContext& context, const HandlerLane& handler);
 
 // -- serve_read.cc
 // Queues the handler for the read loop's next round, which ends its WaitRead.
 void join_next_read_round(Context& context, std::uint64_t no);
+// Runs the call's request in this transaction, ends the transaction, and sets the call's outcome.
+void read_and_close(Context& context, HandlerLane& handler, const mvcc::ReadTxn& txn);
 
 // -- request_checks.cc
 // Authenticates, authorizes and validates the call, and fills in `user`.
@@ -98,6 +102,8 @@ HandlerPhase snapshot_send(Context& context, HandlerLane& handler);
 
 // -- forwarding.cc
 HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler);
+Readiness forward_readiness(const ConstContext& context, const HandlerLane& handler);
+Readiness peer_answer_readiness(const HandlerLane& handler);
 
 // -- own_calls.cc
 void end_own_call(Context& context, const HandlerLane& handler);

@@ -10,7 +10,7 @@ Error not_primary() {
 }
 
 bool is_leader_to_check(const Context& context) {
-  // etcd #15247: the leadership is not checked.
+  /// Bug #15247: the leadership is not checked.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return false;
   return is_leader(context.memory);
 }

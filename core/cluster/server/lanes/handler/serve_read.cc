@@ -1,7 +1,18 @@
-#include "server/lanes/handler/serve_read.h"
-
+// A read, from the client's request to its response. It is a range, or a transaction that writes nothing.
+//
+// A read does not go through the log. It is always served from the store of the member that receives it, and the only
+// question is how long that member waits first:
+//
+//   Admit     check who is calling, and whether the request is well formed
+//   WaitRead  wait until the store has every write that was acknowledged before the call arrived (../read_lane.h)
+//   Serve     check the user's permission, and read the store at its current revision
+//   Answer    send the result to the client
+//
+// A client that asks for a serializable read skips WaitRead. It then gets an answer even from a member that is cut off,
+// but that answer may be stale.
+//
+//   from: etcd server/etcdserver/v3_server.go (Range, doSerialize)
 #include <utility>
-#include <vector>
 
 #include "base/safety_rules.h"
 #include "mvcc/request.h"
@@ -9,58 +20,9 @@
 #include "server/failpoints.h"
 #include "server/lanes/apply/apply_parts.h"
 #include "server/lanes/handler/handler_parts.h"
+#include "server/lanes/handler/held_read.h"
 
 namespace orrery::server {
-
-namespace {
-
-bool is_serializable(const rpc::Request& request);
-Result<void> may_serve(const Context& context, const HandlerLane& handler);
-void read_and_close(Context& context, HandlerLane& handler, const mvcc::ReadTxn& txn);
-HandlerPhase hold_read(Context& context, HandlerLane& handler, mvcc::ReadTxn txn);
-void resume_held_read(Context& context, HandlerLane& handler);
-
-}  // namespace
-
-// Every read is served from this member's own store. A linearizable one first waits until that store has every write
-// that was acknowledged before the call arrived. A serializable one does not, and may be stale.
-// differs: Orrery identifies a read's user when the call arrives, and etcd after the read index. So if a user or role
-//   changes in between, Orrery refuses the read for its old auth revision, and the client must retry it.
-// from: etcd server/etcdserver/v3_server.go (Range, doSerialize)
-NextPhase read_call(Context& context, std::uint64_t no, HandlerLane& handler) {
-  VolatileState& memory = context.memory;
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
-      if (is_serializable(handler.request)) return HandlerPhase::Serve;
-      join_next_read_round(context, no);
-      return HandlerPhase::WaitRead;
-
-    case HandlerPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
-      return handler.error ? HandlerPhase::Answer : HandlerPhase::Serve;
-
-    case HandlerPhase::Serve: {  // waits while the backend commits
-      const auto allowed = may_serve(context, handler);
-      if (!allowed) return refuse(handler, allowed.error());
-      mvcc::ReadTxn txn = memory.store.open_read(memory.backend);
-      if (holds_reads(context.member)) return hold_read(context, handler, std::move(txn));
-      read_and_close(context, handler, txn);
-      return HandlerPhase::Answer;
-    }
-
-    case HandlerPhase::Answer: send_answer(context, handler); return kDone;
-
-    // Rare: a failpoint has held the read with its transaction open.
-    case HandlerPhase::Read: resume_held_read(context, handler); return HandlerPhase::Answer;
-
-    default: return shared_phase(context, no, handler);
-  }
-}
-
-void join_next_read_round(Context& context, std::uint64_t no) {
-  context.memory.read.waiting.push_back(no);
-}
-
 namespace {
 
 bool is_serializable(const rpc::Request& request) {
@@ -69,7 +31,8 @@ bool is_serializable(const rpc::Request& request) {
   return txn != nullptr && mvcc::is_serializable(*txn);
 }
 
-// A member that lags behind a JWT would judge it by outdated permissions. An older token gets here only if auth is off.
+// A token names the version of the users and roles under which it was issued, their auth revision. A member that lags
+// behind a JWT would judge it by outdated permissions. An older token gets here only if auth is off.
 bool knows_auth_revision(const Context& context, const auth::AuthInfo& user) {
   const auth::AuthStore& auth = context.memory.auth;
   if (user.revision == 0 || (auth.enabled() && user.revision <= auth.revision())) return true;
@@ -89,61 +52,58 @@ Result<void> may_serve(const Context& context, const HandlerLane& handler) {
   return allowed;
 }
 
-// As in etcd, the member panics if the index knows a record that the backend lacks.
-void refuse_read(Context& context, HandlerLane& handler, const Error& error) {
-  if (error.code == Errc::Corrupt) context.panic(error.detail);
-  handler.error = error;
+}  // namespace
+
+void join_next_read_round(Context& context, std::uint64_t no) {
+  context.memory.read.waiting.push_back(no);
 }
 
 void read_and_close(Context& context, HandlerLane& handler, const mvcc::ReadTxn& txn) {
   VolatileState& memory = context.memory;
   const auto found = memory.store.read(txn, handler.request);
   memory.backend.end_read(txn.tx);
-  if (!found) return refuse_read(context, handler, found.error());
-  const auto* range = get_if<rpc::RangeResponse>(&*found);
-  if (context.has_bug(Bug::DefragFailureLeavesNilTx) && range != nullptr && !range->kvs.empty()) {
-    bug_use_nil_backend_tx(context);
+  if (!found) {
+    // As in etcd, the member panics if the index knows a record that the backend lacks.
+    if (found.error().code == Errc::Corrupt) context.panic(found.error().detail);
+    handler.error = found.error();
+    return;
   }
+  /// Bug #18810: after a failed defragmentation, the backend has no transaction to read a record with.
+  if (context.has_bug(Bug::DefragFailureLeavesNilTx)) bug_read_from_nil_tx(context, *found);
   handler.response = *found;
   fill_header(context, handler.response);
 }
 
-// -- A read that is held between opening its transaction and reading
-
-HandlerPhase hold_read(Context& context, HandlerLane& handler, mvcc::ReadTxn txn) {
-  context.note("opens a read transaction at revision {}", txn.revision);
-  handler.held_read = CopyOnWrite<HeldRead>({std::move(txn), context.memory.auth.revision()});
-  return HandlerPhase::Read;
-}
-
-void resume_held_read(Context& context, HandlerLane& handler) {
+// differs: Orrery identifies a read's user when the call arrives, and etcd after the read index. So if a user or role
+//   changes in between, Orrery refuses the read for its old auth revision, and the client must retry it.
+NextPhase read_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   VolatileState& memory = context.memory;
-  const HeldRead held = **std::exchange(handler.held_read, std::nullopt);
-  read_and_close(context, handler, held.txn);
-  // The user may have lost the permission meanwhile (etcd's doSerialize).
-  if (handler.user.revision != 0 && !guards(held.auth_revision == memory.auth.revision(),
-                                            "no user or role has changed during the read")) {
-    handler.response = {};
-    handler.error = fail(Errc::AuthOldRevision).value();
-  }
-  touch_defragmentations(context);
-}
+  switch (handler.phase) {
+    case HandlerPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return HandlerPhase::Answer;
+      if (is_serializable(handler.request)) return HandlerPhase::Serve;
+      join_next_read_round(context, no);
+      return HandlerPhase::WaitRead;
 
-}  // namespace
+    case HandlerPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
+      return handler.error ? HandlerPhase::Answer : HandlerPhase::Serve;
 
-void show_pages_to_held_reads(Context& context, const backend::CommitPlan& plan) {
-  VolatileState& memory = context.memory;
-  if (!memory.backend.has_open_reads()) return;
-  std::vector<std::uint64_t> readers;
-  for (const auto& [no, handler] : memory.handlers) {
-    if (handler.held_read) readers.push_back(no);
-  }
-  for (const std::uint64_t no : readers) {
-    backend::ReadTx& tx = memory.handlers.edit(no)->held_read->edit().txn.tx;
-    for (const backend::PageWrite& page : plan.data) {
-      if (tx.see_write(page))
-        context.note("overwrites page {}, which a read uses", page.page.value());
+    // The transaction fixes the revision that the read sees, so an entry that is half applied stays invisible.
+    case HandlerPhase::Serve: {  // waits while the backend commits
+      const auto allowed = may_serve(context, handler);
+      if (!allowed) return refuse(handler, allowed.error());
+      mvcc::ReadTxn txn = memory.store.open_read(memory.backend);
+      if (holds_reads(context.member)) return hold_read(context, handler, std::move(txn));
+      read_and_close(context, handler, txn);
+      return HandlerPhase::Answer;
     }
+
+    case HandlerPhase::Answer: send_answer(context, handler); return kDone;
+
+    // Rare: a failpoint has held the read with its transaction open, to model a slow one (held_read.h).
+    case HandlerPhase::Read: resume_held_read(context, handler); return HandlerPhase::Answer;
+
+    default: return shared_phase(context, no, handler);
   }
 }
 

@@ -28,11 +28,9 @@ Errc likely_cause(const Context& context, const HandlerLane& handler) {
   const bool connected = memory.seen_leader == context.member.id()
                              ? quorum_active_before(context, start)
                              : active_before(memory, memory.seen_leader, start);
-  return guards(connected,
-                "this member has been connected to the leader (or, as leader, to a quorum) since "
-                "the call began")
-             ? Errc::Timeout
-             : Errc::TimeoutConnectionLost;
+  /// Go on only if this member has been connected to the leader (or, as leader, to a quorum) since the call began.
+  if (!connected) return Errc::TimeoutConnectionLost;
+  return Errc::Timeout;
 }
 
 // Raft's Propose returns Go's own error if no leader appears, and etcd passes it on.

@@ -1,24 +1,110 @@
-// Serves a call that goes through the log: a put, a delete, a transaction, a compaction, or a lease's grant or
-// revocation. The handler changes nothing itself. It proposes the request, and waits for the apply loop's outcome.
+// A write, from the client's request to its response. This is where the path of a put begins and ends.
+//
+// The member that receives a put must not just store it. Another member may be receiving a conflicting write at the
+// same moment, and the two would store them in different orders. So the call's handler changes nothing itself. It
+// proposes the request to Raft, which gives it a place in the log, and waits until it comes back out of that log.
+// Deletes, transactions, compactions, and the grants and revocations of leases all go the same way:
+//
+//   Admit      check what can be checked without the data: who is calling, and whether the request is well formed
+//   Propose    give the request a unique ID, hand it to Raft, and register as waiting for that ID
+//   WaitApply  sleep until this member's apply lane has executed the entry with that ID
+//   Answer     send the apply lane's result to the client
+//
+// Example: a client sends `put a 1` to the follower n1. The leader is n3, and its log ends at entry 4.
+//
+//   client     n1's handler     n1's apply lane     n1's Raft             n3's Raft
+//     |--- put --->|                   |                |                     |
+//     |            |---------- propose, ID 7 ---------->|------ forward ----->| it becomes entry 5
+//     |            :                   |                |<-- AppendEntries ---|
+//     |            :                   |                | fsync               | fsync
+//     |            :                   |                |----- I have 5 ----->| two disks of three have it
+//     |            :                   |<--- entry 5 ---|<-- 5 is committed --|
+//     |            :                   | a = 1          |                     |
+//     |<--- OK ----|<--- wake ID 7 ----|                |                     |
+//
+// The leader never answers the handler. The ID travels inside the entry, all three members apply that entry, and n1 is
+// the one that finds somebody waiting for it. (A real ID has 64 bits, and includes the member and its start time.)
+//
+// It follows that nobody reports a proposal that is lost on the way, or overwritten by a new leader. The handler can
+// only give up at its deadline, and it cannot withdraw the entry. So a timeout means "unknown", and not "failed". Nor
+// does etcd recognize a retry, which gets a new ID: a put that is sent again may be applied twice.
+//
+// Read on in ../raft_lane.h, which saves and sends the entry, and in ../apply_lane.h, which executes it.
+//
 //   from: etcd server/etcdserver/v3_server.go (Put, processInternalRaftRequestOnce)
 #include "base/assert.h"
 #include "base/safety_rules.h"
 #include "datadir/entry_payload.h"
+#include "server/bugs.h"
 #include "server/lanes/handler/handler_parts.h"
 
 namespace orrery::server {
-
 namespace {
 
-bool apply_keeps_up(const Context& context);
-Result<void> hand_to_raft(Context& context, HandlerLane& handler);
-HandlerPhase answer_before_apply(const Context& context, HandlerLane& handler);
+// -- Proposing
+
+// Raft can commit faster than a member applies. Without a limit, the backlog would grow without end.
+bool apply_keeps_up(const Context& context) {
+  const Index committed = context.memory.raft.log().committed();
+  const Index applied = context.memory.applied;
+  const std::uint64_t gap_limit = context.settings().calls.apply_gap;
+  /// True if the applied index is not too far behind the commit index. `applied` may trail it by `gap_limit`.
+  return committed <= applied + gap_limit;
+}
+
+// Returns the request as it goes into the log, which for a put is as it came. Every member must get the same result
+// from an entry, so whatever is random, such as a new lease's ID or a password's salt, is chosen here, once.
+rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
+  const rpc::Request& request = handler.request;
+  if (handler.proposal) return *handler.proposal;
+  if (const auto* lease = get_if<rpc::LeaseRequest>(&request))
+    return lease_proposal(context, *lease);
+  if (const auto* auth = get_if<rpc::AuthRequest>(&request)) return auth_proposal(context, *auth);
+  return request;
+}
+
+// To Raft, an entry is only bytes. They include the user, because each member checks permissions as it applies them.
+Result<void> propose_request(Context& context, const HandlerLane& handler) {
+  const rpc::InternalRequest request{.id = handler.request_id,
+                                     .username = handler.user.username,
+                                     .auth_revision = handler.user.revision,
+                                     .request = proposal_of(context, handler)};
+  const Blob data(datadir::encode_payload(context.behavior().entry_format, request));
+  if (data.size() > context.settings().calls.max_request_bytes) return fail(Errc::RequestTooLarge);
+  return context.memory.raft.propose(raft_io(context), data);
+}
+
+// A leader's Raft appends the entry, and a follower's forwards it to the leader. Either way the Raft lane gets a Ready.
+// A change of membership is the one kind of entry that Raft has to understand, so it has a call of its own.
+Result<void> hand_to_raft(Context& context, HandlerLane& handler) {
+  if (handler.change) handler.change->id = handler.request_id;
+  auto taken = handler.change
+                   ? context.memory.raft.propose_conf_change(raft_io(context), *handler.change)
+                   : propose_request(context, handler);
+  after_raft(context);
+  return taken;
+}
+
+// Leaves the handler's number under the request's ID, where the apply lane will look for it. etcd does so before it
+// proposes, so as not to miss the outcome. Here nothing else can run until the phase ends.
+HandlerPhase await_outcome(Context& context, std::uint64_t no, HandlerLane& handler) {
+  const bool is_put = holds_alternative<rpc::PutRequest>(handler.request);
+  // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
+  if (is_put && !follows(SafetyRule::ReplyAfterApply)) return unsafe_answer_now(context, handler);
+  context.memory.waiters.put(handler.request_id, no);
+  return HandlerPhase::WaitApply;
+}
 
 }  // namespace
 
+// -- The call
+
+// `no` is the handler's number. refuse() sets the call's error, and returns Answer.
 NextPhase write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   VolatileState& memory = context.memory;
   switch (handler.phase) {
+    // Whether the key exists, or the user may write it, depends on the entries before this one. Only the apply lane
+    // can tell.
     case HandlerPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return HandlerPhase::Answer;
       if (!apply_keeps_up(context)) return refuse(handler, Errc::TooManyRequests);
@@ -30,20 +116,11 @@ NextPhase write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
       handler.request_id = ++memory.next_request_id;
       const auto proposed = hand_to_raft(context, handler);
       if (!proposed) return refuse(handler, proposed.error());
-      // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
-      if (holds_alternative<rpc::PutRequest>(handler.request) &&
-          !follows(SafetyRule::ReplyAfterApply)) {
-        return answer_before_apply(context, handler);
-      }
-      // etcd registers first, so as not to miss the outcome. Here nothing else runs until the phase ends.
-      memory.waiters.put(handler.request_id, no);
-      return HandlerPhase::WaitApply;
+      return await_outcome(context, no, handler);  // to WaitApply
     }
 
-    // One of three events ends this wait, and each leads to Answer:
-    // - The entry is applied on this member. The apply loop calls wake_handler, below.
-    // - The client cancels the call (cancel_call in client_disconnect.cc).
-    // - The deadline passes. Only then does this case run, and the entry may still be applied later.
+    // Normally the apply lane ends this wait, by calling wake_handler below. The case itself runs only if the deadline
+    // comes first, and the entry may then still be applied later.
     case HandlerPhase::WaitApply:
       memory.waiters.erase(handler.request_id);
       return refuse(handler, why_timed_out(context, handler));
@@ -54,7 +131,8 @@ NextPhase write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   }
 }
 
-// The entry has been applied, so it is committed and its outcome is known. For a write, `after_apply` is Answer.
+// The apply lane calls this with the outcome of an entry. If the entry's handler is on this member and still waits, it
+// moves on from WaitApply, which for a write means to Answer.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response) {
   const std::uint64_t* waiter = context.memory.waiters.find(request_id);
@@ -63,65 +141,32 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
   check(handler != nullptr, "a waiter's handler is there");
   handler->woken = true;
   handler->error = error;
-  if (!has_own_response(*handler)) handler->response = response;
+  if (!has_own_response(*handler)) handler->response = response;  // only a lease renewal has one
   if (!error) fill_header(context, handler->response);
   resume_handler(context.member, *waiter, error ? HandlerPhase::Answer : handler->after_apply);
   context.memory.waiters.erase(request_id);
 }
 
+// -- What Propose and WaitApply wait for. Either wait ends at the deadline.
+
+Readiness propose_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const raft::Raft& raft = context.memory.raft;
+  /// Go on only if a leader is known. There may be none in `raft.term()`.
+  if (raft.leader() == raft::kNobody) return ready_at(handler.deadline);
+  return kReady;
+}
+
+Readiness outcome_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const VolatileState& memory = context.memory;
+  /// Go on only if apply has handed over the answer. It has got as far as `memory.applied`.
+  if (memory.waiters.contains(handler.request_id)) return ready_at(handler.deadline);
+  return kReady;
+}
+
+// -- For the other kinds of call, which join this path at Propose
+
 HandlerPhase propose_unless_overloaded(const Context& context, HandlerLane& handler) {
   return apply_keeps_up(context) ? HandlerPhase::Propose : refuse(handler, Errc::TooManyRequests);
 }
-
-namespace {
-
-// Nothing is proposed while too many committed entries wait to be applied.
-bool apply_keeps_up(const Context& context) {
-  const Index committed = context.memory.raft.log().committed();
-  /// True if the applied index is not too far behind the commit index.
-  return committed <= context.memory.applied + context.settings().calls.apply_gap;
-}
-
-// Returns the request as it goes into the log.
-rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
-  if (handler.proposal) return *handler.proposal;
-  if (const auto* lease = get_if<rpc::LeaseRequest>(&handler.request)) {
-    return lease_proposal(context, *lease);
-  }
-  if (const auto* auth = get_if<rpc::AuthRequest>(&handler.request)) {
-    return auth_proposal(context, *auth);
-  }
-  return handler.request;
-}
-
-Result<void> propose_request(Context& context, HandlerLane& handler) {
-  rpc::InternalRequest request{.id = handler.request_id,
-                               .username = handler.user.username,
-                               .auth_revision = handler.user.revision,
-                               .request = proposal_of(context, handler)};
-  const Blob data(datadir::encode_payload(context.behavior().entry_format, request));
-  if (data.size() > context.settings().calls.max_request_bytes) return fail(Errc::RequestTooLarge);
-  return context.memory.raft.propose(raft_io(context), data);
-}
-
-// A leader's Raft appends the entry, and a follower's forwards it to the leader. Either way the Raft loop gets a Ready.
-Result<void> hand_to_raft(Context& context, HandlerLane& handler) {
-  if (handler.change) handler.change->id = handler.request_id;
-  auto taken = handler.change
-                   ? context.memory.raft.propose_conf_change(raft_io(context), *handler.change)
-                   : propose_request(context, handler);
-  after_raft(context);
-  return taken;
-}
-
-// Runs only if its safety rule is off. The put is acknowledged with the revision that it would get if it were applied
-// next.
-HandlerPhase answer_before_apply(const Context& context, HandlerLane& handler) {
-  rpc::PutResponse response;
-  response.header = header(context, context.memory.store.current_revision() + 1);
-  return answer(handler, rpc::Response(response));
-}
-
-}  // namespace
 
 }  // namespace orrery::server

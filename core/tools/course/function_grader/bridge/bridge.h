@@ -22,7 +22,7 @@
 #include "lease/countdown.h"
 #include "mvcc/restore_index.h"
 #include "raft/state.h"
-#include "server/lanes/apply/save_index.h"
+#include "server/consistent_index.h"
 #include "sim/student_function.h"
 #include "watch/store.h"
 
@@ -100,6 +100,6 @@ bool student_allows(const auth::Permissions& permissions, rpc::PermissionType ty
                     BytesView range_end);
 lease::Countdown student_countdown(const lease::LeaseTimes& lease, Nanos now, Nanos extend,
                                    Nanos retry);
-bool student_save_index(const server::EndingEntry& entry, const switches::BugSet& bugs);
+bool student_save_index(const server::EndingEntry& entry);
 
 }  // namespace orrery::course::function_grader::bridge

@@ -141,7 +141,7 @@ struct SaveIndexBridge {
   static Output run(const Input& in) {
     const rpc::Request request = in.request();
     return server::must_save_index(
-        {in.index, in.kinds.empty() ? nullptr : &request, in.changed_keys, in.is_refused}, {});
+        {in.index, in.kinds.empty() ? nullptr : &request, in.changed_keys, in.is_refused});
   }
 
   static Values arguments(const Input& in) {
@@ -178,7 +178,7 @@ lease::Countdown student_countdown(const lease::LeaseTimes& lease, Nanos now, Na
   return {out.expiry, out.next_check, out.revoke};
 }
 
-bool student_save_index(const server::EndingEntry& entry, const switches::BugSet& /*bugs*/) {
+bool student_save_index(const server::EndingEntry& entry) {
   SaveIndexBridge::Input in{entry.index, entry.changed_keys, entry.is_refused};
   if (entry.request != nullptr) list_kinds(*entry.request, in.kinds);
   return call_student<SaveIndexBridge>(in);

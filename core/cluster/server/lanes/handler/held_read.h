@@ -1,7 +1,6 @@
-// Serves a range or a read-only transaction from this member's store. A read opens a transaction at the store's current
-// revision, and then reads. Normally both happen in the Serve phase. While the failpoint `handler.read` is set, the
-// reading is a phase of its own, Read, before which the handler can sleep or be held. This models a large range, which
-// takes etcd seconds.
+// Models a large range, which takes etcd seconds. A read opens a transaction at the store's current revision, and then
+// reads. Normally both happen in the Serve phase (serve_read.cc). While the failpoint `handler.read` is set, the
+// reading is a phase of its own, Read, before which the handler can sleep or be held.
 //
 // A held read sees its revision whatever happens meanwhile:
 // - Writes go on. They add revisions to the key index, which the read passes over.
@@ -17,6 +16,10 @@
 #include "server/context.h"
 
 namespace orrery::server {
+
+// Keeps the open transaction in the handler, and returns Read.
+HandlerLane::Phase hold_read(Context& context, HandlerLane& handler, mvcc::ReadTxn txn);
+void resume_held_read(Context& context, HandlerLane& handler);
 
 // A read maps the file, so it sees the pages that a commit writes. None is one of its own, unless the safety rule
 // keep_reader_pages is off.

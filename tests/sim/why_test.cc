@@ -196,7 +196,7 @@ TEST(Why, ExplainsThatAWatcherIsUnsyncedBecauseItStartsAtAPastRevision) {
   const Records why = world.explain(RunLane{1, {server::LaneKind::StreamRecv, 1, 0}}).guards;
 
   expect_decided(why, "the watch has no start revision, or one in the future", false,
-                 "core/cluster/watch/", "current revision");
+                 "core/cluster/watch/", "current_revision");
 }
 
 TEST(Why, ExplainsThatAnEntryAtOrBelowTheConsistentIndexIsSkipped) {

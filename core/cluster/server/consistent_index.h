@@ -13,9 +13,9 @@
 //   7, 8                   9              nothing  9 is lost (etcd #13766)
 //
 // In the last two rows the member silently diverges from the others, and Raft cannot notice, because the logs still
-// match. Two things prevent them. The apply lane advances the index only while it holds the batch tx lock, and keeps
-// that lock until the changes are made, so no commit can fall between the two. And every commit begins by putting the
-// index into the batch (lanes/backend_commit.cc), so no change can leave without it.
+// match. Two things prevent them. For an entry with changes, the apply lane advances the index under the batch tx lock,
+// and keeps that lock until the changes are made, so no commit can fall between the two. And since etcd 3.5, every
+// commit begins by putting the index into the batch (lanes/backend_commit.cc), so no change can leave without it.
 //
 //   from: etcd server/etcdserver/cindex/cindex.go
 #pragma once
@@ -30,7 +30,8 @@
 
 namespace orrery::server {
 
-// An entry's index passes through these four fields in turn, on its way to the disk.
+// An entry's index passes through the four Index fields in turn, on its way to the disk. VolatileState inherits them,
+// so the lanes write `memory.consistent`.
 struct ConsistentIndex {
   Index applying;  // the entry that is being applied
   Term applying_term;
@@ -51,7 +52,8 @@ struct ConsistentIndex {
 // requires: the batch tx lock
 void save_consistent_index(Context& context);
 
-// Counts an entry that was refused or wrote nothing, and so never took the lock.
+// Advances the index for an entry that never took the lock, such as one that was refused. It has no changes that a
+// commit could separate from the index.
 void count_entry_without_tx(Context& context, const raftpb::Entry& entry);
 
 // -- etcd 3.4, whose commits do not save the index. Each entry that needs it saves it with its own changes.

@@ -36,7 +36,8 @@
 
 namespace orrery::server {
 
-// The parameters of a lane's functions (context.h, volatile_state.h).
+// The parameters of a lane's functions (context.h, volatile_state.h). A Context is the lane's view of the world:
+// `member` is its member, `memory` that member's VolatileState, and `effects` the simulator's clock and network.
 struct Context;
 struct ConstContext;
 struct VolatileState;

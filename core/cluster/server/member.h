@@ -21,22 +21,30 @@
 //                                                       v
 //                                                backend's batch --commit lane--> bbolt file
 //
-// Everything is written to disk twice. The write-ahead log (WAL) holds Raft's entries. It is cheap to append to, so it
-// is synced before anybody is answered. The backend holds the result of applying them, in the B+tree of a library named
-// bbolt. A tree is costly to sync, so its changes gather in a batch in memory, which is committed every 100 ms. A crash
-// loses that batch, and the restart makes up for it from the WAL. The consistent index, which the backend stores with
-// its data, names the last entry that it already has.
+// A Ready is what Raft wants saved, sent and applied next, and ReadIndex asks it how recent a read must be. The store
+// is the database of keys and values, and watchers are clients that want to hear of its changes.
 //
-// Read lane.h next, and then follow a request:
-// - A put: lanes/handler/write_call.cc, lanes/raft_lane.h and .cc, lanes/apply_lane.h and .cc, consistent_index.h.
+// Everything is written to disk twice. The write-ahead log (WAL) holds Raft's entries. It is cheap to append to, so a
+// majority syncs an entry before its client is answered. The backend holds the store's records, in the B+tree of a
+// library named bbolt. A tree is costly to sync, so its changes gather in a batch in memory, which goes to disk every
+// 100 ms. That is called a backend commit, and has nothing to do with Raft's commit. A crash loses the batch, and the
+// restart makes up for it from the WAL. The consistent index, which the backend stores with its data, names the last
+// entry that it already has.
+//
+// The declarations below can wait. Read lane.h next, and then follow a request:
+// - A put: lanes/handler/write_call.cc, lanes/raft_lane.h and .cc, lanes/apply_lane.h and .cc,
+//   lanes/apply/apply_plan.cc, consistent_index.h.
 // - A linearizable read: lanes/read_lane.h and .cc, lanes/handler/serve_read.cc.
 // - A restart: restart.cc, recover.cc.
 // volatile_state.h lists all that a member has in memory, and locks.h its locks. The rest can wait.
 //
-// A few marks in the code are for the debugger. A comment with three slashes says a condition in the words that it
-// shows. follows(RULE) is true, and by_rule(RULE, condition) is just the condition, unless a user has switched that
-// safety rule off to see what it prevents. has_bug() is false, unless a user has asked for one of etcd's historical
-// bugs. release_does() marks where etcd's releases differ, and has_correction() is true except in old saved runs.
+// A few marks in the code are for the debugger. On a first reading, take them like this:
+// - A comment with three slashes is the sentence that the debugger shows for the condition below it.
+// - follows(RULE) is true, and by_rule(RULE, condition) is just the condition. An unsafe_ function runs only if a user
+//   has switched the rule off, to see what it prevents.
+// - has_bug() is false, unless a user has asked for one of etcd's historical bugs.
+// - release_does() marks where etcd's releases differ, and has_correction() is true except in old saved runs.
+// - A note_ function only writes a log line, and a touch_ function has the simulator check whether a lane can now run.
 //
 //   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go

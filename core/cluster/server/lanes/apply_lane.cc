@@ -18,7 +18,7 @@ const raftpb::Entry& current_entry(const ApplyLane& lane) {
   return lane.jobs.front()->entries[lane.next_entry];
 }
 
-// Forgets the last entry, and returns the next.
+// Clears what the previous entry has left in the lane, and returns the entry to apply now.
 raftpb::Entry begin_entry(const Context& context, ApplyLane& lane) {
   lane.request_id = 0;
   lane.request = {};
@@ -32,8 +32,8 @@ raftpb::Entry begin_entry(const Context& context, ApplyLane& lane) {
 
 // -- Change
 
-// A put is one change: its record goes into the batch, and its revision into the key index (Store::put). A transaction
-// may be many. Readers see none of them yet.
+// A put is one change: its record goes into the batch, and its revision into the index that maps each key
+// to its revisions. step() calls Store::put for that. A transaction may be many changes. Readers see none of them yet.
 Writes make_one_change(Context& context, ApplyLane& lane) {
   if (!is_key_value_request(lane)) return change_other(context);
   VolatileState& memory = context.memory;
@@ -54,12 +54,12 @@ Writes make_one_change(Context& context, ApplyLane& lane) {
 
 // -- Notify and SendWatch
 
-// A synced watcher has all earlier events. One that is behind will read this write from the history instead.
+// A watcher is called synced if it has all earlier events. One that is behind reads this write from the store later.
 void find_synced_watchers(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
   const std::vector<mvccpb::Event> events = mvcc::events_of(lane.txn.txn);
   lane.notify = memory.watches.begin_notify(lane.txn.txn.revision(), events);
-  notify_v2_watches(context, events);
+  notify_v2_watches(context, events);  // for clients of etcd's older API
 }
 
 // This only queues the events, and never waits, so a slow client cannot hold up the writes of others.
@@ -86,7 +86,8 @@ void finish_transaction(mvcc::Store& store, ApplyLane& lane) {
 }
 
 // The revision and its records become visible in this one phase, so no reader sees one without the other. (etcd needs
-// another lock for that, revMu.)
+// another lock for that, revMu.) For a put, `in_store` is true and `forces_commit` false, so this finishes the
+// transaction and releases the two locks, unless the batch is full.
 ApplyPhase publish_and_unlock(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
   const bool in_store = lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
@@ -99,7 +100,7 @@ ApplyPhase publish_and_unlock(Context& context, ApplyLane& lane) {
   const BatchTx batch_tx = end_batch_tx(context, forces_commit);
   if (memory.watch_mutex.owner == LaneKind::Apply) {
     release_watch_mutex(context);
-    arm_watch_loops(context);
+    arm_watch_loops(context);  // they serve the watchers that are behind
   }
   if (batch_tx == BatchTx::Released) return ApplyPhase::Applied;
   lane.commit = CommitFrame{};
@@ -117,11 +118,13 @@ void advance_applied_index(Context& context, const ApplyLane& lane) {
   memory.applied_before_snapshot.reset();
   if (entry.index > memory.consistent) count_entry_without_tx(context, entry);  // it had no TakeTx
   trace_if_slow(context, entry);
+  // A call may be waiting for the entry that creates its token or its lease.
   for (const std::uint64_t no : memory.waiting_for_apply) context.touch_handler(no);
   note_applied(context, entry);
 }
 
-// Only the member that received the call has a handler that waits. The others drop the response.
+// Only the member that received the call has a handler that waits. The others drop the response. A compaction's
+// caller may have asked to wait longer, until the old records are gone.
 bool has_waiting_handler(const VolatileState& memory) {
   const ApplyLane& lane = memory.apply;
   return lane.request_id != 0 && memory.waiters.contains(lane.request_id) &&
@@ -181,6 +184,7 @@ ApplyPhase apply_loop(Context& context, ApplyLane& lane) {
 
     case ApplyPhase::Applied:
       advance_applied_index(context, lane);  // linearizable reads wait for this
+      // If the backend has outgrown its quota, the answer waits until an alarm has told the cluster so.
       if (lane.over_quota && waits_for_no_space_alarm(context)) return next_entry(context);
       return has_waiting_handler(memory) ? ApplyPhase::Wake : next_entry(context);
 

@@ -2,28 +2,31 @@
 // the log, and is the only code that ever changes a key. Equal logs then give equal stores, provided that each entry
 // takes effect exactly once, and that its effect depends on nothing but the entry and the store.
 //
-// The store never overwrites. It counts its writes, calls the count the revision, and keeps each change as a new record
-// under its revision (mvcc/store.h). Readers see only what is at or below the current revision. So an entry can write
-// its records one by one, and then reveal them all at once by advancing that number.
+// The store never overwrites. Its revision starts at 1 and grows with each write, and each change is kept as a new
+// record under its revision (mvcc/store.h). Readers see only what is at or below the current revision. So an entry can
+// write its records one by one, and then reveal them all at once by advancing that number.
 //
 // Here is what the lane does for each entry, with its phases on the left:
 //
 //   Begin      if the backend already has the entry, go to Applied
 //              decode it and plan its changes; if it must be refused, go to Applied
-//   TakeTx     lock the backend's batch, and make this entry the consistent index
+//   TakeTx     lock the backend's batch (the batch tx lock), and make this entry the consistent index
 //   Change     for each change, write a record into the batch
 //   Notify     lock the watchers, and find those of the changed keys
 //   SendWatch  for each of them, queue the events
 //   End        advance the revision, and release both locks
-//   Commit     only if the batch is full or the entry requires it, commit the batch before releasing its lock
+//   Commit     only if the batch is full or the entry requires it, End keeps the batch's lock for a backend commit
 //   Applied    make this entry the applied index
 //   Wake       if the entry's handler waits on this member, give it the result
+//
+// An entry that changes no key skips Notify. If nobody watches its keys, Notify does the work of End too.
 //
 // The two indexes are easy to confuse. The consistent index is the last entry whose changes the backend has. It is
 // saved with them, and tells a restart which entries to skip (../consistent_index.h). The applied index is the last
 // entry that this lane has finished, whatever the outcome. It is only in memory, and linearizable reads wait for it.
 //
-// Example: a client watches a, and `put a 1` is committed as entry 3 of a cluster of one. After each phase we have:
+// Example: a client watches a, and `put a 1` is committed as entry 3 of a cluster of one. The last column is the
+// consistent index that the backend's file has. After each phase, named as in the debugger, we have:
 //
 //                 consistent index  revision  a is readable  locks held       applied  index on disk
 //   begin         2                 1         no             none             2        0

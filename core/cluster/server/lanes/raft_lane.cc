@@ -1,4 +1,4 @@
-// The steps of the Raft loop in the order in which it takes them, then the loop itself, and last what it waits for.
+// The steps of the Raft loop (taking a Ready, sending, saving), then the loop itself, and last what it waits for.
 #include "server/lanes/raft_lane.h"
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace {
 
 // -- Taking a Ready
 
-// Takes Raft's output, and passes on its news of the leader and its answers for the read lane.
+// Takes Raft's output, and passes on its news of who leads (the soft state) and its answers for the read lane.
 void take_from_raft(Context& context, RaftLane& lane) {
   VolatileState& memory = context.memory;
   raft::Ready ready = memory.raft.take_ready();
@@ -55,14 +55,15 @@ void hand_to_apply(Context& context, RaftLane& lane) {
   ready.committed_entries.clear();
 }
 
-// Only a leader expires leases, so a member that still does, and no longer leads, has just been deposed.
+// The lessor keeps the leases, and only a leader's is primary, which means that it expires them. So a member whose
+// lessor is still primary, and that no longer leads, has just been deposed.
 bool has_lost_leadership(const VolatileState& memory) {
   return memory.raft_lane.ready->soft_state && memory.lessor.is_primary() && !is_leader(memory);
 }
 
 // -- Sending
 
-// Raft's MsgSnap has only metadata, so it waits in a queue until the apply lane has attached the backend's file.
+// A snapshot message from Raft has only metadata. It waits here until the apply lane merges it with the backend's file.
 void ask_for_merge(Context& context, const raftpb::Message& message) {
   constexpr std::size_t kMaxQueued = 16;
   Sequence<raftpb::Message>& queue = context.memory.snap_send.asked;
@@ -87,7 +88,8 @@ void send_messages(Context& context, const std::vector<raftpb::Message>& message
 
 // -- Saving
 
-// From its log alone, a restarted member would know only the term of its last entry, and no vote. It needs more.
+// Returns `state` unchanged, unless a rule is switched off. It starts from what the log alone would tell a restarted
+// member, which is the term of its last entry and no vote, and each rule adds what is missing.
 raftpb::HardState state_to_persist(const raft::Log& log, const raftpb::HardState& state) {
   raftpb::HardState saved{
       .term = log.last_entry().term, .vote = raft::kNobody, .commit = state.commit};
@@ -151,7 +153,8 @@ RaftPhase raft_loop(Context& context, RaftLane& lane) {
       // The leader counts this member's reply as a durable copy, which a power failure must not erase (Figure 2).
       if (next == wal::Next::Sync && follows(SafetyRule::FsyncBeforeReply))
         return await_disk(context, lane, RaftPhase::WalSync);
-      return after_wal_write(context, lane);  // to Append: a lost commit index is learned again
+      // A new commit index alone needs no fsync. If a crash loses it, the member learns it again.
+      return after_wal_write(context, lane);  // to Append
     }
 
     case RaftPhase::WalSync:  // waits for the disk

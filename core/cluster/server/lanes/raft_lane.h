@@ -28,8 +28,9 @@
 //   the follower syncs            5             5     5               5     1               4
 //   its reply arrives             5             5     5               5     2               5
 //
-// The leader's next Ready lists entry 5 as committed, and its next message tells the follower. So every entry passes
-// through this loop twice on each member, once to be saved and once to be applied.
+// The leader's next Ready lists entry 5 as committed, and its next message tells the follower. So an entry normally
+// passes through this loop twice on each member, once to be saved and once to be applied. A follower that lags may get
+// both in one Ready. Arriving messages do not pass through it at all: deliver() in ../receive.cc gives them to Raft.
 //
 // Three rare events add phases: a full WAL segment (WalCut), a lost leadership (Demote), and a snapshot from the
 // leader. raft_lane_detours.cc has them, and a put needs none.

@@ -9,8 +9,9 @@
 // same, because only the apply lane changes keys, and it takes one entry at a time. A backend commit or a compaction
 // may run in between, but neither changes a key's current value.
 //
-// A put goes from plan_entry, at the end of this file, through check_and_plan to plan_operations. Each function returns
-// the lane's next phase: TakeTx if there is something to write, and otherwise Applied.
+// Read this file upward from plan_entry: a put goes on through decode_and_plan and check_and_plan to plan_operations.
+// Each returns the lane's next phase, which for a put is TakeTx, or Applied if it is refused. The quota limits the size
+// of the backend's file, and an alarm is a replicated flag that bars writes, as after a member has exceeded its quota.
 //
 //   from: etcd server/etcdserver/apply/uber_applier.go (dispatch), txn/txn.go (compareToPath)
 #include <utility>
@@ -75,7 +76,7 @@ ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry) {
   lane.request_id = request->id;
   if (is_traced(context, Nanos(0))) lane.what = name_of(request->request);
 
-  // A few reads go through the log too. They matter only on the member where their caller waits.
+  // A few reads, such as those of users and roles, go through the log too. They matter only where their caller waits.
   const bool is_awaited = context.memory.waiters.contains(request->id);
   if (only_reads(request->request) && !is_awaited) return ApplyPhase::Applied;
   /// Bug #18667: unless `is_awaited`, the reads within a transaction are dropped too, and with them their errors.

@@ -3,7 +3,8 @@
 // The member that receives a put must not just store it. Another member may be receiving a conflicting write at the
 // same moment, and the two would store them in different orders. So the call's handler changes nothing itself. It
 // proposes the request to Raft, which gives it a place in the log, and waits until it comes back out of that log.
-// Deletes, transactions, compactions, and the grants and revocations of leases all go the same way:
+// Every other write goes the same way, such as a delete, a transaction, or the grant of a lease (a timer that deletes
+// its keys when it runs out):
 //
 //   Admit      check what can be checked without the data: who is calling, and whether the request is well formed
 //   Propose    give the request a unique ID, hand it to Raft, and register as waiting for that ID
@@ -56,7 +57,7 @@ bool apply_keeps_up(const Context& context) {
 // from an entry, so whatever is random, such as a new lease's ID or a password's salt, is chosen here, once.
 rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
   const rpc::Request& request = handler.request;
-  if (handler.proposal) return *handler.proposal;
+  if (handler.proposal) return *handler.proposal;  // an earlier phase has prepared it
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request))
     return lease_proposal(context, *lease);
   if (const auto* auth = get_if<rpc::AuthRequest>(&request)) return auth_proposal(context, *auth);
@@ -81,7 +82,7 @@ Result<void> hand_to_raft(Context& context, HandlerLane& handler) {
   auto taken = handler.change
                    ? context.memory.raft.propose_conf_change(raft_io(context), *handler.change)
                    : propose_request(context, handler);
-  after_raft(context);
+  after_raft(context);  // follows every call into Raft, to notice a new leader
   return taken;
 }
 
@@ -156,6 +157,7 @@ Readiness propose_readiness(const ConstContext& context, const HandlerLane& hand
   return kReady;
 }
 
+// wake_handler moves a handler out of WaitApply as it removes the waiter, so the deadline is all that is left here.
 Readiness outcome_readiness(const ConstContext& context, const HandlerLane& handler) {
   const VolatileState& memory = context.memory;
   /// Go on only if apply has handed over the answer. It has got as far as `memory.applied`.

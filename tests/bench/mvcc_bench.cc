@@ -160,7 +160,7 @@ void tree_index_compact(benchmark::State& state) {
   TreeIndex index = full_index();
   Work work;
   for (auto _ : state) {
-    work.messages = index.compact(kRevisions / 2, Rules()).size();
+    work.messages = index.compact(kRevisions / 2).size();
   }
   work.committed = index.size();
   report(state, work);
@@ -201,7 +201,7 @@ BENCHMARK(key_index_get)->Name("mvcc/key_index_get")->Iterations(kRevisions);
 
 void key_index_compact(benchmark::State& state) {
   KeyIndex index = full_key();
-  for (auto _ : state) index.compact(kRevisions / 2, Rules());
+  for (auto _ : state) index.compact(kRevisions / 2);
   report(state, {.messages = index.revision_count()});
 }
 

@@ -18,17 +18,17 @@ MISTAKES = {
     "mvcc": [
         Mistake(
             "a key is still found at the revision of its deletion",
-            "mvcc/key_index.cc", "guards(last <= at,", "guards(last < at,",
+            "mvcc/key_index.cc", "if (tombstone <= at)", "if (tombstone < at)",
             1, "at 6 in [[2, 4, 6t]",
         ),
         Mistake(
             "a put does not see the earlier changes of its transaction",
-            "mvcc/store_txn.cc", "index_.find(key, revision.main)", "index_.find(key, current_revision_)",
+            "mvcc/store_txn.cc", "index_.latest(key)", "index_.find(key, current_revision_)",
             2, "a put sees the earlier changes of its own transaction",
         ),
         Mistake(
             "a compaction drops the tombstone at its own revision (#18089)",
-            "mvcc/key_index.cc", "if (tombstone >= at) break;", "if (tombstone > at) break;",
+            "mvcc/key_index.cc", "revisions.back().main < at;", "revisions.back().main <= at;",
             5, "compacting [[2, 4, 6t][8, 10, 12t][14.1, 16]] at 6",
         ),
         Mistake(
@@ -56,13 +56,13 @@ MISTAKES = {
         ),
         Mistake(
             "a put with ignore_lease drops the lease",
-            "mvcc/store_txn.cc", "if (op.ignore_lease) lease = (*before)->lease;",
+            "mvcc/store_txn_steps.cc", "if (op.ignore_lease) lease = before->lease;",
             "",
             4, "--trace", "Store::step_put",
         ),
         Mistake(
             "a key without revisions stays in the tree",
-            "mvcc/tree_index.cc", "if (index.is_empty()) forgotten.push_back(key);",
+            "mvcc/tree_index.cc", "if (history.is_empty()) forgotten.push_back(key);",
             "",
             5, "--trace", "TreeIndex::compact",
         ),

@@ -57,9 +57,6 @@ class Sequence {
     return tail_->item(tail_->last - 1U);
   }
 
-  // Prefetches the last elements into the CPU cache.
-  void prefetch() const { Node::prefetch(tail_.get()); }
-
   // For editing in place; valid until the next change, copy or digest. requires: i < size()
   T& edit(std::size_t i) {
     check(i < size(), "an element that is edited exists");

@@ -61,17 +61,6 @@ class SequenceNode {
     ::operator delete(node);
   }
 
-  // Prefetches as much of a leaf as a typical one uses. `node` may be null.
-  static void prefetch(const SequenceNode* node) {
-    if (node == nullptr) return;
-
-    constexpr std::size_t kLine = 64;
-    constexpr std::size_t kTypicalBytes = std::min<std::size_t>(
-        slots_offset() + std::min<std::size_t>(kLeafSlots, 12) * sizeof(T), 256);
-    const auto* memory = reinterpret_cast<const std::byte*>(node);
-    for (std::size_t at = 0; at < kTypicalBytes; at += kLine) __builtin_prefetch(memory + at);
-  }
-
   // -- finding elements
 
   std::size_t occupied() const { return static_cast<std::size_t>(last - first); }

@@ -1,5 +1,5 @@
 orrery_library(mvcc
-  SOURCES key_index.cc kv_hash.cc restore_key_table.cc compaction_meta.cc request.cc revision.cc store_apply.cc
-    store_compact.cc store_events.cc store_hash.cc store_txn_plan.cc store_range.cc store_restore.cc
-    restore_index.cc store_txn.cc survivors.cc tree_index.cc compat_switches.cc
+  SOURCES bugs.cc compaction_meta.cc compat_switches.cc key_index.cc range_options.cc request.cc restore_index.cc
+    revision.cc store_compact.cc store_hash.cc store_range.cc store_restore.cc store_txn.cc store_txn_plan.cc
+    store_txn_steps.cc tree_index.cc support/inspection.cc support/invariants.cc support/restore_key_table.cc
   USES base proto backend)

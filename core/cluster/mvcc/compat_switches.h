@@ -1,4 +1,5 @@
-// Rules gives the MVCC store its member's switches (compat/release_behavior.h). The default is the correct behavior.
+// Rules tells the store which release of etcd to behave like, and with which bugs (compat/release_behavior.h). The
+// default is the correct behavior. The store keeps a copy of its own, because it is also used outside a member's steps.
 #pragma once
 
 #include <array>

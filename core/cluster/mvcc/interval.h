@@ -1,6 +1,9 @@
 // KeyInterval is the set of keys selected by a request's key and range_end. An empty range_end selects the single
 // key, "\0" selects every key from `key` on, and anything else selects [key, range_end), which is empty (not an
 // error) when range_end <= key.
+//   differs: before 3.5.37, 3.6.18 and 3.7.5, etcd can take a range_end that is encoded with length 0 for "all later
+//     keys", although it authorizes only the first. Protobuf encoders omit an empty field. Orrery does not tell the two
+//     encodings apart, and selects one key whichever release it runs as.
 //   from: etcd server/etcdserver/txn (mkGteRange); api/etcdserverpb/rpc.proto (RangeRequest)
 #pragma once
 

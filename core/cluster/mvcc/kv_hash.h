@@ -2,17 +2,21 @@
 // It is a CRC-32C over "key" and then each record's key and value in order. Records at or below the compaction
 // revision count only if compaction keeps them, so the hash does not depend on how far the deletion has progressed. A
 // tombstone exactly at the compaction revision never counts, because old releases removed it and new ones keep it.
+//   in: store_hash.cc
 //   from: etcd server/storage/mvcc/hash.go (kvHasher)
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 
 #include "base/blob.h"
 #include "base/field_reflection.h"
-#include "mvcc/compaction_keep_set.h"
 #include "mvcc/revision.h"
+#include "mvcc/support/keep_set.h"
 
 namespace orrery::mvcc {
+
+inline constexpr std::size_t kStoredHashes = 10;  // a store remembers this many compactions' hashes
 
 struct KeyValueHash {
   std::uint32_t hash = 0;

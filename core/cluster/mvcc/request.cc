@@ -10,6 +10,8 @@
 namespace orrery::mvcc {
 namespace {
 
+// ---- Each operation by itself
+
 Result<void> validate_range(const rpc::RangeRequest& range) {
   /// Go on only if the range names a key.
   if (range.key.empty()) return fail(Errc::EmptyKey);
@@ -21,11 +23,13 @@ Result<void> validate_range(const rpc::RangeRequest& range) {
 Result<void> validate_put(const rpc::PutRequest& put) {
   /// Go on only if the put names a key.
   if (put.key.empty()) return fail(Errc::EmptyKey);
-  if (put.ignore_value && !guards(put.value.empty(), "a put with ignore_value has no value")) {
-    return fail(Errc::ValueProvided);
+  if (put.ignore_value) {
+    /// Go on only if a put with ignore_value has no value.
+    if (!put.value.empty()) return fail(Errc::ValueProvided);
   }
-  if (put.ignore_lease && !guards(put.lease == LeaseId(), "a put with ignore_lease has no lease")) {
-    return fail(Errc::LeaseProvided);
+  if (put.ignore_lease) {
+    /// Go on only if a put with ignore_lease has no lease.
+    if (put.lease != LeaseId()) return fail(Errc::LeaseProvided);
   }
   return {};
 }
@@ -36,40 +40,43 @@ Result<void> validate_delete(const rpc::DeleteRangeRequest& erase) {
   return {};
 }
 
-Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops);
+Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t limit);
 
-Result<void> validate_op(const rpc::RequestOp& op, std::size_t max_ops) {
+Result<void> validate_op(const rpc::RequestOp& op, std::size_t limit) {
   return visit(
       Overloaded{
           [](std::monostate) -> Result<void> { return fail(Errc::KeyNotFound); },  // as etcd says
           [&](const rpc::RangeRequest& range) { return validate_range(range); },
           [&](const rpc::PutRequest& put) { return validate_put(put); },
           [&](const rpc::DeleteRangeRequest& erase) { return validate_delete(erase); },
-          [&](const rpc::TxnRequest& txn) { return validate_ops(txn, max_ops); },
+          [&](const rpc::TxnRequest& txn) { return validate_ops(txn, limit); },
       },
       op.request);
 }
 
 // The longest operation list counts against the limit, and a nested transaction may use the remainder.
-Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops) {
-  const std::size_t longest =
+Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t limit) {
+  const std::size_t operations =
       std::max({txn.compare.size(), txn.success.size(), txn.failure.size()});
   /// Go on only if the transaction's compare, success and failure lists are each within the operation limit.
-  if (longest > max_ops) {
-    return fail(Errc::TooManyOps);
-  }
+  if (operations > limit) return fail(Errc::TooManyOps);
   for (const rpc::Compare& compare : txn.compare) {
     /// Go on only if the compare names a key.
     if (compare.key.empty()) return fail(Errc::EmptyKey);
   }
   for (const auto* branch : {&txn.success, &txn.failure}) {
     for (const rpc::RequestOp& op : *branch) {
-      const Result<void> valid = validate_op(op, max_ops - longest);
+      const Result<void> valid = validate_op(op, limit - operations);
       if (!valid) return valid;
     }
   }
   return {};
 }
+
+// ---- No key is written twice
+//
+// All changes of a transaction share a revision, so a client could not tell two changes of one key apart. We do not
+// know yet which branches will run, so we collect what each may write, and look for a key that comes up twice.
 
 // The keys that the deletes of a branch cover, as disjoint intervals.
 // note: "\0" as range_end is an ordinary bound here, as in etcd, so a from-key delete covers nothing.
@@ -115,12 +122,11 @@ struct Writes {
 Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch);
 
 Result<void> add_put(Writes& writes, BytesView key, bool may_repeat) {
-  const bool fresh = writes.puts.insert(key).second;
-  if (!guards(fresh || may_repeat, "the transaction's branch puts the key only once") ||
-      !guards(!writes.deletes.contains(key),
-              "the transaction's branch does not both put and delete the key")) {
-    return fail(Errc::DuplicateKey);
-  }
+  const bool is_new = writes.puts.insert(key).second;
+  /// Go on only if the transaction's branch puts the key only once.
+  if (!is_new && !may_repeat) return fail(Errc::DuplicateKey);
+  /// Go on only if the transaction's branch does not both put and delete the key.
+  if (writes.deletes.contains(key)) return fail(Errc::DuplicateKey);
   return {};
 }
 
@@ -132,9 +138,10 @@ Result<void> add_inner(Writes& writes, const rpc::TxnRequest& inner) {
   const Result<Writes> else_writes = writes_of(inner.failure);
   if (!else_writes) return fail(else_writes.error());
   for (const BytesView key : then_writes->puts) {
-    const Result<void> added = add_put(writes, key, false);
+    const Result<void> added = add_put(writes, key, /*may_repeat=*/false);
     if (!added) return added;
   }
+  // Only one of the two branches runs, so both may put the same key.
   for (const BytesView key : else_writes->puts) {
     const Result<void> added = add_put(writes, key, then_writes->puts.contains(key));
     if (!added) return added;
@@ -160,7 +167,7 @@ Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch) {
   for (const rpc::RequestOp& op : branch) {
     const auto* put = get_if<rpc::PutRequest>(&op.request);
     if (put == nullptr) continue;
-    const Result<void> added = add_put(writes, put->key, false);
+    const Result<void> added = add_put(writes, put->key, /*may_repeat=*/false);
     if (!added) return fail(added.error());
   }
   return writes;
@@ -189,8 +196,7 @@ Result<void> validate(const rpc::Request& request, std::size_t max_txn_ops) {
                    [&](const rpc::PutRequest& put) { return validate_put(put); },
                    [&](const rpc::DeleteRangeRequest& erase) { return validate_delete(erase); },
                    [&](const rpc::TxnRequest& txn) { return validate_txn(txn, max_txn_ops); },
-                   [](const rpc::CompactionRequest&) { return Result<void>(); },
-                   [](const auto& /*other_service*/) { return Result<void>(); },
+                   [](const auto& /*other*/) { return Result<void>(); },
                },
                request);
 }

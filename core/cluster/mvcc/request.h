@@ -7,7 +7,6 @@
 
 #include <cstddef>
 
-#include "base/condition_trace.h"
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
 
@@ -17,11 +16,12 @@ inline constexpr std::size_t kMaxTxnOps = 128;
 
 Result<void> validate(const rpc::Request& request, std::size_t max_txn_ops = kMaxTxnOps);
 
-// Only ranges in both branches (an inner transaction counts as a write): answered without Raft.
+// True if both branches have only ranges, so that the transaction need not go through the log. A nested transaction
+// counts as a write.
 bool is_read_only(const rpc::TxnRequest& txn);
-// Every range of both branches is serializable: answered without asking the leader.
+// True if all those ranges are serializable too, so that a member may answer without asking the leader.
 bool is_serializable(const rpc::TxnRequest& txn);
-// Is there a put in it, at any depth? (Refused while the space alarm is on.)
+// True if there is a put at any depth. A member that is out of space refuses such a transaction.
 bool has_put(const rpc::TxnRequest& txn);
 
 }  // namespace orrery::mvcc

@@ -1,31 +1,63 @@
-// Adds one record to a rebuilt key index. It is a separate file so that a lab can link a student's version instead.
 #include "mvcc/restore_index.h"
 
 #include <tuple>
+#include <utility>
 
 #include "base/switches/bugs.h"
+#include "base/text.h"
+#include "mvcc/store.h"
+#include "mvcc/support/restore_key_table.h"
+#include "proto/codec.h"
 
 namespace orrery::mvcc {
 
-void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& rules) {
-  /// True if an earlier record of this key was already restored. Shows `row.revision.main`.
+void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv) {
+  /// True if an earlier record of this key was already restored. This one has the revision `row.revision.main`.
   if (!index.generations().empty()) {
     if (!row.tombstone) return index.put(row.revision);
-    // Two consecutive tombstones cannot be written normally, so a second one is ignored.
-    std::ignore = index.tombstone(row.revision);
-    return;
-  }
-  /// Bug #19179: a tombstone without an earlier record is left out of the index. Shows `kv.key`, `row.revision.main`,
-  /// `row.tombstone`.
-  if (rules.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && row.tombstone) return;
-  if (row.tombstone) {
-    // Compaction removed the key's puts. A tombstone that is missing from the index would be deleted by a resumed
-    // compaction, and a watch from its revision would miss the deletion.
+    std::ignore = index.tombstone(row.revision);  // it refuses only a second tombstone in a row
+  } else if (row.tombstone) {
+    // A compaction has removed all the key's puts. We must list its tombstone all the same, or a compaction that
+    // resumes would delete that too, and a watch from its revision would miss the deletion.
     index.restore_tombstone(row.revision);
   } else {
     index.restore({kv.create_revision, 0}, row.revision, kv.version);
   }
+}
+
+// Replaces the index, and lists the keys that have leases in `restored`. Returns the main revision of the last record.
+Result<std::int64_t> Store::rebuild_index(const Backend& backend, Restored& restored) {
+  RestoredKeys keys;  // a hash table, which is quicker to fill than the tree
+  std::int64_t revision = 1;
+  auto record = backend.seek(View::Read, backend::Bucket::Key, BucketKeyBytes({1, 0}));
+  for (; record.valid(); record.next()) {
+    const Result<BucketKey> row = decode_bucket_key(record.key());
+    const auto kv = mvccpb::decode<mvccpb::KeyValueView>(record.value());
+    if (!row || !kv) {
+      return fail(Errc::Corrupt, text("cannot read the record {} of the key bucket: {}",
+                                      hex(record.key()), (row ? kv.error() : row.error()).detail));
+    }
+    const BytesView key = kv->key;
+    const bool tombstone = row->tombstone;
+    revision = row->revision.main;
+    RestoredKey& entry = keys.find_or_add(key);
+    entry.lease = tombstone ? LeaseId() : kv->lease;
+    if (entry.index.generations().empty()) {
+      /// Bug #19179: the first record of `key`, at `revision`, is left out if it is a `tombstone`.
+      if (rules_.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && tombstone) continue;
+    }
+    add_row(entry.index, *row, *kv);
+  }
+
+  std::vector<TreeIndex::Map::value_type> sorted;
+  sorted.reserve(keys.size());
+  for (RestoredKey& entry : std::move(keys).sorted()) {
+    if (entry.index.generations().empty()) continue;  // only with that bug
+    if (entry.lease != LeaseId()) restored.leases.emplace_back(entry.key, entry.lease);
+    sorted.emplace_back(std::move(entry.key), std::move(entry.index));
+  }
+  index_ = TreeIndex::from_sorted(std::move(sorted));
+  return revision;
 }
 
 }  // namespace orrery::mvcc

@@ -1,30 +1,75 @@
-// Store is etcd's multi-version (MVCC) key-value store, the state machine that Raft replicates.
+// The multi-version (MVCC) key-value store: the state machine that Raft replicates.
 //
-// Nothing is overwritten. Each change adds a record to the backend under a new revision, and a delete adds a tombstone.
-// An in-memory index maps each key to its revisions (key_index.h), so a read at revision r finds the newest version at
-// or before r. Because the records are in revision order, a watch reads history with one range scan.
+// A map from keys to values would be enough for Raft. But etcd's clients also ask what a key was a moment ago, and what
+// has changed since they last looked. So the store overwrites nothing. It counts its write transactions, calls that
+// count the revision, and keeps every change as a record of its own. Even a delete adds a record, called a tombstone.
 //
-// Compaction bounds that history, and the store answers only for revisions from compact_revision to current_revision.
-// Below that window it must return an error: with the old versions gone, it would otherwise report that keys did not
-// exist. For the same reason, the compaction revision never moves back.
+// RECORDS AND THE INDEX
 //
-// Every member applies each request on its own, so the outcome, errors included, must depend only on the request and
-// the state before it. A transaction cannot be rolled back, so plan decides all comparisons and checks for errors
-// before the first change. A write runs plan, begin, one step per change, watcher notification (events_of(cursor.txn))
-// and finish. Its changes share one main revision and become visible together. The caller must call backend.end_tx() in
-// the same phase as finish, so that no reader sees the new revision without its records.
+// The records are on disk, in the backend, sorted by revision. That order answers "what has changed since revision 4?"
+// with one scan, which is what a watch needs. It cannot find a key, so an index in memory lists each key's revisions.
+// An empty store is at revision 1. Here it is after four transactions, where 4.1 means change 1 of revision 4:
 //
-// The caller passes in the Backend, and Store holds only what can be rebuilt from it after a restart.
+//   transaction          records, by revision        index, by key (t marks a tombstone)
+//   put a=red            2.0  a=red                  a: 2.0  4.0
+//   put b=one            3.0  b=one                  b: 3.0  5.0t
+//   put a=blue, c=new    4.0  a=blue                 c: 4.1
+//                        4.1  c=new
+//   delete b             5.0  b is deleted
 //
-// Reading order: revision.h, key_index.h and tree_index.h for the data; store_range.cc for a read; txn.h,
-// store_txn_plan.cc and store_txn.cc for a write; compaction.h and store_compact.cc; and store_restore.cc and
-// restore_index.cc for a restart.
+// A read at revision r takes each key's newest change at or before r from the index, and fetches that record. If the
+// change is a tombstone, or if there is none, the key did not exist. Every revision is thus a snapshot of the store:
+//
+//   a read at    2     3     4      5
+//   sees a       red   red   blue   blue
+//        b       -     one   one    -
+//        c       -     -     new    new
+//
+// WRITES
+//
+// A transaction gives all its changes the next revision, and advances the store's revision only at its end. Until then
+// readers pass over the new records, so they see all of the transaction or none of it, and never wait for it. Writers
+// cannot conflict either: Raft has put them in order, and a member applies one at a time. Each member does so on its
+// own, so the outcome, errors included, must depend on nothing but the request and the state before it.
+//
+// COMPACTION
+//
+// The history cannot grow forever. A compaction at revision r gives up the snapshots before r, and deletes the records
+// that only they needed. Above, a compaction at 4 deletes 2.0, but keeps 3.0, which is still b's value at 4. A read at
+// 3 must fail from then on, or it would report that a did not exist. So the store answers only within a window, whose
+// two ends move forward and never back:
+//
+//       "compacted"      |     every snapshot can be read     |    "future revision"
+//   ---------------------+------------------------------------+----------------------->
+//                 compact_revision                     current_revision
+//
+// A crash loses the index and both ends of the window. A restart rebuilds them from the backend.
+//
+// WHAT IS ELSEWHERE
+//
+// The store takes no locks and never syncs the disk. Its callers in server/lanes do both, and pass in the backend. They
+// also check permissions, and tell watchers and leases of each change.
+//
+// READING ORDER
+//
+//   the index      revision.h, key_index.h and .cc, tree_index.h and .cc
+//   a read         store_range.cc
+//   a write        store_txn.cc, and then txn.h, store_txn_plan.cc and store_txn_steps.cc
+//   a compaction   compaction.h, store_compact.cc
+//   a restart      store_restore.cc, restore_index.cc
+//
+// You can skip the rest: the checks and options of requests (request.h, range_options.h), the checksum that members
+// compare (kv_hash.h), the mistakes that etcd once made here (bugs.cc), and support/.
+//
+// Three marks in the code are for the debugger. A comment with three slashes says what the condition below it means,
+// and the debugger quotes it. by_rule(X, condition) is just the condition, and follows(X) is true, unless you switch
+// off the safety rule X to see what it prevents. has_bug(X) is false, unless you switch on that bug of etcd's.
 //
 //   invariant: compact_revision <= current_revision.
 //   invariant: every revision in the index has a record in the `key` bucket.
 //   differs: etcd's store calls the lessor to attach keys to leases. Orrery's store returns each change (on restore,
 //            the keys that have leases), and its caller updates the lessor.
-//   in: the store_*.cc files named below
+//   in: the files named below
 //   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
 #pragma once
 
@@ -36,7 +81,6 @@
 #include <vector>
 
 #include "backend/backend.h"
-#include "base/condition_trace.h"
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
@@ -51,165 +95,155 @@
 namespace orrery::mvcc {
 
 using backend::Backend;
-using backend::Records;
-using backend::View;
+using backend::Records;  // the records as one reader sees them
+using backend::View;     // View::Batch includes the write in progress, and View::Read does not
 
-inline constexpr std::size_t kStoredHashes = 10;  // how many compaction hashes are kept
-
-// Reports whether the lessor knows a lease. It is only passed as a parameter, because state must stay copyable.
+// Tells whether a lease exists, which the store cannot know by itself.
 using LeaseKnown = std::function<bool(LeaseId)>;
 
 class Store {
  public:
   Store() = default;
-
   explicit Store(Rules rules) : rules_(rules) {}
 
-  // The main revision of the last change; 1 in an empty store.
   std::int64_t current_revision() const { return current_revision_; }
-
-  // Reads below it are refused; -1 = never compacted.
   std::int64_t compact_revision() const { return compact_revision_; }
-
   const TreeIndex& index() const { return index_; }
 
-  const Rules& rules() const { return rules_; }
-  void switch_bugs(const switches::BugSet& bugs) { rules_.bugs = bugs; }
+  // ---- Reads (store_range.cc)
+  // They fail with FutureRev or Compacted outside the window, and with Corrupt if a record is missing.
 
-  // -- reads (store_range.cc; read_txn in store_txn.cc)
-  // Opens a transaction at the current revision. The caller ends it with Backend::end_read.
+  // Takes a snapshot for a reader. The caller ends it with Backend::end_read.
   ReadTxn open_read(Backend& backend) const;
-  // Serves a range or a read-only transaction. Fails with FutureRev, Compacted, or Corrupt if an index entry has no
-  // record, where etcd panics.
-  // requires: the compaction revision has not moved since the transaction was opened
+  // Serves a range or a read-only transaction from that snapshot.
+  // requires: the compaction revision has not moved since open_read
   Result<rpc::Response> read(const ReadTxn& txn, const rpc::Request& request) const;
-  // `now` is the revision that the reader takes for the current one: that of its transaction.
+  // Reads one key or a range of keys. `now` is the revision that the reader takes for the current one.
   Result<rpc::RangeResponse> range(Records records, const rpc::RangeRequest& request,
                                    std::int64_t now) const;
-  // requires: is_read_only(request)
-  Result<rpc::TxnResponse> read_txn(Records records, const rpc::TxnRequest& request,
-                                    std::int64_t now) const;
-
-  // Reads at once, for a caller that only looks.
+  // The same for a caller that does not pause, and so needs no snapshot.
   Result<rpc::RangeResponse> range(const Backend& backend, const rpc::RangeRequest& request) const {
     return range(backend.records(View::Read), request, current_revision_);
   }
-
-  // Returns one key as of revision `at`, or nothing if it did not exist then.
+  // Returns one key as of revision `at`, or nothing if it did not exist then. It does not check the window.
   Result<std::optional<mvccpb::KeyValue>> find(const Backend& backend, View view, BytesView key,
                                                std::int64_t at) const;
-
-  // -- for watch (store_events.cc)
-  // Returns the stored changes of revisions [from, to), in order and without prev_kv.
+  // Returns the changes of the revisions [from, to), in order. It does not check the window either.
   Result<std::vector<mvccpb::Event>> events_in(const Backend& backend, std::int64_t from,
                                                std::int64_t to) const;
 
-  // -- writes, operation by operation (store_txn_plan.cc, store_txn.cc; apply in store_apply.cc)
-  // Evaluates every comparison, including nested ones, against the current state, and checks everything that can fail:
-  // the revisions of ranges, leases, ignore_value and ignore_lease. After an error, nothing is applied.
-  Result<Plan> plan(const Backend& backend, const rpc::Request& request,
-                    const LeaseKnown& lease_known) const;
-  TxnCursor begin(Plan plan) const;
+  // ---- Writes (store_txn.cc)
 
-  // The result of one step of the plan.
-  struct Step {
-    bool done = false;  // no operation is left; finish() next
-    // The record that was written, if any. The caller must update the key's lease from it.
-    std::optional<mvccpb::KeyValue> change;
-
-    ORRERY_FIELDS(done, change);
-  };
-
-  // Performs one put, one tombstone or one range. An error is the text of a member panic, and the transaction must
-  // then not be finished.
-  Result<Step> step(Backend& backend, TxnCursor& cursor);
-
-  struct Finished {
-    rpc::Response response;     // its header has only the revision
-    std::int64_t revision = 0;  // the store's revision afterward
-    bool changed = false;
-
-    ORRERY_FIELDS(response, revision, changed);
-  };
-
-  // Publishes the transaction's revision if it changed anything.
-  // requires: the last step said done
-  Finished finish(const TxnCursor& cursor);
+  WriteTxn begin_write() const { return {.begin_revision = current_revision_, .changes = {}}; }
+  // Returns the new record.
+  mvccpb::KeyValue put(Backend& backend, WriteTxn& txn, const Blob& key, const Blob& value,
+                       LeaseId lease);
+  // Returns false, and changes nothing, if the key does not exist.
+  bool delete_key(Backend& backend, WriteTxn& txn, const Blob& key);
+  // Publishes the changes. The caller must call backend.end_tx() before any reader runs, or that reader would see the
+  // new revision without its records.
+  void end_write(const WriteTxn& txn);
 
   struct Applied {
     rpc::Response response;
     std::vector<mvccpb::Event> events;
-    std::int64_t revision = 0;
+    std::int64_t revision = 0;  // the store's, afterward
   };
-
-  // Applies a whole request at once: plan, begin, every step, finish and end_tx. A compaction is run to its end.
+  // Applies a client's request from start to end.
   Result<Applied> apply(Backend& backend, const rpc::Request& request,
                         const LeaseKnown& lease_known);
 
-  // -- writes, change by change (store_txn.cc): for transactions that no request describes, a lease's revocation
-  WriteTxn begin_write() const { return {.begin_revision = current_revision_, .changes = {}}; }
+  // ---- The parts of apply, for a caller that pauses between them (store_txn_plan.cc, store_txn_steps.cc)
 
-  // Writes the key's next revision. The value and lease are already resolved.
-  mvccpb::KeyValue put(Backend& backend, WriteTxn& txn, const Blob& key, const Blob& value,
-                       LeaseId lease);
-  // Writes a tombstone. Returns false if the key does not exist.
-  bool delete_key(Backend& backend, WriteTxn& txn, const Blob& key);
-  void end_write(const WriteTxn& txn);
+  // Decides which operations the request runs, or returns the error that it would meet. It changes nothing.
+  Result<Plan> plan(const Backend& backend, const rpc::Request& request,
+                    const LeaseKnown& lease_known) const;
+  TxnCursor begin(Plan plan) const;
 
-  // -- compaction (store_compact.cc); phases in compaction.h
-  // Sets the compaction revision, and returns the job that deletes the records. Fails with Compacted or FutureRev.
+  struct Step {
+    bool done = false;                       // no operation is left, so call finish next
+    std::optional<mvccpb::KeyValue> change;  // the record that the step wrote, if any
+
+    ORRERY_FIELDS(done, change);
+  };
+  // Performs one put, one range, or the deletion of one key. After an error the member must panic.
+  Result<Step> step(Backend& backend, TxnCursor& cursor);
+
+  struct Finished {
+    rpc::Response response;     // its header has only the revision
+    std::int64_t revision = 0;  // the store's, afterward
+    bool changed = false;
+
+    ORRERY_FIELDS(response, revision, changed);
+  };
+  // Calls end_write, and builds the response.
+  Finished finish(const TxnCursor& cursor);
+
+  // Plans and runs a transaction that has only ranges.
+  Result<rpc::TxnResponse> read_txn(Records records, const rpc::TxnRequest& request,
+                                    std::int64_t now) const;
+
+  // ---- Compaction, in the three stages of compaction.h (store_compact.cc)
+
+  // Fails with Compacted or FutureRev.
   Result<CompactionJob> schedule_compaction(Backend& backend, std::int64_t revision);
   void compact_index(CompactionJob& job);
-  // requires: compact_index was called
   CompactionBatch compact_batch(Backend& backend, CompactionJob& job,
                                 std::size_t limit = kCompactionBatchLimit);
   bool is_compaction_finished(const Backend& backend) const;
 
-  // -- restart (store_restore.cc)
+  // ---- A restart (store_restore.cc, restore_index.cc)
+
   struct Restored {
     std::vector<std::pair<Blob, LeaseId>> leases;  // every key that has one, in key order
     std::optional<CompactionJob> resume;           // an interrupted compaction to run again
-    std::string warning;                           // etcd's log line when resuming is not possible
+    std::string warning;                           // for the log, if it cannot be resumed
 
     ORRERY_FIELDS(leases, resume, warning);
   };
-
-  // Rebuilds all state from the backend, keeping the compaction hashes. Fails with Corrupt, naming the record.
+  // Rebuilds the index and both revisions from the backend. Fails with Corrupt, and then changes nothing.
   Result<Restored> restore(Backend& backend);
 
-  // -- the hash by which members compare their stores (store_hash.cc)
-  // Hashes the records up to this revision, or up to the current one for 0. Fails with Compacted or FutureRev.
-  Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision) const;
+  // ---- The checksum that members compare (store_hash.cc)
 
-  // The hashes of finished compactions, oldest first, at most kStoredHashes.
+  // Hashes the history up to this revision, or up to the current one for 0. Fails with Compacted or FutureRev.
+  Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision) const;
   const Sequence<KeyValueHash>& compaction_hashes() const { return hashes_; }
 
-  ORRERY_FIELDS(rules_, index_, current_revision_, compact_revision_, hashes_);
+  // ---- For the simulator and the debugger (support/inspection.cc)
 
+  const Rules& rules() const { return rules_; }
+  void switch_bugs(const switches::BugSet& bugs) { rules_.bugs = bugs; }
+  // Returns what a compaction at `at` would keep of one key, with this store's bugs.
+  KeepSet preview_compaction(const Blob& key, std::int64_t at) const;
+
+  ORRERY_FIELDS(rules_, index_, current_revision_, compact_revision_, hashes_);
   friend bool operator==(const Store&, const Store&) = default;
 
  private:
+  Result<Applied> apply_compaction(Backend& backend, const rpc::CompactionRequest& request);
   Result<Plan> plan_at(Records records, std::int64_t now, const rpc::Request& request,
                        const LeaseKnown& lease_known) const;
-  Result<Step> step_range(Records records, TxnCursor& cursor, const rpc::RangeRequest& op) const;
   Result<Step> step_put(Backend& backend, TxnCursor& cursor, const rpc::PutRequest& op);
+  Result<Step> step_range(Records records, TxnCursor& cursor, const rpc::RangeRequest& op) const;
   Result<Step> step_delete(Backend& backend, TxnCursor& cursor, const rpc::DeleteRangeRequest& op);
   Result<DeleteCursor> begin_delete(const Backend& backend, const TxnCursor& cursor,
                                     const rpc::DeleteRangeRequest& op) const;
-  Result<Applied> apply_compaction(Backend& backend, const rpc::CompactionRequest& request);
+  KeepSet compact_keys(std::int64_t at);
+  Result<std::int64_t> rebuild_index(const Backend& backend, Restored& restored);
   void store_hash(const KeyValueHash& hash);
 
-  Rules rules_;                         // from the member's version and bug switches
-  TreeIndex index_;                     // all keys with revisions that are not compacted
-  std::int64_t current_revision_ = 1;   // never falls while the member runs
-  std::int64_t compact_revision_ = -1;  // never falls while the member runs
-  Sequence<KeyValueHash> hashes_;       // ascending revisions
+  Rules rules_;  // which release of etcd the store behaves like, and with which bugs
+  TreeIndex index_;
+  std::int64_t current_revision_ = 1;   // that of the last transaction that changed a key
+  std::int64_t compact_revision_ = -1;  // that of the last compaction, or -1 before the first
+  Sequence<KeyValueHash> hashes_;       // those of the last few compactions, oldest first
 };
 
-// Returns the record of a revision that the index lists (store_range.cc). Errors: Corrupt.
+// Fetches the record of a put that the index lists. Fails with Corrupt.
 Result<mvccpb::KeyValue> read_row(Records records, Revision revision);
 
-// Checks the store against its backend records (store_apply.cc).
+// Checks the invariants above (support/invariants.cc).
 Violations violations(const Store& store, const Backend& backend);
 
 }  // namespace orrery::mvcc

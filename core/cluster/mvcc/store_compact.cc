@@ -1,13 +1,56 @@
-// Implements the three phases of compaction, which compaction.h describes.
+// The three stages of a compaction, which compaction.h explains.
 //   from: etcd server/storage/mvcc/kvstore.go (Compact), kvstore_compaction.go (scheduleCompaction)
 #include "base/assert.h"
 #include "base/safety_rules.h"
 #include "base/switches/bugs.h"
-#include "base/text.h"
+#include "mvcc/bugs.h"
 #include "mvcc/compaction_meta.h"
 #include "mvcc/store.h"
 
 namespace orrery::mvcc {
+
+// A whole compaction, without pauses. A member spreads the same calls over time, and commits the backend between them
+// (server/lanes/maintenance/compact_lane.h).
+Result<Store::Applied> Store::apply_compaction(Backend& backend,
+                                               const rpc::CompactionRequest& request) {
+  Result<CompactionJob> job = schedule_compaction(backend, request.revision);
+  backend.end_tx();
+  if (!job) return fail(job.error());
+  compact_index(*job);
+  for (bool done = false; !done;) {
+    done = compact_batch(backend, *job).done;
+    backend.end_tx();
+  }
+  rpc::CompactionResponse response;
+  response.header.revision = current_revision_;
+  return Applied{.response = response, .events = {}, .revision = current_revision_};
+}
+
+// ---- 1. Move the compaction revision
+
+Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t revision) {
+  // If the previous compaction is unfinished, as after a crash, it has deleted records that other members have hashed.
+  // Our checksum would differ from theirs, and raise a false alarm.
+  const bool previous_is_complete = is_compaction_finished(backend);
+  // Going back would admit reads and watches whose records are gone.
+  /// Go on only if the requested revision is above that of the last compaction.
+  if (!by_rule(SafetyRule::CompactionMovesForward, revision > compact_revision_)) {
+    return fail(Errc::Compacted);
+  }
+  // Compacting a future revision would make even the current one unreadable.
+  /// Go on only if the store has reached the requested revision.
+  if (revision > current_revision_) return fail(Errc::FutureRev);
+
+  CompactionJob job;
+  job.revision = revision;
+  job.prev_revision = compact_revision_;
+  job.stores_hash = previous_is_complete;
+  /// Bug #15919: a resumed compaction at `revision` stores its hash as if it had seen every record.
+  if (rules_.has_bug(Bug::StoreHashAfterInterruptedCompaction)) job.stores_hash = true;
+  compact_revision_ = revision;
+  write_meta_revision(backend, kScheduledCompactRev, revision);
+  return job;
+}
 
 bool Store::is_compaction_finished(const Backend& backend) const {
   const auto scheduled = backend.find(View::Batch, backend::Bucket::Meta, kScheduledCompactRev);
@@ -15,43 +58,34 @@ bool Store::is_compaction_finished(const Backend& backend) const {
   return scheduled == finished;
 }
 
-Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t revision) {
-  const bool previous_is_complete = is_compaction_finished(backend);
-  // A lower compaction revision would admit reads and watches whose records are gone (etcd's updateCompactRev).
-  /// Go on only if the requested revision is above that of the last compaction.
-  if (!by_rule(SafetyRule::CompactionMovesForward, revision > compact_revision_)) {
-    return fail(Errc::Compacted);
-  }
-  // Compacting a future revision would make even the current revision unreadable.
-  /// Go on only if the store has reached the requested revision.
-  if (revision > current_revision_) {
-    return fail(Errc::FutureRev);
-  }
-  CompactionJob job;
-  job.revision = revision;
-  job.prev_revision = compact_revision_;
-  job.stores_hash = previous_is_complete;
-  /// Bug #15919: a resumed compaction stores its hash as if it had seen every record. Shows `revision`.
-  if (rules_.has_bug(Bug::StoreHashAfterInterruptedCompaction)) job.stores_hash = true;
-  compact_revision_ = revision;
-  write_meta_revision(backend, kScheduledCompactRev, revision);
-  return job;
-}
+// ---- 2. Compact the index
 
 void Store::compact_index(CompactionJob& job) {
-  Rules rules = rules_;
-  // A watch may start at the compaction revision, and would miss a deletion at exactly that revision (etcd #18089).
-  if (!follows(SafetyRule::KeepTombstone)) rules.bugs.add(Bug::CompactDropsTombstoneAtRev);
-  job.keep = index_.compact(job.revision, rules);
+  job.keep = compact_keys(job.revision);
   job.hasher = KeyValueHasher(job.prev_revision, job.revision, job.keep);
   job.index_done = true;
 }
 
+// The last line does the work, by the rule in KeyIndex::survivors. The others are ways to get that rule wrong.
+KeepSet Store::compact_keys(std::int64_t at) {
+  // A watch may start at the compaction revision, and would miss a deletion at exactly that revision.
+  if (!follows(SafetyRule::KeepTombstone)) bug_drop_tombstones(index_, at);
+  /// Bug #18089: a tombstone at exactly `at` is dropped with its generation.
+  if (rules_.has_bug(Bug::CompactDropsTombstoneAtRev)) bug_drop_tombstones(index_, at);
+  /// Bug #22376: a key that was deleted and created again in revision `at` loses its new value.
+  if (rules_.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) {
+    return bug_stop_at_first_survivor(index_, at);
+  }
+  return index_.compact(at);
+}
+
+// ---- 3. Delete the records
+
+// A batch knows nothing of keys or tombstones. It deletes every old record that the index did not ask it to keep.
 CompactionBatch Store::compact_batch(Backend& backend, CompactionJob& job, std::size_t limit) {
   check(job.index_done, "the key index is compacted before the rows");
   check(limit > 0, "a batch has rows");
-  std::vector<Bytes> garbage;  // records cannot be erased during the scan
-  CompactionBatch batch;
+  std::vector<Bytes> garbage;  // we cannot erase records while we scan them
   const auto visit = [&](BytesView key, BytesView value) {
     const Result<BucketKey> row = decode_bucket_key(key);
     check(row.has_value(), "the bucket `key` holds revisions only");
@@ -59,16 +93,20 @@ CompactionBatch Store::compact_batch(Backend& backend, CompactionJob& job, std::
     job.hasher.write(*row, key, value);
     job.next = {row->revision.main, row->revision.sub + 1};
   };
-  batch.scanned = backend.range(View::Batch, backend::Bucket::Key, BucketKeyBytes(job.next),
-                                BucketKeyBytes({job.revision + 1, 0}), limit, visit);
+  const BucketKeyBytes begin(job.next);
+  const BucketKeyBytes end({job.revision + 1, 0});
+  const std::size_t scanned =
+      backend.range(View::Batch, backend::Bucket::Key, begin, end, limit, visit);
   for (const Bytes& key : garbage) backend.erase(backend::Bucket::Key, key);
-  batch.deleted = garbage.size();
-  job.rows_deleted += batch.deleted;
-  batch.done = batch.scanned < limit;
-  if (!batch.done) return batch;
-  write_meta_revision(backend, kFinishedCompactRev, job.revision);
-  if (job.stores_hash) store_hash(job.hasher.finish());
-  return batch;
+  job.rows_deleted += garbage.size();
+
+  // A short batch has run out of records. Its deletions and the note reach the disk together, in one commit.
+  const bool done = scanned < limit;
+  if (done) {
+    write_meta_revision(backend, kFinishedCompactRev, job.revision);
+    if (job.stores_hash) store_hash(job.hasher.finish());
+  }
+  return {.done = done, .scanned = scanned, .deleted = garbage.size()};
 }
 
 }  // namespace orrery::mvcc

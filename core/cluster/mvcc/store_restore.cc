@@ -1,92 +1,48 @@
-// Rebuilds the store's in-memory state by scanning the backend's records in revision order.
+// A restart. All that is left is the backend: the records, and the two notes of compaction.h. From those we rebuild the
+// index and both ends of the window. A member that installs a snapshot does the same with the leader's backend.
+//   from: etcd server/storage/mvcc/kvstore.go (restore)
 #include "mvcc/store.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "base/assert.h"
 #include "base/switches/bugs.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"
-#include "mvcc/restore_index.h"
-#include "mvcc/restore_key_table.h"
-#include "proto/codec.h"
-#include "proto/mvccpb.h"
 
 namespace orrery::mvcc {
-namespace {
-
-using mvccpb::KeyValueView;
-
-// The index as rebuilt from the records read so far.
-struct Rebuilt {
-  RestoredKeys keys;
-  std::int64_t last_revision = 1;
-};
-
-Result<Rebuilt> read_rows(const Backend& backend, const Rules& rules) {
-  Rebuilt rebuilt;
-  std::optional<Error> unreadable;
-  const auto visit = [&](BytesView key, BytesView value) {
-    const Result<BucketKey> row = decode_bucket_key(key);
-    const auto kv = mvccpb::decode<KeyValueView>(value);
-    if (row && kv) {
-      RestoredKey& met = rebuilt.keys.find_or_add(kv->key);
-      add_row(met.index, *row, *kv, rules);
-      met.lease = row->tombstone ? LeaseId() : kv->lease;
-      rebuilt.last_revision = row->revision.main;
-      return true;
-    }
-    const Error& error = row ? kv.error() : row.error();
-    unreadable = Error{Errc::Corrupt, text("cannot read the record {} of the key bucket: {}",
-                                           hex(key), error.detail)};
-    return false;
-  };
-  backend.range(View::Read, backend::Bucket::Key, BucketKeyBytes({1, 0}), {}, 0, visit);
-  if (unreadable) return fail(*unreadable);
-  return rebuilt;
-}
-
-}  // namespace
 
 Result<Store::Restored> Store::restore(Backend& backend) {
-  const auto finished = read_meta_revision(backend, kFinishedCompactRev);
-  const auto scheduled = read_meta_revision(backend, kScheduledCompactRev);
-  if (!finished) return fail(finished.error());
-  if (!scheduled) return fail(scheduled.error());
-  Result<Rebuilt> rebuilt = read_rows(backend, rules_);
-  if (!rebuilt) return fail(rebuilt.error());
+  const auto finished_note = read_meta_revision(backend, kFinishedCompactRev);
+  if (!finished_note) return fail(finished_note.error());
+  const auto scheduled_note = read_meta_revision(backend, kScheduledCompactRev);
+  if (!scheduled_note) return fail(scheduled_note.error());
+  const std::int64_t finished = finished_note->value_or(-1);
+  const std::int64_t scheduled = scheduled_note->value_or(0);
 
-  Restored out;
-  std::vector<TreeIndex::Map::value_type> keys;
-  keys.reserve(rebuilt->keys.size());
-  for (RestoredKey& met : std::move(rebuilt->keys).sorted()) {
-    if (met.index.generations().empty()) continue;
-    if (met.lease != LeaseId()) out.leases.emplace_back(met.key, met.lease);
-    keys.emplace_back(std::move(met.key), std::move(met.index));
-  }
-  index_ = TreeIndex::from_sorted(std::move(keys));
-  compact_revision_ = finished->value_or(-1);
-  const std::int64_t ordered = scheduled->value_or(0);  // 0 = none, as in etcd
-  // Compaction may have removed the newest records. A revision taken from the records alone would then fall, and this
-  // member would reuse revisions that the others have passed (etcd #17780).
-  current_revision_ = std::max({rebuilt->last_revision, compact_revision_, ordered});
-  /// Bug: TODO. Shows `rebuilt->last_revision`, `ordered`.
+  Restored restored;
+  const Result<std::int64_t> last_record = rebuild_index(backend, restored);
+  if (!last_record) return fail(last_record.error());
+
+  compact_revision_ = finished;
+  // The last record alone is not enough, because old releases compacted it away if it was a tombstone. The revision
+  // would then fall, and this member would hand out revisions that the others have already used.
+  current_revision_ = std::max({*last_record, finished, scheduled});
+  /// Bug #17780: the revision counts `*last_record` and a finished compaction, but not one that is only `scheduled`.
   if (rules_.has_bug(Bug::RestoreIgnoresScheduledCompact)) {
-    current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
+    current_revision_ = std::max(*last_record, finished);
   }
+
   /// Go on only if a compaction was scheduled but did not finish.
-  if (ordered == 0 || ordered <= compact_revision_) {
-    return out;
-  }
-  // This raises the compaction revision from the finished one to the scheduled one at once.
-  Result<CompactionJob> job = schedule_compaction(backend, ordered);
+  if (scheduled == 0 || scheduled <= finished) return restored;
+  // Some of its records may be gone already. Scheduling it again refuses reads of those before we serve any.
+  Result<CompactionJob> job = schedule_compaction(backend, scheduled);
   if (job) {
-    out.resume = *std::move(job);
+    restored.resume = *std::move(job);
   } else {
-    out.warning = text("compaction encountered error: {}", job.error().detail);
+    restored.warning = text("compaction encountered error: {}", job.error().detail);
   }
-  return out;
+  return restored;
 }
 
 }  // namespace orrery::mvcc

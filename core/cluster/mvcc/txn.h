@@ -1,8 +1,23 @@
-// Defines the state of an MVCC transaction in progress, as values that a lane can hold between
-// simulation steps. A write first becomes a Plan, a validated flat list of operations with all compares resolved. A
-// TxnCursor then executes one change per step and builds up the response.
+// The state of a transaction that is under way. store_txn.cc has the algorithm.
+//
+// In etcd a request is applied by one call, whose progress is in its local variables. Orrery can stop a member between
+// any two changes, so it keeps those variables in a struct, the TxnCursor, and makes one change per step.
+//
+// Example: the store is at revision 5, where a, b1 and b2 exist. A client sends
+//
+//   if version(a) > 0 then { put a; delete all keys that begin with b; get a } else { put z }
+//
+// The compare holds, so the plan is: EnterTxn, put, delete, range, LeaveTxn.
+//
+//             what it does                changes so far   responses so far     other readers see
+//   step 1    puts a                      6.0              put                  revision 5
+//   step 2    finds b1, b2; deletes b1    6.0 6.1          put                  revision 5
+//   step 3    deletes b2                  6.0 6.1 6.2      put, delete          revision 5
+//   step 4    reads the new value of a    6.0 6.1 6.2      put, delete, range   revision 5
+//   finish    publishes the revision                                            revision 6
+//
 //   invariant: a plan is always applied in full, unless the member panics.
-//   in: store_txn.cc, store_events.cc (events_of)
+//   in: store_txn.cc, store_txn_steps.cc
 //   from: etcd server/etcdserver/txn/txn.go; server/storage/mvcc/kvstore_txn.go (storeTxnWrite)
 #pragma once
 
@@ -21,30 +36,30 @@
 
 namespace orrery::mvcc {
 
-// A read transaction. It sees the store as of `revision`, whatever is written or committed later.
+// ---- Reading and writing
+
+// A reader's snapshot. It sees the store as of `revision`, whatever is written later.
 struct ReadTxn {
   std::int64_t revision = 0;
   backend::ReadTx tx;
 
   ORRERY_FIELDS(revision, tx);
-
   friend bool operator==(const ReadTxn&, const ReadTxn&) = default;
 };
 
-// The changes of one transaction; all get the revision begin + 1, with sub 0, 1, 2, ...
+// The changes that a writer has made so far.
 struct WriteTxn {
-  std::int64_t begin_revision = 0;     // the store's revision when the transaction began
-  Sequence<mvccpb::KeyValue> changes;  // in order; a tombstone has only key and mod_revision
+  std::int64_t begin_revision = 0;     // the store's, when the transaction began
+  Sequence<mvccpb::KeyValue> changes;  // in order; a tombstone has only a key and a mod_revision
 
-  // The revision that a read inside the transaction sees, which includes its own changes.
+  // The revision at which the transaction itself reads, so that it sees its own changes.
   std::int64_t revision() const { return changes.empty() ? begin_revision : begin_revision + 1; }
 
   Revision next_change() const {
-    return {begin_revision + 1, static_cast<std::int64_t>(changes.size())};
+    return {.main = begin_revision + 1, .sub = static_cast<std::int64_t>(changes.size())};
   }
 
   ORRERY_FIELDS(begin_revision, changes);
-
   friend bool operator==(const WriteTxn&, const WriteTxn&) = default;
 };
 
@@ -52,22 +67,23 @@ inline bool is_tombstone(const mvccpb::KeyValue& change) {
   return change.create_revision == 0;
 }
 
-// The events of a finished transaction, in order, without prev_kv.
+// Returns the changes in the form in which watchers get them.
 std::vector<mvccpb::Event> events_of(const WriteTxn& txn);
 
-// These mark the start and end of a nested transaction. They shape the response and change nothing.
+// ---- The plan
+
+// A plan is a flat list, so that one number says how far we are. These two markers are the brackets around each
+// transaction in it. They change nothing, but the response must be nested as the request was.
 struct EnterTxn {
-  bool succeeded = false;
+  bool succeeded = false;  // whether the compares held
 
   ORRERY_FIELDS(succeeded);
-
   friend bool operator==(const EnterTxn&, const EnterTxn&) = default;
 };
 
 struct LeaveTxn {
   template <class F>
   void fields(F&&) const {}
-
   friend bool operator==(const LeaveTxn&, const LeaveTxn&) = default;
 };
 
@@ -75,44 +91,41 @@ struct PlannedOp {
   OneOf<rpc::RangeRequest, rpc::PutRequest, rpc::DeleteRangeRequest, EnterTxn, LeaveTxn> op;
 
   ORRERY_FIELDS(op);
-
   friend bool operator==(const PlannedOp&, const PlannedOp&) = default;
 };
 
-// The operations that a request resolves to, given the state before it. A transaction is wrapped in EnterTxn ...
-// LeaveTxn; a single put, delete or range is one operation.
+// The operations that a request will run. The compares and the branches that they rejected are gone.
 struct Plan {
   std::vector<PlannedOp> ops;
 
   ORRERY_FIELDS(ops);
-
   friend bool operator==(const Plan&, const Plan&) = default;
 };
 
-// The progress of a delete range, which writes one tombstone per step.
+// ---- How far the plan has been carried out
+
+// A delete takes one step for each key of its range.
 struct DeleteCursor {
-  Sequence<Blob> keys;                  // the keys that existed when the operation began
-  std::size_t next = 0;                 // position in keys
-  Sequence<mvccpb::KeyValue> prev_kvs;  // empty unless asked for
+  Sequence<Blob> keys;                  // those that existed when the delete began
+  std::size_t next = 0;                 // how many of them are deleted
+  Sequence<mvccpb::KeyValue> prev_kvs;  // their last records, if the client asked for them
 
   ORRERY_FIELDS(keys, next, prev_kvs);
-
   friend bool operator==(const DeleteCursor&, const DeleteCursor&) = default;
 };
 
 struct TxnCursor {
-  CopyOnWrite<Plan> plan;
-  std::size_t next_op = 0;               // position in plan.ops
-  std::optional<DeleteCursor> deleting;  // inside a delete range
+  CopyOnWrite<Plan> plan;                // read it like a pointer
+  std::size_t next_op = 0;               // a position in plan->ops
+  std::optional<DeleteCursor> deleting;  // set while that operation is a half-done delete
   WriteTxn txn;
   Sequence<rpc::ResponseOp> pieces;  // the response of each finished operation
 
   ORRERY_FIELDS(plan, next_op, deleting, txn, pieces);
-
   friend bool operator==(const TxnCursor&, const TxnCursor&) = default;
 };
 
-// Returns the whole response, with the revisions of its headers filled in.
+// Puts the pieces together into the response for the client.
 // requires: every operation is done
 rpc::Response assemble(const TxnCursor& cursor);
 

@@ -82,7 +82,7 @@ void run_lane(Context& context, const LaneId& lane) {
     case LaneKind::Raft: memory.raft_lane.phase = raft_loop(context, memory.raft_lane); return;
     case LaneKind::Apply: memory.apply.phase = apply_loop(context, memory.apply); return;
     case LaneKind::Commit: return run_commit(context);
-    case LaneKind::Compact: return run_compact(context);
+    case LaneKind::Compact: memory.compact.phase = compact_loop(context, memory.compact); return;
     case LaneKind::SyncWatchers:
       memory.sync.phase = sync_watchers_loop(context, memory.sync);
       return;

@@ -14,7 +14,7 @@ namespace {
 // In the order of server::LaneKind and of server::CallKind.
 constexpr auto kLaneFunctions = std::to_array<std::string_view>(
     {"run_node",          "raft_loop",          "apply_loop",        "run_commit",
-     "run_compact",       "sync_watchers_loop", "sync_victims_loop", "read_loop",
+     "compact_loop",      "sync_watchers_loop", "sync_victims_loop", "read_loop",
      "lease_expiry_loop", "run_tokens",         "run_compactor",     "run_snapshot",
      "run_snap_send",     "run_snap_receive",   "run_purge",         "run_versions",
      "run_corruption",    "run_handler",        "run_stream_recv",   "run_stream_send",

@@ -124,7 +124,7 @@ bool has_compared_no_keys(const sim::World& world) {
     if (!world.member(no).up()) continue;
     const server::VolatileState& memory = world.member(no).running();
     const std::int64_t compared = memory.corruption.own.revision;
-    if (compared != 0 && memory.store.index().keep(compared, {}).empty()) return true;
+    if (compared != 0 && memory.store.index().keep(compared).empty()) return true;
   }
   return false;
 }

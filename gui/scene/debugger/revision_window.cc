@@ -412,12 +412,10 @@ void RevisionWindow::reveal_keys(std::size_t rows) {
 
 RecordState RevisionWindow::state_of(const Blob& key, std::int64_t revision) const {
   if (job() == nullptr || revision > job()->revision) return RecordState::Stored;
-  const mvcc::KeyIndex* index = memory_->store.index().find_key(key);
-  if (index == nullptr) return RecordState::Pending;
-  // Before the index pass there is no keep set, but the index can tell what it will contain.
-  std::vector<mvcc::Revision> kept;
+  // Before the index pass there is no keep set, but the store can tell what it will contain.
   const sim::FunctionScope with_student_function(scene_.now);
-  index->survivors(job()->revision, memory_->store.rules(), kept);
+  const mvcc::KeepSet keep = memory_->store.preview_compaction(key, job()->revision);
+  const std::vector<mvcc::Revision>& kept = keep.sorted();
   const bool is_kept = std::ranges::find(kept, revision, &mvcc::Revision::main) != kept.end();
   return is_kept ? RecordState::Kept : RecordState::Pending;
 }

@@ -131,7 +131,7 @@ Diagram key_bands(const BandSource& source) {
     band.detail = text("revision {}", revision);
     for (const auto& [key, history] : memory.store.index().keys()) {
       const auto pair =
-          memory.store.find(memory.backend, backend::View::Read, key.view(), revision, {});
+          memory.store.find(memory.backend, backend::View::Read, key.view(), revision);
       if (pair && *pair) band.cells.push_back({.text = pair_label(**pair)});
     }
     out.push_back(with_last_cells(std::move(band), "no keys"));

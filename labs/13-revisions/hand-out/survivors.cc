@@ -25,8 +25,7 @@
 
 namespace orrery::mvcc {
 
-void KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
-                         std::vector<Revision>& kept) const {
+void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
   // Your code. This placeholder keeps nothing.
 }
 

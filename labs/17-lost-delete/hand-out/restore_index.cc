@@ -14,7 +14,6 @@
 //                                 starts an empty index with a key that is alive; `created` is a Revision
 //   index.restore_tombstone(revision)
 //                                 starts an empty index with a key that is not alive
-//   guards(condition, ...)        returns the condition, and records it for the debugger
 //
 // Each revision that you add must be higher than the one before.
 //
@@ -33,9 +32,8 @@
 
 namespace orrery::mvcc {
 
-void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& /*rules*/) {
-  /// True if an earlier record of this key was already restored. Shows `row.revision.main`.
+void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv) {
+  /// True if an earlier record of this key was already restored. This one has the revision `row.revision.main`.
   if (!index.generations().empty()) {
     if (!row.tombstone) return index.put(row.revision);
     std::ignore = index.tombstone(row.revision);

@@ -249,6 +249,21 @@ TEST(Compaction, Bug22376LosesEveryKey) {
   EXPECT_EQ(fixture.range(range_of("a", from_key())).count, 0);
 }
 
+TEST(Compaction, APreviewOfOneKeyHasTheStoresBugs) {
+  for (const bool bug : {false, true}) {
+    Fixture fixture;
+    fixture.put("a");
+    fixture.put("b");
+    WriteTxn txn = fixture.store.begin_write();
+    ASSERT_TRUE(fixture.store.delete_key(fixture.backend, txn, Blob("a")));
+    fixture.store.end_write(txn);
+    if (bug) fixture.store.switch_bugs({Bug::CompactDropsTombstoneAtRev});
+
+    EXPECT_EQ(fixture.store.preview_compaction(Blob("a"), 4).size(), bug ? 0U : 1U);
+    EXPECT_TRUE(fixture.store.preview_compaction(Blob("none"), 4).empty());
+  }
+}
+
 TEST(Compaction, Bug18089KeepsOnlyTheNewKeys) {
   EXPECT_EQ(recreated(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}}).rows(), "4.2 4.3");
 }

@@ -7,11 +7,11 @@
 #include <gtest/gtest.h>
 
 #include "base/assert.h"
+#include "base/condition_trace.h"
 #include "base/seeded_random.h"
-#include "base/switches/bugs.h"
 #include "base/text.h"
-#include "mvcc/compaction_keep_set.h"
-#include "mvcc/restore_key_table.h"
+#include "mvcc/support/keep_set.h"
+#include "mvcc/support/restore_key_table.h"
 #include "tests/cluster/mvcc/printers.h"
 
 namespace orrery::mvcc {
@@ -31,20 +31,19 @@ KeyIndex three_lives() {
   return index;
 }
 
-std::vector<Revision> survivors(const KeyIndex& index, std::int64_t at, Rules rules = {}) {
+std::vector<Revision> survivors(const KeyIndex& index, std::int64_t at) {
   std::vector<Revision> kept;
-  index.survivors(at, rules, kept);
+  index.survivors(at, kept);
   return kept;
 }
 
-std::vector<Revision> hash_survivors(const KeyIndex& index, std::int64_t at) {
-  std::vector<Revision> kept;
-  index.hash_survivors(at, {}, kept);
-  return kept;
+std::vector<Revision> visible(const KeyIndex& index, std::int64_t at) {
+  const std::optional<KeyIndex::Found> found = index.find(at);
+  return found ? std::vector{found->modified} : std::vector<Revision>();
 }
 
-std::string compacted(KeyIndex index, std::int64_t at, Rules rules = {}) {
-  index.compact(at, rules);
+std::string compacted(KeyIndex index, std::int64_t at) {
+  index.compact(at);
   EXPECT_TRUE(violations(index).empty());
   return to_text(index);
 }
@@ -82,6 +81,15 @@ TEST(KeyIndex, FindReturnsTheNewestVersionAtOrBeforeARevision) {
   EXPECT_EQ(index.find(11), (Found{{10, 0}, {8, 0}, 2}));
   EXPECT_EQ(index.find(14), (Found{{14, 1}, {14, 1}, 1}));
   EXPECT_EQ(index.find(99), (Found{{16, 0}, {14, 1}, 2}));
+}
+
+TEST(KeyIndex, LatestReturnsTheKeyAfterItsLastChange) {
+  KeyIndex index = three_lives();
+
+  EXPECT_EQ(index.latest(), (KeyIndex::Found{{16, 0}, {14, 1}, 2}));
+  EXPECT_TRUE(index.tombstone({17, 0}));
+  EXPECT_FALSE(index.latest());
+  EXPECT_FALSE(KeyIndex().latest());
 }
 
 TEST(KeyIndex, NothingIsFoundBeforeCreationOrFromTombstoneToNextCreation) {
@@ -122,7 +130,7 @@ struct CompactRow {
   std::int64_t at;
   const char* index;
   std::vector<Revision> kept;
-  std::vector<Revision> hashed;
+  std::vector<Revision> visible;
 };
 
 TEST(KeyIndex, CompactionKeepsWhatReadsAtOrAboveTheCompactRevisionCanSee) {
@@ -148,20 +156,25 @@ TEST(KeyIndex, CompactionKeepsWhatReadsAtOrAboveTheCompactRevisionCanSee) {
 
     EXPECT_EQ(compacted(index, row.at), row.index);
     EXPECT_EQ(survivors(index, row.at), row.kept);
-    EXPECT_EQ(hash_survivors(index, row.at), row.hashed);
+    EXPECT_EQ(visible(index, row.at), row.visible);
   }
 }
 
-TEST(KeyIndex, IsCompactableOnlyIfACompactionWouldChangeIt) {
-  const KeyIndex index = three_lives();
+TEST(KeyIndex, CompactionLeavesExactlyTheSurvivorsAndTheLaterRevisions) {
+  const KeyIndex before = three_lives();
 
-  for (std::int64_t at = 1; at <= 17; ++at)
-    EXPECT_EQ(index.is_compactable(at, {}), compacted(index, at) != to_text(index)) << at;
+  for (std::int64_t at = 1; at <= 17; ++at) {
+    std::vector<Revision> expected = survivors(before, at);
+    for (const Revision later : before.since(at + 1)) expected.push_back(later);
+    KeyIndex after = before;
+    after.compact(at);
+    EXPECT_EQ(after.since(0), expected) << at;
+  }
 }
 
 TEST(KeyIndex, VersionsStayRightAfterCompaction) {
   KeyIndex index = three_lives();
-  index.compact(4, {});
+  index.compact(4);
 
   EXPECT_EQ(index.find(4)->version, 2);
   EXPECT_EQ(index.find(4)->created, (Revision{2, 0}));
@@ -172,10 +185,10 @@ TEST(KeyIndex, ADeletedKeysIndexIsEmptyOnceItsTombstoneIsCompacted) {
   index.put({2, 0});
   EXPECT_TRUE(index.tombstone({3, 0}));
 
-  index.compact(3, {});
+  index.compact(3);
   EXPECT_EQ(to_text(index), "[[3t][]]");
   EXPECT_FALSE(index.is_empty());
-  index.compact(4, {});
+  index.compact(4);
   EXPECT_EQ(to_text(index), "[[]]");
   EXPECT_TRUE(index.is_empty());
 }
@@ -213,19 +226,6 @@ KeyIndex recreated_at_4() {
 TEST(KeyIndex, AKeyRecreatedInTheCompactedRevisionStays) {
   EXPECT_EQ(survivors(recreated_at_4(), 4), (std::vector<Revision>{{4, 0}, {4, 2}}));
   EXPECT_EQ(compacted(recreated_at_4(), 4), "[[4t][4.2]]");
-}
-
-TEST(KeyIndex, Bug22376ForgetsTheRecreatedKey) {
-  const Rules rules{.bugs = {Bug::CompactStopsAtGenerationEndingAtRev}};
-
-  EXPECT_EQ(survivors(recreated_at_4(), 4, rules), (std::vector<Revision>{{4, 0}}));
-}
-
-TEST(KeyIndex, Bug18089DropsTheTombstone) {
-  const Rules rules{.bugs = {Bug::CompactDropsTombstoneAtRev}};
-
-  EXPECT_TRUE(survivors(three_lives(), 12, rules).empty());
-  EXPECT_EQ(compacted(three_lives(), 12, rules), "[[14.1, 16]]");
 }
 
 // The same history kept the slow way: what the key was at each revision.
@@ -268,7 +268,7 @@ TEST(KeyIndex, RandomHistoriesAgreeWithANaiveOneAtEveryVisibleRevision) {
       } else {
         compact += static_cast<std::int64_t>(
             below(mix(random), static_cast<std::uint64_t>(main - compact)));
-        index.compact(compact, {});
+        index.compact(compact);
         if (index.is_empty()) index = KeyIndex();
       }
       ASSERT_TRUE(violations(index).empty()) << to_text(index);

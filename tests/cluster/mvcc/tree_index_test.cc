@@ -5,6 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/condition_trace.h"
+#include "mvcc/bugs.h"
 #include "tests/cluster/mvcc/printers.h"
 
 namespace orrery::mvcc {
@@ -49,6 +51,8 @@ TEST(TreeIndex, FindReturnsOneKeyAsOfARevision) {
   EXPECT_EQ(index.find("c", 5), (KeyIndex::Found{{4, 0}, {4, 0}, 1}));
   EXPECT_FALSE(index.find("b", 5));
   EXPECT_FALSE(index.find("none", 5));
+  EXPECT_EQ(index.latest("c"), (KeyIndex::Found{{6, 0}, {4, 0}, 2}));
+  EXPECT_FALSE(index.latest("none"));
 }
 
 TEST(TreeIndex, TheLimitRestrictsTheHitsButNotTheTotal) {
@@ -86,7 +90,7 @@ TEST(TreeIndex, CompactionDropsDeletedKeysAndReturnsTheRevisionsToKeep) {
   TreeIndex index = three_keys();
   const TreeIndex before = index;
 
-  const KeepSet keep = index.compact(6, {});
+  const KeepSet keep = index.compact(6);
 
   EXPECT_EQ(keep.sorted(), (std::vector<Revision>{{2, 0}, {6, 0}}));
   EXPECT_EQ(index.size(), 2U);
@@ -98,9 +102,9 @@ TEST(TreeIndex, CompactionDropsDeletedKeysAndReturnsTheRevisionsToKeep) {
 TEST(TreeIndex, KeepOmitsTheTombstoneThatCompactRetains) {
   const TreeIndex index = three_keys();
 
-  EXPECT_EQ(index.keep(5, {}).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}}));
+  EXPECT_EQ(index.keep(5).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}}));
   TreeIndex compacted = index;
-  EXPECT_EQ(compacted.compact(5, {}).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}, {5, 0}}));
+  EXPECT_EQ(compacted.compact(5).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}, {5, 0}}));
 }
 
 TEST(TreeIndex, OneCompactionCompactsEachOfHundredsOfKeys) {
@@ -109,11 +113,40 @@ TEST(TreeIndex, OneCompactionCompactsEachOfHundredsOfKeys) {
     index.put(Blob(std::to_string(i % 500)), {i + 2, 0});
   }
 
-  const KeepSet keep = index.compact(3001, {});
+  const KeepSet keep = index.compact(3001);
 
   EXPECT_EQ(keep.size(), 500U);
   for (const auto& [key, history] : index.keys()) ASSERT_EQ(history.revision_count(), 1U);
   EXPECT_TRUE(violations(index).empty());
+}
+
+TEST(TreeIndex, ACompactionDoesNotCopyKeysThatWereWrittenOnce) {
+  TreeIndex index;
+  index.put(Blob("a"), {2, 0});
+  const TreeIndex before = index;
+
+  EXPECT_EQ(index.compact(2).size(), 1U);
+
+  EXPECT_TRUE(index.keys().same_root(before.keys()));
+}
+
+TEST(TreeIndex, Bug18089DropsTheTombstone) {
+  TreeIndex index = three_keys();
+
+  bug_drop_tombstones(index, 5);
+
+  EXPECT_EQ(index.compact(5).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}}));
+  EXPECT_EQ(index.find_key("b"), nullptr);
+}
+
+TEST(TreeIndex, Bug22376NeitherKeepsNorCompactsTheLaterGenerations) {
+  TreeIndex index = three_keys();
+  EXPECT_TRUE(index.tombstone(Blob("c"), {7, 0}));
+  index.put(Blob("c"), {7, 1});
+  index.put(Blob("c"), {7, 2});
+
+  EXPECT_EQ(bug_stop_at_first_survivor(index, 7).sorted(), (std::vector<Revision>{{2, 0}, {7, 0}}));
+  EXPECT_EQ(to_text(*index.find_key("c")), "[[7t][7.1, 7.2]]");
 }
 
 }  // namespace

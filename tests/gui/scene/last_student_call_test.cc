@@ -46,8 +46,8 @@ TEST_F(YourLastCall, TakesTheKeyAndTheMemberFromAViolation) {
   console_.run(
       "cluster 1 --bug compact_drops_tombstone_at_rev\nuntil leader != none within 5s\n"
       "put k 1\ndel k\nput other 1\ncompact 3\nrun 1s\nput k 2\nexpect violations > 0");
-  LastStudentCall link({.files = "core/cluster/mvcc/store_txn.cc",
-                        .given = "Store::step Store::finish Store::end_write assemble"});
+  LastStudentCall link(
+      {.files = "core/cluster/mvcc/store_txn.cc", .given = "Store::end_write events_of"});
 
   click(link);
 

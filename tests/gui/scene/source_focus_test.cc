@@ -95,6 +95,7 @@ std::string expected_for_lane(const server::Member& member, const server::LaneId
   const std::map<LaneKind, std::string> main_functions{
       {LaneKind::Raft, "raft_loop"},
       {LaneKind::Apply, "apply_loop"},
+      {LaneKind::Compact, "compact_loop Store::compact_batch"},
       {LaneKind::Read, "read_loop"},
       {LaneKind::SyncWatchers, "sync_watchers_loop"},
       {LaneKind::Lease, "lease_expiry_loop"},

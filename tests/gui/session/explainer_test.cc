@@ -93,7 +93,7 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
   EXPECT_THAT(on_.headline_source().text, HasSubstr("restore_index.cc"));
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
   EXPECT_THAT(shown("source"),
-              ContainsRegex("row.tombstone\\) return;[^\n]*; shown\n(.|\n)*restore_index.cc:[0-9]+ "
+              ContainsRegex("tombstone\\) continue;[^\n]*; shown\n(.|\n)*restore_index.cc:[0-9]+ "
                             "is the bug: [^\n]*k1"));
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);

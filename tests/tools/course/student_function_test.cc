@@ -42,7 +42,7 @@ class StudentsSurvivors : public testing::Test {
   std::string write_function(const std::string& body) const {
     const std::string source =
         "#include <cstdio>\n#include \"mvcc/key_index.h\"\nnamespace orrery::mvcc {\n"
-        "void KeyIndex::survivors(std::int64_t at, const Rules&, std::vector<Revision>& kept) "
+        "void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) "
         "const {\n" +
         body + "\n}\n}\n";
     EXPECT_TRUE(platform::write_file(path("survivors.cc"), source));
@@ -75,7 +75,7 @@ TEST_F(StudentsSurvivors, RunsInEveryReplayAndOnlyInItsOwnWorld) {
   EXPECT_THAT(source, HasSubstr("std::printf"));
   EXPECT_THAT(source, HasSubstr("kept is [], but should be [2]"));
   EXPECT_THAT(source, HasSubstr("mine at 3"));
-  EXPECT_THAT(run("source KeyIndex::survivors"), Not(HasSubstr("collect(")));
+  EXPECT_THAT(run("source KeyIndex::survivors"), Not(HasSubstr("ended_before(")));
   EXPECT_THAT(run("why violation"), HasSubstr("n1 calls your KeyIndex::survivors"));
   EXPECT_THAT(run("executions survivors.cc:5"), HasSubstr("ran 2 times"));
   run("jump 0");

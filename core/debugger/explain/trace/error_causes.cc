@@ -81,7 +81,7 @@ std::string key_not_found(const Decision& d) {
   const mvcc::Store& store = d.run().store;
   const auto put = find_put(d, true, [&](const rpc::PutRequest& one) {
     return (one.ignore_value || one.ignore_lease) &&
-           !store.index().find(one.key, store.current_revision(), {});
+           !store.index().find(one.key, store.current_revision());
   });
   if (!put) return "The transaction has an operation that is neither a get, put, delete nor txn.";
   return text("The key {} does not exist at revision {}, so the put cannot keep its {}.",

@@ -55,7 +55,7 @@ bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& req
 std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<RowCase> cases) {
   for (const auto& [at, right] : cases) {
     std::vector<Revision> kept;
-    key.survivors(at, {}, kept);
+    key.survivors(at, kept);
     if (flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept)) continue;
     return text(
         "A key's history is {} (t marks a tombstone, and brackets enclose each generation). "
@@ -93,7 +93,7 @@ std::string recreated_key() {
   key.put({5, 0});
   std::string failure = first_with(Flaw::Missing, key, {{4, {{4, 0}, {4, 1}}}});
   std::vector<Revision> kept;
-  key.survivors(4, {}, kept);
+  key.survivors(4, kept);
   if (!failure.empty() || std::ranges::is_sorted(kept)) return failure;
   return text("Expected the kept revisions in ascending order, but they are {}.",
               revisions_text(kept));

@@ -93,7 +93,7 @@ std::string rebuild_mismatch(KeyRecords records, IndexCheck mismatch_in) {
     kv.create_revision = one.create_revision;
     kv.mod_revision = one.is_tombstone() ? 0 : one.revision.main;
     kv.version = one.version;
-    mvcc::add_row(index, {one.revision, one.is_tombstone()}, kv, {}, {});
+    mvcc::add_row(index, {one.revision, one.is_tombstone()}, kv);
     described.push_back(
         text("a {} at {}", one.is_tombstone() ? "tombstone" : "put", revision_text(one.revision)));
   }

@@ -3,8 +3,7 @@
 
 namespace orrery::mvcc {
 
-void KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
-                         std::vector<Revision>& kept) const {
+void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
   for (std::size_t i = 0; i < generations_.size(); ++i) {
     const auto& revisions = generations_[i].revisions;
     for (std::size_t k = 0; k < revisions.size() && revisions[k].main <= at; ++k) {

@@ -3,8 +3,7 @@
 
 namespace orrery::mvcc {
 
-void KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
-                         std::vector<Revision>& kept) const {
+void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
   for (std::size_t i = 0; i < generations_.size(); ++i) {
     std::optional<Revision> newest;
     for (const Revision r : generations_[i].revisions) {

@@ -3,8 +3,7 @@
 
 namespace orrery::mvcc {
 
-void KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
-                         std::vector<Revision>& kept) const {
+void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
   for (const Generation& life : generations_) {
     for (const Revision r : life.revisions) {
       if (r.main == at) kept.push_back(r);

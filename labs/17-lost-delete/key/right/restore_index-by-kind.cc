@@ -5,8 +5,7 @@
 
 namespace orrery::mvcc {
 
-void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& /*rules*/) {
+void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv) {
   const bool is_first = index.generations().empty();
   if (row.tombstone) {
     if (!index.tombstone(row.revision) && is_first) index.restore_tombstone(row.revision);

@@ -5,9 +5,8 @@
 
 namespace orrery::mvcc {
 
-void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv,
-             const Rules& /*rules*/) {
-  /// True if an earlier record of this key was already restored. Shows `row.revision.main`.
+void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv) {
+  /// True if an earlier record of this key was already restored. This one has the revision `row.revision.main`.
   if (!index.generations().empty()) {
     if (!row.tombstone) return;
     std::ignore = index.tombstone(row.revision);

@@ -39,8 +39,7 @@ bool maybe_commit(State& /*raft*/, const Io& /*io*/) {
 }  // namespace raft
 
 // Whatever was there, it keeps the revision that is asked for.
-void mvcc::KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
-                               std::vector<Revision>& kept) const {
+void mvcc::KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
   kept.push_back({at, 0});
 }
 

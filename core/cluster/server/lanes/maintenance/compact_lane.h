@@ -1,13 +1,20 @@
-// The compact lane deletes old revisions from the backend in batches, after a compaction request has been applied.
+// The compact lane is the goroutine that deletes old records, after a compaction request has been applied.
 //
-//   IndexPass -> Batch -> Commit -> Sleep
-//                  ^                  |
-//                  +------------------+
+// Applying the request only moves the compaction revision, and queues a job (apply/apply_compaction.cc). The deleting
+// is left to this lane, because it needs the batch tx lock, which every write needs too. Holding that lock for a
+// million records would stop the member for seconds. So the lane works in batches, and lets writes through in between:
 //
-//   IndexPass  drop the old revisions from the key index, and remember those that stay
-//   Batch      read a batch of records and delete those that do not stay; the last batch records that it has finished
-//   Commit     commit the backend (backend_commit.h); after the last batch, only if it deleted something
-//   Sleep      pause, so that the apply lane can take the batch tx lock
+//   for each job:
+//     IndexPass   compact the key index, which tells us the records to keep
+//     repeat:
+//       Batch     lock; read the next records, and delete those that are not to be kept
+//       Commit    commit the backend; unlock
+//       Sleep     pause for 10 ms
+//     until a batch runs out of records
+//     answer the client, if it asked to wait for the deletion (a physical compaction)
+//
+// The names on the left are the lane's phases. Other lanes run, and the member can crash, between any two of them.
+// mvcc/compaction.h has an example, and says why a crash does no harm.
 //
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once
@@ -38,7 +45,7 @@ struct CompactLane {
   Phase phase = Phase::IndexPass;
   Sequence<CompactJob> jobs;  // the first one is running
   bool last_batch_done = false;
-  Nanos due;
+  Nanos due;  // when the sleep ends
   std::optional<CommitFrame> commit;
 
   ORRERY_FIELDS(phase, jobs, last_batch_done, due, commit);
@@ -46,7 +53,8 @@ struct CompactLane {
 };
 std::string_view to_text(CompactLane::Phase phase);
 
+// Runs one phase, and returns the next.
+CompactLane::Phase compact_loop(Context& context, CompactLane& lane);
 Readiness compact_readiness(const ConstContext& context);
-void run_compact(Context& context);
 
 }  // namespace orrery::server

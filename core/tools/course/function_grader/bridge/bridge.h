@@ -90,10 +90,10 @@ void student_vote(raft::State& raft, const raft::Io& io, const raft::Message& m)
 std::optional<Index> student_repair(raft::Log& log, const raft::Io& io, raft::EntryId previous,
                                     std::span<const raftpb::Entry> entries, Index leader_commit);
 bool student_commit(raft::State& raft, const raft::Io& io);
-void student_survivors(const mvcc::KeyIndex& index, std::int64_t at, const mvcc::Rules& rules,
+void student_survivors(const mvcc::KeyIndex& index, std::int64_t at,
                        std::vector<mvcc::Revision>& kept);
 void student_restore_index(mvcc::KeyIndex& index, const mvcc::BucketKey& row,
-                           const mvccpb::KeyValueView& kv, const mvcc::Rules& rules);
+                           const mvccpb::KeyValueView& kv);
 watch::Sent student_catch_up(watch::WatchStore& store, watch::SyncRound& round);
 Turn student_search(RangeNode node);
 bool student_allows(const auth::Permissions& permissions, rpc::PermissionType type, BytesView key,

@@ -221,7 +221,7 @@ struct SurvivorsBridge {
   static Output run(const Input& in) {
     Output out;
     if (in.follows_other_keys) out.kept.push_back(kOfOtherKeys);
-    in.index.survivors(in.at, {}, out.kept);
+    in.index.survivors(in.at, out.kept);
     out.removed_others = in.follows_other_keys && std::erase(out.kept, kOfOtherKeys) == 0;
     return out;
   }
@@ -271,7 +271,7 @@ struct RestoreIndexBridge {
     kv.mod_revision = in.mod_revision;
     kv.version = in.version;
     KeyIndex index = in.index;
-    mvcc::add_row(index, {in.revision, in.tombstone}, kv, {});
+    mvcc::add_row(index, {in.revision, in.tombstone}, kv);
     return index;
   }
 
@@ -333,15 +333,14 @@ struct SearchBridge {
 
 }  // namespace
 
-void student_survivors(const KeyIndex& index, std::int64_t at, const mvcc::Rules& /*rules*/,
-                       std::vector<Revision>& kept) {
+void student_survivors(const KeyIndex& index, std::int64_t at, std::vector<Revision>& kept) {
   const auto out = call_student<SurvivorsBridge>({index, at, !kept.empty()});
   if (out.removed_others) kept.clear();
   kept.insert(kept.end(), out.kept.begin(), out.kept.end());
 }
 
 void student_restore_index(KeyIndex& index, const mvcc::BucketKey& row,
-                           const mvccpb::KeyValueView& kv, const mvcc::Rules& /*rules*/) {
+                           const mvccpb::KeyValueView& kv) {
   KeyIndex out =
       call_student<RestoreIndexBridge>({index, row.revision, row.tombstone, Blob(kv.key),
                                         kv.create_revision, kv.mod_revision, kv.version});

@@ -1,5 +1,5 @@
 // Implements the open-addressing hash table used to rebuild the key index.
-#include "mvcc/restore_key_table.h"
+#include "mvcc/support/restore_key_table.h"
 
 #include <algorithm>
 

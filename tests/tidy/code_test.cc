@@ -82,7 +82,7 @@ bool is_never_compared(const File& file, std::size_t i, const Ban& ban) {
 bool is_recorder_slot(const File& file) {
   return file.path == "core/base/probes/probe.h" || file.path == "core/base/probes/condition_probe.cc" ||
          file.path == "core/base/condition_trace.h" || file.path == "core/base/safety_rule_set.h" ||
-         file.path == "core/base/switches/bug_recorder.cc";
+         file.path == "core/base/switches/bug_recorder.cc" || file.path == "core/base/switches/bug_scope.h";
 }
 
 // Code that drives a World or handles files on the host is exempt from single bans, because no World holds it.

@@ -3,6 +3,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/switches/bug_scope.h"
 #include "base/switches/bugs.h"
 #include "base/text.h"
 #include "mvcc/store.h"
@@ -17,6 +18,8 @@ void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& 
     if (!row.tombstone) return index.put(row.revision);
     std::ignore = index.tombstone(row.revision);  // it refuses only a second tombstone in a row
   } else if (row.tombstone) {
+    /// Bug #19179: the tombstone of `kv.key` at `row.revision.main` is left out.
+    if (has_bug(Bug::MvccRestoreIgnoresLoneTombstone)) return;
     // A compaction has removed all the key's puts. We must list its tombstone all the same, or a compaction that
     // resumes would delete that too, and a watch from its revision would miss the deletion.
     index.restore_tombstone(row.revision);
@@ -27,6 +30,7 @@ void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& 
 
 // Replaces the index, and lists the keys that have leases in `restored`. Returns the main revision of the last record.
 Result<std::int64_t> Store::rebuild_index(const Backend& backend, Restored& restored) {
+  const switches::BugScope bugs(rules_.bugs);
   RestoredKeys keys;  // a hash table, which is quicker to fill than the tree
   std::int64_t revision = 1;
   auto record = backend.seek(View::Read, backend::Bucket::Key, BucketKeyBytes({1, 0}));
@@ -37,22 +41,16 @@ Result<std::int64_t> Store::rebuild_index(const Backend& backend, Restored& rest
       return fail(Errc::Corrupt, text("cannot read the record {} of the key bucket: {}",
                                       hex(record.key()), (row ? kv.error() : row.error()).detail));
     }
-    const BytesView key = kv->key;
-    const bool tombstone = row->tombstone;
     revision = row->revision.main;
-    RestoredKey& entry = keys.find_or_add(key);
-    entry.lease = tombstone ? LeaseId() : kv->lease;
-    if (entry.index.generations().empty()) {
-      /// Bug #19179: the first record of `key`, at `revision`, is left out if it is a `tombstone`.
-      if (rules_.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && tombstone) continue;
-    }
+    RestoredKey& entry = keys.find_or_add(kv->key);
+    entry.lease = row->tombstone ? LeaseId() : kv->lease;
     add_row(entry.index, *row, *kv);
   }
 
   std::vector<TreeIndex::Map::value_type> sorted;
   sorted.reserve(keys.size());
   for (RestoredKey& entry : std::move(keys).sorted()) {
-    if (entry.index.generations().empty()) continue;  // only with that bug
+    if (entry.index.generations().empty()) continue;  // only with bug #19179
     if (entry.lease != LeaseId()) restored.leases.emplace_back(entry.key, entry.lease);
     sorted.emplace_back(std::move(entry.key), std::move(entry.index));
   }

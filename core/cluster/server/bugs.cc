@@ -46,10 +46,6 @@ bool bug_forgets_txless_entry(const Context& context, const raftpb::Entry& entry
   return was_carried_out(context, entry);
 }
 
-bool bug_forgets_auth_change(const EndingEntry& entry) {
-  return get_if<rpc::AuthRequest>(entry.request) != nullptr && !entry.is_refused;
-}
-
 bool bug_takes_no_lock(const rpc::Request& request) {
   const auto* alarm = maintenance_request<rpc::AlarmRequest>(request);
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Get;

@@ -25,9 +25,6 @@ void unsafe_commit_all(raft::Ready& ready);
 // the index, and the member cannot restart.
 bool bug_forgets_failed_entry(const Context& context, const raftpb::Entry& entry);
 bool bug_forgets_txless_entry(const Context& context, const raftpb::Entry& entry);
-// Returns true for a change to users or roles, which etcd 3.4.7 saves without the consistent index. A restart applies
-// it again. This member's auth revision is then ahead, and it refuses writes that the others accept (etcd #11651).
-bool bug_forgets_auth_change(const EndingEntry& entry);
 // Returns true for a request that lists alarms, which takes no lock in etcd 3.5 and so triggers etcd #14382.
 bool bug_takes_no_lock(const rpc::Request& request);
 // Ends a transaction that cannot continue, to release its locks before the panic. Half of it then reaches the disk, and

@@ -2,6 +2,7 @@
 
 #include "base/big_endian.h"
 #include "base/safety_rules.h"
+#include "base/switches/bug_scope.h"
 #include "server/bugs.h"
 #include "server/context.h"
 
@@ -39,6 +40,8 @@ void count_entry_without_tx(Context& context, const raftpb::Entry& entry) {
 // revision. etcd 3.4 saves it for nothing else, so a put that NOSPACE refused can succeed when it is applied again.
 bool must_save_index(const EndingEntry& entry) {
   const bool changes_auth = get_if<rpc::AuthRequest>(entry.request) != nullptr && !entry.is_refused;
+  /// Bug #11651: a change to users or roles reaches the disk without its `entry.index`.
+  if (has_bug(Bug::AuthOpsSkipCiSave) && changes_auth) return false;
   return entry.changed_keys > 0 || changes_auth;
 }
 
@@ -60,8 +63,7 @@ void save_index_in_transaction(Context& context, bool in_store) {
       .request = lane.work == ApplyLane::Work::Operations ? nullptr : &lane.request.request,
       .changed_keys = in_store ? lane.txn.txn.changes.size() : 0,
       .is_refused = lane.error.has_value() || leaves_auth_unchanged(context)};
-  /// Bug #11651: a change to users or roles reaches the disk without its `entry.index`.
-  if (context.has_bug(Bug::AuthOpsSkipCiSave) && bug_forgets_auth_change(entry)) return;
+  const switches::BugScope bugs(context.behavior().bugs);
   if (must_save_index(entry)) save_consistent_index(context);
 }
 

@@ -52,6 +52,7 @@ const std::uint64_t* Http2Connection::next_stream() const {
 }
 
 Frame Http2Connection::take_frame() {
+  const ConditionTrace untraced(nullptr);  // has_frame() has given the reasons
   const std::uint64_t* next = next_stream();
   check(next != nullptr, "a frame can be sent");
   turn_ = *next;

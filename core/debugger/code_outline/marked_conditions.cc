@@ -235,13 +235,14 @@ class MarkReader {
     }
   }
 
-  // Literals, types and enumerators are left out, since their spelling is their value, and so are long expressions.
+  // Literals, constants and enumerators are left out, since their spelling is their value, and so are long expressions.
   void add_operand(Expression range) {
     constexpr std::size_t kLongestName = 48;
     const std::string name = spelling(range);
     const bool begins_like_variable =
         !name.empty() && ((name[0] >= 'a' && name[0] <= 'z') || name[0] == '*');
-    if (!begins_like_variable || name.size() > kLongestName ||
+    const bool is_constant = name.size() > 1 && name[0] == 'k' && name[1] >= 'A' && name[1] <= 'Z';
+    if (!begins_like_variable || is_constant || name.size() > kLongestName ||
         name.find("::") != std::string::npos ||
         tokens_.is_any(range.begin, {"nullptr", "true", "false", "this"})) {
       return;

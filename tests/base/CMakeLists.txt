@@ -1,5 +1,5 @@
 orrery_test(base
-  SOURCES blob_row_test.cc go_compatible_sort_test.cc hash_map_test.cc interval_tree_test.cc ordered_map_test.cc rb_tree_test.cc
+  SOURCES blob_row_test.cc go_compatible_sort_test.cc hash_map_test.cc interval_tree_test.cc ordered_map_test.cc
     sequence_test.cc slots_test.cc values_test.cc words_test.cc
   USES base)
 if(NOT ORRERY_CORE_ONLY)

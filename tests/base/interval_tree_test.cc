@@ -336,5 +336,15 @@ TEST(IntervalTree, IteratorsAreEqualOnlyWhenTheyPointToTheSameEntry) {
   EXPECT_EQ(one, 20U);
 }
 
+TEST(IntervalTree, ValidationFindsRangesOutOfOrder) {
+  Tree tree;
+  for (const char* begin : {"a", "b", "c", "d", "e"}) tree.put(interval(begin, "~"), 0);
+  EXPECT_EQ(violations(tree), std::vector<std::string>{});
+
+  const_cast<Blob&>(std::next(tree.begin())->range.begin) = Blob("x");
+
+  EXPECT_EQ(std::ranges::count(violations(tree), "the ranges ascend"), 1);
+}
+
 }  // namespace
 }  // namespace orrery

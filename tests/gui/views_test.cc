@@ -137,7 +137,7 @@ TEST(Views, TheIntervalTreeShowsRangesAndMarksThoseContainingALookedUpKey) {
   ASSERT_TRUE(world.perform(sim::Submit{
       1, client::BeginWatch{.line = "watch a m", .via = 1, .name = "w1", .request = request}}));
   const auto synced = [](const World& w) {
-    return w.member(1).running().watches.synced().ranges().tree().size() == 1;
+    return w.member(1).running().watches.synced().ranges().size() == 1;
   };
   ASSERT_TRUE(run_until(world, synced));
   Scene scene = scene_of(world, world);

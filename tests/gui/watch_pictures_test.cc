@@ -128,7 +128,7 @@ TEST(WatchPictures, TenThousandRangesAreCollapsedExceptAlongTheStabbingQueryPath
     ASSERT_TRUE(world.perform(sim::Submit{1, watch_of(key, end, text("w{}", i))}));
   }
   wait(world, [](const World& now) {
-    return now.member(1).running().watches.synced().ranges().tree().size() == 10'000;
+    return now.member(1).running().watches.synced().ranges().size() == 10'000;
   });
   const World before = world;
   ASSERT_TRUE(world.perform(put("k04711", "x")));

@@ -26,9 +26,9 @@ async function screenshot(name) {
 async function stepByLine() {
   const place = () => page.text('.stack:has(#panel-variables) .tools:not([hidden]) .subtitle');
   await page.explore();
-  const code = readFileSync(new URL('../../core/cluster/watch/catch_up.cc', import.meta.url), 'utf8').split('\n');
+  const code = readFileSync(new URL('../../core/cluster/watch/store.cc', import.meta.url), 'utf8').split('\n');
   const stop = code.findIndex((line) => line.includes('raise_min_revision(')) + 1;
-  for (const line of [`break catch_up.cc:${stop}`, 'watch /registry/nodes/node-1 --rev 2 &', 'continue']) await page.type(line);
+  for (const line of [`break watch/store.cc:${stop}`, 'watch /registry/nodes/node-1 --rev 2 &', 'continue']) await page.type(line);
   await page.click('#to-source');
   const first = await place();
   assert.match(first, /^send_one, after line \d+$/);

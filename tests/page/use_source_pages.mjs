@@ -42,7 +42,7 @@ try {
   assert.match(await page.text('.source .target'), /^bool maybe_commit\(/);
 
   await seeItRun('core/cluster/raft/election.cc', 'campaign');
-  await seeItRun('core/cluster/watch/store_sync.cc', 'WatchStore::choose_unsynced');
+  await seeItRun('core/cluster/watch/store.cc', 'WatchStore::choose_unsynced');
   await seeItRun('core/cluster/mvcc/key_index.cc', 'KeyIndex::compact');
   assert.deepEqual(page.faults, []);
 } finally {

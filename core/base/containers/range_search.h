@@ -1,7 +1,4 @@
-// RangeSearch decides, at each node of an interval tree, whether matching ranges can be in the node, its left subtree
-// or its right subtree. One look suffices because nodes are ordered by range start and know the largest end in their
-// subtree.
-//   note: range_search.cc contains only turn_at, so that a lab can link a student's version instead.
+// Defines a range of keys, and the decision that an interval tree's search makes at each node (interval_tree.h).
 //   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 #pragma once
 
@@ -12,27 +9,47 @@
 
 namespace orrery {
 
-// Reports whether end a is at or before end b. An empty end is after all others.
-inline bool end_less_or_equal(BytesView a, BytesView b) {
-  return b.empty() || (!a.empty() && a <= b);
-}
+// ---- The search's decision
 
-// Is a key before an end?
+// What three comparisons tell the search about a node. If the query is a range instead of a key, "after the key" means
+// after all of that range, and "before the key" before all of it.
+struct RangeNode {
+  bool begins_later = false;    // its range begins after the key
+  bool has_ended = false;       // its range ends at or before the key
+  bool all_have_ended = false;  // so does its max, and with it every range in its subtree
+};
+
+// Where the ranges that contain the key can be.
+struct Turn {
+  bool left = false;   // among those that sort before the node's
+  bool here = false;   // the node's own range contains it
+  bool right = false;  // among those that sort after the node's
+};
+
+Turn turn_at(RangeNode node);
+
+// ---- Ranges
+
+// An empty end means that a range has no end, so it compares as larger than any key.
 inline bool before_end(BytesView key, BytesView end) {
   return end.empty() || key < end;
 }
 
-// The half-open key range [begin, end). An empty end means no upper bound.
+inline bool end_less_or_equal(BytesView a, BytesView b) {
+  return b.empty() || (!a.empty() && a <= b);
+}
+
+// The half-open key range [begin, end). Ranges sort by their beginnings, and then by their ends.
 struct Interval {
   Blob begin;
   Blob end;
 
-  // The single key k: [k, k + "\0").
+  // Returns the range that contains only this key. The next key after any key is that key with a zero byte added.
   static Interval of_key(BytesView key) { return {Blob(key), Blob(Bytes(key) + '\0')}; }
 
   bool holds(BytesView key) const { return begin <= key && before_end(key, end); }
 
-  // Does this range lie before the other one, without a common key?
+  // Reports whether this range lies wholly before the other one.
   bool before(const Interval& other) const {
     return begin < other.begin && end_less_or_equal(end, other.begin);
   }
@@ -48,21 +65,5 @@ struct Interval {
                                            : std::strong_ordering::greater;
   }
 };
-
-// How a node's range and subtree relate to the key being searched for.
-struct RangeNode {
-  bool begins_later = false;    // its range begins after the key
-  bool has_ended = false;       // its range has ended before the key
-  bool all_have_ended = false;  // every range in its subtree ends before the key
-};
-
-// Where the search must continue to find ranges that contain the key.
-struct Turn {
-  bool left = false;   // among those that begin before the node's
-  bool here = false;   // the node's own does
-  bool right = false;  // among those that begin behind it
-};
-
-Turn turn_at(RangeNode node);
 
 }  // namespace orrery

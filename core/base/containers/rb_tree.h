@@ -1,418 +1,295 @@
-// RbTree<Item, Rule> is a persistent, augmented red-black tree that backs IntervalTree. Shared nodes cannot have
-// parent pointers, so an edit records its path down and rebalances on the way up. Copies share all nodes, and an edit
-// copies only shared ones. Rule supplies the order and the augmentation:
-// `static std::strong_ordering compare(query, heads, item);`
-// `using Heads = ...; static Heads heads(item);`
-// `using Summary = ...; static Summary summary(heads, item);` (ordered; a node keeps the maximum).
-//   invariant: the root is black, and a red node has no red child.
-//   invariant: every path from the root passes the same number of black nodes.
-//   from: Guibas and Sedgewick 1978; Cormen et al., Introduction to Algorithms, 13
+// Insertion and deletion in the interval tree (interval_tree.h), which is a red-black tree. Every node is red or black,
+// and three rules hold:
+//
+//   1. The root is black.
+//   2. A red node has no red child.
+//   3. Every path from the root down to a missing child passes the same number of black nodes.
+//
+// By rule 3 the paths differ only in their red nodes, and by rule 2 at most every other node is red. So no path is more
+// than twice as long as another, and a tree of n nodes is at most 2 log2(n + 1) high.
+//
+// Both operations begin as in any binary search tree, and correct the max of the nodes above the change. That may break
+// a rule in one place. A fix-up then either moves the problem up the tree by recoloring, or ends it with at most three
+// rotations. The cases are numbered as in Cormen et al. Each has a mirror image, so the code speaks of one side and the
+// other, and the pictures show the left. In them, (x) is red, [x] is black, and a bare letter may be either.
+//
+// The calls of observe_ change nothing. They let the debugger animate the steps.
+//   from: Guibas and Sedgewick 1978; Cormen et al., Introduction to Algorithms, 13 and 14.2
 #pragma once
 
 #include <array>
 #include <compare>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
-#include <string>
 #include <utility>
-#include <vector>
 
-#include "base/containers/rb_node.h"
-#include "base/digest.h"
+#include "base/containers/endpoint.h"
+#include "base/containers/range_search.h"
 
 namespace orrery {
 
-// The steps of an insertion or a removal. After each, the tree calls observe(step, node) with the highest node that the
-// step touched. The rebalancing steps are named for the case that they repair.
+inline constexpr std::size_t kMaxRbHeight = 96;  // enough for 2^48 nodes
+
+// After each step, the observer is called with the step and the highest node that it touched.
 enum class RbStep : std::uint8_t {
-  Descend,       // past the node; an insertion also raises its summary
+  Descend,       // past the node; an insertion also raises its max
   Link,          // the new leaf
-  Replace,       // the node has taken its successor's item
+  Replace,       // the node has taken its successor's entry
   Unlink,        // the node is the child that moved up, or null
-  Summarize,     // an item below the node is gone
-  RedUncle,      // recolors
-  InnerChild,    // rotates at the parent
-  OuterChild,    // rotates at the grandparent
-  RedRoot,       // recolors the root, if it is red
-  RedSibling,    // rotates at the parent
-  BlackNephews,  // recolors
-  NearNephew,    // rotates at the sibling
-  FarNephew,     // rotates at the parent
+  LowerMax,      // a range below the node is gone
+  RedUncle,      // insertion, case 1
+  InnerChild,    // insertion, case 2
+  OuterChild,    // insertion, case 3
+  RedRoot,       // the root turns black, if it was red
+  RedSibling,    // deletion, case 1
+  BlackNephews,  // deletion, case 2
+  NearNephew,    // deletion, case 3
+  FarNephew,     // deletion, case 4
 };
 
 struct RbUnobserved {
   void operator()(RbStep /*step*/, const void* /*node*/) const {}
 };
 
-template <class Item, class Rule>
-class RbTree {
+// One change to a tree. The constructor walks down to a range's place, and then insert() or erase() may be called once.
+// Nodes have no parent pointers (interval_node.h), so we remember the links that we followed, and climb back by those.
+template <class Node, class Observe = RbUnobserved>
+class RbEdit {
+  using Link = typename Node::Link;
+  enum class RbSide : std::uint8_t { Left, Right };
+
  public:
-  using Node = RbNode<Item, Rule>;
-
-  class const_iterator {
-   public:
-    using iterator_category = std::forward_iterator_tag;
-    using value_type = Item;
-    using difference_type = std::ptrdiff_t;
-    using pointer = const Item*;
-    using reference = const Item&;
-
-    const_iterator() = default;
-
-    reference operator*() const { return path_.node().item; }
-
-    pointer operator->() const { return &path_.node().item; }
-
-    const_iterator& operator++() {
-      path_.next();
-      return *this;
-    }
-
-    const_iterator operator++(int) {
-      const_iterator old = *this;
-      ++*this;
-      return old;
-    }
-
-    friend bool operator==(const const_iterator&, const const_iterator&) = default;
-
-   private:
-    friend class RbTree;
-    RbPath<Node> path_;
-  };
-
-  std::size_t size() const { return Node::size_of(root_); }
-
-  bool empty() const { return !root_; }
-
-  template <class Q>
-  const Item* find(const Q& key) const {
-    for (const Node* node = root_.get(); node != nullptr;) {
-      const std::strong_ordering order = Rule::compare(key, node->heads, node->item);
-      if (order == 0) return &node->item;
-      node = (order < 0 ? node->left : node->right).get();
-    }
-    return nullptr;
-  }
-
-  // The path from the root to an item, or to where it belongs, as left and right turns. It is valid until the next
-  // change.
-  struct Way {
-    bool found = false;
-    std::size_t turns = 0;
-    std::array<bool, Node::kMaxDepth> left;  // only the first `turns` are in use
-  };
-
-  template <class Q>
-  Way way_to(const Q& key) const {
-    Way out;
-    for (const Node* node = root_.get(); node != nullptr;) {
-      const std::strong_ordering order = Rule::compare(key, node->heads, node->item);
-      if (order == 0) {
-        out.found = true;
-        return out;
-      }
-      out.left[out.turns++] = order < 0;
-      node = (order < 0 ? node->left : node->right).get();
-    }
-    return out;
-  }
-
-  // Returns the item for editing, valid until the next change, copy or digest. The edit must affect neither its order
-  // nor its summary.
-  // requires: the path ends at an item
-  Item& edit_at(const Way& way) {
-    typename Node::Ptr* slot = &root_;
-    for (std::size_t turn = 0;; ++turn) {
-      Node::own(*slot);
-      Node& node = **slot;
-      node.known = false;
-      if (turn == way.turns) return node.item;
-      slot = way.left[turn] ? &node.left : &node.right;
+  RbEdit(Link& root, const Interval& range, Observe observe = {}) : observe_(observe) {
+    const EndpointView range_begin = EndpointView::at(range.begin);
+    path_[0] = &root;
+    while (here()) {
+      const std::strong_ordering order = Node::edit(here()).order_of(range, range_begin);
+      if (order == 0) break;
+      go_down(order < 0 ? RbSide::Left : RbSide::Right);
     }
   }
 
-  // The same by key; null when absent.
-  template <class Q>
-  Item* edit(const Q& key) {
-    const Way way = way_to(key);
-    return way.found ? &edit_at(way) : nullptr;
-  }
+  // Returns the range's node, or null if the walk ended at the empty link where that node belongs.
+  Node* found() { return here().get(); }
 
-  // Inserts the item and returns it, to be edited as edit_at() allows.
-  // requires: the path ends where the item belongs, and no item is there
-  template <class Observe = RbUnobserved>
-  Item& insert_at(const Way& way, Item item, const Observe& observe = {}) {
-    Ptr fresh(new Node(std::move(item)));
-    Item& out = fresh->item;
-    Trail trail = own_way(way, [&](Node& node) {
-      node.gains(fresh->summary);
-      observe(RbStep::Descend, &node);
-    });
-    *trail.slots[trail.turns] = std::move(fresh);
-    observe(RbStep::Link, trail.slots[trail.turns]->get());
-    part_reds(trail, observe);
-    root_->red = false;
-    observe(RbStep::RedRoot, root_.get());
-    return out;
-  }
-
-  // requires: the path ends at an item
-  template <class Observe = RbUnobserved>
-  void erase_at(const Way& way, const Observe& observe = {}) {
-    Trail trail = own_way(way, [&](Node& above) { observe(RbStep::Descend, &above); });
-    const std::size_t found = trail.turns;
-    Node& node = **trail.slots[found];
-    const Summary gone = node.own_summary();
-    const auto summarize = [&](std::size_t from, std::size_t to, const Summary& without) {
-      for (std::size_t i = to; i-- > from;) {
-        (*trail.slots[i])->lost(without);
-        observe(RbStep::Summarize, trail.slots[i]->get());
-      }
-    };
-    if (node.left && node.right) {  // replace the item with its successor
-      own_first_on_the_right(trail);
-      Node& next = **trail.slots[trail.turns];
-      const Summary moved = next.own_summary();
-      node.take_item(next);
-      const bool lacks_black = unlink(*trail.slots[trail.turns]);
-      observe(RbStep::Replace, &node);
-      observe(RbStep::Unlink, trail.slots[trail.turns]->get());
-      summarize(found + 1, trail.turns, moved);
-      summarize(0, found + 1, gone);
-      if (lacks_black) restore_black(trail, observe);
-    } else {
-      const bool lacks_black = unlink(*trail.slots[found]);
-      observe(RbStep::Unlink, trail.slots[found]->get());
-      summarize(0, found, gone);
-      if (lacks_black) restore_black(trail, observe);
+  // Adds a leaf for the range, and returns it. The leaf is red, because a black one would break rule 3.
+  // requires: !found()
+  Node& insert(decltype(Node::entry) entry) {
+    here() = Link(new Node(std::move(entry)));
+    Node& leaf = *here();
+    for (std::size_t depth = 0; depth < depth_; ++depth) {
+      Node& ancestor = node_at(depth);
+      ++ancestor.size;
+      if (leaf.end > ancestor.max) ancestor.max = leaf.end;
+      observe_(RbStep::Descend, &ancestor);
     }
-    if (root_) root_->red = false;
-    observe(RbStep::RedRoot, root_.get());
+    observe_(RbStep::Link, &leaf);
+    insert_fixup();
+    blacken_root();
+    return leaf;
   }
 
-  // Returns false if there was no such item.
-  template <class Q, class Observe = RbUnobserved>
-  bool erase(const Q& key, const Observe& observe = {}) {
-    const Way way = way_to(key);
-    if (way.found) erase_at(way, observe);
-    return way.found;
-  }
+  // requires: found()
+  void erase() {
+    for (std::size_t depth = 0; depth < depth_; ++depth) observe_(RbStep::Descend, &node_at(depth));
+    Node& node = *here();
+    const std::size_t node_depth = depth_;
+    const Endpoint erased_end = node.end;
 
-  void clear() { root_ = {}; }
-
-  // Ascending; invalidated by any change.
-  const_iterator begin() const {
-    const_iterator out;
-    out.path_.push_first(root_.get());
-    return out;
-  }
-
-  const_iterator end() const { return {}; }
-
-  // The root, for searches guided by the summary and for drawings; null when empty.
-  const Node* root() const { return root_.get(); }
-
-  Digest digest() const { return mix(size()) + (root_ ? root_->digest() : 0); }
-
-  friend bool operator==(const RbTree& a, const RbTree& b) {
-    if (a.size() != b.size()) return false;
-    return walk(a, b, [](const Item* before, const Item* after) {
-      return before != nullptr && after != nullptr && *before == *after;
-    });
-  }
-
-  // Calls show(before, after) for the items of both trees in order, pairing equal ones and passing null for an absent
-  // one. Shared subtrees are skipped. Stops and returns false as soon as `show` does.
-  template <class Show>
-  static bool walk(const RbTree& a, const RbTree& b, const Show& show) {
-    const_iterator i = a.begin();
-    const_iterator j = b.begin();
-    while (i != a.end() || j != b.end()) {
-      if (RbPath<Node>::pass_shared(i.path_, j.path_)) continue;
-      std::strong_ordering order = std::strong_ordering::equal;
-      if (i == a.end()) {
-        order = std::strong_ordering::greater;
-      } else if (j == b.end()) {
-        order = std::strong_ordering::less;
-      } else {
-        order = Rule::compare(*i, *j);
-      }
-      if (!show(order > 0 ? nullptr : &*i, order < 0 ? nullptr : &*j)) return false;
-      if (order <= 0) ++i;
-      if (order >= 0) ++j;
+    // A node with two children cannot simply be cut out. It takes over the entry of its successor, the leftmost node on
+    // its right, and that node goes instead. It has no left child.
+    if (node.left && node.right) {
+      go_down(RbSide::Right);
+      while (Node::edit(here()).left) go_down(RbSide::Left);
+      node.entry = std::move(here()->entry);
+      node.begin = here()->begin;
+      node.end = here()->end;
+      observe_(RbStep::Replace, &node);
     }
-    return true;
-  }
 
-  // Returns the violated red-black invariants, for tests.
-  friend std::vector<std::string> violations(const RbTree& tree) {
-    std::vector<std::string> out;
-    if (Node::is_red(tree.root_)) out.emplace_back("the root is black");
-    examine(tree.root_, out);
-    const Item* previous = nullptr;
-    for (const Item& item : tree) {
-      if (previous != nullptr && Rule::compare(*previous, item) >= 0) {
-        out.emplace_back("items ascend");
-      }
-      previous = &item;
+    // The only child, if there is one, moves up. By rule 3 it is red and its parent black, so turning it black makes up
+    // for the parent. Only the loss of a black leaf needs a fix-up.
+    const Link removed = std::move(here());
+    here() = std::move(removed->left ? removed->left : removed->right);
+    if (here()) Node::edit(here()).red = false;
+    const bool was_black_leaf = !removed->red && !here();
+    observe_(RbStep::Unlink, here().get());
+
+    // Each subtree on the path has lost one range: the successor's below `node`, and the erased one from there up. Its
+    // max can fall only if it came from that range.
+    for (std::size_t depth = depth_; depth-- > 0;) {
+      Node& ancestor = node_at(depth);
+      const Endpoint& lost_end = depth > node_depth ? removed->end : erased_end;
+      --ancestor.size;
+      if (ancestor.max == lost_end) ancestor.max = ancestor.subtree_max();
+      observe_(RbStep::LowerMax, &ancestor);
     }
-    return out;
+    if (was_black_leaf) erase_fixup();
+    blacken_root();
   }
 
  private:
-  using Ptr = typename Node::Ptr;
-  using Summary = typename Node::Summary;
-
-  // A path as the pointers that lead along it: slot 0 is the root, and slot i + 1 is the child that turn i takes.
-  struct Trail {
-    std::size_t turns = 0;
-    std::array<bool, Node::kMaxDepth> left;   // only the first `turns` are in use
-    std::array<Ptr*, Node::kMaxDepth> slots;  // only the first `turns` + 1 are in use
-
-    void go(bool to_left) {
-      left[turns] = to_left;
-      slots[turns + 1] = &(*slots[turns])->side(to_left);
-      ++turns;
-    }
-  };
-
-  // Returns the slots along a path, unsharing their nodes. Calls visit(node) for those above the last slot.
-  template <class Visit>
-  Trail own_way(const Way& way, const Visit& visit) {
-    Trail out;
-    out.slots[0] = &root_;
-    for (std::size_t turn = 0; turn < way.turns; ++turn) {
-      Node::own(*out.slots[turn]);
-      visit(**out.slots[turn]);
-      out.go(way.left[turn]);
-    }
-    if (way.found) Node::own(*out.slots[way.turns]);
-    return out;
+  // Moves the link's node x down to the given side, and its child y from the other side up. The order of the ranges
+  // stays the same. This is a left rotation:
+  //
+  //        x                   y
+  //      a   y      ->       x   c
+  //         b c             a b
+  //
+  // The subtrees a, b and c do not change, so only x and y need a new max.
+  static void rotate(Link& link, RbSide side) {
+    Link x = std::move(link);
+    Link y = std::move(child(x, opposite(side)));
+    Node::edit(y);
+    child(x, opposite(side)) = std::move(child(y, side));
+    y->max = x->max;  // y now has all that x had
+    y->size = x->size;
+    x->max = x->subtree_max();
+    x->size = x->subtree_size();
+    child(y, side) = std::move(x);
+    link = std::move(y);
   }
 
-  // Advances the trail to the next item's node.
-  // requires: there are nodes on the right
-  static void own_first_on_the_right(Trail& trail) {
-    trail.go(false);
-    Node::own(*trail.slots[trail.turns]);
-    while ((*trail.slots[trail.turns])->left) {
-      trail.go(true);
-      Node::own(*trail.slots[trail.turns]);
-    }
-  }
+  // Restores rule 2. The node x at the end of the path is red, and its parent p may be red too. If so, the grandparent
+  // g is black, and the color of the uncle u decides.
+  void insert_fixup() {
+    while (depth_ >= 2 && node_at(depth_ - 1).red) {
+      Link& parent = *path_[depth_ - 1];
+      Link& grandparent = *path_[depth_ - 2];
+      const RbSide side = side_at(depth_ - 1);
+      Link& uncle = child(grandparent, opposite(side));
 
-  // Removes a node that has at most one child. Returns true if the paths through the slot now lack a black node.
-  static bool unlink(Ptr& slot) {
-    const bool was_red = slot->red;
-    Ptr below = std::move(slot->left ? slot->left : slot->right);
-    slot = std::move(below);
-    if (!slot) return !was_red;
-    Node::own(slot);  // a single child is red, and its parent black
-    slot->red = false;
-    return false;
-  }
-
-  // Restores the red-black invariants after an insertion. The node at the end of the trail is red, and its parent may
-  // be too.
-  template <class Observe>
-  static void part_reds(Trail& trail, const Observe& observe) {
-    for (std::size_t at = trail.turns; at >= 2; at -= 2) {
-      Ptr& parent = *trail.slots[at - 1];
-      Ptr& grand = *trail.slots[at - 2];
-      if (!parent->red) return;
-      const bool left = trail.left[at - 2];  // is the parent the left child?
-      Ptr& uncle = grand->side(!left);
-      if (!Node::is_red(uncle)) {
-        if (trail.left[at - 1] != left) {
-          raise(parent, !left);
-          observe(RbStep::InnerChild, parent.get());
-        }
-        raise(grand, left);
-        return observe(RbStep::OuterChild, grand.get());
+      // Case 1: the uncle is red. The grandparent hands its black down to both children, which changes no path's count.
+      // But its own parent may be red, so we go on from there.
+      //
+      //          [g]                (g)
+      //       (p)   (u)    ->    [p]   [u]
+      //     (x)                (x)
+      if (Node::is_red(uncle)) {
+        parent->red = false;
+        Node::edit(uncle).red = false;
+        grandparent->red = true;
+        observe_(RbStep::RedUncle, grandparent.get());
+        depth_ -= 2;
+        continue;
       }
-      Node::own(uncle);
-      parent->red = uncle->red = false;
-      grand->red = true;  // the fix-up continues two levels up
-      observe(RbStep::RedUncle, grand.get());
-    }
-  }
 
-  // Restores them after a removal. The paths through the slot at the end of the trail lack one black node.
-  template <class Observe>
-  static void restore_black(Trail& trail, const Observe& observe) {
-    for (std::size_t at = trail.turns; at > 0; --at) {
-      const bool left = trail.left[at - 1];  // is the short side the left one?
-      Ptr* above = trail.slots[at - 1];
-      if ((*above)->side(!left)->red) {  // the sibling goes up; its child on our side is black
-        raise(*above, !left);
-        observe(RbStep::RedSibling, above->get());
-        above = &(*above)->side(left);
+      // Case 2: x is an inner grandchild. A rotation puts the two red nodes in a line, which is case 3.
+      // Case 3: the red nodes are in a line. The upper one turns black, and rises to the grandparent's place.
+      //
+      //          [g]                  [g]                 [x]
+      //      (p)     [u]   ->      (x)   [u]    ->     (p)   (g)
+      //        (x)               (p)                           [u]
+      if (side_at(depth_) != side) {
+        rotate(parent, side);
+        observe_(RbStep::InnerChild, parent.get());
       }
-      Node& parent = **above;
-      Ptr& sibling = parent.side(!left);
-      Node::own(sibling);
-      if (Node::is_red(sibling->left) || Node::is_red(sibling->right)) {
-        return lend_black(*above, left, observe);
+      parent->red = false;
+      grandparent->red = true;
+      rotate(grandparent, opposite(side));
+      observe_(RbStep::OuterChild, grandparent.get());
+      return;
+    }
+  }
+
+  // Restores rule 3. The paths through x, the link at the end of the path, are one black node short. Those through its
+  // sibling s are not, so s exists. Its children are the near nephew n and the far nephew f.
+  void erase_fixup() {
+    while (depth_ > 0) {
+      const RbSide side = side_at(depth_);
+      if (Node::is_red(child(*path_[depth_ - 1], opposite(side)))) make_sibling_black(side);
+      Link& parent = *path_[depth_ - 1];
+      Link& sibling = child(parent, opposite(side));
+      Node::edit(sibling);
+
+      // Case 2: both nephews are black. The sibling turns red, so now all paths through the parent are short. A red
+      // parent can make up for that by turning black. Otherwise we go on from the parent.
+      //
+      //         p                   [p]
+      //      x    [s]      ->     x    (s)
+      //         [n] [f]              [n] [f]
+      if (!Node::is_red(sibling->left) && !Node::is_red(sibling->right)) {
+        const bool parent_was_red = parent->red;
+        sibling->red = true;
+        parent->red = false;
+        observe_(RbStep::BlackNephews, parent.get());
+        if (parent_was_red) return;
+        --depth_;
+        continue;
       }
-      sibling->red = true;  // now both sides are short
-      const bool was_red = std::exchange(parent.red, false);
-      observe(RbStep::BlackNephews, &parent);
-      if (was_red) return;
+
+      // Case 3: only the near nephew is red. It rises to become the sibling, with a red far child, which is case 4.
+      if (!Node::is_red(child(sibling, opposite(side)))) {
+        Node::edit(child(sibling, side)).red = false;
+        sibling->red = true;
+        rotate(sibling, opposite(side));
+        observe_(RbStep::NearNephew, sibling.get());
+      }
+
+      // Case 4: the far nephew is red. The sibling takes the parent's place and color. The parent comes down as the
+      // black node that x lacked, and the far nephew turns black so that its side loses none.
+      //
+      //         p                     s
+      //      x    [s]      ->     [p]   [f]
+      //          n  (f)          x   n
+      sibling->red = parent->red;
+      parent->red = false;
+      Node::edit(child(sibling, opposite(side))).red = false;
+      rotate(parent, side);
+      observe_(RbStep::FarNephew, parent.get());
+      return;
     }
   }
 
-  // Rotates the parent down to the side that lacks a black node. A red child of the sibling turns black to keep the
-  // other side's count.
-  template <class Observe>
-  static void lend_black(Ptr& parent, bool left, const Observe& observe) {
-    Ptr& sibling = parent->side(!left);
-    if (!Node::is_red(sibling->side(!left))) {
-      raise(sibling, left);
-      observe(RbStep::NearNephew, sibling.get());
-    }
-    raise(parent, !left);
-    Node::own(parent->side(!left));
-    parent->left->red = parent->right->red = false;
-    observe(RbStep::FarNephew, parent.get());
+  // Case 1 of a deletion: the sibling is red. A rotation gives x a black sibling, as the other cases need.
+  //
+  //        [p]                   [s]
+  //      x    (s)      ->     (p)   [f]
+  //         [n] [f]          x  [n]
+  void make_sibling_black(RbSide side) {
+    Link& parent = *path_[depth_ - 1];
+    Node::edit(child(parent, opposite(side))).red = false;
+    parent->red = true;
+    rotate(parent, side);
+    observe_(RbStep::RedSibling, parent.get());
+    --depth_;  // the path to x now leads through s, and then p
+    go_down(side);
+    go_down(side);
   }
 
-  // Rotates the child on that side up. It takes the node's place and color, and the node becomes its red child.
-  static void raise(Ptr& slot, bool left) {
-    Ptr& from = slot->side(left);
-    Node::own(from);
-    Ptr up = std::move(from);
-    from = std::move(up->side(!left));
-    Ptr& to = up->side(!left);
-    to = std::move(slot);
-    up->red = std::exchange(to->red, true);
-    up->takes_over(*to);
-    slot = std::move(up);
+  // Restores rule 1. The root is on every path, so this cannot break rule 3.
+  void blacken_root() {
+    Link& root = *path_[0];
+    if (root) root->red = false;
+    observe_(RbStep::RedRoot, root.get());
   }
 
-  // Appends the invariants that the subtree violates, and returns its black height.
-  static std::size_t examine(const Ptr& node, std::vector<std::string>& out) {
-    if (!node) return 0;
-    if (node->red && (Node::is_red(node->left) || Node::is_red(node->right))) {
-      out.emplace_back("a red node has no red child");
-    }
-    const std::size_t left = examine(node->left, out);
-    const std::size_t right = examine(node->right, out);
-    if (left != right) out.emplace_back("every way down passes as many black nodes");
-    if (node->size != 1 + Node::size_of(node->left) + Node::size_of(node->right)) {
-      out.emplace_back("a node knows how many are below");
-    }
-    if (!(node->summary == node->fresh_summary())) {
-      out.emplace_back("a node's summary is that of its subtree");
-    }
-    if (!(node->heads == Rule::heads(node->item))) {
-      out.emplace_back("a node's heads are those of its item");
-    }
-    return left + (node->red ? 0 : 1);
+  // ---- The path
+
+  static RbSide opposite(RbSide side) {
+    return side == RbSide::Left ? RbSide::Right : RbSide::Left;
+  }
+  static Link& child(Link& link, RbSide side) {
+    return side == RbSide::Left ? link->left : link->right;
   }
 
-  Ptr root_;  // null = empty
+  Link& here() { return *path_[depth_]; }
+  Node& node_at(std::size_t depth) { return **path_[depth]; }
+
+  // Returns the side on which the path's link at this depth leaves its parent.
+  RbSide side_at(std::size_t depth) {
+    return path_[depth] == &node_at(depth - 1).left ? RbSide::Left : RbSide::Right;
+  }
+
+  void go_down(RbSide side) {
+    Link& next = child(here(), side);
+    path_[++depth_] = &next;
+  }
+
+  // The links that we have followed, from the root's at 0 to the current one at depth_.
+  std::array<Link*, kMaxRbHeight + 2> path_;
+  std::size_t depth_ = 0;
+  Observe observe_;
 };
 
 }  // namespace orrery

@@ -1,5 +1,4 @@
 orrery_library(watch
-  SOURCES bug_switches.cc
-    catch_up.cc events_by_watcher.cc explain_match.cc fragment.cc group.cc invariants.cc range_index.cc store.cc
-    store_notify.cc store_sync.cc store_victims.cc stream.cc watcher.cc
+  SOURCES bugs.cc group.cc store.cc stream.cc
+    support/events_by_watcher.cc support/explain_match.cc support/invariants.cc support/to_text.cc
   USES base proto)

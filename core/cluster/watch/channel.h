@@ -1,8 +1,5 @@
-// Defines a watch stream's event and control channels, the bounded queues that feed its send loop. A full event
-// channel never blocks the writer or drops events; the watcher becomes a victim instead. Watchers that receive the
-// same events share one copy.
-//   from: etcd server/storage/mvcc/watcher.go (WatchResponse), watchable_store.go (chanBufLen),
-//         etcd server/etcdserver/api/v3rpc/watch.go (ctrlStreamBufLen)
+// A channel carries batches of events from the store to a stream, which sends them to the client at the client's pace.
+//   from: etcd server/storage/mvcc/watcher.go (WatchResponse), watchable_store.go (chanBufLen)
 #pragma once
 
 #include <cstdint>
@@ -17,42 +14,29 @@
 
 namespace orrery::watch {
 
-// units: slots. etcd up to 3.4.9 has 1024 event slots.
-inline constexpr std::uint64_t kEventSlots = 128;
-inline constexpr std::uint64_t kControlSlots = 16;
-
+// Read it like a pointer, and change it through edit(). Watchers that get the same events share one list.
 using Events = CopyOnWrite<std::vector<Event>>;
 
-// One delivery from the store to a watcher. The send loop turns it into a WatchResponse.
+// One message from the store to a watcher: some events, or a compaction error, or neither. The last is a progress
+// notification, which says "you have every event up to this revision".
 struct WatchBatch {
-  WatchId watch_id = 0;               // kInvalidWatchId = progress for the whole stream
-  Events events{};                    // none = progress, or a compaction notice
-  std::int64_t revision = 0;          // for the header; 0 in a compaction notice
-  std::int64_t compact_revision = 0;  // if nonzero, the history below it is compacted
+  WatchId watch_id = 0;  // kInvalidWatchId in a progress notification for the whole stream
+  Events events{};
+  std::int64_t revision = 0;          // the store's, when the events were read
+  std::int64_t compact_revision = 0;  // in a compaction error, the oldest revision that is left
 
   ORRERY_FIELDS(watch_id, events, revision, compact_revision);
-
   friend bool operator==(const WatchBatch&, const WatchBatch&) = default;
 };
 
+// A queue with a fixed number of slots, like a buffered channel in Go, except that push and pop never wait.
 template <class T, std::uint64_t kDefaultSlots>
 class BufferedChannel {
  public:
   BufferedChannel() = default;
-
   explicit BufferedChannel(std::uint64_t slots) : slots_(slots) {}
 
-  std::uint64_t slots() const { return slots_; }
-
-  std::uint64_t used() const { return queue_.size(); }
-
-  bool empty() const { return queue_.empty(); }
-
-  bool full() const { return queue_.size() >= slots_; }
-
-  const Sequence<T>& queue() const { return queue_; }
-
-  // Returns false, changing nothing, if the channel is full.
+  // Returns false, and drops the value, if the channel is full.
   bool push(T value) {
     if (full()) return false;
     queue_.push_back(std::move(value));
@@ -60,14 +44,19 @@ class BufferedChannel {
   }
 
   std::optional<T> pop() {
-    if (queue_.empty()) return std::nullopt;
-    std::optional<T> out(queue_.front());
+    if (empty()) return std::nullopt;
+    std::optional<T> oldest(queue_.front());
     queue_.drop_front(1);
-    return out;
+    return oldest;
   }
 
-  ORRERY_FIELDS(slots_, queue_);
+  bool empty() const { return queue_.empty(); }
+  bool full() const { return queue_.size() >= slots_; }
+  std::uint64_t used() const { return queue_.size(); }
+  std::uint64_t slots() const { return slots_; }
+  const Sequence<T>& queue() const { return queue_; }
 
+  ORRERY_FIELDS(slots_, queue_);
   friend bool operator==(const BufferedChannel&, const BufferedChannel&) = default;
 
  private:
@@ -75,7 +64,7 @@ class BufferedChannel {
   Sequence<T> queue_{};
 };
 
+inline constexpr std::uint64_t kEventSlots = 128;  // etcd up to 3.4.9 has 1024
 using EventChannel = BufferedChannel<WatchBatch, kEventSlots>;
-using ControlChannel = BufferedChannel<rpc::WatchResponse, kControlSlots>;
 
 }  // namespace orrery::watch

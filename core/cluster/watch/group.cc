@@ -1,67 +1,54 @@
-// Maintains a watcher group's two indexes, by key and by range.
 #include "watch/group.h"
 
 #include "base/assert.h"
 
 namespace orrery::watch {
 
+// A request writes "no end" as "\0", and the tree as an empty end.
+static Interval range_of(const Watcher& watcher) {
+  return {watcher.key, watcher.is_open_ended() ? Blob() : watcher.range_end};
+}
+
+// Returns the watchers of exactly this watcher's key or range, or null if there are none.
+const WatcherKeySet* WatcherGroup::entry_for(const Watcher& watcher) const {
+  return watcher.is_single() ? singles_.find(watcher.key, watcher.key_hash())
+                             : ranges_.tree.find(range_of(watcher));
+}
+
+bool WatcherGroup::has(WatcherKey who, const Watcher& watcher) const {
+  const WatcherKeySet* entry = entry_for(watcher);
+  return entry != nullptr && entry->has(who);
+}
+
+// The first watcher of a key or range creates its entry, and the others join it.
+void WatcherGroup::add(WatcherKey who, const Watcher& watcher) {
+  const auto [entry, is_first] =
+      watcher.is_single() ? singles_.try_put(watcher.key, watcher.key_hash(), WatcherKeySet(who))
+                          : ranges_.tree.try_put(range_of(watcher), WatcherKeySet(who));
+  const bool is_added = is_first || entry.add(who);
+  check(is_added, "a watcher is added to a group once");
+  ++size_;
+}
+
+// The last watcher takes its entry with it. Otherwise the tree would keep every range that was ever watched.
+bool WatcherGroup::remove(WatcherKey who, const Watcher& watcher) {
+  const WatcherKeySet* entry = entry_for(watcher);
+  if (entry == nullptr || !entry->has(who)) return false;
+  --size_;
+  const bool is_last = entry->size() == 1;
+  if (watcher.is_single()) {
+    const Digest hash = watcher.key_hash();
+    return is_last ? singles_.erase(watcher.key, hash)
+                   : singles_.edit(watcher.key, hash)->remove(who);
+  }
+  const Interval range = range_of(watcher);
+  return is_last ? ranges_.tree.erase(range) : ranges_.tree.edit(range)->remove(who);
+}
+
 MatchCost& MatchCost::operator+=(const MatchCost& other) {
   looked_at += other.looked_at;
   naive_scanned += other.naive_scanned;
   return *this;
-}
-
-void WatcherGroup::add(WatcherKey watcher_key, const Watcher& watcher) {
-  bool added = false;
-  if (watcher.is_single()) {
-    const auto [watchers, fresh] =
-        singles_.try_put(watcher.key, watcher.key_hash(), WatcherKeySet(watcher_key));
-    added = fresh || watchers.add(watcher_key);
-  } else {
-    added = ranges_.add(watcher, watcher_key);
-  }
-  check(added, "a watcher is added to a group once");
-  ++size_;
-}
-
-bool WatcherGroup::remove(WatcherKey watcher_key, const Watcher& watcher) {
-  if (!(watcher.is_single() ? remove_single(watcher_key, watcher)
-                            : ranges_.remove(watcher, watcher_key))) {
-    return false;
-  }
-  --size_;
-  return true;
-}
-
-bool WatcherGroup::remove_single(WatcherKey watcher_key, const Watcher& watcher) {
-  const Digest hash = watcher.key_hash();
-  const WatcherKeySet* watchers = singles_.find(watcher.key, hash);
-  if (watchers == nullptr || !watchers->has(watcher_key)) return false;
-  if (watchers->size() == 1) return singles_.erase(watcher.key, hash);
-  return singles_.edit(watcher.key, hash)->remove(watcher_key);
-}
-
-bool WatcherGroup::has(WatcherKey watcher_key, const Watcher& watcher) const {
-  if (!watcher.is_single()) return ranges_.has(watcher, watcher_key);
-  const WatcherKeySet* watchers = singles_.find(watcher.key, watcher.key_hash());
-  return watchers != nullptr && watchers->has(watcher_key);
-}
-
-bool WatcherGroup::contains(const Blob& key) const {
-  if (singles_.contains(key)) return true;
-  bool any = false;
-  ranges_.stab(key, [&](const WatcherKeySet&) {
-    any = true;
-    return false;  // one is enough
-  });
-  return any;
-}
-
-std::uint64_t WatcherGroup::indexed() const {
-  std::uint64_t count = 0;
-  for (const auto& [key, watchers] : singles_) count += watchers.size();
-  for (const auto& [range, watchers] : ranges_.tree()) count += watchers.size();
-  return count;
 }
 
 }  // namespace orrery::watch

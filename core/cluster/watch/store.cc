@@ -1,4 +1,5 @@
-// Implements WatchStore's streams, watchers and groups.
+// A watcher's life, in order: it is created, notified of writes, caught up when it is behind, and retried when its
+// channel is full. After that come progress notifications, canceling, and the rare cases.
 #include "watch/store.h"
 
 #include <algorithm>
@@ -7,241 +8,473 @@
 #include "base/assert.h"
 #include "base/safety_rules.h"
 #include "base/switches/bugs.h"
+#include "watch/support/events_by_watcher.h"
 
 namespace orrery::watch {
 
-namespace {
-
-Watcher new_watcher(const rpc::WatchCreateRequest& request);
-WatchId next_free_id(const WatcherMap& watchers, StreamId stream, WatchId from);
-Events without_filtered(const Watcher& watcher, const Events& events);
-
-}  // namespace
-
-// -- A watcher's life
-
-Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest& request,
-                                  std::int64_t current_revision) {
-  Watcher watcher = new_watcher(request);
-  WatchStream* half = streams_.edit(stream);
-  const bool has_keys =
-      watcher.is_single() || watcher.is_open_ended() || watcher.key < watcher.range_end;
-  if (!guards(has_keys, "the watched key range is not empty") || half == nullptr || half->closed) {
-    return fail(Errc::InvalidArgument, "mvcc: watcher range is empty");
-  }
-  WatcherKey watcher_key{stream, request.watch_id};
-  if (watcher_key.id == kAutoWatchId) {
-    watcher_key.id = next_free_id(watchers_, stream, half->next_id);
-    half->next_id = watcher_key.id + 1;
-  } else if (!guards(!watchers_.contains(watcher_key), "the watch ID is not in use on this stream",
-                     {{"watch id", watcher_key.id}})) {
-    return fail(Errc::InvalidArgument, "mvcc: duplicate watch ID provided on the WatchStream");
-  }
-  // A synced watcher gets only new events, so one that starts in the past would miss the rest (etcd's watch).
-  /// True if the watch has no start revision, or one in the future.
-  const bool synced =
-      by_rule(SafetyRule::WatchReplaysHistory,
-              watcher.start_revision == 0 || watcher.start_revision > current_revision);
-  watcher.place = synced ? Place::Synced : Place::Unsynced;
-  watcher.min_revision =
-      synced ? std::max(current_revision + 1, watcher.start_revision) : watcher.start_revision;
-  join_group(watcher_key, watcher);
-  watchers_.put(watcher_key, std::move(watcher));
-  return watcher_key.id;
-}
-
-SendKind WatchStore::deliver(WatcherKey watcher_key, const Watcher& watcher, const Events& events,
-                             std::int64_t revision) {
-  WatchBatch batch{.watch_id = watcher_key.id, .events = events, .revision = revision};
-  if (watcher.no_put || watcher.no_delete) {
-    batch.events = without_filtered(watcher, events);
-    /// Go on only if the watcher's filters leave an event to send. Shows `events->size()`.
-    if (batch.events->empty()) {
-      return SendKind::AllFiltered;
-    }
-  }
-  EventChannel& channel = streams_.edit(watcher_key.stream)->events;
-  const std::uint64_t used = channel.used();
-  /// Go on only if the stream's event channel has a free slot. Shows `channel.slots()`, `used`.
-  if (!channel.push(std::move(batch))) {
-    return SendKind::ChannelFull;
-  }
-  return SendKind::Delivered;
-}
-
-// Moves a watcher between groups. The caller updates the victim batches.
-void WatchStore::move(WatcherKey watcher_key, Watcher& watcher, Place to) {
-  leave_group(watcher_key, watcher);
-  watcher.place = to;
-  watcher.restore = false;
-  join_group(watcher_key, watcher);
-}
-
-void WatchStore::join_group(WatcherKey watcher_key, const Watcher& watcher) {
-  if (watcher.place == Place::Synced) synced_.add(watcher_key, watcher);
-  if (watcher.place != Place::Unsynced) return;
-  unsynced_.add(watcher_key, watcher);
-  turns_.put(watcher_key, Present{});
-}
-
-void WatchStore::leave_group(WatcherKey watcher_key, const Watcher& watcher) {
-  if (watcher.place == Place::Synced) synced_.remove(watcher_key, watcher);
-  if (watcher.place != Place::Unsynced) return;
-  unsynced_.remove(watcher_key, watcher);
-  turns_.erase(watcher_key);
-}
-
-void WatchStore::make_victim(WatcherKey watcher_key, Watcher& watcher, VictimEntry entry,
-                             bool& has_victims) {
-  move(watcher_key, watcher, Place::Victim);
-  if (!has_victims || victims_.empty()) victims_.push_back(VictimBatch());
-  has_victims = true;
-  victims_.edit(victims_.size() - 1).put(watcher_key, std::move(entry));
-}
-
-Canceled WatchStore::cancel(WatcherKey watcher_key) {
-  const Watcher* watcher = watchers_.find(watcher_key);
-  /// Go on only if the stream has a watch with this id. Shows `watcher_key.id`.
-  if (watcher == nullptr) {
-    return Canceled::Unknown;
-  }
-  /// Go on only if the victim loop is not resending this watcher's events right now.
-  if (watcher->place == Place::Moving) {
-    return Canceled::Busy;
-  }
-  leave_group(watcher_key, *watcher);
-  for (std::size_t i = 0; watcher->place == Place::Victim && i < victims_.size(); ++i) {
-    if (victims_[i].contains(watcher_key)) victims_.edit(i).erase(watcher_key);
-  }
-  watchers_.erase(watcher_key);
-  return Canceled::Done;
-}
-
-void WatchStore::restore() {
-  std::vector<WatcherKey> keys;
-  for (const auto& [watcher_key, watcher] : watchers_) {
-    if (watcher.place == Place::Synced) keys.push_back(watcher_key);
-  }
-  synced_ = WatcherGroup();
-  for (const WatcherKey watcher_key : keys) {
-    Watcher* watcher = watchers_.edit(watcher_key);
-    watcher->place = Place::Unsynced;
-    watcher->restore = true;
-    join_group(watcher_key, *watcher);
-  }
-}
-
-// -- Streams
+// ---- Starting to watch
 
 void WatchStore::open_stream(StreamId stream) {
   check(!streams_.contains(stream), "a stream is opened once");
   streams_.put(stream, WatchStream{.events = EventChannel(limits_.event_slots)});
 }
 
+Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest& request,
+                                  std::int64_t current_revision) {
+  Watcher watcher{.key = request.key,
+                  .range_end = request.range_end,
+                  .key_digest = request.key.digest(),
+                  .start_revision = request.start_revision,
+                  .no_put = std::ranges::count(request.filters, rpc::WatchFilter::NoPut) > 0,
+                  .no_delete = std::ranges::count(request.filters, rpc::WatchFilter::NoDelete) > 0};
+
+  WatchStream* its_stream = streams_.edit(stream);
+  /// True if the watched key range is not empty.
+  const bool has_keys = watcher.covers(watcher.key);
+  if (!has_keys || its_stream == nullptr || its_stream->closed) {
+    return fail(Errc::InvalidArgument, "mvcc: watcher range is empty");
+  }
+
+  WatcherKey who{stream, request.watch_id};
+  if (who.id == kAutoWatchId) {
+    who.id = its_stream->next_id++;
+    while (watchers_.contains(who)) who.id = its_stream->next_id++;
+  } else {
+    /// Go on only if the watch ID is not in use on this stream.
+    if (watchers_.contains({stream, who.id})) {
+      return fail(Errc::InvalidArgument, "mvcc: duplicate watch ID provided on the WatchStream");
+    }
+  }
+
+  // A synced watcher gets only new events, so one that starts in the past has to begin unsynced.
+  const std::int64_t start_revision = request.start_revision;
+  /// True if the watch has no start revision, or one in the future.
+  const bool synced = by_rule(SafetyRule::WatchReplaysHistory,
+                              start_revision == 0 || start_revision > current_revision);
+  watcher.place = synced ? Place::Synced : Place::Unsynced;
+  watcher.min_revision = synced ? std::max(start_revision, current_revision + 1) : start_revision;
+  join_group(who, watcher);
+  watchers_.put(who, std::move(watcher));
+  return who.id;
+}
+
 std::optional<WatchBatch> WatchStore::receive(StreamId stream) {
   if (!has_event(stream)) return std::nullopt;
-  return streams_.edit(stream)->events.pop();
+  return channel_of(stream).pop();
 }
 
 bool WatchStore::has_event(StreamId stream) const {
-  const WatchStream* half = streams_.find(stream);
-  return half != nullptr && !half->events.empty();
+  const WatchStream* its_stream = streams_.find(stream);
+  return its_stream != nullptr && !its_stream->events.empty();
 }
 
-bool WatchStore::close_stream(StreamId stream) {
-  WatchStream* half = streams_.edit(stream);
-  if (half == nullptr) return true;
-  half->closed = true;
-  std::vector<WatcherKey> keys;
-  watchers_.visit_stream(stream, [&](WatcherKey watcher_key, const Watcher&) {
-    keys.push_back(watcher_key);
-    return true;
-  });
-  bool all = true;
-  for (const WatcherKey watcher_key : keys) all &= cancel(watcher_key) == Canceled::Done;
-  if (all) streams_.erase(stream);
-  return all;
+// ---- Notifying the synced watchers
+//
+// Every write ends like this, in apply_loop (server/lanes/apply_lane.cc):
+//
+//   lock the watch mutex
+//   find the synced watchers of the changed keys                             begin_notify
+//   for each of them:
+//     put its events in its channel, or else make it a victim                notify_one
+//   make the write's revision the store's current one
+//   unlock the watch mutex
+//
+// The revision is published before the mutex is released. Otherwise a watcher could become synced at the old revision
+// after this write had looked for it.
+//   from: etcd server/storage/mvcc/watchable_store.go (notify)
+
+NotifyPlan WatchStore::begin_notify(std::int64_t revision, const std::vector<Event>& events) {
+  NotifyPlan plan{.revision = revision};
+  for (PendingSend& send : unseen_events(synced_, events)) plan.sends.push_back(std::move(send));
+  return plan;
 }
 
-// -- Progress notifications
+Sent WatchStore::notify_one(NotifyPlan& plan) {
+  check(!plan.done(), "a plan that is done is not advanced");
+  const PendingSend next = plan.sends.front();
+  plan.sends.drop_front(1);
+  Watcher* watcher = watchers_.edit(next.who);
+  /// Go on only if the watcher still exists and is synced.
+  if (watcher == nullptr || watcher->place != Place::Synced) return {next.who, SendKind::Gone};
 
-// A progress notification says "you have every event up to this revision", so it may be sent only when that is true.
-bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revision) const {
-  // A client resumes after the reported revision, and would lose the events that it is still owed (etcd #15220).
-  /// Go on only if the watcher is synced.
-  if (!by_rule(SafetyRule::ProgressOnlyWhenSynced, watcher.place == Place::Synced)) {
-    return false;
+  const SendKind kind = deliver(next.who, *watcher, next.events, plan.revision);
+  const bool is_full = kind == SendKind::ChannelFull;
+  /// Bug #15271: the bookmark does not move past `plan.revision`, so these events can come again.
+  if (has_bug(Bug::WatchMinrevStaleWhenSynced) && !is_full) return {next.who, kind};
+  // Sent or kept, these events are dealt with. Should the watcher become unsynced later, it will resume after them.
+  watcher->min_revision = plan.revision + 1;
+  // A write must not wait for a slow client, and dropping the events would leave a gap. So we keep them for a retry.
+  if (is_full && follows(SafetyRule::KeepVictimEvents)) {
+    make_victim(next.who, *watcher, {next.events}, plan.has_victims);
   }
-  /// Bug #20221: the start revision is not checked. Shows `watcher.start_revision`.
+  return {next.who, kind};
+}
+
+// Returns a send for each watcher of the group that needs some of the events, in order (etcd's newWatcherBatch).
+// A send has a limited number of revisions, but never part of one, because a client must see a transaction whole.
+std::vector<PendingSend> WatchStore::unseen_events(const WatcherGroup& group,
+                                                   const std::vector<Event>& events) {
+  EventsByWatcher unseen(events);
+  for (const Event& event : events) {
+    match_cost_ += group.watchers_for(event.kv.key, [&](WatcherKey who) {
+      if (needs(who, event.kv.mod_revision)) unseen.add(who, event);
+    });
+  }
+  return unseen.sends(limits_.revisions_per_batch);
+}
+
+// An event on a watcher's key can still be too early for it.
+bool WatchStore::needs(WatcherKey who, std::int64_t revision) const {
+  const Watcher* watcher = find(who);
+  if (watcher == nullptr) return false;
+  /// True if the watcher has not seen the revision yet. The watcher is `who.stream`/`who.id`.
+  const bool is_unseen = watcher->min_revision <= revision;
+  // For a synced watcher, an event is too early only if the watch starts in the future.
+  if (watcher->place == Place::Synced) return is_unseen;
+  // For an unsynced one it often is, because a round's scan begins where its oldest watcher needs it to.
+  return is_unseen || !follows(SafetyRule::SkipSeenEvents);
+}
+
+// Tries once to put the events in the watcher's channel. All three loops send through here.
+SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Events& events,
+                             std::int64_t revision) {
+  WatchBatch batch{.watch_id = who.id, .events = events, .revision = revision};
+  if (watcher.no_put || watcher.no_delete) {
+    std::erase_if(batch.events.edit(), [&](const Event& one) { return watcher.filters_out(one); });
+    /// Go on only if the watcher's filters leave an event to send.
+    if (batch.events->empty()) return SendKind::AllFiltered;
+  }
+  EventChannel& channel = channel_of(who.stream);
+  /// Go on only if the stream's event channel has a free slot.
+  if (channel.used() >= channel.slots()) return SendKind::ChannelFull;
+  channel.push(std::move(batch));
+  return SendKind::Delivered;
+}
+
+// ---- Catching up the unsynced watchers
+//
+// sync_watchers_loop (server/lanes/watch/sync_lane.cc) runs a round every 100 ms:
+//
+//   lock the watch mutex
+//   choose up to 512 unsynced watchers                                       choose_unsynced
+//   scan the history from their lowest min_revision up to now
+//   share its events out among them                                          give_events
+//   for each of them:                                                        send_one
+//     if its history is compacted, send the error
+//     else put its events in its channel, or else make it a victim
+//     if it is owed nothing now, make it synced
+//   unlock the watch mutex
+//
+// The history is sorted by revision and not by key, so a scan reads every change, whoever wants it. That is why
+// watchers share one.
+//   from: etcd server/storage/mvcc/watchable_store.go (syncWatchers)
+
+SyncRound WatchStore::choose_unsynced(std::int64_t current_revision,
+                                      std::int64_t compact_revision) {
+  SyncRound round{.current_revision = current_revision, .compact_revision = compact_revision};
+  const std::vector<WatcherKey> picked = pick_unsynced();
+  round.group = group_of(picked);
+  for (const WatcherKey who : picked) {
+    const Watcher& watcher = *find(who);
+    check(watcher.min_revision <= current_revision || watcher.restore,
+          "only a snapshot makes a watcher of the future unsynced");
+    // The scan would silently skip the events that are compacted, so the client must be told (etcd's chooseAll).
+    /// Go on only if the next revision that the watcher needs is not compacted.
+    if (!by_rule(SafetyRule::CancelCompactedWatch, watcher.min_revision >= compact_revision)) {
+      round.notices.push_back(who);
+      continue;
+    }
+    round.chosen.push_back(who);
+    round.min_revision = std::min(round.min_revision, watcher.min_revision);
+  }
+  /// Bug #20693: if `round.min_revision` is negative, the whole round loses its events.
+  if (has_bug(Bug::WatchAcceptsRevMinusOne) && round.min_revision < 0) bug_scan_nothing(round);
+  return round;
+}
+
+// `events` is what the scan has found. A watcher that needs none of them still gets a send, which will make it synced.
+void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events) {
+  const std::vector<PendingSend> found = unseen_events(round.group, events);
+  for (const WatcherKey who : round.chosen) {
+    const auto send = std::ranges::lower_bound(found, who, {}, &PendingSend::who);
+    const bool has_events = send != found.end() && send->who == who;
+    round.sends.push_back(has_events ? *send : PendingSend{.who = who});
+  }
+  round.chosen.clear();
+}
+
+Sent WatchStore::send_one(SyncRound& round) {
+  if (!round.notices.empty()) return send_notice(round);
+  check(round.chosen.empty() && !round.sends.empty(), "the round has its events and a send left");
+  const PendingSend next = round.sends.front();
+  round.sends.drop_front(1);
+  Watcher* watcher = watchers_.edit(next.who);
+  if (watcher == nullptr || watcher->place != Place::Unsynced) return {next.who, SendKind::Gone};
+  watcher->restore = false;
+
+  // The scan has covered everything up to the round's revision, so the bookmark moves past that.
+  raise_min_revision(*watcher, round.current_revision);
+  /// Go on only if the history holds events for the watcher.
+  if (next.events->empty()) {
+    move(next.who, *watcher, Place::Synced);
+    return {next.who, SendKind::NothingToSend};
+  }
+  // But if the events did not all fit in one batch, the next round must go on from the first that was left out.
+  /// True if the batch reached its limit, so more events remain to be read.
+  const bool more = next.more_revision != 0;
+  if (more) watcher->min_revision = next.more_revision;
+
+  // The watcher becomes synced only if it is owed nothing. After a full channel or a partial batch, it still is.
+  const SendKind kind = deliver(next.who, *watcher, next.events, round.current_revision);
+  if (kind == SendKind::ChannelFull) {
+    make_victim(next.who, *watcher, {next.events, next.more_revision}, round.has_victims);
+  } else if (!more) {
+    move(next.who, *watcher, Place::Synced);
+  }
+  return {next.who, kind};
+}
+
+// A watcher that starts in the future keeps its bookmark, or it would get events that it did not ask for. Only a
+// snapshot can bring such a watcher into a round.
+void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revision) const {
+  const std::int64_t next = current_revision + 1;
+  /// Bug #20221: `watcher.min_revision` becomes `next` even if that lowers it.
+  if (has_bug(Bug::WatchRestoreLowersMinrev)) return bug_forget_start(watcher, next);
+  /// True if the first revision that the watcher needs is later than the store's next revision.
+  const bool future = watcher.min_revision > next;
+  if (!future) watcher.min_revision = next;
+}
+
+// ---- Retrying the victims
+//
+// sync_victims_loop (server/lanes/watch/victim_lane.cc) runs a round every 10 ms:
+//
+//   under the mutex, take all batches of victims out of the store            take_victims
+//   for each batch:
+//     for each of its victims, try the kept events again                     retry_one
+//     under the mutex, make those that got them synced or unsynced           settle
+//   under the mutex, return the others to the store                          put_back
+//
+// The retries need no mutex, because no other loop can find a watcher that has been taken. So writes go on meanwhile.
+//   from: etcd server/storage/mvcc/watchable_store.go (moveVictims)
+
+// The first victim of a write or a round opens a batch, and the others join it.
+void WatchStore::make_victim(WatcherKey who, Watcher& watcher, VictimEntry entry,
+                             bool& has_victims) {
+  move(who, watcher, Place::Victim);
+  if (!has_victims || victims_.empty()) victims_.push_back(VictimBatch());
+  has_victims = true;
+  victims_.edit(victims_.size() - 1).put(who, std::move(entry));
+}
+
+// A batch can be empty, if all its watchers were canceled.
+bool WatchStore::has_victims() const {
+  return std::ranges::any_of(victims_, [](const VictimBatch& batch) { return !batch.empty(); });
+}
+
+// Does nothing while the current batch has a victim left to try.
+static void begin_next_batch(VictimRound& round) {
+  while (round.to_try.empty() && !round.later.empty()) {
+    round.to_try = round.later.front();
+    round.later.drop_front(1);
+  }
+}
+
+VictimRound WatchStore::take_victims() {
+  VictimRound round{.later = std::exchange(victims_, {})};
+  for (const VictimBatch& batch : round.later) {
+    for (const auto& [who, entry] : batch) watchers_.edit(who)->place = Place::Moving;
+  }
+  begin_next_batch(round);
+  return round;
+}
+
+Sent WatchStore::retry_one(VictimRound& round) {
+  check(round.has_retry(), "a victim is left to be retried");
+  const auto [who, entry] = *round.to_try.begin();
+  round.to_try.erase(who);
+  // The bookmark moved when these events were kept, so they bring the watcher up to the revision before it.
+  const Watcher& watcher = *find(who);
+  const SendKind kind = deliver(who, watcher, entry.events, watcher.min_revision - 1);
+  if (kind == SendKind::ChannelFull) {
+    round.failed.put(who, entry);
+  } else {
+    round.delivered.put(who, entry);
+    ++round.moved;
+  }
+  if (round.delivered.empty()) begin_next_batch(round);  // otherwise this batch is settled first
+  return {who, kind};
+}
+
+void WatchStore::settle(VictimRound& round, std::int64_t current_revision) {
+  check(round.has_settle(), "a batch of victims is retried before it is settled");
+  for (const auto& [who, entry] : round.delivered) {
+    Watcher& watcher = *watchers_.edit(who);
+    if (entry.more_revision != 0) watcher.min_revision = entry.more_revision;
+    // Writes have been skipping this watcher, and it would lose their events by going straight back to synced. We
+    // cannot tell whether any of them touched its keys, so a round has to look.
+    /// True if the watcher missed writes while a victim.
+    const bool behind = watcher.min_revision <= current_revision;
+    const bool catches_up = behind && follows(SafetyRule::VictimCatchesUp);
+    move(who, watcher, catches_up ? Place::Unsynced : Place::Synced);
+  }
+  round.delivered.clear();
+  begin_next_batch(round);
+}
+
+void WatchStore::put_back(VictimRound& round) {
+  check(round.has_put_back(), "the round has only failures left");
+  for (const auto& [who, entry] : round.failed) watchers_.edit(who)->place = Place::Victim;
+  victims_.push_back(std::exchange(round.failed, {}));
+}
+
+// ---- Progress notifications
+//
+// A client that reconnects resumes after the last revision that it has heard of. On a quiet key that one may be long
+// compacted, so we can also tell it "you have every event up to this revision". That had better be true. If the channel
+// is full, the notification is dropped, which loses no event.
+
+bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revision) const {
+  // Any other watcher may still be owed events, and its client would resume after them (etcd #15220).
+  /// Go on only if the watcher is synced.
+  if (!by_rule(SafetyRule::ProgressOnlyWhenSynced, watcher.place == Place::Synced)) return false;
+  /// Bug #20221: the watcher hears of progress before `watcher.start_revision`.
   if (has_bug(Bug::ProgressForFutureWatch)) return true;
-  // A client that resumed from a revision before its start would get events that it did not ask for.
+  // A client that resumed from before its start would get events that it did not ask for.
   /// True if the store has reached the watcher's start revision.
   return current_revision >= watcher.start_revision;
 }
 
-bool WatchStore::progress(WatcherKey watcher_key, std::int64_t current_revision) {
-  const Watcher* watcher = watchers_.find(watcher_key);
+bool WatchStore::progress(WatcherKey who, std::int64_t current_revision) {
+  const Watcher* watcher = find(who);
   if (watcher == nullptr || !is_in_sync(*watcher, current_revision)) return false;
-  streams_.edit(watcher_key.stream)
-      ->events.push(WatchBatch{.watch_id = watcher_key.id, .revision = current_revision});
+  channel_of(who.stream).push({.watch_id = who.id, .revision = current_revision});
   return true;
 }
 
+// One notification speaks for all watchers of the stream, so it must be true of each.
 bool WatchStore::progress_all(StreamId stream, std::int64_t current_revision) {
-  bool any = false;
-  const bool all = watchers_.visit_stream(stream, [&](WatcherKey, const Watcher& watcher) {
-    any = true;
-    return is_in_sync(watcher, current_revision);
-  });
-  if (!all) return false;
+  const auto watchers = watchers_.on_stream(stream);
+  for (const auto& [who, watcher] : watchers) {
+    if (!is_in_sync(watcher, current_revision)) return false;
+  }
   /// Go on only if the stream has at least one watcher.
-  if (!any) return false;
-  streams_.edit(stream)->events.push(
-      WatchBatch{.watch_id = kInvalidWatchId, .revision = current_revision});
+  if (watchers.empty()) return false;
+  channel_of(stream).push({.watch_id = kInvalidWatchId, .revision = current_revision});
   return true;
 }
 
-namespace {
+// ---- Canceling
 
-Watcher new_watcher(const rpc::WatchCreateRequest& request) {
-  Watcher out{.key = request.key,
-              .range_end = request.range_end,
-              .key_digest = request.key.digest(),
-              .start_revision = request.start_revision};
-  for (const rpc::WatchFilter filter : request.filters) {
-    if (filter == rpc::WatchFilter::NoPut) out.no_put = true;
-    if (filter == rpc::WatchFilter::NoDelete) out.no_delete = true;
+Canceled WatchStore::cancel(WatcherKey who) {
+  const Watcher* watcher = find(who);
+  /// Go on only if the stream has a watch with this id. The client asked for `who.id`.
+  if (watcher == nullptr) return Canceled::Unknown;
+  // The victim loop counts on finding the watchers that it has taken.
+  /// Go on only if the victim loop is not resending this watcher's events right now.
+  if (watcher->place == Place::Moving) return Canceled::Busy;
+  leave_group(who, *watcher);
+  if (watcher->place == Place::Victim) {
+    for (std::size_t i = 0; i < victims_.size(); ++i) {
+      if (victims_[i].contains(who)) victims_.edit(i).erase(who);
+    }
   }
-  return out;
+  watchers_.erase(who);
+  return Canceled::Done;
 }
 
-// Returns the first ID from `from` on that no watcher of the stream has.
-WatchId next_free_id(const WatcherMap& watchers, StreamId stream, WatchId from) {
-  while (watchers.contains(WatcherKey{stream, from})) ++from;
-  return from;
+bool WatchStore::close_stream(StreamId stream) {
+  if (!streams_.contains(stream)) return true;
+  streams_.edit(stream)->closed = true;
+  const WatcherMap before = watchers_;  // a cheap copy, since we cannot change the map that we walk
+  for (const auto& [who, watcher] : before.on_stream(stream)) cancel(who);
+  if (!watchers_.on_stream(stream).empty()) return false;
+  streams_.erase(stream);
+  return true;
 }
 
-Events without_filtered(const Watcher& watcher, const Events& events) {
-  std::vector<Event> kept;
-  for (const Event& event : *events) {
-    if (!filtered(watcher, event)) kept.push_back(event);
+// ---- Rare cases: a snapshot, compacted history, and a crowd of unsynced watchers
+
+// A snapshot brings writes that this member never applied, and so never told anyone of. They are in its history, so the
+// synced watchers become unsynced and read them there.
+void WatchStore::restore() {
+  synced_ = WatcherGroup();
+  const WatcherMap before = watchers_;
+  for (const auto& [who, was] : before) {
+    if (was.place != Place::Synced) continue;
+    Watcher& watcher = *watchers_.edit(who);
+    watcher.place = Place::Unsynced;
+    watcher.restore = true;
+    join_group(who, watcher);
   }
-  return Events(std::move(kept));
 }
 
-}  // namespace
-
-std::string_view to_text(SendKind kind) {
-  switch (kind) {
-    case SendKind::Delivered: return "delivered";
-    case SendKind::AllFiltered: return "all filtered";
-    case SendKind::NothingToSend: return "nothing to send";
-    case SendKind::ChannelFull: return "channel full";
-    case SendKind::NoticeSent: return "notice sent";
-    case SendKind::NoticeDeferred: return "notice deferred";
-    case SendKind::Gone: return "gone";
+// Tells the next watcher of round.notices that the events it needs are compacted.
+Sent WatchStore::send_notice(SyncRound& round) {
+  const WatcherKey who = round.notices.front();
+  round.notices.drop_front(1);
+  Watcher* watcher = watchers_.edit(who);
+  if (watcher == nullptr || watcher->place != Place::Unsynced) return {who, SendKind::Gone};
+  EventChannel& channel = channel_of(who.stream);
+  /// True if the stream's event channel has a free slot for the compaction response.
+  if (channel.used() < channel.slots()) {
+    channel.push({.watch_id = who.id, .compact_revision = round.compact_revision});
+    move(who, *watcher, Place::Compacted);
+    return {who, SendKind::NoticeSent};
   }
-  return "";
+  /// Bug #17529: the events from `watcher->min_revision` on are skipped, and the client gets no error.
+  if (has_bug(Bug::WatchSyncMarksUncancelledCompacted)) bug_mark_synced(who, round);
+  // The error does not fit. The watcher stays unsynced, so the next round will try again.
+  return {who, SendKind::NoticeDeferred};
+}
+
+// Returns the watchers for the next round. When there are too many for one, it goes on where the last round stopped, so
+// that those with a full channel cannot starve the others.
+std::vector<WatcherKey> WatchStore::pick_unsynced() {
+  const std::uint64_t count = std::min<std::uint64_t>(turns_.size(), limits_.watchers_per_sync);
+  auto turn = count == turns_.size() ? turns_.begin() : turns_.upper_bound(sync_cursor_);
+  std::vector<WatcherKey> picked;
+  for (; picked.size() < count; ++turn) {
+    if (turn == turns_.end()) turn = turns_.begin();
+    picked.push_back(turn->first);
+  }
+  if (!picked.empty()) sync_cursor_ = picked.back();
+  return picked;
+}
+
+WatcherGroup WatchStore::group_of(const std::vector<WatcherKey>& picked) const {
+  if (picked.size() == unsynced_.size()) return unsynced_;  // as usual, the round has room for all
+  WatcherGroup group;
+  for (const WatcherKey who : picked) group.add(who, *find(who));
+  return group;
+}
+
+// ---- Keeping the groups in step with the places
+
+// The caller sees to the victim batches.
+void WatchStore::move(WatcherKey who, Watcher& watcher, Place to) {
+  leave_group(who, watcher);
+  watcher.place = to;
+  watcher.restore = false;
+  join_group(who, watcher);
+}
+
+void WatchStore::join_group(WatcherKey who, const Watcher& watcher) {
+  if (watcher.place == Place::Synced) {
+    synced_.add(who, watcher);
+  } else if (watcher.place == Place::Unsynced) {
+    unsynced_.add(who, watcher);
+    turns_.put(who, Present{});
+  }
+}
+
+void WatchStore::leave_group(WatcherKey who, const Watcher& watcher) {
+  if (watcher.place == Place::Synced) {
+    synced_.remove(who, watcher);
+  } else if (watcher.place == Place::Unsynced) {
+    unsynced_.remove(who, watcher);
+    turns_.erase(who);
+  }
 }
 
 }  // namespace orrery::watch

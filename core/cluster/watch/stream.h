@@ -1,19 +1,38 @@
-// Stream is the server side of one gRPC Watch stream. The receive loop handles one request at a time (on_request) and
-// replies through the control channel (push_control, which blocks while it is full). The send loop selects
-// take_event, take_control or tick_progress, and then calls take_response until the outbox is empty. The scheduler
-// makes that choice, so a watch's events can overtake its `created` response; they then wait in `pending`.
+// A Stream is the member's side of one client's watch connection. Two loops serve it:
+//
+//   requests --> receive loop --> control channel --+
+//                     |                             +--> send loop --> outbox --> responses
+//                     +--> store --> event channel -+
+//
+// As in the store, they are cut into atomic steps, which server/lanes/watch/stream_lanes.cc calls. Whole, they read:
+//
+//   the receive loop, forever:
+//     read a request, and create or cancel a watcher, or ask for progress    on_request
+//     if that has an answer, wait for room in the control channel            push_control
+//
+//   the send loop, forever:
+//     wait for any one of these:
+//       a batch in the event channel: make a response of it                  take_event
+//       an answer in the control channel: that is the response               take_control
+//       the progress timer: ask for progress for the idle watches            tick_progress
+//     write the responses to the client, as fast as it reads them            take_response
+//
+// While the send loop waits for a slow client, it takes nothing from the event channel. That is how the channel fills.
+//
+// The send loop may take from either channel, so a watch's first events can overtake the answer that tells the client
+// its ID. The client would not know what to do with them, so they wait in `pending` until that answer has gone out.
+//
+//   invariant: outbox is empty whenever the send loop chooses; unsent is empty whenever a request is read.
 //   note: as in etcd, a canceled watch's events that were still in the channel wait in `pending`, and are delivered
 //            if the client reuses the ID.
-//   invariant: outbox is empty whenever the send loop chooses; unsent is empty whenever a request is read.
-//   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream)
+//   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream, ctrlStreamBufLen, sendFragments)
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
@@ -22,18 +41,19 @@
 
 namespace orrery::watch {
 
-// A larger response is split into fragments if the client asked for that. It is max-request-bytes plus 512 KiB.
-inline constexpr std::uint64_t kFragmentBytes = 1'572'864 + 524'288;
+inline constexpr std::uint64_t kControlSlots = 16;
+using ControlChannel = BufferedChannel<rpc::WatchResponse, kControlSlots>;
 
-// A watch's optional settings. Only watches that set one have an entry.
+inline constexpr std::uint64_t kFragmentBytes = 1'572'864 + 524'288;  // max-request-bytes + 512 KiB
+
+// The extras that a client can ask for when it creates a watch.
 struct WatchOptions {
-  bool progress_notify = false;
-  bool progress_due = false;  // nothing was sent for it since the last tick
-  bool prev_kv = false;
-  bool fragment = false;
+  bool progress_notify = false;  // send progress notifications while the watch is idle
+  bool progress_due = false;     // it has been idle since the last tick of their timer
+  bool prev_kv = false;          // add to each event what the key was before
+  bool fragment = false;         // split responses that are too large
 
   ORRERY_FIELDS(progress_notify, progress_due, prev_kv, fragment);
-
   friend bool operator==(const WatchOptions&, const WatchOptions&) = default;
 };
 
@@ -42,80 +62,66 @@ struct Stream {
   ControlChannel control{};
   std::uint64_t fragment_bytes = kFragmentBytes;
 
-  std::optional<rpc::WatchResponse> unsent{};  // a response that waits for room in `control`
-  OrderedMap<WatchId, WatchOptions> options{};
-  bool progress_deferred = false;  // only with the bug progress_deferred_to_next_event
+  std::optional<rpc::WatchResponse> unsent{};   // an answer that waits for room in `control`
+  OrderedMap<WatchId, WatchOptions> options{};  // of the watches that have any
+  bool progress_deferred = false;               // only bugs.cc uses this
 
-  OrderedMap<WatchId, Present> announced{};  // the watches whose `created` response was sent
-  // events that wait for their watch's `created` response
-  OrderedMap<WatchId, Sequence<rpc::WatchResponse>> pending{};
-  Sequence<rpc::WatchResponse> outbox{};  // responses that the send loop is writing
+  OrderedMap<WatchId, Present> announced{};  // the set of watches that the client has been told of
+  OrderedMap<WatchId, Sequence<rpc::WatchResponse>> pending{};  // the events of the others
+  Sequence<rpc::WatchResponse> outbox{};  // what the send loop is writing to the client
 
   ORRERY_FIELDS(id, control, fragment_bytes, unsent, options, progress_deferred, announced, pending,
                 outbox);
-
   friend bool operator==(const Stream&, const Stream&) = default;
 };
 
-// What the two loops need from the member in one step.
+// What a step needs to know from the rest of the member.
 struct StreamContext {
-  rpc::ResponseHeader header{};       // for responses, with the store's current revision
-  std::string permission_error = {};  // if not empty, a create request is refused with this reason
+  rpc::ResponseHeader header{};       // for responses; it has the store's current revision
+  std::string permission_error = {};  // why the user may not create this watch, or empty
 };
 
-// Replaces an empty key with "\0", the smallest key.
-rpc::WatchCreateRequest normalized(rpc::WatchCreateRequest request);
-
-// -- receive loop
+// ---- The receive loop
 
 enum class Received : std::uint8_t {
-  Done,  // handled; call push_control if `unsent` holds a response
-  Busy,  // the watcher to cancel is being retried as a victim; try again later
+  Done,  // if there is an answer, it is in `unsent`
+  Busy,  // the watcher to cancel is being retried, so offer the same request again later
 };
 
-// requires: !stream.unsent
 Received on_request(Stream& stream, WatchStore& store, const rpc::WatchRequest& request,
                     const StreamContext& context);
-// Moves `unsent` to the control channel. Returns false if that is full.
-// requires: stream.unsent
+// Returns false if the control channel is full.
 bool push_control(Stream& stream);
 
-// -- send loop
+// ---- The send loop. take_event and take_control return false if their channel is empty.
 
-// Reports whether the event must carry prev_kv, the key's state at mod_revision - 1.
-bool wants_prev_kv(const Stream& stream, const WatchBatch& batch, const Event& event);
-// Turns a batch from the event channel into a response. It goes to the outbox, or to `pending` if the watch's `created`
-// response has not been sent yet.
 void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
                   const StreamContext& context);
 
-// Takes one batch from the event channel, or returns false if there is none. previous(key, revision) must return the
-// key as of that revision, as a std::optional<mvccpb::KeyValue>.
-// requires: stream.outbox is empty
-template <class Previous>
-bool take_event(Stream& stream, WatchStore& store, const StreamContext& context,
-                Previous&& previous) {
+// read(key, revision) must return the key as it was then, if it existed.
+template <class Read>
+bool take_event(Stream& stream, WatchStore& store, const StreamContext& context, Read&& read) {
   std::optional<WatchBatch> batch = store.receive(stream.id);
   if (!batch) return false;
-  const auto wants = [&](const Event& event) { return wants_prev_kv(stream, *batch, event); };
-  if (std::ranges::any_of(*batch->events, wants)) {
+  // Events do not carry the previous value, so a watch that wants it costs a read of the history for each one.
+  const WatchOptions* options = stream.options.find(batch->watch_id);
+  if (options != nullptr && options->prev_kv) {
     for (Event& event : batch->events.edit()) {
-      if (wants(event)) event.prev_kv = previous(event.kv.key, event.kv.mod_revision - 1);
+      const bool creates_key =
+          event.type == EventType::Put && event.kv.create_revision == event.kv.mod_revision;
+      if (!creates_key) event.prev_kv = read(event.kv.key, event.kv.mod_revision - 1);
     }
   }
   accept_batch(stream, store, *batch, context);
   return true;
 }
 
-// Moves one response from the control channel to the outbox, or returns false if there is none.
-// requires: stream.outbox is empty
 bool take_control(Stream& stream);
-// Handles the progress ticker: requests a notification for each watch that has been idle for a whole interval.
 void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context);
-// Removes the response to be sent now. requires: !stream.outbox.empty()
 rpc::WatchResponse take_response(Stream& stream);
 
-// Returns a stream's progress interval: `base`, but at least 100 ms, plus a random amount of up to a tenth of that.
+rpc::WatchResponse response_for(WatchId id, const StreamContext& context);
 Nanos progress_interval(Nanos base, std::uint64_t random);
+std::vector<rpc::WatchResponse> fragments(rpc::WatchResponse response, std::uint64_t limit_bytes);
 
 }  // namespace orrery::watch

@@ -1,15 +1,72 @@
-// Watcher is one client's subscription to the changes of a key or key range. Its WatcherKey is its stream and watch ID,
-// and its Place says whether it is synced, unsynced or a victim. min_revision is the first revision that it has not
-// seen, and only increases. explain_match() tells the debugger why an event is or is not for a watcher.
+// Watches: how a client hears of every change to some keys. Start reading here.
+//
+// Each write advances the store's revision by one, and leaves an event for each key that it put or deleted. A client
+// that watches a key or a range is promised every event there from a start revision on, once and in order, or else an
+// error. It has to trust us: the revisions of other keys lie between its events anyway, so it could not see a gap.
+//
+// A client's watches share one connection, its stream. The member keeps a watcher for each watch, and for each stream a
+// channel: a queue of limited size, in which batches of events wait to be sent. When a client reads slowly, its channel
+// fills up. We may not drop its events, we may not queue them without limit, and we may not make writes wait either.
+//
+// The way out is that old events can be read again from the history (mvcc/store.h). So it is enough to give each
+// watcher a bookmark, its min_revision, and to keep the watcher in one of three places:
+// - Synced: it is owed nothing. Each write ends by sending it the new events.
+// - Unsynced: it is behind. Writes skip it, and a background loop catches it up from the history, in rounds.
+// - Victim: its channel was full. Writes skip it too, and another loop retries the one batch that did not fit.
+//
+// The history does not last forever: a compaction discards its oldest part. An unsynced watcher that still needed that
+// part gets the error that the promise allows for, and its client has to read the keys afresh.
+//
+//                          a watch of the past                              any other watch
+//                                   |                                              |
+//              its history          v                                              v
+//   +-----------+  is gone    +----------+ -------- it has caught up --------> +--------+
+//   | Compacted | <---------- | Unsynced |                                     | Synced |
+//   +-----------+             +----------+ <---- a snapshot is installed ----- +--------+
+//                                |    ^                                          ^    |
+//                                |    +-- it missed a write --+-- it did not ----+    |
+//                                |                            | its retry succeeds    |
+//                                |                       +--------+                   |
+//                                +---- channel full ---> | Victim | <-- channel full -+
+//                                                        +--------+
+//
+// Example: a has been put at revisions 2 and 3, and a client watches it from revision 2. Its channel has one slot.
+//
+//                                                place      min_revision  the batch in the channel
+//   the watch is created                         unsynced   2             none
+//   a catch-up round                             synced     4             2, 3
+//   put 4 finds the channel full, and is kept    victim     5             2, 3
+//   put 5 skips the victim                       victim     5             2, 3
+//   the client reads, and the victim is retried  unsynced   5             4
+//   the client reads, and a round catches up     synced     6             5
+//   the client reads, and put 6 notifies it      synced     7             6
+//   put 7 is kept, and puts 8 and 9 skip it      victim     8             6
+//   the client reads, and the victim is retried  unsynced   8             7
+//   the history before 9 is compacted            unsynced   8             7
+//   the client reads, and a round finds 8 gone   compacted  8             the error
+//
+// Watchers are not replicated. Every member applies every write, so each can serve its own. If a member dies, its
+// clients watch again elsewhere, from the revision after the last one that they have heard of.
+//
+// Read on in channel.h, and then in store.h and store.cc, which do all of the above. group.h finds the watchers of a
+// key, and stream.h talks to the client. server/lanes/watch runs the loops. You can skip support/, which has containers
+// that are tuned for speed, and code for the debugger.
+//
+// Three marks in the code are for the debugger. A comment with three slashes says in words what the next condition
+// tests. follows(rule) is true, and by_rule(rule, condition) is just the condition, unless you switch that safety rule
+// off to see what it prevents. has_bug(bug) is false, unless you switch on a mistake that etcd once shipped, so you can
+// skip those lines. bugs.cc tells their stories.
+//
 //   from: etcd server/storage/mvcc/watchable_store.go (watcher), watcher.go (WatchID, FilterFunc)
+//   in: support/to_text.cc
 #pragma once
 
 #include <compare>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "base/blob.h"
-#include "base/condition_trace.h"
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
 #include "proto/rpc/rpc.h"
@@ -19,89 +76,65 @@ namespace orrery::watch {
 using mvccpb::Event;
 using mvccpb::EventType;
 
-// One gRPC Watch stream of a member; never reused within a member's life.
-using StreamId = Strong<struct StreamIdTag>;
-// A watch's number within its stream, chosen by the client or counted by the server.
-using WatchId = std::int64_t;
+using StreamId = Strong<struct StreamIdTag>;  // never reused while the member runs
+using WatchId = std::int64_t;                 // a watch's number within its stream
 
-// In a create request: the server chooses.
-inline constexpr WatchId kAutoWatchId = 0;
-// In a response, marks a refused creation, or a progress notification for all watches.
-inline constexpr WatchId kInvalidWatchId = -1;
+inline constexpr WatchId kAutoWatchId = 0;      // in a request: the server is to choose the number
+inline constexpr WatchId kInvalidWatchId = -1;  // in a response: it is about no watch in particular
 
-// Identifies a watcher within a member. Watchers are served in the order of these keys.
+// Identifies a watcher among all of the member's. Watchers are served in this order. To keep it apart from the keys
+// that are watched, the code calls such a value `who`.
 struct WatcherKey {
   StreamId stream{};
   WatchId id = 0;
 
   ORRERY_FIELDS(stream, id);
-
   friend auto operator<=>(const WatcherKey&, const WatcherKey&) = default;
 };
 
-// "s3/0": stream 3, watch id 0.
-std::string to_text(WatcherKey key);
-
-// The group that a watcher is in.
+// The places of the diagram, and one that a watcher only passes through.
 enum class Place : std::uint8_t {
-  Synced,     // up to date; notified at the end of each write
-  Unsynced,   // behind; the sync-watchers lane reads its events from the history
-  Victim,     // its channel was full; its events wait in a victim batch
-  Moving,     // a victim that the sync-victims lane has taken and not yet put anywhere
-  Compacted,  // was sent a compaction error; awaits its cancellation
+  Synced,
+  Unsynced,
+  Victim,
+  Moving,     // a victim whose retry is under way
+  Compacted,  // it has been sent the error, and waits for its client to cancel it
 };
-
-std::string_view to_text(Place place);
 
 struct Watcher {
   Blob key{};
-  Blob range_end{};                 // as in a request: empty = `key` alone, "\0" = no upper end
-  Digest key_digest = 0;            // the digest of `key`, cached at creation; 0 = not cached
-  std::int64_t start_revision = 0;  // as asked for; 0 = from now on
-  std::int64_t min_revision = 0;    // the first revision that it has not been sent; never falls
+  Blob range_end{};       // empty to watch `key` alone, "\0" to watch all keys from `key` on
+  Digest key_digest = 0;  // a cache for key_hash(), or 0
+  std::int64_t start_revision = 0;  // as the client asked; 0 means from now on
+  // The bookmark: every event that it wants from before this revision has been sent, or is kept for a retry. It never
+  // falls. A synced watcher's moves only with its own events, so on a quiet key it stays far behind the store.
+  std::int64_t min_revision = 0;
   Place place = Place::Synced;
-  bool no_put = false;     // filter: puts are not wanted
-  bool no_delete = false;  // filter: deletions are not wanted
-  bool restore = false;    // moved to Unsynced by an installed snapshot, not served since
+  bool no_put = false;     // the client wants no puts
+  bool no_delete = false;  // the client wants no deletions
+  bool restore = false;    // a snapshot made it unsynced, and no round has served it since
 
   bool is_single() const { return range_end.empty(); }
-
   bool is_open_ended() const { return range_end.view() == BytesView("\0", 1); }
 
-  bool covers(BytesView candidate) const;
+  bool covers(BytesView candidate) const {
+    if (is_single()) return candidate == key.view();
+    return candidate >= key.view() && (is_open_ended() || candidate < range_end.view());
+  }
 
-  // Returns the key's digest. The cached value saves a cache miss on the key's bytes.
+  bool filters_out(const Event& event) const {
+    return event.type == EventType::Put ? no_put : no_delete;
+  }
+
   Digest key_hash() const { return key_digest != 0 ? key_digest : key.digest(); }
 
   ORRERY_FIELDS(key, range_end, key_digest, start_revision, min_revision, place, no_put, no_delete,
                 restore);
-
   friend bool operator==(const Watcher&, const Watcher&) = default;
 };
 
-// Formats the watched range as "[a, b)", "a" or "[a, end)".
-std::string range_text(const Watcher& watcher);
-
-// Reports whether one of the watcher's filters drops this event.
-bool filtered(const Watcher& watcher, const Event& event);
-
-enum class Admission : std::uint8_t {
-  Accepted,
-  OtherKey,          // the key lies outside the watcher's range
-  BelowMinRevision,  // the event is older than the watcher's min_revision
-  Filtered,
-};
-
-// Whether an event matches a watcher, with the reason: "minRev 12 > 10".
-struct Match {
-  Admission verdict = Admission::Accepted;
-  std::string reason;
-
-  bool accepted() const { return verdict == Admission::Accepted; }
-
-  friend bool operator==(const Match&, const Match&) = default;
-};
-
-Match explain_match(const Watcher& watcher, const Event& event);
+std::string to_text(WatcherKey who);  // "s3/0" for watch 0 of stream 3
+std::string_view to_text(Place place);
+std::string range_text(const Watcher& watcher);  // "a", [a, b) or [a, end)
 
 }  // namespace orrery::watch

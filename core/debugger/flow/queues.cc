@@ -252,11 +252,8 @@ class MemberQueues {
           .name = batch.events->empty() ? "a notice" : "the events";
     }
     if (!runs(LaneKind::StreamRecv)) return;
-    memory_.watches.watchers().visit_stream(lane.stream.id,
-                                            [&](watch::WatcherKey key, const watch::Watcher&) {
-                                              read_watcher(key);
-                                              return true;
-                                            });
+    for (const auto& [who, watcher] : memory_.watches.watchers().on_stream(lane.stream.id))
+      read_watcher(who);
   }
 
   // Stream 0 means all.

@@ -12,7 +12,7 @@
 #include "sim/invariants/index_order.h"
 #include "sim/invariants/lease_expiry.h"
 #include "sim/invariants/reported_state_checks.h"
-#include "watch/invariants.h"
+#include "watch/support/invariants.h"
 
 namespace orrery::invariants {
 namespace {

@@ -114,7 +114,7 @@ class MoveRecorder {
     if (step == RbStep::Link) return link();
     if (step == RbStep::Unlink && has(range_)) unlink();
     if (node == nullptr) return;
-    const std::size_t top = position_of_range(nodes_, node->item.range);
+    const std::size_t top = position_of_range(nodes_, node->entry.range);
     if (step == RbStep::Replace) return replace(top, state_of(*node));
     if (step == RbStep::Descend) descend(top);
     const bool rotates = step == RbStep::InnerChild || step == RbStep::OuterChild ||
@@ -159,9 +159,8 @@ class MoveRecorder {
 
   template <class Node>
   NodeEdit state_of(const Node& real) const {
-    const RangeTree::Place& shown = nodes_[position_of_range(nodes_, real.item.range)].place;
-    return {real.item.range, shown.red != real.red, real.red, shown.largest_end,
-            real.summary.blob()};
+    const RangeTree::Place& shown = nodes_[position_of_range(nodes_, real.entry.range)].place;
+    return {real.entry.range, shown.red != real.red, real.red, shown.largest_end, real.max.blob()};
   }
 
   void add(std::string sentence, TreeEdit edit) {
@@ -304,7 +303,7 @@ class MoveRecorder {
     }
     std::string why = "max is the largest end in a subtree, and the rotation changed the subtrees";
     if (step == RbStep::Descend) why = text("{} will be in its subtree", name(range_));
-    if (step == RbStep::Summarize) why = "the range with that end has left its subtree";
+    if (step == RbStep::LowerMax) why = "the range with that end has left its subtree";
     add(text("The max {}, because {}.", joined(clauses, " and that "), why),
         {.nodes = std::move(touched)});
   }

@@ -15,13 +15,12 @@ void compare_trees(const Scene& scene, TreeLookup& out) {
   const server::VolatileState* before = scene.running_before(scene.member);
   const watch::WatchStore& watches = scene.running(scene.member)->watches;
   out.group = out.is_unsynced ? &watches.unsynced() : &watches.synced();
-  out.tree = &out.group->ranges().tree();
+  out.tree = &out.group->ranges();
   const RangeTree none;
   const RangeTree& old =
-      before == nullptr ? none
-                        : (out.is_unsynced ? before->watches.unsynced() : before->watches.synced())
-                              .ranges()
-                              .tree();
+      before == nullptr
+          ? none
+          : (out.is_unsynced ? before->watches.unsynced() : before->watches.synced()).ranges();
   difference(
       old, *out.tree,
       [&](const Interval& range, const watch::WatcherKeySet* was, const watch::WatcherKeySet* is) {

@@ -162,7 +162,7 @@ Diagram range_tree_bands(const BandSource& source) {
   const server::Member& member = source.world().member(source.member());
   if (!member.up()) return {band_of_stopped("Ranges", member)};
   const server::VolatileState& memory = member.running();
-  const auto& tree = memory.watches.synced().ranges().tree();
+  const auto& tree = memory.watches.synced().ranges();
   const auto written = changes_of(memory.backend, memory.store.current_revision(), 1);
   const bool looks_up = source.has("lookup") && !written.empty();
   const auto looks = tree.looks_of_stab(looks_up ? written.front().key.view() : BytesView());

@@ -159,6 +159,7 @@ TEST(WorkedExamples, AWatch) {
   watch::WatchStore store({.event_slots = 1});
   std::vector<mvccpb::Event> history;
   std::int64_t revision = 1;
+  std::int64_t compacted = -1;
   const auto write = [&] {
     history.push_back({.type = {}, .kv = {}, .prev_kv = {}});
     history.back().kv.key = Blob("a");
@@ -167,16 +168,25 @@ TEST(WorkedExamples, AWatch) {
     while (!plan.done()) store.notify_one(plan);
   };
   const auto catch_up = [&] {
-    watch::SyncRound round = store.choose_unsynced(revision, -1);
-    store.give_events(round, {history.begin() + (round.min_revision - 2), history.end()});
+    watch::SyncRound round = store.choose_unsynced(revision, compacted);
+    const auto first =
+        round.wants_scan() ? history.begin() + (round.min_revision - 2) : history.end();
+    store.give_events(round, {first, history.end()});
     while (!round.done()) store.send_one(round);
   };
-  ExampleTable table{{"", "place", "min_revision", "revisions in the channel"}};
+  const auto read_and_retry = [&] {
+    store.receive(key.stream);
+    watch::VictimRound round = store.take_victims();
+    store.retry_one(round);
+    store.settle(round, revision);
+  };
+  ExampleTable table{{"", "place", "min_revision", "the batch in the channel"}};
   const auto add = [&](const char* after) {
     std::vector<std::string> queued;
     for (const watch::WatchBatch& batch : store.streams().find(key.stream)->events.queue()) {
       for (const mvccpb::Event& event : *batch.events)
         queued.push_back(cell(event.kv.mod_revision));
+      if (batch.compact_revision != 0) queued.emplace_back("the error");
     }
     table.push_back({after, std::string(to_text(store.find(key)->place)),
                      cell(store.find(key)->min_revision),
@@ -193,17 +203,19 @@ TEST(WorkedExamples, AWatch) {
   catch_up(), add("a catch-up round");
   write(), add("put 4 finds the channel full, and is kept");
   write(), add("put 5 skips the victim");
-  store.receive(key.stream);
-  watch::VictimRound round = store.take_victims();
-  store.retry_one(round);
-  store.settle(round, revision);
-  add("the client reads, and the victim is retried");
+  read_and_retry(), add("the client reads, and the victim is retried");
   store.receive(key.stream);
   catch_up(), add("the client reads, and a round catches up");
   store.receive(key.stream);
   write(), add("the client reads, and put 6 notifies it");
+  write(), write(), write(), add("put 7 is kept, and puts 8 and 9 skip it");
+  read_and_retry(), add("the client reads, and the victim is retried");
+  compacted = 9;
+  add("the history before 9 is compacted");
+  store.receive(key.stream);
+  catch_up(), add("the client reads, and a round finds 8 gone");
 
-  expect_table_in("watch/store.h", table);
+  expect_table_in("watch/watcher.h", table);
 }
 
 TEST(WorkedExamples, ALease) {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "watch/explain_match.h"
+#include "watch/support/explain_match.h"
 
 namespace orrery::watch {
 namespace {

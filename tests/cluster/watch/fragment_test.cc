@@ -1,7 +1,5 @@
 // Tests splitting large watch responses into fragments.
 //   from: etcd server/etcdserver/api/v3rpc/watch_test.go (the rule it tests)
-#include "watch/fragment.h"
-
 #include <algorithm>
 #include <string>
 
@@ -9,6 +7,7 @@
 
 #include "base/seeded_random.h"
 #include "proto/codec.h"
+#include "watch/stream.h"
 
 namespace orrery::watch {
 namespace {

@@ -40,8 +40,6 @@ TEST(WatcherGroup, ALookupByKeyReturnsItsSingleKeyAndRangeWatchers) {
   EXPECT_EQ(found(group, "c"), (std::vector<WatchId>{3}));
   EXPECT_EQ(found(group, "\xff\xff"), (std::vector<WatchId>{3}));
   EXPECT_TRUE(found(group, "A").empty());
-  EXPECT_TRUE(group.contains(Blob("c")));
-  EXPECT_FALSE(group.contains(Blob("A")));
 }
 
 TEST(WatcherGroup, ALookupAmongAThousandRangesVisitsFewOfThem) {
@@ -60,13 +58,13 @@ TEST(WatcherGroup, WatchersOfOneRangeShareATreeNodeThatIsRemovedWithTheLastWatch
   WatcherGroup group;
   group.add(name(1), watcher_of("a", "c"));
   group.add(name(2), watcher_of("a", "c"));
-  EXPECT_EQ(group.ranges().tree().size(), 1U);
+  EXPECT_EQ(group.ranges().size(), 1U);
 
   EXPECT_TRUE(group.remove(name(1), watcher_of("a", "c")));
-  EXPECT_EQ(group.ranges().tree().size(), 1U);
+  EXPECT_EQ(group.ranges().size(), 1U);
   EXPECT_TRUE(group.remove(name(2), watcher_of("a", "c")));
 
-  EXPECT_EQ(group.ranges().tree().size(), 0U);
+  EXPECT_EQ(group.ranges().size(), 0U);
   EXPECT_FALSE(group.remove(name(2), watcher_of("a", "c")));
   EXPECT_EQ(group, WatcherGroup());
 }
@@ -145,9 +143,11 @@ TEST(WatcherGroup, AgreesWithANaiveScanAfterEveryOfManyRandomSteps) {
       const std::vector<WatchId> ids = found(random.group, key);
       ASSERT_EQ(std::set<WatchId>(ids.begin(), ids.end()), expected);
       ASSERT_EQ(ids.size(), expected.size()) << "each watcher once";
-      ASSERT_EQ(random.group.contains(Blob(key)), !expected.empty());
       ASSERT_EQ(random.group.size(), random.model.size());
-      ASSERT_EQ(random.group.indexed(), random.model.size());
+      std::size_t indexed = 0;
+      for (const auto& [single, watchers] : random.group.singles()) indexed += watchers.size();
+      for (const auto& [range, watchers] : random.group.ranges()) indexed += watchers.size();
+      ASSERT_EQ(indexed, random.model.size());
     }
   }
 }

@@ -12,9 +12,9 @@
 
 #include "base/assert.h"
 #include "sim/invariants/watch_guarantees.h"
-#include "watch/invariants.h"
 #include "watch/store.h"
 #include "watch/stream.h"
+#include "watch/support/invariants.h"
 
 namespace orrery::watch {
 

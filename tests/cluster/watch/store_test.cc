@@ -2,7 +2,9 @@
 // from: etcd server/storage/mvcc/watchable_store.go
 #include <gtest/gtest.h>
 
+#include "base/condition_trace.h"
 #include "member.h"
+#include "watch/support/explain_match.h"
 
 namespace orrery::watch {
 namespace {
@@ -618,8 +620,9 @@ TEST(WatchStore, ARejectedEventIsTracedWithTheWatchersMinRevAndTheEventRevision)
 
   ASSERT_EQ(records.size(), 1U);
   EXPECT_FALSE(records[0].held);
-  EXPECT_EQ(records[0].facts[2], (std::pair<std::string, std::int64_t>("minRev", 5)));
-  EXPECT_EQ(records[0].facts[3], (std::pair<std::string, std::int64_t>("event revision", 2)));
+  EXPECT_EQ(records[0].facts[2],
+            (std::pair<std::string, std::int64_t>("watcher->min_revision", 5)));
+  EXPECT_EQ(records[0].facts[3], (std::pair<std::string, std::int64_t>("revision", 2)));
 }
 
 TEST(WatchStore, ACopyGivenTheSameStepsStaysEqual) {

@@ -1,5 +1,5 @@
 // Tests WatcherMap against std::map, and the watcher set against std::set.
-#include "watch/watcher_map.h"
+#include "watch/support/watcher_map.h"
 
 #include <limits>
 #include <map>
@@ -10,7 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "base/seeded_random.h"
-#include "watch/watcher_key_set.h"
+#include "watch/support/watcher_key_set.h"
 
 namespace orrery::watch {
 namespace {
@@ -30,10 +30,8 @@ NamesAndRevisions contents_of(const WatcherMap& map) {
 
 NamesAndRevisions of_stream(const WatcherMap& map, StreamId stream) {
   NamesAndRevisions out;
-  EXPECT_TRUE(map.visit_stream(stream, [&](WatcherKey watcher_key, const Watcher& watcher) {
-    out.emplace_back(watcher_key, watcher.start_revision);
-    return true;
-  }));
+  for (const auto& [who, watcher] : map.on_stream(stream))
+    out.emplace_back(who, watcher.start_revision);
   return out;
 }
 
@@ -113,15 +111,15 @@ TEST(WatcherMap, MatchesAStdMapUnderRandomOperations) {
   }
 }
 
-TEST(WatcherMap, VisitStreamStopsWhenTheCallbackReturnsFalse) {
+TEST(WatcherMap, AStreamsWatchersIncludeTheExtremeIdsAndNoneOfItsNeighbors) {
+  using Ids = std::numeric_limits<WatchId>;
   WatcherMap map;
-  for (WatchId id = 0; id < 40; ++id) map.put({StreamId(2), id}, Watcher());
-  WatchId last = -1;
-  EXPECT_FALSE(map.visit_stream(StreamId(2), [&](WatcherKey watcher_key, const Watcher&) {
-    last = watcher_key.id;
-    return watcher_key.id < 20;
-  }));
-  EXPECT_EQ(last, 20);
+  for (const StreamId stream : {StreamId(1), StreamId(2), StreamId(4)}) {
+    for (const WatchId id : {Ids::min(), Ids::max()}) map.put({stream, id}, Watcher());
+  }
+  EXPECT_EQ(of_stream(map, StreamId(2)),
+            (NamesAndRevisions{{{StreamId(2), Ids::min()}, 0}, {{StreamId(2), Ids::max()}, 0}}));
+  EXPECT_TRUE(map.on_stream(StreamId(3)).empty());
 }
 
 TEST(WatcherKeySet, MatchesANonEmptyStdSetUnderRandomOperations) {

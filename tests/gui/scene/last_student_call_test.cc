@@ -32,7 +32,8 @@ TEST_F(YourLastCall, GoesBackThroughTheCallsWithThePinnedWatcherAndPassesOverOth
   console_.run("watch a --name mine\nwatch b --name other\nput a 1\nsettle");
   const std::size_t before_other = position();
   console_.run("put b 1\nsettle\npin mine.revisions == [7]");
-  LastStudentCall link({.files = "core/cluster/watch/store_notify.cc"});
+  LastStudentCall link({.files = "core/cluster/watch/store.cc",
+                        .given = "WatchStore::watch WatchStore::join_group"});
 
   EXPECT_EQ(click(link), "WatchStore::notify_one");
   EXPECT_LE(position(), before_other);

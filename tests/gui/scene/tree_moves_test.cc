@@ -122,7 +122,7 @@ class TreeMoves : public ::testing::Test {
   std::string sentence() const { return draw().items.at(3).name; }
 
   std::map<std::string, NarratedTree::Node> real_nodes() const {
-    const auto nodes = flatten(run_.world().member(1).running().watches.synced().ranges().tree());
+    const auto nodes = flatten(run_.world().member(1).running().watches.synced().ranges());
     const auto label = [&](std::optional<std::size_t> node) {
       return node ? range_label(nodes[*node].entry->range) : "";
     };

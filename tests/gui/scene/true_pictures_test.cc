@@ -22,7 +22,7 @@ TEST(TruePictures, TheDotsFromTheRootOfAFoldedTreeToANodeAreThoseOfItsRealAncest
   ShownRun run(1);
   run.run("repeat 28 watch k%/ --prefix &\nsettle");
   run.run("put other 1");
-  const auto nodes = flatten(run.world().member(1).running().watches.synced().ranges().tree());
+  const auto nodes = flatten(run.world().member(1).running().watches.synced().ranges());
   int folded = 0;
   for (const TreeNode& target : nodes) {
     run.view.lookup = key_text(target.entry->range.begin);

@@ -1,5 +1,5 @@
 // Tests the invariants that no script can violate, by constructing states that only a bug in Orrery could produce.
-#include "watch/invariants.h"
+#include "watch/support/invariants.h"
 
 #include <set>
 #include <string>
@@ -291,7 +291,7 @@ TEST(CorruptedState, ACorruptWatchStoreIsDetected) {
 
 TEST(CorruptedState, AMisplacedRangeInTheIntervalTreeIsDetected) {
   const WatchStore store = watched();
-  const Blob& first = store.synced().ranges().tree().begin()->range.begin;
+  const Blob& first = store.synced().ranges().begin()->range.begin;
   ASSERT_EQ(first, Blob("a"));
 
   const_cast<Blob&>(first) = Blob("z");

@@ -69,7 +69,7 @@
 #include "server/lanes/apply/apply_trace.h"
 #include "server/lanes/backend_commit.h"
 #include "server/lanes/snapshot_install.h"
-#include "watch/event_delivery_progress.h"
+#include "watch/store.h"
 
 namespace orrery::server {
 

@@ -141,7 +141,7 @@ class ChangeFinder {
 
   void find_tree_change(bool is_unsynced) {
     const auto tree_of = [&](const server::VolatileState& memory) -> const WatchTree& {
-      return (is_unsynced ? memory.watches.unsynced() : memory.watches.synced()).ranges().tree();
+      return (is_unsynced ? memory.watches.unsynced() : memory.watches.synced()).ranges();
     };
     if (tree_of(*step_.was).size() == tree_of(*step_.is).size()) return;
     add(TreeChanged{is_unsynced, tree_of(*step_.was), tree_of(*step_.is)}, step_.member);

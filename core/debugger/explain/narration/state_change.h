@@ -13,7 +13,7 @@
 
 #include "base/containers/interval_tree.h"
 #include "explain/narration/entry_durability.h"
-#include "watch/watcher_key_set.h"
+#include "watch/support/watcher_key_set.h"
 
 namespace orrery::narration {
 

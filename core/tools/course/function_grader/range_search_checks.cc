@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "course/function_grader/task.h"
 #include "explain/narration/list_format.h"
-#include "watch/explain_match.h"
+#include "watch/support/explain_match.h"
 
 namespace orrery::course::function_grader {
 

@@ -299,8 +299,8 @@ TEST(Interpreter, TheWhyCommandPrintsTheDecidingConditionWithItsValuesAndSourceL
 
   const std::string watch = console.run("why");
   EXPECT_NE(
-      watch.find("no: the watch has no start revision, or one in the future (start revision 1, "
-                 "current revision 2)  [core/cluster/watch/store.cc:"),
+      watch.find("no: the watch has no start revision, or one in the future (start_revision 1, "
+                 "current_revision 2)  [core/cluster/watch/store.cc:"),
       std::string::npos)
       << watch;
 

@@ -56,9 +56,9 @@ class CatchingUp : public testing::Test {
   }
 
   TestConsole console_ = elected();
-  const debugger::SourcePlace heading_ = place_with("watch/catch_up.cc", "WatchStore::send_one");
+  const debugger::SourcePlace heading_ = place_with("watch/store.cc", "WatchStore::send_one");
   const debugger::SourcePlace becomes_synced_{
-      heading_.file, place_with("watch/catch_up.cc", "} else if (!more)").line + 1};
+      heading_.file, place_with("watch/store.cc", "} else if (!more)").line + 1};
 };
 
 TEST_F(CatchingUp, ABreakpointStopsAtItsOwnLineWhichShowsWhatItsCalleeChanged) {
@@ -84,27 +84,27 @@ TEST_F(CatchingUp, StepsGoOverIntoOutAndBack) {
   EXPECT_EQ(trace.out(inside), at);
   EXPECT_EQ(trace.back(inside), at);
   const debugger::StopIndex next = trace.over(at).value_or(at);
-  EXPECT_EQ(trace.place_of(next), place_with("watch/catch_up.cc", "return {next.who, kind};"));
+  EXPECT_EQ(trace.place_of(next), (debugger::SourcePlace{heading_.file, becomes_synced_.line + 2}));
   EXPECT_EQ(trace.back(next), at);
 }
 
 TEST_F(CatchingUp, ABranchThatWasNotTakenIsSkipped) {
   const debugger::FileMarks marks =
       debugger::LineDebugger(step_to_debug(console_.interpreter)).marks_in(*heading_.file);
-  EXPECT_TRUE(marks.skipped.contains(place_with("watch/catch_up.cc", "make_victim(").line));
-  EXPECT_TRUE(marks.ran.contains(place_with("watch/catch_up.cc", "raise_min_revision(").line));
+  EXPECT_TRUE(marks.skipped.contains(place_with("watch/store.cc", "round.has_victims);").line));
+  EXPECT_TRUE(marks.ran.contains(place_with("watch/store.cc", "raise_min_revision(").line));
 }
 
 TEST_F(CatchingUp, TheConsolePrintsTheCallsTheNotesAndTheVariables) {
   const std::string printed = console_.run("source");
-  EXPECT_THAT(printed, HasSubstr("  WatchStore::send_one  catch_up.cc:"));
+  EXPECT_THAT(printed, HasSubstr("  WatchStore::send_one  watch/store.cc:"));
   EXPECT_THAT(printed, HasSubstr("[min_revision 2 \u2192 5]"));
   EXPECT_THAT(printed, HasSubstr("watcher.place = Synced (was Unsynced)"));
 }
 
 TEST(LineDebugger, ALoopShowsTheRoundThatTheDebuggerIsIn) {
   TestConsole console = elected();
-  const debugger::SourcePlace loop = place_with("store_notify.cc", "for (const Event& event");
+  const debugger::SourcePlace loop = place_with("watch/store.cc", "for (const Event& event");
   console.run("put a 1\nput b 1\nput c 1\nwatch a z &\nsettle\nbreak " + name_of_place(loop) +
               " on n1\ndel a z &\ncontinue within 1s");
   debugger::LineDebugger debugger(step_to_debug(console.interpreter));
@@ -130,7 +130,7 @@ TEST(LineDebugger, ABreakpointOnAPlainIfKnowsItsOutcome) {
 TEST(LineDebugger, AFieldLeadsToItsAssignmentInAnEarlierStep) {
   TestConsole console = elected();
   const debugger::SourcePlace asked =
-      place_with("store_notify.cc", "const SendKind kind = deliver(");
+      place_with("watch/store.cc", "const SendKind kind = deliver(");
   console.run("put k a\nwatch k --rev 2 &\nrun 1s\nbreak " + name_of_place(asked) +
               "\nput k b &\ncontinue within 1s");
   const debugger::LineDebugger debugger(step_to_debug(console.interpreter));

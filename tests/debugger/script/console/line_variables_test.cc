@@ -63,7 +63,7 @@ TEST(LineVariables, ALongListIsReadPageByPage) {
   console.run("cluster 1\nsettle election");
   for (int i = 100; i < 210; ++i) console.run(text("put k{} v", i));
   console.run(text("watch k l &\nsettle\nbreak {}\ndel k l &\ncontinue",
-                   line_containing("store_notify.cc", "for (const Event& event")));
+                   line_containing("watch/store.cc", "for (const Event& event")));
   const debugger::LineDebugger debugger(step_to_debug(console.interpreter));
   const auto unread = [&](const std::set<std::string>& folds) {
     const std::vector<debugger::ShownValue> values = debugger.variables(folds);

@@ -5,72 +5,29 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "base/condition_trace.h"
 #include "base/text.h"
 #include "server/client_disconnect.h"
 #include "server/context.h"
 
 namespace orrery::server {
 
-namespace {
-
-watch::StreamContext stream_context(const Context& context);
-std::string permission_error(Context& context, const StreamLane& lane);
-void send_response(Context& context, StreamLane& lane);
-void arm_progress(StreamLane& lane, Nanos now);
-void tick(Context& context, StreamLane& lane);
-
-}  // namespace
-
-// Creating a watcher reads the store's revision and joins a group in this one phase, which waits for the watch mutex.
-void run_stream_recv(Context& context, std::uint64_t no) {
-  VolatileState& memory = context.memory;
-  StreamLane* lane = memory.streams.edit(no);
-  check(lane != nullptr, "the stream is open");
-  context.member.touch_stream(no);
-  if (lane->closing) return close_stream(context, no);
-  if (lane->stream.unsent) {
-    watch::push_control(lane->stream);
-    return;
-  }
-  watch::StreamContext what = stream_context(context);
-  what.permission_error = permission_error(context, *lane);
-  const auto* create = get_if<rpc::WatchCreateRequest>(&lane->inbox.front());
-  const bool wants_progress = create != nullptr && create->progress_notify;
-  const auto received = watch::on_request(lane->stream, memory.watches, lane->inbox.front(), what);
-  if (wants_progress) arm_progress(*lane, context.now());
-  if (received == watch::Received::Done) lane->inbox.drop_front(1);
-  if (lane->inbox.empty()) memory.waiting_streams.erase(no);
-  arm_watch_loops(context);
-}
-
-void run_stream_send(Context& context, std::uint64_t no, SendCase choice) {
-  VolatileState& memory = context.memory;
-  StreamLane* lane = memory.streams.edit(no);
-  check(lane != nullptr, "the stream is open");
-  context.member.touch_stream(no);
-  if (choice == SendCase::Event) {
-    const auto previous = [&](const Blob& key, std::int64_t revision) {
-      const auto found = memory.store.find(memory.backend, backend::View::Read, key, revision);
-      return found ? *found : std::nullopt;
-    };
-    watch::take_event(lane->stream, memory.watches, stream_context(context), previous);
-  } else if (choice == SendCase::Control) {
-    watch::take_control(lane->stream);
-  } else if (choice == SendCase::Progress) {
-    tick(context, *lane);
-  } else {
-    send_response(context, *lane);
-  }
-}
-
-namespace {
-
-watch::StreamContext stream_context(const Context& context) {
+static watch::StreamContext stream_context(const Context& context) {
   return {.header = header(context, context.memory.store.current_revision())};
 }
 
+// The progress timer ticks at whole intervals after the stream was opened, but only while a watch wants it to.
+static void arm_progress(StreamLane& lane, Nanos now) {
+  if (lane.progress_every == Nanos(0) || lane.next_progress != Nanos(0)) return;
+  const std::int64_t passed =
+      (now.value() - lane.progress_from.value()) / lane.progress_every.value();
+  lane.next_progress = lane.progress_from + (passed + 1) * lane.progress_every.value();
+}
+
+// ---- The receive loop
+
 // A watch requires read permission on its keys, which is checked only when it is created.
-std::string permission_error(Context& context, const StreamLane& lane) {
+static std::string permission_error(Context& context, const StreamLane& lane) {
   auth::AuthStore& auth = context.memory.auth;
   const auto* create = get_if<rpc::WatchCreateRequest>(&lane.inbox.front());
   if (!auth.enabled() || create == nullptr) return {};
@@ -94,11 +51,111 @@ std::string permission_error(Context& context, const StreamLane& lane) {
   return text("rpc error: code = PermissionDenied desc = {}", wire_text(Errc::PermissionDenied));
 }
 
-void send_response(Context& context, StreamLane& lane) {
+// Creating a watcher reads the store's revision and joins a group in one step, for which the watch mutex must be free.
+// A write that came between the two would be neither in the watcher's past nor in its future.
+void run_stream_recv(Context& context, std::uint64_t no) {
+  VolatileState& memory = context.memory;
+  StreamLane* lane = memory.streams.edit(no);
+  check(lane != nullptr, "the stream is open");
+  context.member.touch_stream(no);
+  if (lane->closing) return close_stream(context, no);
+  if (lane->stream.unsent) {
+    watch::push_control(lane->stream);
+    return;
+  }
+
+  const rpc::WatchRequest& request = lane->inbox.front();
+  watch::StreamContext known = stream_context(context);
+  known.permission_error = permission_error(context, *lane);
+  const watch::Received received = watch::on_request(lane->stream, memory.watches, request, known);
+  const auto* create = get_if<rpc::WatchCreateRequest>(&request);
+  if (create != nullptr && create->progress_notify) arm_progress(*lane, context.now());
+  if (received == watch::Received::Done) lane->inbox.drop_front(1);
+  if (lane->inbox.empty()) memory.waiting_streams.erase(no);
+  arm_watch_loops(context);
+}
+
+Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& lane) {
+  if (lane.closing) return ready_if(watch_mutex_is_free(context));
+  if (lane.stream.unsent) {
+    const watch::ControlChannel& control = lane.stream.control;
+    /// True if the control channel has a free slot.
+    const bool has_room = control.used() < control.slots();
+    return ready_if(has_room);
+  }
+  /// Go on only if a request has arrived on the stream.
+  if (lane.inbox.empty()) return kBlocked;
+  // The answer's header has the store's revision, so a request counts as a read.
+  return ready_if(client_port_is_open(context) && may_begin_read(context) &&
+                  watch_mutex_is_free(context));
+}
+
+// ---- The send loop
+
+static void send_response(Context& context, StreamLane& lane) {
   write_response(context, lane.client, lane.client_stream, watch::take_response(lane.stream));
 }
 
-}  // namespace
+static void tick(Context& context, StreamLane& lane) {
+  watch::tick_progress(lane.stream, context.memory.watches, stream_context(context));
+  lane.next_progress = Nanos(0);
+  const auto& options = lane.stream.options;
+  const bool is_requested =
+      std::ranges::any_of(options, [](const auto& entry) { return entry.second.progress_notify; });
+  if (is_requested) arm_progress(lane, context.now());
+}
+
+// In Go this is a select, which takes any case that is ready. Here the simulator has made that choice.
+void run_stream_send(Context& context, std::uint64_t no, SendCase choice) {
+  VolatileState& memory = context.memory;
+  StreamLane* lane = memory.streams.edit(no);
+  check(lane != nullptr, "the stream is open");
+  context.member.touch_stream(no);
+  if (choice == SendCase::Event) {
+    const auto previous = [&](const Blob& key, std::int64_t revision) {
+      const ConditionTrace untraced(nullptr);  // what this finds does not decide the step
+      const auto found = memory.store.find(memory.backend, backend::View::Read, key, revision);
+      return found ? *found : std::nullopt;
+    };
+    watch::take_event(lane->stream, memory.watches, stream_context(context), previous);
+  } else if (choice == SendCase::Control) {
+    watch::take_control(lane->stream);
+  } else if (choice == SendCase::Progress) {
+    tick(context, *lane);
+  } else {
+    send_response(context, *lane);
+  }
+}
+
+Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
+                                const StreamLane& lane, SendCase choice) {
+  /// Go on only if the client has not closed the stream.
+  if (lane.closing) return kBlocked;
+  if (choice == SendCase::Response) {
+    /// Go on only if a response is ready to go out.
+    if (lane.stream.outbox.empty()) return kBlocked;
+    // This is where a client that does not read holds up the loop.
+    const Http2Connection* connection = context.memory.connections.find(lane.client.no);
+    return ready_if(connection == nullptr || connection->has_capacity(lane.client_stream));
+  }
+  if (choice == SendCase::Progress) {
+    /// Go on only if a watcher wants to hear of progress unasked.
+    if (lane.next_progress == Nanos(0)) return kBlocked;
+  }
+  /// Go on only if the last response has gone out.
+  if (!lane.stream.outbox.empty()) return kBlocked;
+  if (choice == SendCase::Progress) return ready_at(lane.next_progress);
+  if (choice == SendCase::Event) {
+    /// True if the event channel has a batch.
+    const bool has_batch = context.memory.watches.has_event(watch::StreamId(no));
+    return ready_if(has_batch);
+  }
+  /// True if the control channel has a response.
+  const bool has_answer = !lane.stream.control.empty();
+  return ready_if(has_answer);
+}
+
+// ---- Waking the loops
 
 void arm_watch_loops(Context& context) {
   VolatileState& memory = context.memory;
@@ -115,75 +172,6 @@ void touch_stream_of(Context& context, watch::StreamId stream) {
   context.member.touch_stream(stream.value());
 }
 
-// -- What the loops wait for
-
-Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& lane) {
-  if (lane.closing) {
-    return ready_if(watch_mutex_is_free(context));
-  }
-  if (lane.stream.unsent) {
-    return ready_if(
-        guards(!lane.stream.control.full(), "the control channel has a free slot",
-               {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
-  }
-  /// Go on only if a request has arrived on the stream.
-  if (lane.inbox.empty()) return kBlocked;
-  // The response's header has the store's revision.
-  return ready_if(client_port_is_open(context) && may_begin_read(context) &&
-                  watch_mutex_is_free(context));
-}
-
-Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
-                                const StreamLane& lane, SendCase choice) {
-  /// Go on only if the client has not closed the stream.
-  if (lane.closing) return kBlocked;
-  const bool sending = !lane.stream.outbox.empty();
-  if (choice == SendCase::Progress) {
-    const bool is_requested = lane.next_progress != Nanos(0);
-    /// Go on only if a watcher wants to hear of progress unasked.
-    if (!is_requested) return kBlocked;
-    return guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
-                                                              : kBlocked;
-  }
-  if (choice == SendCase::Response) {
-    /// Go on only if a response is ready to go out.
-    if (!sending) return kBlocked;
-    const Http2Connection* connection = context.memory.connections.find(lane.client.no);
-    const bool has_capacity = connection == nullptr || connection->has_capacity(lane.client_stream);
-    return ready_if(has_capacity);
-  }
-  /// Go on only if the last response has gone out.
-  if (sending) return kBlocked;
-  if (choice == SendCase::Event) {
-    return ready_if(guards(context.memory.watches.has_event(watch::StreamId(no)),
-                           "the event channel has a batch"));
-  }
-  return ready_if(guards(!lane.stream.control.empty(), "the control channel has a response"));
-}
-
-// -- Periodic progress notifications
-
-namespace {
-
-// Arms the progress timer on demand. Ticks fall at whole intervals after the stream was opened.
-void arm_progress(StreamLane& lane, Nanos now) {
-  if (lane.progress_every == Nanos(0) || lane.next_progress != Nanos(0)) return;
-  const std::int64_t passed =
-      (now.value() - lane.progress_from.value()) / lane.progress_every.value();
-  lane.next_progress = lane.progress_from + (passed + 1) * lane.progress_every.value();
-}
-
-void tick(Context& context, StreamLane& lane) {
-  watch::tick_progress(lane.stream, context.memory.watches, stream_context(context));
-  lane.next_progress = Nanos(0);
-  const auto& options = lane.stream.options;
-  const bool is_requested =
-      std::ranges::any_of(options, [](const auto& entry) { return entry.second.progress_notify; });
-  if (is_requested) arm_progress(lane, context.now());
-}
-
-}  // namespace
-
 void open_progress_ticker(const Context& context, StreamLane& lane) {
   const Nanos base = context.settings().watches.progress_interval;
   if (base == Nanos(0)) return;
@@ -193,19 +181,18 @@ void open_progress_ticker(const Context& context, StreamLane& lane) {
   lane.progress_from = context.now();
 }
 
-// -- Streams that require a leader
+// ---- Streams that require a leader
+//
+// A member that is partitioned from the others applies nothing, so its watchers hear nothing, while their connections
+// stay healthy. A client can ask to have its stream ended in that case, and then watch at another member.
 
-namespace {
-
-std::vector<std::uint64_t> streams_needing_leader(const VolatileState& memory) {
+static std::vector<std::uint64_t> streams_needing_leader(const VolatileState& memory) {
   std::vector<std::uint64_t> out;
   for (const auto& [no, lane] : memory.streams) {
     if (lane.needs_leader && !lane.closing) out.push_back(no);
   }
   return out;
 }
-
-}  // namespace
 
 bool has_lost_leader(const VolatileState& memory) {
   return memory.seen_leader == NodeId(0) && memory.leader_since != Nanos(0);

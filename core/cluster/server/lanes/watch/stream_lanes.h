@@ -4,10 +4,8 @@
 //                                             +--send loop--> outbox --send loop--> connection
 //   watch store ----------> event channel ----+
 //
-// The receive loop handles one request per step, and then pushes its response, waiting while the control channel is
-// full. Once the client has closed the stream, it cancels the watchers and removes the stream.
-// The send loop is a select with four cases. While the outbox is empty, `event` takes a batch, `control` takes a
-// response, and `progress` fires its ticker. Otherwise `response` writes the next message to the connection.
+// watch/stream.h gives both loops whole, as pseudocode, and has their steps. This file says when each step may run, and
+// connects them to the rest of the member: its store, its users, its timers and its leader.
 //
 //   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream: recvLoop, sendLoop)
 #pragma once
@@ -31,12 +29,11 @@ struct StreamLane {
   Sequence<rpc::WatchRequest> inbox;
   bool closing = false;  // the client has closed the stream, which is about to be removed
   // The send loop's ticker, for watchers that asked for periodic progress notifications.
-  Nanos progress_every;  // 0 = they are disabled
-  Nanos progress_from;   // when the stream was opened
-  Nanos next_progress;   // 0 = no watcher has asked for them
-  bool needs_leader =
-      false;  // the client asked for the stream to end if the member loses its leader
-  int leaderless_ticks = 0;  // since the member last had a leader
+  Nanos progress_every;       // 0 = they are disabled
+  Nanos progress_from;        // when the stream was opened
+  Nanos next_progress;        // 0 = no watcher has asked for them
+  bool needs_leader = false;  // the stream is to end if the member loses its leader
+  int leaderless_ticks = 0;   // since the member last had a leader
 
   template <class F>
   void fields(F&& f) const {

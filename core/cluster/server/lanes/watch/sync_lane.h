@@ -1,4 +1,5 @@
-// The sync-watchers lane lets unsynced watchers catch up from the store's history.
+// The sync-watchers lane lets unsynced watchers catch up from the store's history. watch/store.cc gives the whole loop
+// as pseudocode, and has the functions that it calls. These are its phases, each of which is atomic:
 //
 //   Choose -> Scan -> Send (once for each watcher) -> Choose
 //
@@ -18,7 +19,7 @@
 
 #include "base/field_reflection.h"
 #include "server/lane.h"
-#include "watch/event_delivery_progress.h"
+#include "watch/store.h"
 
 namespace orrery::server {
 

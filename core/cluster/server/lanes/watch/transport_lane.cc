@@ -1,6 +1,7 @@
 #include "server/lanes/watch/transport_lane.h"
 
 #include "base/assert.h"
+#include "base/condition_trace.h"
 #include "base/text.h"
 #include "server/context.h"
 
@@ -35,6 +36,7 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
   Http2Connection* connection = context.memory.connections.edit(client.no);
   check(connection != nullptr, "a stream has its connection");
   connection->write(stream, std::move(response));
+  const ConditionTrace untraced(nullptr);  // only transport_readiness explains flow control
   if (connection->is_immediate(stream)) {
     send_frame(context, client.no, connection->take_frame());
   } else {
@@ -45,10 +47,8 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
 Readiness transport_readiness(const ConstContext& context, std::uint64_t client) {
   const Http2Connection* connection =
       context.memory.connections.find(static_cast<std::uint32_t>(client));
-  /// Go on only if the connection is open. Shows `client`.
-  if (connection == nullptr) {
-    return kBlocked;
-  }
+  /// Go on only if the connection is open.
+  if (connection == nullptr) return kBlocked;
   return ready_if(connection->has_frame());
 }
 
@@ -56,6 +56,7 @@ void run_transport(Context& context, std::uint64_t client) {
   const auto no = static_cast<std::uint32_t>(client);
   Http2Connection* connection = context.memory.connections.edit(no);
   check(connection != nullptr, "the connection is open");
+  const ConditionTrace untraced(nullptr);  // transport_readiness has already chosen the stream
   Frame frame = connection->take_frame();
   context.note("writes a frame of {} bytes of stream {} to c{}{}", frame.bytes, frame.stream, no,
                frame.response ? ", the last of its message" : "");

@@ -4,13 +4,14 @@
 
 namespace orrery::server {
 
-namespace {
-
 using VictimPhase = VictimLane::Phase;
 
-VictimPhase end_victim_round(Context& context, VictimLane& lane);
-
-}  // namespace
+static VictimPhase end_victim_round(Context& context, VictimLane& lane) {
+  lane.round = {};
+  lane.next = context.now() + context.settings().watches.victim_interval.value();
+  arm_watch_loops(context);
+  return VictimPhase::Take;
+}
 
 // A victim is a watcher whose channel was full. It keeps the events that did not fit, and gets no others until this
 // loop has sent them.
@@ -58,17 +59,6 @@ Readiness victim_readiness(const ConstContext& context) {
   }
   return kBlocked;
 }
-
-namespace {
-
-VictimPhase end_victim_round(Context& context, VictimLane& lane) {
-  lane.round = {};
-  lane.next = context.now() + context.settings().watches.victim_interval.value();
-  arm_watch_loops(context);
-  return VictimPhase::Take;
-}
-
-}  // namespace
 
 std::string_view to_text(VictimLane::Phase phase) {
   switch (phase) {

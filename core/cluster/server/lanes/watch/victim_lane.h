@@ -1,4 +1,5 @@
-// The sync-victims lane retries sending events to watchers whose channel was full.
+// The sync-victims lane retries sending events to watchers whose channel was full. watch/store.cc gives the whole loop
+// as pseudocode, and has the functions that it calls. These are its phases, each of which is atomic:
 //
 //   Take -> Retry (once for each watcher) -> Settle -> [PutBack] -> Take
 //
@@ -15,7 +16,7 @@
 
 #include "base/field_reflection.h"
 #include "server/lane.h"
-#include "watch/event_delivery_progress.h"
+#include "watch/store.h"
 
 namespace orrery::server {
 

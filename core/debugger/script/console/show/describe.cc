@@ -18,7 +18,7 @@
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_status.h"
 #include "sim/world_lookups.h"
-#include "watch/explain_match.h"
+#include "watch/support/explain_match.h"
 
 namespace orrery::script {
 

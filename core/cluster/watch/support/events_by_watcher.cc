@@ -1,4 +1,4 @@
-#include "watch/events_by_watcher.h"
+#include "watch/support/events_by_watcher.h"
 
 #include <algorithm>
 #include <utility>

@@ -11,6 +11,25 @@
 
 namespace orrery::watch {
 
+enum class Admission : std::uint8_t {
+  Accepted,
+  OtherKey,          // the key lies outside the watcher's range
+  BelowMinRevision,  // the event is older than the watcher's min_revision
+  Filtered,
+};
+
+// Whether an event matches a watcher, with the reason: "minRev 12 > 10".
+struct Match {
+  Admission verdict = Admission::Accepted;
+  std::string reason;
+
+  bool accepted() const { return verdict == Admission::Accepted; }
+
+  friend bool operator==(const Match&, const Match&) = default;
+};
+
+Match explain_match(const Watcher& watcher, const Event& event);
+
 struct WatcherVerdict {
   WatcherKey watcher_key{};
   Place place = Place::Synced;

@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "watch/event_delivery_progress.h"
+#include "watch/store.h"
 
 namespace orrery::watch {
 

@@ -105,16 +105,21 @@ class WatcherMap {
 
   const_iterator end() const { return {blocks_.end(), blocks_.end(), 0}; }
 
-  // Calls visit(key, watcher) for each watcher of the stream in ascending order. Stops and returns false as soon as
-  // `visit` does.
-  template <class Visit>
-  bool visit_stream(StreamId stream, Visit&& visit) const {
-    auto block = blocks_.lower_bound(WatcherKey{stream, std::numeric_limits<WatchId>::min()});
-    for (const_iterator it(block, blocks_.end(), 0); it != end() && (*it).first.stream == stream;
-         ++it) {
-      if (!visit((*it).first, (*it).second)) return false;
-    }
-    return true;
+  // A stretch of the map, for a loop.
+  struct Stretch {
+    const_iterator first;
+    const_iterator last;
+
+    const_iterator begin() const { return first; }
+    const_iterator end() const { return last; }
+    bool empty() const { return first == last; }
+  };
+
+  // The map is sorted by stream first, so a stream's watchers lie side by side.
+  Stretch on_stream(StreamId stream) const {
+    using Ids = std::numeric_limits<WatchId>;
+    return {{blocks_.lower_bound(WatcherKey{stream, Ids::min()}), blocks_.end(), 0},
+            {blocks_.upper_bound(WatcherKey{stream, Ids::max()}), blocks_.end(), 0}};
   }
 
   // Calls visit(key, before, after) for every watcher that differs, ascending; `before` is null where b adds the

@@ -1,5 +1,5 @@
 // Checks each WatchStore invariant against every watcher.
-#include "watch/invariants.h"
+#include "watch/support/invariants.h"
 
 #include "base/text.h"
 
@@ -62,13 +62,16 @@ std::uint64_t watchers_in(const WatchStore& store, Place place) {
 // Every watcher in this state is in the group, and the counts match, so the group has no others.
 void check_group(const WatcherGroup& group, std::uint64_t expected, const char* name,
                  Violations& out) {
-  if (group.size() != expected || group.indexed() != expected) {
+  std::uint64_t indexed = 0;
+  for (const auto& [key, watchers] : group.singles()) indexed += watchers.size();
+  for (const auto& [range, watchers] : group.ranges()) indexed += watchers.size();
+  if (group.size() != expected || indexed != expected) {
     out.push_back({"a group holds the watchers of its place",
                    text("{}: {} watchers are in this state, but the group counts {} and its key "
                         "map and interval tree hold {}",
-                        name, expected, group.size(), group.indexed())});
+                        name, expected, group.size(), indexed)});
   }
-  for (const std::string& broken : violations(group.ranges().tree())) {
+  for (const std::string& broken : violations(group.ranges())) {
     out.push_back({"the interval tree is a valid one", text("{}: {}", name, broken)});
   }
 }

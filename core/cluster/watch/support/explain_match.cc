@@ -1,4 +1,4 @@
-#include "watch/explain_match.h"
+#include "watch/support/explain_match.h"
 
 #include <algorithm>
 
@@ -19,6 +19,27 @@ void count_rest(std::vector<std::string>& out, std::size_t all, std::size_t show
 
 }  // namespace
 
+Match explain_match(const Watcher& watcher, const Event& event) {
+  const std::int64_t revision = event.kv.mod_revision;
+  /// Go on only if the event's key is in the watcher's range.
+  if (!watcher.covers(event.kv.key)) {
+    return {Admission::OtherKey,
+            text("{} is not in {}", quoted(event.kv.key), range_text(watcher))};
+  }
+  /// Go on only if the watcher has not seen the revision yet.
+  if (watcher.min_revision > revision) {
+    return {Admission::BelowMinRevision, text("minRev {} > {}", watcher.min_revision, revision)};
+  }
+  /// Go on only if no filter of the watcher drops the event.
+  if (watcher.filters_out(event)) {
+    return {Admission::Filtered, event.type == EventType::Put
+                                     ? "the watch has the filter NOPUT"
+                                     : "the watch has the filter NODELETE"};
+  }
+  return {Admission::Accepted, text("{} is in {} and minRev {} <= {}", quoted(event.kv.key),
+                                    range_text(watcher), watcher.min_revision, revision)};
+}
+
 EventVerdicts verdicts_of(const WatchStore& store, const Event& event) {
   EventVerdicts out;
   std::vector<WatcherKey> candidates;
@@ -26,7 +47,7 @@ EventVerdicts verdicts_of(const WatchStore& store, const Event& event) {
       event.kv.key, [&](WatcherKey watcher_key) { candidates.push_back(watcher_key); });
   std::ranges::sort(candidates);
   out.tree_nodes =
-      store.synced().ranges().stab(event.kv.key, [](const WatcherKeySet&) { return true; });
+      store.synced().ranges().stab(event.kv.key, [](const Interval&, const WatcherKeySet&) {});
   out.map_entries = cost.looked_at - out.tree_nodes;
   out.naive = cost.naive_scanned;
   for (const auto& [watcher_key, watcher] : store.watchers()) {

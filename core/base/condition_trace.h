@@ -68,6 +68,3 @@ inline constexpr std::string_view kConditionsUnavailable =
     "Conditions are unavailable, because Orrery was built without probes.";
 
 }  // namespace orrery
-
-// TEMPORARY: the calls that have yet to become comments.
-#include "base/probes/old_guards.h"

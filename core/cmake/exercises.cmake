@@ -2,16 +2,16 @@
 # them as an object of their own, so that the linker can take a student's object in its place
 # (core/tools/course/function_grader). A row has the exercise, its library, and FILE=FUNCTION for each function.
 set(ORRERY_EXERCISES
-  "vote raft cluster/raft/rules/vote.cc=on_vote_request cluster/raft/rules/vote.cc=Log::is_up_to_date"
-  "repair raft cluster/raft/rules/repair.cc=Log::maybe_append"
-  "commit raft cluster/raft/rules/commit.cc=maybe_commit"
-  "survivors mvcc cluster/mvcc/survivors.cc=KeyIndex::survivors"
+  "vote raft cluster/raft/election.cc=on_vote_request cluster/raft/log.cc=Log::is_up_to_date"
+  "repair raft cluster/raft/log.cc=Log::maybe_append cluster/raft/log.cc=Log::find_conflict"
+  "commit raft cluster/raft/replication.cc=maybe_commit"
+  "survivors mvcc cluster/mvcc/key_index.cc=KeyIndex::survivors"
   "restore_index mvcc cluster/mvcc/restore_index.cc=add_row"
-  "catch_up watch cluster/watch/catch_up.cc=WatchStore::send_one"
+  "catch_up watch cluster/watch/store.cc=WatchStore::send_one"
   "search base base/containers/range_search.cc=turn_at"
   "countdown lease cluster/lease/countdown.cc=count_down"
-  "allows auth cluster/auth/allows.cc=Permissions::allows"
-  "save_index server cluster/server/lanes/apply/save_index.cc=must_save_index")
+  "allows auth cluster/auth/permissions.cc=Permissions::allows"
+  "save_index server cluster/server/consistent_index.cc=must_save_index")
 
 # In a project's working copy, the student's files are compiled as they are.
 foreach(file IN LISTS ORRERY_STUDENT_FILES)

@@ -9,6 +9,16 @@ namespace {
 constexpr auto kFormerNames = std::to_array<FormerName>({
     {"core/cluster/server/lanes/handler/catch_up.cc", "handler/wait_applied.cc"},
     {"core/cluster/watch/watcher_id_set.h", "watcher_key_set.h"},
+    {"core/cluster/raft/leader.h", "replication.h"},
+    {"core/cluster/raft/vote_answer.h", "election.h"},
+    {"core/cluster/server/lanes/apply/save_index.h", "consistent_index.h"},
+    {"core/cluster/server/lanes/backend_commit_lane.h", "backend_commit.h"},
+    {"core/cluster/server/lanes/handler/call_kind.h", "handler_lane.h"},
+    {"core/cluster/server/lanes/handler/serve_read.h", "held_read.h"},
+    {"core/cluster/watch/explain_match.h", "support/explain_match.h"},
+    {"core/cluster/watch/fragment.h", "watch/stream.h"},
+    {"core/cluster/watch/invariants.h", "watch/support/invariants.h"},
+    {"are_enough", "are_enough_with_newcomer"},
     {"NameSet", "WatcherKeySet"},
     {"EventSharer::events_of", "EventsByWatcher::list_of"},
     {"find_merged", "Records::find"},
@@ -98,6 +108,9 @@ constexpr auto kFormerPhases = std::to_array<FormerPhase>({
     {"auth_calls.cc", "admit_auth", "auth_call", "Admit"},
     {"auth_calls.cc", "check_password", "login_call", "CheckPassword"},
     {"auth_calls.cc", "confirm_token", "login_call", "Confirm"},
+    {"compact_lane.cc", "index_pass", "compact_loop", "IndexPass"},
+    {"compact_lane.cc", "batch", "compact_loop", "Batch"},
+    {"compact_lane.cc", "commit_rows", "compact_loop", "Commit"},
 });
 
 constexpr auto kFormerLines = std::to_array<FormerLines>({

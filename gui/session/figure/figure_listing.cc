@@ -16,17 +16,17 @@
 namespace orrery::gui {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, int>, 10> kSolutionFiles{{
-    {"/raft/election.cc", 3},
-    {"/raft/log.cc", 4},
-    {"/raft/replication.cc", 5},
-    {"/catch_up.cc", 9},
-    {"/range_search.cc", 10},
-    {"/survivors.cc", 13},
-    {"/countdown.cc", 14},
-    {"/restore_index.cc", 17},
-    {"/save_index.cc", 18},
-    {"/auth/permissions.cc", 30},
+constexpr std::array<std::pair<std::string_view, int>, 10> kLabOfExercise{{
+    {"vote.cc", 3},
+    {"repair.cc", 4},
+    {"commit.cc", 5},
+    {"catch_up.cc", 9},
+    {"search.cc", 10},
+    {"survivors.cc", 13},
+    {"countdown.cc", 14},
+    {"restore_index.cc", 17},
+    {"save_index.cc", 18},
+    {"allows.cc", 30},
 }};
 
 // In each overload of the function, the statement that has the text, or else the heading.
@@ -116,7 +116,7 @@ class ListingCutter {
     if (auto filled = fill_notes(line.source); !filled) return fail(filled.error());
     if (line.choices.empty() && request_.note.empty()) {
       choose_around(lit, kReach);
-      out_.solved_lab = lab_solved_by(out_.place.file->path());
+      out_.solved_lab = lab_solved_by(function_.name);
       if (debugger_.cursor()) note = default_note(debugger_, *debugger_.cursor());
     }
     label_edits(Edit::Removed, "switched off");
@@ -317,9 +317,11 @@ std::optional<std::pair<debugger::SourcePlace, std::size_t>> strike_of(
 
 }  // namespace
 
-int lab_solved_by(std::string_view path) {
-  for (const auto& [file, lab] : kSolutionFiles) {
-    if (path.ends_with(file)) return lab;
+int lab_solved_by(std::string_view function) {
+  for (const debugger::ExerciseFunction& one : debugger::exercise_functions()) {
+    for (const auto& [file, lab] : kLabOfExercise) {
+      if (one.name == function && one.student_file == file) return lab;
+    }
   }
   return 0;
 }

@@ -40,7 +40,7 @@ Result<FigureListing> find_listing(const script::Interpreter& run, std::size_t f
 Result<std::vector<FigureListing>> find_bug_listings(const script::Interpreter& run,
                                                      const FigureLine& bug);
 
-// 0 if the file solves no exercise.
-int lab_solved_by(std::string_view path);
+// 0 if the function solves no exercise.
+int lab_solved_by(std::string_view function);
 
 }  // namespace orrery::gui

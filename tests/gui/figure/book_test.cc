@@ -101,10 +101,10 @@ TEST(Book, HasTheSectionThatEachSourceFileLeadsTo) {
   }
 }
 
-TEST(Book, KnowsTheFileOfEachExercise) {
+TEST(Book, KnowsTheFunctionOfEachExercise) {
   std::set<int> labs;
-  for (const debugger::EmbeddedSource& source : debugger::embedded_sources())
-    labs.insert(lab_solved_by(source.path));
+  for (const debugger::ExerciseFunction& function : debugger::exercise_functions())
+    labs.insert(lab_solved_by(function.name));
   for (const std::string& lab : platform::names_in(ORRERY_SOURCE_DIR "/labs")) {
     for (const std::string& name :
          platform::names_in(text("{}/labs/{}/hand-out", ORRERY_SOURCE_DIR, lab)))

@@ -198,7 +198,7 @@ std::string origin_of_corruption(Inquiry& inquiry, const Refusal& refusal) {
 }
 
 std::string origin_of_missing_lease(Inquiry& inquiry, const Refusal& refusal) {
-  const LeaseId id(refusal.decision.failed_fact("lease"));
+  const LeaseId id = refusal.decision.failed_lease();
   const server::VolatileState* memory = sim::find_furthest(inquiry.world());
   if (id == LeaseId(0) || memory == nullptr || memory->lessor.find(id) != nullptr)
     return refusal.cause;

@@ -135,6 +135,12 @@ std::int64_t Decision::failed_fact(std::string_view fact) const {
       ->second;
 }
 
+LeaseId Decision::failed_lease() const {
+  if (failed_guard("lease") != nullptr) return LeaseId(failed_fact("lease"));
+  return LeaseId(failed_guard("request.id") != nullptr ? failed_fact("request.id")
+                                                       : failed_fact("id"));
+}
+
 std::optional<Decision> decision_at(sim::Timeline& timeline, std::size_t step) {
   Decision out;
   out.world = timeline.world_at(step - 1);

@@ -39,6 +39,8 @@ struct Decision {
   const GuardRecord* failed_guard(std::string_view fact = {}) const;
   // The number that such a condition compared, or 0.
   std::int64_t failed_fact(std::string_view fact) const;
+  // The lease that a failed condition was about.
+  LeaseId failed_lease() const;
 };
 
 // Returns nothing unless a running member took the step. `timeline` may gain checkpoints.

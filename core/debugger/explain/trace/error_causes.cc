@@ -184,7 +184,7 @@ std::string too_large(const Decision& d) {
 // -- leases
 
 std::string lease_not_found(const Decision& d) {
-  const LeaseId id(d.failed_fact("lease"));
+  const LeaseId id = d.failed_lease();
   const std::string name = d.leases.name_of(id);
   std::optional<std::int64_t> ttl;
   for (const auto& [no, client] : d.world.clients()) {
@@ -204,12 +204,12 @@ std::string lease_not_found(const Decision& d) {
 }
 
 std::string lease_exists(const Decision& d) {
-  return text("A lease with the ID {:x} already exists.", d.failed_fact("lease"));
+  return text("A lease with the ID {:x} already exists.", d.failed_lease().value());
 }
 
 std::string ttl_too_large(const Decision& d) {
-  return text("The TTL of {} s is above the maximum of {} s.", d.failed_fact("TTL"),
-              d.failed_fact("largest"));
+  return text("The TTL of {} s is above the maximum of {} s.", d.failed_fact("ttl"),
+              lease::kMaxTtl);
 }
 
 // -- users and roles
@@ -371,26 +371,25 @@ std::string not_a_learner(const Decision& d) {
 std::string too_many_learners(const Decision& d) {
   return text("The cluster already has {}, and its limit on learners is {}.",
               count_text(static_cast<std::uint64_t>(d.failed_fact("learners")), "learner"),
-              d.failed_fact("allowed"));
+              d.failed_fact("max_learners"));
 }
 
 std::string not_enough_started(const Decision& d) {
   return text(
       "After this change, only {} of {} voters would have been started, which is no quorum.",
-      d.failed_fact("started"), d.failed_fact("voters after the change"));
+      d.failed_fact("then.started"), d.failed_fact("then.all"));
 }
 
 std::string learner_not_ready(const Decision& d) {
   return text(
       "The learner {} has the log up to index {} and the leader up to {}, and promotion needs 90 "
       "percent.",
-      member_name(d.world, change_in(d).id), d.failed_fact("learner"), d.failed_fact("leader"));
+      member_name(d.world, change_in(d).id), d.failed_fact("match"), d.failed_fact("own"));
 }
 
 std::string unhealthy(const Decision& d) {
   const bool adds = d.failed_guard("needed") != nullptr;
-  const std::int64_t needed =
-      adds ? d.failed_fact("needed") : d.failed_fact("needed without it") + 1;
+  const std::int64_t needed = adds ? d.failed_fact("needed") : d.failed_fact("needed + 1");
   const bool needs_all = adds && std::cmp_equal(needed, d.run().membership.voters());
   return text(
       "n{} counts {} as connected for the last 5 s, itself included, and this change needs {}{}.",

@@ -16,6 +16,7 @@ struct MovedHeader {
 
 constexpr auto kMovedHeaders = std::to_array<MovedHeader>({
     {"\"raft/vote_answer.h\"", "\"raft/election.h\""},
+    {"\"server/lanes/apply/save_index.h\"", "\"server/consistent_index.h\""},
 });
 
 class EarlierFormAdapter {

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/safety_rule_set.h"
+#include "base/switches/switch_sets.h"
 
 namespace orrery {
 

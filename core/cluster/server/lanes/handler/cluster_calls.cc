@@ -235,7 +235,7 @@ HandlerPhase promote(Context& context, std::uint64_t no, HandlerLane& handler,
   }
   const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
   const std::uint64_t own = memory.raft.log().last_index().value();
-  /// True if the learner's matchIndex is at least 90% of the leader's last index.
+  /// True if the learner's matchIndex is at least 90% of the leader's last index. They are `match` and `own`.
   const bool in_sync = learner == nullptr || match * 10 >= own * 9;
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = memory.membership.find(request.id);

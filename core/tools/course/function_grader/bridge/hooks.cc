@@ -38,16 +38,13 @@ ORRERY_HOOK(repair,
              Index commit), (log, io, previous, entries, commit))
 ORRERY_HOOK(commit, "_ZN6orrery4raft12maybe_commitERNS0_5StateERKNS0_2IoE",
             (raft::State& raft, const raft::Io& io), (raft, io))
-ORRERY_HOOK(survivors,
-            "_ZNK6orrery4mvcc8KeyIndex9survivorsElRKNS0_5RulesERSt6vectorINS0_8RevisionESaIS6_EE",
-            (const mvcc::KeyIndex& index, std::int64_t at, const mvcc::Rules& rules, std::vector<mvcc::Revision>& kept),
-            (index, at, rules, kept))
+ORRERY_HOOK(survivors, "_ZNK6orrery4mvcc8KeyIndex9survivorsElRSt6vectorINS0_8RevisionESaIS3_EE",
+            (const mvcc::KeyIndex& index, std::int64_t at, std::vector<mvcc::Revision>& kept), (index, at, kept))
 ORRERY_HOOK(restore_index,
             "_ZN6orrery4mvcc7add_rowERNS0_8KeyIndexERKNS0_9BucketKeyERKNS_6mvccpb13BasicKeyValueISt17ba"
-            "sic_string_viewIcSt11char_traitsIcEEEERKNS0_5RulesERKNS_6GuardsE",
-            (mvcc::KeyIndex& index, const mvcc::BucketKey& row, const mvccpb::KeyValueView& kv,
-             const mvcc::Rules& rules), (index, row, kv, rules))
-ORRERY_HOOK(catch_up, "_ZN6orrery5watch10WatchStore8send_oneERNS0_9SyncRoundERKNS_6GuardsE",
+            "sic_string_viewIcSt11char_traitsIcEEEE",
+            (mvcc::KeyIndex& index, const mvcc::BucketKey& row, const mvccpb::KeyValueView& kv), (index, row, kv))
+ORRERY_HOOK(catch_up, "_ZN6orrery5watch10WatchStore8send_oneERNS0_9SyncRoundE",
             (watch::WatchStore& store, watch::SyncRound& round), (store, round))
 ORRERY_HOOK(search, "_ZN6orrery7turn_atENS_9RangeNodeE", (RangeNode node), (node))
 ORRERY_HOOK(allows,
@@ -58,8 +55,8 @@ ORRERY_HOOK(allows,
 ORRERY_HOOK(countdown,
             "_ZN6orrery5lease10count_downERKNS0_10LeaseTimesENS_6StrongINS_8NanosTagElEES6_S6_",
             (const lease::LeaseTimes& lease, Nanos now, Nanos extend, Nanos retry), (lease, now, extend, retry))
-ORRERY_HOOK(save_index, "_ZN6orrery6server15must_save_indexERKNS0_11EndingEntryERKNS_8switches6BugSetE",
-            (const server::EndingEntry& entry, const switches::BugSet& bugs), (entry, bugs))
+ORRERY_HOOK(save_index, "_ZN6orrery6server15must_save_indexERKNS0_11EndingEntryE",
+            (const server::EndingEntry& entry), (entry))
 // clang-format on
 
 }  // namespace orrery::course::function_grader::bridge

@@ -74,7 +74,8 @@ void AuthStore::rebuild_cache() {
 
 namespace {
 
-// Decodes every record of the bucket into `rows`. `kind` names them in an error.
+// Decodes every record of the bucket into `rows`. `kind` names them in an error. View::Batch includes the writes that
+// the backend has yet to commit, and the empty bounds and the 0 mean all keys, without a limit.
 template <class Row>
 Result<void> read_rows(const Backend& backend, Bucket bucket, std::string_view kind,
                        OrderedMap<std::string, Row>& rows) {

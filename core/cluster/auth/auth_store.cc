@@ -51,7 +51,8 @@ Result<std::string> AuthStore::assign_token(const std::string& name, const std::
 // ---- Authentication: who is calling?
 
 std::optional<AuthInfo> AuthStore::info_of(const std::string& token, Nanos now) {
-  // A client with a TLS certificate needs no login. The API server has verified it, and passes on the name in it.
+  // A client with a TLS certificate needs no login. The API server verifies it, and puts the name in it where the
+  // token would be, in a form that it accepts from no client.
   if (const auto name = name_in_certificate_word(token)) {
     return AuthInfo{.username = *name, .revision = revision_};
   }
@@ -71,7 +72,7 @@ Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView
                             BytesView range_end) const {
   if (!enabled_) return {};
   /// Go on only if the request names a user.
-  if (user.revision == 0) return fail(Errc::UserEmpty);
+  if (user.revision == 0) return fail(Errc::UserEmpty);  // auth revisions begin at 1
 
   // Some user or role may have changed since the request was authenticated. We cannot tell whether it was this user's
   // password, so any change makes the client log in again.

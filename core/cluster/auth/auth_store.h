@@ -10,7 +10,8 @@
 //
 //   the client           the member that it calls             every member, when it applies the entry
 //
-//   name, password ----> checks the password ---------------> issues a token
+//   name, password ----> checks the password, and ----------> issues a token
+//                        proposes a login entry
 //   put, token --------> authenticates: "this is alice, ----> authorizes: "may alice write this key,
 //                        at auth revision 10"                 and is the auth revision still 10?"
 //
@@ -19,10 +20,11 @@
 // and roles as of that place in the log, and so reaches the same verdict. A read has no entry, so the member that
 // serves it authorizes it.
 //
-// That leaves a gap between the two checks, in which the password may change. The entry names only a user, who still
-// has the permission. So the store counts every change to users or roles in its auth revision, which has nothing to do
-// with the revision of the keys. A request carries the auth revision at which it was authenticated, and is refused if
-// that is out of date. The client then logs in again, if it still can.
+// That leaves a gap between the two checks. Suppose a thief sends a put with alice's token, and a change of her
+// password gets into the log just ahead of it. The put's entry says only "alice", and she may still write. So the store
+// counts every change to users or roles, and calls the count its auth revision. A read or write carries the auth
+// revision at which it was authenticated, and is refused if that is out of date. The client then logs in again, which
+// alice can do and the thief cannot.
 //
 // Example: at auth revision 10, alice's two roles let her read [a, m) and [m, z), and write [a, m).
 //
@@ -35,11 +37,13 @@
 // All of this is part of the state machine. A member whose permissions or auth revision differ from the others' refuses
 // a write that they apply, and from then on its keys differ too, without any error (etcd #11651).
 //
-// Read on in auth_store.cc, which follows the diagram. permissions.h compares ranges, tokens.h has the two kinds of
-// token, users_and_roles.cc makes the changes, and auth_records.cc stores them. The callers are in server/lanes:
-// handler/auth_calls.cc logs in, handler/request_checks.cc authenticates, and apply/apply_auth.cc authorizes. You can
-// skip the other files here, which have standard algorithms and what the simulator needs. Encryption is not our
-// subject, and neither is trust between members: whoever can speak to a member as its peer gets all the data.
+// Read tokens.h next, for the two kinds of token, simple ones and JWTs, and then auth_store.cc, which follows the
+// diagram. permissions.h compares ranges, users_and_roles.cc makes the changes, and auth_records.cc stores them in the
+// backend, the member's database on disk. The callers are in server/lanes: handler/auth_calls.cc logs in,
+// handler/request_checks.cc authenticates, and apply/apply_auth.cc authorizes. You can skip the other files here, which
+// have standard algorithms and what the simulator needs, and ORRERY_FIELDS, which lists a type's state for it.
+// Encryption is not our subject, and neither is trust between members: whoever can speak to a member as its peer gets
+// all the data.
 //
 // Some marks in the code are for the debugger. It shows a comment with three slashes to explain the condition below it.
 // It can switch a safety rule off, to show what the rule prevents: read follows(rule) as true, and by_rule(rule, c) as
@@ -75,7 +79,7 @@ inline constexpr std::string_view kRoot = "root";  // the name of a user, and of
 
 // The store's configuration, which the server derives from its flags and its release.
 struct AuthRules {
-  bool checks_ranges = true;     // a permission for no key at all is refused, as from etcd 3.5
+  bool checks_ranges = true;     // granting an empty range is an error, as from etcd 3.5
   bool jwt = false;              // tokens are JWTs, and not simple ones
   std::int64_t token_ttl = 300;  // units: seconds
   std::string jwt_key;           // the secret with which all members sign JWTs
@@ -95,7 +99,7 @@ class AuthStore {
 
   // Returns the auth revision at which the password was right.
   Result<std::uint64_t> check_password(const std::string& name, const std::string& password) const;
-  // Applies the login in the entry at `index`, and returns its token. `prefix` is the entry's random text.
+  // Applies the login in the entry at `index`, and returns its token. A simple token begins with `prefix`.
   Result<std::string> assign_token(const std::string& name, const std::string& prefix,
                                    std::uint64_t index, Nanos now);
   // Returns the token's user, or nothing if the token is invalid.
@@ -107,8 +111,9 @@ class AuthStore {
   // interval_of (permissions.h) says which keys `key` and `range_end` name.
   Result<void> may_read(const AuthInfo& user, BytesView key, BytesView range_end) const;
   Result<void> may_write(const AuthInfo& user, BytesView key, BytesView range_end) const;
-  // The first needs the role root, and the second any user that exists.
+  // Needs the role root.
   Result<void> may_administer(const AuthInfo& user) const;
+  // Needs only a user that exists.
   Result<void> is_authenticated(const AuthInfo& user) const;
   bool has_role(std::string_view user, std::string_view role) const;
 
@@ -117,7 +122,7 @@ class AuthStore {
   Result<void> enable(Backend& backend);
   void disable(Backend& backend);
 
-  // `hash` is the password's bcrypt hash, or empty for a user without a password.
+  // `hash` is the password's slow, salted hash (bcrypt), or empty for a user without a password.
   Result<void> add_user(Backend& backend, const rpc::AuthUserAddRequest& request, BytesView hash);
   Result<void> change_password(Backend& backend, const std::string& name, BytesView hash);
   Result<void> delete_user(Backend& backend, const std::string& name);
@@ -155,7 +160,7 @@ class AuthStore {
 
   // Bugs #14355 and #14571: the cache stays empty until a user or role changes, so only root is permitted anything.
   void bug_forget_permissions() { cache_.clear(); }
-  // Bug #13172: simple tokens are issued but not remembered, until the next restart.
+  // Bug #13172: simple tokens are issued but not remembered, until a restart or until auth is switched on again.
   void bug_switch_provider_off() { provider_off_ = true; }
   bool provider_is_off() const { return provider_off_; }
 

@@ -8,7 +8,8 @@
 //   a new password       removes it from the table               makes its auth revision stale (auth_store.h)
 //
 // A simple token looks like "kXbRfwQaZpLmTnVc.42". The letters make it hard to guess. The index is that of the login's
-// entry: a member that has not applied entry 42 yet knows that it must wait, and not call the token invalid.
+// entry: a member that has not applied entry 42 yet knows that it must wait, and not call the token invalid
+// (token_can_be_known, in server/lanes/handler_lane.cc).
 //
 //   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
 #pragma once
@@ -40,7 +41,8 @@ std::string simple_token_prefix(std::uint64_t random);
 // Returns a token's log index, or nothing if the token is malformed.
 std::optional<std::uint64_t> token_index(std::string_view token);
 
-// Every member has this table, but times it by itself. So a token that is used at one member expires at the others.
+// Every member has this table, but sees only the uses that come to it. So a token can stay alive at the member that its
+// client calls, and meanwhile expire at the others.
 class SimpleTokens {
  public:
   struct Row {

@@ -1,7 +1,8 @@
 // Changes users and roles. Every member makes these calls as it applies entries.
 //
-// All of them have the same shape: refuse what is invalid, store the new record, and bump the auth revision. Members
-// compare auth revisions with each other's requests, so it matters exactly which calls bump it, down to the no-ops.
+// Nearly all have the same shape: refuse what is invalid, store the new record, and bump the auth revision. One member
+// puts its auth revision into a request, and the others compare that with theirs. So all must agree on exactly which
+// calls bump it, even among those that change nothing.
 //
 //   from: etcd server/auth/store.go (AuthEnable, UserAdd, RoleAdd and those after them)
 #include <algorithm>
@@ -143,7 +144,8 @@ Result<void> AuthStore::grant_permission(Backend& backend,
   if (rules_.checks_ranges && !is_valid_range(granted)) return fail(Errc::InvalidAuthMgmt);
   if (!roles_.contains(request.name)) return fail(Errc::RoleNotFound);
   rpc::RoleRow row = *roles_.find(request.name);
-  // Like etcd, we look only at the first permission with this key. A second range from that key can be stored twice.
+  // Like etcd, we look only at the first permission with this key. So if the role has [a, c) and then [a, f), granting
+  // [a, f) again adds a copy, and the old type stays in force too.
   const auto first = std::ranges::find_if(
       row.permissions, [&](const rpc::Permission& old) { return old.key >= granted.key; });
   const bool is_same_range = first != row.permissions.end() && first->key == granted.key &&

@@ -2,11 +2,12 @@
 //
 // Every five minutes, the primary proposes an entry that says how many seconds the lease has left. Every member stores
 // that number in `remaining`, and a new leader starts the countdown from there. Take a lease of 1,000 s that is never
-// renewed. At 300 s, a checkpoint records 700 s. A leader that is elected at 400 s gives it 700 s, and not 1,000 s.
+// renewed. At 300 s, a checkpoint records 700 s. A leader that is elected at 400 s adds its election timeout to those
+// 700 s, and not to 1,000 s.
 //
 // A checkpoint is true only until the next renewal. So a renewal must first clear it, through the log, or the next
-// leader would end the lease early. A leader on which checkpoints are off does not do that, as in etcd, and so renews a
-// lease that an earlier leader has checkpointed for less than its TTL.
+// leader would end the lease early. As in etcd, this goes wrong if only some members have checkpoints on. A leader that
+// has them off never clears one, so its renewals restart the countdown from `remaining`, though they promise the TTL.
 //
 //   from: etcd server/lease/lessor.go (scheduleCheckpointIfNeeded, findDueScheduledCheckpoints, Checkpoint)
 #include "base/switches/bugs.h"

@@ -26,7 +26,7 @@ Countdown count_down(const LeaseTimes& lease, Nanos now, Nanos extend, Nanos ret
   return {.expiry = *lease.expiry, .next_check = now + retry.value(), .revoke = true};
 }
 
-// Starts the countdown, or starts it again: count_down is not shown the old expiry.
+// Starts the countdown, or starts it again. We leave the old expiry out of `times`, so count_down begins afresh.
 void Lessor::refresh(LeaseId id, Lease& lease, Nanos now, Nanos extend) {
   const LeaseTimes times{.ttl = lease.ttl, .remaining = lease.remaining};
   set_countdown(id, lease, count_down(times, now, extend, rules_.retry));
@@ -48,7 +48,8 @@ void Lessor::unqueue(LeaseId id, Lease& lease) {
 // ---- Renewal
 //
 // Between the two halves, the server makes sure that the lease has not expired (rule 3), and may have to wait for a
-// checkpoint to be cleared. server/lanes/handler/lease_renewal.cc has the whole procedure.
+// checkpoint to be cleared. server/lanes/handler/lease_renewal.cc has the whole procedure. With checkpoints on, the
+// second half forgets the lease's checkpoint, so that the countdown restarts from the whole TTL.
 
 Result<void> Lessor::begin_renew(LeaseId id) const {
   /// Go on only if this member is the primary lessor.
@@ -81,7 +82,7 @@ std::vector<LeaseId> Lessor::take_expired(Nanos now) {
     check(lease != nullptr, "what is queued is there");
     const LeaseTimes times{lease->ttl, lease->remaining, lease->expiry, due};
     const Countdown next = count_down(times, now, Nanos(0), rules_.retry);
-    set_countdown(id, *lease, next);
+    set_countdown(id, *lease, next);  // queues it for a retry, or changes nothing if it is not due
     /// Go on only if the lease has expired. If lease `id` is not `due` yet, neither is any lease behind it.
     if (!next.revoke) break;
     expired.push_back(id);
@@ -166,11 +167,14 @@ void Lessor::spread(Nanos now, Nanos extend) {
     if (++in_window <= per_second) continue;
     const std::int64_t slot = window_start + in_window * kSecond / per_second;
     const std::int64_t delay = slot - left;
+    // As in etcd, the window now lasts as long as this delay, so it takes in the leases that the moved ones run into.
     window_end = window_start + delay;
     refresh(id, *leases_.edit(id), now, extend + delay);
   }
 }
 
+// The longest TTL nearly fills 64 bits of nanoseconds. We cut it to a quarter of that range, about 73 years, so that
+// adding the time and an extension cannot overflow.
 Nanos ttl_time(std::int64_t ttl) {
   constexpr std::int64_t kLongest = std::numeric_limits<std::int64_t>::max() / (4 * kSecond);
   return seconds(std::min(ttl, kLongest));

@@ -42,6 +42,7 @@ struct Countdown {
 };
 
 // Starts a countdown, with `extend` on top, or checks one that is running. Each row of the table above is one call.
+// It only computes, and the lessor stores the result.
 Countdown count_down(const LeaseTimes& lease, Nanos now, Nanos extend, Nanos retry);
 
 // Converts seconds to a duration that is short enough to be added to any time.

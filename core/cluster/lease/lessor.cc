@@ -1,5 +1,5 @@
 // The replicated half of the lessor: which leases exist, and which keys they have. Every member makes these calls as it
-// applies entries, so all of them agree. No decision here depends on the time.
+// applies entries, so all of them agree. A grant takes the time only so that the primary can start a countdown.
 #include "lease/lessor.h"
 
 #include <algorithm>
@@ -67,8 +67,8 @@ LeaseId Lessor::lease_of(const Blob& key) const {
   return id == nullptr ? LeaseId(0) : *id;
 }
 
-// The order matters. A revocation numbers its deletions as it goes, so members that took the keys in different orders
-// would write different records (etcd #6558).
+// The order matters. The store keeps a numbered record of each deletion, so members that deleted the keys in different
+// orders would end up with different databases (etcd #6558).
 std::vector<Blob> Lessor::keys_of(LeaseId id) const {
   const Lease* lease = leases_.find(id);
   if (lease == nullptr) return {};
@@ -100,6 +100,7 @@ void Lessor::write_row(Backend& backend, LeaseId id, const Lease& lease) const {
 
 Result<void> Lessor::restore(const Backend& backend) {
   *this = Lessor(rules_);
+  // A member that stores checkpoints reads them back, and it may be set to honor those that another release stored.
   const bool keeps_checkpoints = rules_.persist_checkpoints || rules_.reads_checkpoints;
   Result<void> outcome;
   const auto load = [&](BytesView key, BytesView value) {

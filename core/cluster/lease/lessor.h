@@ -37,9 +37,12 @@
 // at all. The remedy is a checkpoint: an entry in which the leader tells its successors how much time is left.
 //
 // Read on in lessor.cc, for what every member does, and in countdown.h and countdown.cc, for the primary. The lessor
-// itself neither proposes entries nor deletes keys. Its callers in server/lanes do: apply/apply_leases.cc grants and
-// revokes, handler/lease_renewal.cc renews, and maintenance/lease_lane.cc looks for expired leases. Checkpoints are off
-// by default, so leave checkpoints.cc for last. You can skip lessor_rules.h and invariants.cc.
+// itself neither proposes entries nor deletes keys. The server's lanes do, each of which models one of etcd's threads
+// (goroutines). In server/lanes, apply/apply_leases.cc grants and revokes, handler/lease_renewal.cc renews, and
+// maintenance/lease_lane.h and .cc look for expired leases. Checkpoints are off by default, so leave checkpoints.cc for
+// last. You can skip invariants.cc, and lessor_rules.h, which has the settings in `rules_` (not the three rules above).
+//
+// The backend is the member's database on disk. ORRERY_FIELDS lists a type's state for the simulator that runs us.
 //
 // Some marks in the code are for the debugger. It shows a comment with three slashes to explain the condition below it.
 // It can switch a safety rule off, to show what the rule prevents: read follows(rule) as true, and by_rule(rule, c) as
@@ -48,7 +51,7 @@
 //   invariant: each attached key belongs to exactly one lease, which items() names.
 //   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
 //   differs: etcd queues lease expiries in heaps, Orrery in ordered maps, which break ties by lease ID.
-//   units:   time is virtual nanoseconds, a TTL is seconds.
+//   units:   time is simulated nanoseconds, a TTL is seconds.
 //   from: etcd server/lease/lessor.go, lease_queue.go
 #pragma once
 
@@ -81,7 +84,7 @@ struct Lease {
 
   // These three are set only on the primary.
   std::optional<Nanos> expiry;      // when its countdown ends
-  std::optional<Nanos> queued;      // when it is next checked, which is its place in `queue_`
+  std::optional<Nanos> queued;      // its next check (countdown.h), which is its place in `queue_`
   std::optional<Nanos> checkpoint;  // when its next checkpoint is due, if it needs one
 
   // The attached keys, as a set: the values mean nothing.
@@ -127,7 +130,7 @@ class Lessor {
   // ---- On the primary (countdown.cc)
 
   bool is_primary() const { return primary_; }
-  // Starts every lease's countdown, with `extend` on top.
+  // Starts every lease's countdown, with `extend` on top: the election timeout of rule 2.
   void promote(Nanos now, Nanos extend);
   void demote();
 
@@ -137,7 +140,7 @@ class Lessor {
 
   // Returns the leases whose revocation the caller is to propose now. It erases nothing.
   std::vector<LeaseId> take_expired(Nanos now);
-  // Returns the earliest time at which take_expired will return a lease.
+  // Returns the earliest next check, which is when take_expired will return a lease.
   std::optional<Nanos> next_expiry() const;
   bool is_expired(LeaseId id, Nanos now) const;
   // Returns the whole seconds that are left.
@@ -149,9 +152,11 @@ class Lessor {
   // Returns the checkpoints that the caller is to propose now.
   std::vector<rpc::LeaseCheckpoint> take_due_checkpoints(Nanos now);
   std::optional<Nanos> next_checkpoint() const;
-  // Applies a checkpoint, or returns false if the lease is gone. With `keeps`, it is stored whatever the rules say.
+  // Applies a checkpoint, or returns false if the lease is gone. It is also written to the backend, and so survives a
+  // restart, if the caller sets `keeps` or the settings ask for that.
   bool set_checkpoint(Backend& backend, LeaseId id, std::int64_t remaining, Nanos now,
                       bool keeps = false);
+  // Reports whether a renewal must first clear the lease's checkpoint, through the log.
   bool must_clear_checkpoint(LeaseId id) const;
 
   // ---- Accessors, and what the simulator needs

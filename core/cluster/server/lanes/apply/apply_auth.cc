@@ -23,7 +23,8 @@ namespace orrery::server {
 
 // ---- Keys
 
-// A lease's keys live and die together, so whoever has a hand in the lease has a hand in all of them.
+// A lease's keys live and die together, so whoever has a hand in the lease has a hand in all of them. If bob could
+// revoke the lease of alice's lock, he would delete a key that he may not write.
 Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
   for (const Blob& key : context.memory.lessor.keys_of(id)) {
     if (const auto allowed = context.memory.auth.may_write(user, key, {}); !allowed) return allowed;
@@ -152,8 +153,10 @@ Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
 }
 
 // ---- Calls that need only a login, or need root
+//
+// handler/request_checks.cc uses these two when a call arrives.
 
-// A certificate can name somebody who has no record. That is enough here, since nothing looks the name up.
+// A certificate can name somebody who has no record. Unlike is_authenticated, this accepts such a name.
 Result<void> require_user(const Context& context, const auth::AuthInfo& user) {
   const auth::AuthStore& auth = context.memory.auth;
   if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers))

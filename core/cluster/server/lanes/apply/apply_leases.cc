@@ -27,7 +27,7 @@ Result<rpc::Response> grant_lease(Context& context, const rpc::LeaseGrantRequest
 void move_lease(Context& context, const mvccpb::KeyValue& kv) {
   lease::Lessor& lessor = context.memory.lessor;
   if (kv.lease == LeaseId(0) && lessor.items().empty()) return;  // no key has a lease
-  if (mvcc::is_tombstone(kv)) {
+  if (mvcc::is_tombstone(kv)) {                                  // the record of a deletion
     lessor.attach(kv.key, LeaseId(0));
   } else if (kv.lease != LeaseId(0)) {
     lessor.attach(kv.key, kv.lease);
@@ -43,8 +43,8 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
 //   for each key: delete it                                  revoke_next, once for each
 //   erase the lease                                          revoke_next, one last time
 //
-// The apply loop makes one of these calls in each phase, and keeps the list in `lane.keys` in between. Since it is one
-// transaction, all the keys go in the same revision, and no reader sees only some of them gone.
+// The apply loop runs in atomic steps, called phases. It makes one of these calls in each, and keeps the list in
+// `lane.keys` in between. Since it is one transaction, no reader sees only some of the keys gone.
 
 ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   VolatileState& memory = context.memory;
@@ -65,7 +65,7 @@ ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& requ
   lane.work = ApplyLane::Work::Revocation;
   lane.txn = {};
   lane.txn.txn = memory.store.begin_write();
-  return ApplyPhase::TakeTx;
+  return ApplyPhase::TakeTx;  // which locks the backend, and leads on to revoke_next
 }
 
 Writes revoke_next(Context& context) {

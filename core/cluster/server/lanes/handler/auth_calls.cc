@@ -1,16 +1,20 @@
 // Handles the calls of the Auth service: logins, and changes to users and roles.
 //
 // Checking a password takes tens of milliseconds, which would stall every write if the apply loop did it. So only the
-// member that receives a login checks the password, and only the token goes through the log. Written as one function:
+// member that receives a login checks the password. Its entry just tells every member to issue a token. In full:
 //
 //   wait until this member has applied all that is committed     Admit, WaitRead
 //   repeat
 //     check the password, and note the auth revision             CheckPassword
-//     propose a token, and wait until the entry is applied       Propose, WaitApply
+//     propose the login, and wait until it is applied            Propose, WaitApply
 //   until the auth revision is still the same                    Confirm
 //   send the token                                               Answer
 //
 // On the right are the phases that login_call cuts this into. Each is atomic, and anything can happen between two.
+// login_call runs one phase of the call numbered `no`, and returns the next. A comment "waits ..." on a case says what
+// holds that phase back: the simulator does the waiting, before it runs the phase.
+//
+// release_does() asks how the simulated release of etcd behaves. Today's has AuthStatus, and logs no passwords.
 //
 //   from: etcd server/etcdserver/v3_server.go (Authenticate, UserAdd, UserChangePassword)
 #include <string>

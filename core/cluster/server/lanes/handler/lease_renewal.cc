@@ -15,6 +15,9 @@
 // renewal at a healthy leader takes no detour: Admit, Renew, Refresh, Answer. The details of the first two lines are in
 // leadership_check.cc and renewal_admission.cc.
 //
+// renew_call runs one phase of the call numbered `no`, and returns the next. A comment "waits ..." on a case says what
+// holds that phase back: the simulator does the waiting, before it runs the phase.
+//
 //   differs: an etcd follower forwards a renewal without trying it first, and tries again 50 ms after a failure.
 //            Orrery's follower asks its own lessor first, and tries again after 500 ms.
 //   from: etcd server/etcdserver/v3_server.go (LeaseRenew), server/lease/lessor.go (Renew)
@@ -62,7 +65,7 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
     case HandlerPhase::Renew: {  // waits while the lease's grant is committed but not applied
       std::erase(context.memory.waiting_for_apply, no);
       if (const auto error = why_too_late(context, handler)) return refuse(handler, *error);
-      const auto found = lessor.begin_renew(id);
+      const auto found = lessor.begin_renew(id);  // fails in either of the next two cases
       if (!lessor.is_primary()) return HandlerPhase::Forward;
       if (!found) return answer_ttl(handler, 0);
       // An expired lease's revocation may be in the log already, so we cannot promise a TTL. Nor can we answer 0 yet:
@@ -80,7 +83,7 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
     case HandlerPhase::Refresh: {
       const auto ttl = lessor.finish_renew(id, context.now());
       if (!lessor.is_primary()) return HandlerPhase::Forward;
-      const std::int64_t ttl_if_revoked = response_of(handler).ttl;  // 0, as Renew has set it
+      const std::int64_t ttl_if_revoked = response_of(handler).ttl;  // 0, except with bug #20590
       return answer_ttl(handler, ttl.value_or(ttl_if_revoked));
     }
 

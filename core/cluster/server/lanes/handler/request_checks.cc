@@ -7,6 +7,9 @@
 //   any user may    use leases, and look at the members, the alarms and a member's status
 //   only root may   compact, change the membership, and do all other maintenance, such as taking a backup
 //
+// A call that reaches a lease's keys also needs the permission for those. Validity comes first when a call is checked,
+// but last in this file, since it has nothing to do with auth.
+//
 // The code is today's etcd: read release_does() and has_correction() as true. ../auth_by_release.h has what older
 // releases did instead, and can be skipped.
 //
@@ -41,6 +44,7 @@ bool reads_token(const Context& context, const HandlerLane& handler) {
   const auto* login = get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&handler.request));
   if (login != nullptr) return false;  // a client may well log in because its token has expired
   if (older_release_ignores_token(context, handler.request)) return false;
+  // While auth is off, only older releases look at a token.
   return context.memory.auth.enabled() || checks_token_without_auth(context, handler);
 }
 
@@ -60,7 +64,7 @@ Result<void> identify_member(const Context& context, HandlerLane& handler) {
   return {};
 }
 
-// Sets `handler.user`, which goes into the call's entry. The token itself stays out of the log.
+// Sets `handler.user`, which goes into the call's entry. The entry does not carry the token.
 Result<void> identify(Context& context, HandlerLane& handler) {
   if (!reads_token(context, handler)) return {};
   if (!handler.is_of_client()) return identify_member(context, handler);
@@ -74,7 +78,7 @@ Result<void> identify(Context& context, HandlerLane& handler) {
 
 // ---- May they?
 
-// The table at the top of this file.
+// Returns who may make the call, by the table at the top of this file.
 Clearance clearance_for(const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
     const bool is_internal = holds_alternative<rpc::LeaseCheckpointRequest>(*lease);
@@ -94,8 +98,8 @@ Clearance clearance_for(const rpc::Request& request) {
   return Clearance::Anyone;  // for now: it is authorized later
 }
 
-// Three lease calls reach keys without going through the log, so their keys are checked here too. As for a revocation,
-// root is spared that.
+// Three lease calls reach keys without going through the log, so their keys are checked here too. Root skips that
+// check, as it does in a revocation (apply/apply_auth.cc).
 
 // A renewal keeps the lease's keys alive, which counts as writing them.
 Result<void> may_renew(const Context& context, const auth::AuthInfo& user, LeaseId id) {

@@ -1,3 +1,4 @@
+// The loop that makes leases expire. lease_lane.h gives it whole, and explains its phases.
 #include "server/lanes/maintenance/lease_lane.h"
 
 #include <algorithm>
@@ -57,6 +58,7 @@ bool is_sure_of_leadership(const Context& context) {
   /// True if this member's Raft tick is at most two intervals overdue.
   const bool fresh = now <= memory.node.next_tick + 2 * tick;
 
+  // A Ready is one batch of work that Raft hands to the Raft loop, such as entries to write to disk.
   const bool is_idle = memory.raft_lane.phase == RaftLane::Phase::TakeReady;
   const Nanos busy_since = is_idle ? now : memory.raft_lane.taken_at;
   /// True if the raft lane is not stuck in a Ready.
@@ -70,7 +72,8 @@ bool is_sure_of_leadership(const Context& context) {
   return fresh && moves && leads;
 }
 
-// A lease may wait here for long, and a promotion restarts even the countdowns that have ended.
+// A lease may wait here for long, and a promotion restarts even the countdowns that have ended. A lease that is gone
+// passes too, which is harmless: its revocation is refused when it is applied.
 // differs: if a leader change extends an expired lease, etcd still proposes to revoke it; Orrery does not.
 bool is_still_expired(const Context& context, LeaseId id) {
   const lease::Lessor& lessor = context.memory.lessor;

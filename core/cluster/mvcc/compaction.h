@@ -16,9 +16,9 @@
 //   3. first batch   4 5t        a: 4     b: 5t      5           none       is refused
 //      last batch    4 5t        a: 4     b: 5t      5           5          is refused
 //
-// The two notes (compaction_meta.h) make this safe against a crash. The caller commits the first before any record is
-// deleted, or a restarted member would serve revisions of which half is gone. If a restart finds that the notes differ,
-// it runs the whole compaction again, which does no harm to the part that was done.
+// The two notes (compaction_meta.h) make this safe against a crash. The first must be on disk before any record
+// is deleted, or a restarted member would serve revisions of which half is gone. If a restart finds that the notes
+// differ, it runs the whole compaction again, which does no harm to the part that was done.
 //
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once

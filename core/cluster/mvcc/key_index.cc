@@ -10,10 +10,10 @@ namespace {
 // at the end, because most reads are of recent revisions.
 std::optional<std::size_t> newest_at(const Sequence<Revision>& revisions, std::int64_t at) {
   const auto is_visible = [&](std::size_t i) { return revisions[i].main <= at; };
-  const std::size_t visible =
-      partition_point_near(revisions.size(), revisions.size() - 1, is_visible);
-  if (visible == 0) return std::nullopt;
-  return visible - 1;
+  const std::size_t visible_count =
+      partition_point_near(revisions.size(), /*guess=*/revisions.size() - 1, is_visible);
+  if (visible_count == 0) return std::nullopt;
+  return visible_count - 1;
 }
 
 }  // namespace
@@ -91,7 +91,7 @@ void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
   }
 }
 
-// Drops the generations that have ended, and in the others everything before the survivor.
+// Drops the generations that ended before `at`, and in the others everything before the survivor.
 void KeyIndex::compact(std::int64_t at) {
   while (!generations_.empty() && ended_before(0, at)) generations_.drop_front(1);
   for (std::size_t i = 0; i < generations_.size(); ++i) {

@@ -1,8 +1,8 @@
 // KeyIndex is the history of one key: the revisions at which it changed. The values are in the backend.
 //
 // A key can be deleted and created again, and each of its lives is a generation. A generation begins with a put and
-// ends with a tombstone, which also opens an empty generation for the next life. So no revision needs a flag: it is a
-// tombstone if it ends a generation other than the last. We write each generation in brackets, and a tombstone with t.
+// ends with a tombstone, which also opens an empty generation for the next life. So the index needs no flag for
+// tombstones: every generation but the last ends with one. Below, a generation is in brackets, and t is a tombstone.
 //
 //   after          the history is     a read at 6 finds   a read at 8 finds
 //   put at 2       [[2]]              2                   2
@@ -35,12 +35,15 @@
 
 namespace orrery::mvcc {
 
+// A Sequence is a vector whose copies share their elements, because the simulator keeps copies of a member's earlier
+// states. To change an element, we ask for it with edit(i).
+
 // One life of a key. A compaction drops revisions from the front, but clients must still learn when the key was created
 // and how often it has changed. So those two are fields of their own.
 struct Generation {
   std::int64_t version = 0;  // the number of changes in this life, the tombstone included
   Revision created;          // that of the first put, or 0.0 if a restart found only the tombstone
-  Sequence<Revision> revisions;  // ascending. A Sequence is a vector that is cheap to copy
+  Sequence<Revision> revisions;  // ascending
 
   bool empty() const { return revisions.empty(); }
 

@@ -1,3 +1,4 @@
+// Rebuilds the index from the records. restore_index.h explains why a key's first record is special.
 #include "mvcc/restore_index.h"
 
 #include <tuple>
@@ -16,7 +17,8 @@ void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& 
   /// True if an earlier record of this key was already restored. This one has the revision `row.revision.main`.
   if (!index.generations().empty()) {
     if (!row.tombstone) return index.put(row.revision);
-    std::ignore = index.tombstone(row.revision);  // it refuses only a second tombstone in a row
+    // This fails only if the key is already deleted, and then there is nothing to do.
+    std::ignore = index.tombstone(row.revision);
   } else if (row.tombstone) {
     /// Bug #19179: the tombstone of `kv.key` at `row.revision.main` is left out.
     if (has_bug(Bug::MvccRestoreIgnoresLoneTombstone)) return;
@@ -24,6 +26,7 @@ void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& 
     // resumes would delete that too, and a watch from its revision would miss the deletion.
     index.restore_tombstone(row.revision);
   } else {
+    // Earlier puts may have been compacted, so we take the create revision and the version from the record.
     index.restore({kv.create_revision, 0}, row.revision, kv.version);
   }
 }
@@ -35,16 +38,17 @@ Result<std::int64_t> Store::rebuild_index(const Backend& backend, Restored& rest
   std::int64_t revision = 1;
   auto record = backend.seek(View::Read, backend::Bucket::Key, BucketKeyBytes({1, 0}));
   for (; record.valid(); record.next()) {
-    const Result<BucketKey> row = decode_bucket_key(record.key());
+    const Result<BucketKey> bucket_key = decode_bucket_key(record.key());
     const auto kv = mvccpb::decode<mvccpb::KeyValueView>(record.value());
-    if (!row || !kv) {
-      return fail(Errc::Corrupt, text("cannot read the record {} of the key bucket: {}",
-                                      hex(record.key()), (row ? kv.error() : row.error()).detail));
+    if (!bucket_key || !kv) {
+      return fail(Errc::Corrupt,
+                  text("cannot read the record {} of the key bucket: {}", hex(record.key()),
+                       (bucket_key ? kv.error() : bucket_key.error()).detail));
     }
-    revision = row->revision.main;
+    revision = bucket_key->revision.main;
     RestoredKey& entry = keys.find_or_add(kv->key);
-    entry.lease = row->tombstone ? LeaseId() : kv->lease;
-    add_row(entry.index, *row, *kv);
+    entry.lease = bucket_key->tombstone ? LeaseId() : kv->lease;
+    add_row(entry.index, *bucket_key, *kv);
   }
 
   std::vector<TreeIndex::Map::value_type> sorted;

@@ -1,4 +1,5 @@
 // Revision is the MVCC store's logical clock: `main` counts write transactions and `sub` the changes within one.
+// Where the code has a revision as a plain number, such as `at`, it means `main`: the state after all those changes.
 //
 // A revision is not a Raft index: an entry that changes no key, such as a refused request or a new leader's empty
 // entry, creates none. Revisions are not replicated either. Each member counts them itself, and all agree only because

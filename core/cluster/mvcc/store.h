@@ -4,10 +4,13 @@
 // has changed since they last looked. So the store overwrites nothing. It counts its write transactions, calls that
 // count the revision, and keeps every change as a record of its own. Even a delete adds a record, called a tombstone.
 //
+// We use etcd's words. A member is one server of the cluster. A range is a read of one key or of an interval of keys. A
+// watch sends a client every change from some revision on. A lease is a timer whose keys are deleted when it expires.
+//
 // RECORDS AND THE INDEX
 //
-// The records are on disk, in the backend, sorted by revision. That order answers "what has changed since revision 4?"
-// with one scan, which is what a watch needs. It cannot find a key, so an index in memory lists each key's revisions.
+// The records are on disk, sorted by revision. That order answers "what has changed since revision 4?" with one scan,
+// which is what a watch needs. It cannot find a key, so an index in memory lists each key's revisions.
 // An empty store is at revision 1. Here it is after four transactions, where 4.1 means change 1 of revision 4:
 //
 //   transaction          records, by revision        index, by key (t marks a tombstone)
@@ -24,6 +27,9 @@
 //   sees a       red   red   blue   blue
 //        b       -     one   one    -
 //        c       -     -     new    new
+//
+// A record is an mvccpb::KeyValue, and some names in the code call it a row. Record 4.0 has the key a, the value blue,
+// no lease, and three numbers: create_revision 2, mod_revision 4, and version 2, because it is the key's second put.
 //
 // WRITES
 //
@@ -43,33 +49,39 @@
 //   ---------------------+------------------------------------+----------------------->
 //                 compact_revision                     current_revision
 //
-// A crash loses the index and both ends of the window. A restart rebuilds them from the backend.
+// A crash loses the index and both ends of the window. A restart rebuilds them from the disk.
 //
 // WHAT IS ELSEWHERE
 //
-// The store takes no locks and never syncs the disk. Its callers in server/lanes do both, and pass in the backend. They
-// also check permissions, and tell watchers and leases of each change.
+// The disk is behind the backend, a file of sorted maps that are called buckets. The records are in the bucket `key`.
+// The writer sees what it puts there at once (View::Batch), and readers see it after end_tx (View::Read). It survives a
+// crash only after the backend's next commit, which has nothing to do with committing a Raft entry.
+//
+// The store takes no locks and never commits the backend. Its callers in server/lanes do both. They also check
+// permissions, and report each change to the watchers and to the lessor, which manages the leases. Those callers run in
+// Orrery's simulator, which can pause or crash a member between two calls. So long jobs are cut into several calls.
 //
 // READING ORDER
 //
 //   the index      revision.h, key_index.h and .cc, tree_index.h and .cc
 //   a read         store_range.cc
-//   a write        store_txn.cc, and then txn.h, store_txn_plan.cc and store_txn_steps.cc
+//   a write        store_txn.cc, txn.h, store_txn_plan.cc, store_txn_steps.cc
 //   a compaction   compaction.h, store_compact.cc
-//   a restart      store_restore.cc, restore_index.cc
+//   a restart      store_restore.cc, restore_index.h and .cc
 //
-// You can skip the rest: the checks and options of requests (request.h, range_options.h), the checksum that members
-// compare (kv_hash.h), the mistakes that etcd once made here (bugs.cc), and support/.
+// You can skip the rest: the details of requests (request.h, interval.h, range_options.h), the checksum that members
+// compare (kv_hash.h), etcd's old bugs and releases (bugs.cc, compat_switches.h), compaction_meta.h, and support/.
 //
-// Three marks in the code are for the debugger. A comment with three slashes says what the condition below it means,
-// and the debugger quotes it. by_rule(X, condition) is just the condition, and follows(X) is true, unless you switch
-// off the safety rule X to see what it prevents. has_bug(X) is false, unless you switch on that bug of etcd's.
+// Some marks in the code are for Orrery's visual debugger. It quotes the comments with three slashes, which say what a
+// condition means. by_rule(X, condition) is just the condition, and follows(X) is true, unless you switch off the
+// safety rule X to see what it prevents. has_bug(X) is false, unless you switch on that bug of etcd's. release_does(X)
+// tests a difference between etcd's releases. ORRERY_FIELDS lists a type's fields, so that they can be shown.
 //
 //   invariant: compact_revision <= current_revision.
 //   invariant: every revision in the index has a record in the `key` bucket.
 //   differs: etcd's store calls the lessor to attach keys to leases. Orrery's store returns each change (on restore,
 //            the keys that have leases), and its caller updates the lessor.
-//   in: the files named below
+//   in: the files named below, in the headings of the class
 //   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
 #pragma once
 
@@ -96,7 +108,7 @@ namespace orrery::mvcc {
 
 using backend::Backend;
 using backend::Records;  // the records as one reader sees them
-using backend::View;     // View::Batch includes the write in progress, and View::Read does not
+using backend::View;
 
 // Tells whether a lease exists, which the store cannot know by itself.
 using LeaseKnown = std::function<bool(LeaseId)>;
@@ -111,17 +123,19 @@ class Store {
   const TreeIndex& index() const { return index_; }
 
   // ---- Reads (store_range.cc)
-  // They fail with FutureRev or Compacted outside the window, and with Corrupt if a record is missing.
+  // `read` and `range` fail with FutureRev or Compacted outside the window. A damaged record is an error too.
 
   // Takes a snapshot for a reader. The caller ends it with Backend::end_read.
   ReadTxn open_read(Backend& backend) const;
-  // Serves a range or a read-only transaction from that snapshot.
+  // Serves a range or a read-only transaction from that snapshot. The snapshot has no copy of the index, so the caller
+  // must make a new compaction wait for it.
   // requires: the compaction revision has not moved since open_read
   Result<rpc::Response> read(const ReadTxn& txn, const rpc::Request& request) const;
-  // Reads one key or a range of keys. `now` is the revision that the reader takes for the current one.
+  // Reads keys at the revision in the request, or at `now` if it names none. `now` is the newest revision that this
+  // reader may see: its snapshot's, or a writer's own.
   Result<rpc::RangeResponse> range(Records records, const rpc::RangeRequest& request,
                                    std::int64_t now) const;
-  // The same for a caller that does not pause, and so needs no snapshot.
+  // The same on the store as it is, without a snapshot.
   Result<rpc::RangeResponse> range(const Backend& backend, const rpc::RangeRequest& request) const {
     return range(backend.records(View::Read), request, current_revision_);
   }
@@ -133,6 +147,8 @@ class Store {
                                                std::int64_t to) const;
 
   // ---- Writes (store_txn.cc)
+  // There are three layers. These first four functions change keys. `apply` serves a whole request, and does so by
+  // calling plan, begin, step and finish, which in turn call these four.
 
   WriteTxn begin_write() const { return {.begin_revision = current_revision_, .changes = {}}; }
   // Returns the new record.
@@ -155,7 +171,7 @@ class Store {
 
   // ---- The parts of apply, for a caller that pauses between them (store_txn_plan.cc, store_txn_steps.cc)
 
-  // Decides which operations the request runs, or returns the error that it would meet. It changes nothing.
+  // Decides which operations the request runs, or refuses the request. It changes nothing.
   Result<Plan> plan(const Backend& backend, const rpc::Request& request,
                     const LeaseKnown& lease_known) const;
   TxnCursor begin(Plan plan) const;
@@ -179,7 +195,7 @@ class Store {
   // Calls end_write, and builds the response.
   Finished finish(const TxnCursor& cursor);
 
-  // Plans and runs a transaction that has only ranges.
+  // All four parts in one call, for a transaction that has only ranges. `read` uses it.
   Result<rpc::TxnResponse> read_txn(Records records, const rpc::TxnRequest& request,
                                     std::int64_t now) const;
 

@@ -9,28 +9,10 @@
 
 namespace orrery::mvcc {
 
-// A whole compaction, without pauses. A member spreads the same calls over time, and commits the backend between them
-// (server/lanes/maintenance/compact_lane.h).
-Result<Store::Applied> Store::apply_compaction(Backend& backend,
-                                               const rpc::CompactionRequest& request) {
-  Result<CompactionJob> job = schedule_compaction(backend, request.revision);
-  backend.end_tx();
-  if (!job) return fail(job.error());
-  compact_index(*job);
-  for (bool done = false; !done;) {
-    done = compact_batch(backend, *job).done;
-    backend.end_tx();
-  }
-  rpc::CompactionResponse response;
-  response.header.revision = current_revision_;
-  return Applied{.response = response, .events = {}, .revision = current_revision_};
-}
-
 // ---- 1. Move the compaction revision
 
+// Nothing is deleted yet. Moving compact_revision_ is enough to make Store::range refuse all earlier revisions.
 Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t revision) {
-  // If the previous compaction is unfinished, as after a crash, it has deleted records that other members have hashed.
-  // Our checksum would differ from theirs, and raise a false alarm.
   const bool previous_is_complete = is_compaction_finished(backend);
   // Going back would admit reads and watches whose records are gone.
   /// Go on only if the requested revision is above that of the last compaction.
@@ -44,6 +26,8 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
   CompactionJob job;
   job.revision = revision;
   job.prev_revision = compact_revision_;
+  // An interrupted compaction has deleted records that the other members still include in their checksums. Ours would
+  // differ from theirs and raise a false alarm, so we do not keep it.
   job.stores_hash = previous_is_complete;
   /// Bug #15919: a resumed compaction at `revision` stores its hash as if it had seen every record.
   if (rules_.has_bug(Bug::StoreHashAfterInterruptedCompaction)) job.stores_hash = true;
@@ -87,11 +71,11 @@ CompactionBatch Store::compact_batch(Backend& backend, CompactionJob& job, std::
   check(limit > 0, "a batch has rows");
   std::vector<Bytes> garbage;  // we cannot erase records while we scan them
   const auto visit = [&](BytesView key, BytesView value) {
-    const Result<BucketKey> row = decode_bucket_key(key);
-    check(row.has_value(), "the bucket `key` holds revisions only");
-    if (!job.keep.contains(row->revision)) garbage.emplace_back(key);
-    job.hasher.write(*row, key, value);
-    job.next = {row->revision.main, row->revision.sub + 1};
+    const Result<BucketKey> bucket_key = decode_bucket_key(key);
+    check(bucket_key.has_value(), "the bucket `key` holds revisions only");
+    if (!job.keep.contains(bucket_key->revision)) garbage.emplace_back(key);
+    job.hasher.write(*bucket_key, key, value);
+    job.next = {bucket_key->revision.main, bucket_key->revision.sub + 1};
   };
   const BucketKeyBytes begin(job.next);
   const BucketKeyBytes end({job.revision + 1, 0});
@@ -107,6 +91,25 @@ CompactionBatch Store::compact_batch(Backend& backend, CompactionJob& job, std::
     if (job.stores_hash) store_hash(job.hasher.finish());
   }
   return {.done = done, .scanned = scanned, .deleted = garbage.size()};
+}
+
+// ---- All three stages
+
+// A whole compaction, without pauses. A member spreads the same calls over time, and commits the backend between them
+// (server/lanes/maintenance/compact_lane.h).
+Result<Store::Applied> Store::apply_compaction(Backend& backend,
+                                               const rpc::CompactionRequest& request) {
+  Result<CompactionJob> job = schedule_compaction(backend, request.revision);
+  backend.end_tx();
+  if (!job) return fail(job.error());
+  compact_index(*job);
+  for (bool done = false; !done;) {
+    done = compact_batch(backend, *job).done;
+    backend.end_tx();
+  }
+  rpc::CompactionResponse response;
+  response.header.revision = current_revision_;
+  return Applied{.response = response, .events = {}, .revision = current_revision_};
 }
 
 }  // namespace orrery::mvcc

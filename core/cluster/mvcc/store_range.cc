@@ -20,8 +20,8 @@ using mvccpb::KeyValue;
 
 // ---- Reading keys
 
-// We must take the revision and the records at the same moment, for which etcd has a mutex, revMu. A write that ended
-// between the two could leave the reader with a revision whose records it cannot see.
+// A reader's snapshot is a revision and a frozen view of the records. We must take both at the same moment, or a write
+// that ended in between could leave the reader with a revision whose records it cannot see. etcd has a mutex for this.
 ReadTxn Store::open_read(Backend& backend) const {
   return {.revision = current_revision_, .tx = backend.begin_read()};
 }
@@ -60,6 +60,7 @@ Result<rpc::RangeResponse> Store::range(Records records, const rpc::RangeRequest
     if (!kv) return fail(kv.error());
     response.kvs.push_back(*std::move(kv));
   }
+  // What remains are the request's options: filters, sort order, limit and keys_only.
   shape(request, response);
   if (rules_.release_does(Change::KeysOnlyFromIndex)) omit_leases_if_keys_only(request, response);
   return response;
@@ -109,12 +110,13 @@ Result<std::vector<Event>> Store::events_in(const Backend& backend, std::int64_t
   for (; record.valid(); record.next()) {
     const BytesView key = record.key();
     if (key >= end.view()) break;
-    const Result<BucketKey> row = decode_bucket_key(key);
-    if (!row) return fail(row.error());
+    const Result<BucketKey> bucket_key = decode_bucket_key(key);
+    if (!bucket_key) return fail(bucket_key.error());
     Result<KeyValue> kv = mvccpb::decode<KeyValue>(record.value());
     if (!kv) return fail(kv.error());
-    if (row->tombstone) kv->mod_revision = row->revision.main;  // its record has only the key
-    const EventType type = row->tombstone ? EventType::Delete : EventType::Put;
+    // A tombstone's record has only the key, but a watcher must learn when it was deleted.
+    if (bucket_key->tombstone) kv->mod_revision = bucket_key->revision.main;
+    const EventType type = bucket_key->tombstone ? EventType::Delete : EventType::Put;
     events.push_back({.type = type, .kv = *std::move(kv), .prev_kv = {}});
   }
   return events;

@@ -1,5 +1,6 @@
 // A restart. All that is left is the backend: the records, and the two notes of compaction.h. From those we rebuild the
-// index and both ends of the window. A member that installs a snapshot does the same with the leader's backend.
+// index and both ends of the window. A member that gets Raft's InstallSnapshot does the same with the
+// leader's backend.
 //   from: etcd server/storage/mvcc/kvstore.go (restore)
 #include "mvcc/store.h"
 
@@ -17,6 +18,7 @@ Result<Store::Restored> Store::restore(Backend& backend) {
   if (!finished_note) return fail(finished_note.error());
   const auto scheduled_note = read_meta_revision(backend, kScheduledCompactRev);
   if (!scheduled_note) return fail(scheduled_note.error());
+  // Before the first compaction there are no notes. The window then starts at -1, and 0 means that none is scheduled.
   const std::int64_t finished = finished_note->value_or(-1);
   const std::int64_t scheduled = scheduled_note->value_or(0);
 
@@ -26,7 +28,8 @@ Result<Store::Restored> Store::restore(Backend& backend) {
 
   compact_revision_ = finished;
   // The last record alone is not enough, because old releases compacted it away if it was a tombstone. The revision
-  // would then fall, and this member would hand out revisions that the others have already used.
+  // would then fall, and this member would hand out revisions that the others have already used. But nobody can
+  // compact a future revision, so each note proves that the store had come that far.
   current_revision_ = std::max({*last_record, finished, scheduled});
   /// Bug #17780: the revision counts `*last_record` and a finished compaction, but not one that is only `scheduled`.
   if (rules_.has_bug(Bug::RestoreIgnoresScheduledCompact)) {

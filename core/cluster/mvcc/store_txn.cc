@@ -1,5 +1,8 @@
 // Writes. At bottom there are only two, put and delete_key. Each adds a record to the backend and a revision to the
 // index, and end_write makes all changes since begin_write visible at once. A client's request is built from those.
+//
+// A WriteTxn is the list of changes so far. If it began at revision 5, next_change() gives 6.0, then 6.1, and so on.
+// Its revision() is 5 while the list is empty, and 6 after that.
 //   from: etcd server/storage/mvcc/kvstore_txn.go (put, deleteRange, End)
 #include <utility>
 
@@ -29,26 +32,27 @@ KeyValue Store::put(Backend& backend, WriteTxn& txn, const Blob& key, const Blob
                     LeaseId lease) {
   const Revision revision = txn.next_change();
   const std::optional<KeyIndex::Found> before = index_.latest(key);
-  const KeyValue row{.key = key,
-                     .create_revision = before ? before->created.main : revision.main,
-                     .mod_revision = revision.main,
-                     .version = before ? before->version + 1 : 1,
-                     .value = value,
-                     .lease = lease};
-  write_row(backend, row, revision, /*tombstone=*/false);
+  const KeyValue record{.key = key,
+                        .create_revision = before ? before->created.main : revision.main,
+                        .mod_revision = revision.main,
+                        .version = before ? before->version + 1 : 1,
+                        .value = value,
+                        .lease = lease};
+  write_row(backend, record, revision, /*tombstone=*/false);
   index_.put(key, revision);
-  txn.changes.push_back(row);
-  return row;
+  txn.changes.push_back(record);
+  return record;
 }
 
 bool Store::delete_key(Backend& backend, WriteTxn& txn, const Blob& key) {
   const Revision revision = txn.next_change();
   if (!index_.tombstone(key, revision)) return false;
-  KeyValue row;
-  row.key = key;
-  write_row(backend, row, revision, /*tombstone=*/true);
-  row.mod_revision = revision.main;  // watchers need it, but etcd does not store it in a tombstone
-  txn.changes.push_back(std::move(row));
+  KeyValue record;
+  record.key = key;
+  write_row(backend, record, revision, /*tombstone=*/true);
+  record.mod_revision =
+      revision.main;  // watchers need it, but etcd does not store it in a tombstone
+  txn.changes.push_back(std::move(record));
   return true;
 }
 
@@ -78,7 +82,7 @@ std::vector<Event> events_of(const WriteTxn& txn) {
 // everything first, and then only carries out its plan:
 //
 //   plan     evaluate the compares, and list the operations that they choose
-//            if any of those would fail, return its error
+//            check each against the store as it is now, and refuse the request if one would fail
 //   begin    begin_write
 //   step     for each operation of the plan:
 //              a put      put

@@ -17,8 +17,8 @@ using mvccpb::KeyValue;
 
 // ---- One compare on one record
 //
-// A compare such as "version(k) > 2" has a target (the version), a result (greater) and an operand (2). As in etcd, an
-// unknown target counts as equal, and an unknown result as true.
+// A compare such as "version(k) > 2" has a target (the version), a result (greater) and an operand (2). A client can
+// send numbers that are in neither enum. The last line of each function treats those as etcd does.
 
 std::strong_ordering order_of(const KeyValue& kv, const rpc::Compare& compare) {
   switch (compare.target) {
@@ -85,6 +85,7 @@ class Planner {
     return {};
   }
 
+  // An operation that the client left empty is a monostate. It is refused with KeyNotFound, as in etcd.
   Result<void> add_op(const rpc::RequestOp& op) {
     return visit(Overloaded{
                      [&](const rpc::TxnRequest& nested) { return add_txn(nested); },
@@ -110,7 +111,7 @@ class Planner {
     }
     for (const TreeIndex::Hit& hit : found.hits) {
       const Result<KeyValue> kv = read_row(records_, hit.modified);
-      if (!kv) return false;
+      if (!kv) return false;  // a record that cannot be read fails the compare
       /// Go on only if the compare is true for the key's current record. It was written at `kv->mod_revision`, and
       /// the operand is `compare.number`.
       if (!holds(compare, *kv)) return false;
@@ -146,6 +147,7 @@ class Planner {
     return valid ? check_ignored(put) : valid;
   }
 
+  // The same two checks as in check_put, but some releases make them in the other order within a transaction.
   Result<void> check_put_in_txn(const rpc::PutRequest& put) const {
     const Rules& rules = store_.rules();
     if (rules.release_does(Change::TxnChecksLeaseFirst)) return check_put(put);
@@ -169,7 +171,8 @@ class Planner {
     return {};
   }
 
-  // Store::range checks this too, but by then the transaction may have changed keys.
+  // Store::range checks this too, but that is too late: the transaction may have made changes that it cannot undo.
+  // `is_current` means that the request names no revision and reads the newest, which is always in the window.
   Result<void> check_range(std::int64_t asked, bool is_current) const {
     /// Go on only if the store has reached the requested revision.
     if (!is_current && asked > now_) return fail(Errc::FutureRev);

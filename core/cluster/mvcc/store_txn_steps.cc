@@ -1,4 +1,4 @@
-// Carries out a plan, one change at a time, and builds its response. txn.h has an example.
+// Carries out a plan, one step at a time, and builds its response. txn.h has an example.
 //   from: etcd server/etcdserver/txn/txn.go (executeTxn, put, deleteRange)
 #include <utility>
 
@@ -78,7 +78,8 @@ Result<Store::Step> Store::step_put(Backend& backend, TxnCursor& cursor,
     const auto found = find(backend, View::Batch, op.key, cursor.txn.revision());
     if (!found) return fail(found.error());
     const std::optional<KeyValue>& before = *found;
-    // The plan saw the key, but this very transaction may have deleted it since. etcd panics then.
+    // This is the one mistake that the plan misses: it saw the key, but this very transaction has deleted it since.
+    // Most such requests are refused before they reach the store (request.h). On the others, etcd panics.
     if (must_exist && !before) return fail(Errc::KeyNotFound);
     if (op.ignore_value) value = before->value;
     if (op.ignore_lease) lease = before->lease;

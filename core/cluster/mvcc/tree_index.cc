@@ -71,7 +71,8 @@ std::int64_t TreeIndex::count(const KeyInterval& interval, std::int64_t at) cons
 
 // ---- All keys
 
-// We edit only the keys that may have something to drop, so that copies of the store can go on sharing the others.
+// The first pass only reads. The second edits just the keys that may have something to drop, because an edited key can
+// no longer be shared with the simulator's earlier copies of the store.
 KeepSet TreeIndex::compact(std::int64_t at) {
   std::vector<Revision> kept;
   std::vector<std::size_t> to_compact;  // positions in the map

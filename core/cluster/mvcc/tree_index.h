@@ -50,13 +50,15 @@ class TreeIndex {
   std::optional<KeyIndex::Found> latest(BytesView key) const;
   std::optional<KeyIndex::Found> find(BytesView key, std::int64_t at) const;
 
-  // Returns the keys of the interval that existed at revision `at`. A limit of 0 means no limit.
+  // Returns the keys of the interval that existed at revision `at`. A limit of 0 means no limit. An interval is one
+  // key, the keys in [key, end), or all keys from one on.
   Hits range(const KeyInterval& interval, std::int64_t at, std::int64_t limit) const;
   std::int64_t count(const KeyInterval& interval, std::int64_t at) const;
 
-  // Compacts every key, and returns their survivors: the revisions up to `at` whose records must stay.
+  // Compacts every key, and returns their survivors: the set of revisions up to `at` whose records must stay.
   KeepSet compact(std::int64_t at);
-  // Returns the revisions that a read of all keys at `at` would fetch. The store's checksum needs them.
+  // Returns the revisions that a read of all keys at `at` would fetch. Unlike the survivors, they include no
+  // tombstone. Only the checksum needs them.
   KeepSet keep(std::int64_t at) const;
 
   // Returns null if the key has no history.

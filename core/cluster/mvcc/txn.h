@@ -1,7 +1,7 @@
 // The state of a transaction that is under way. store_txn.cc has the algorithm.
 //
 // In etcd a request is applied by one call, whose progress is in its local variables. Orrery can stop a member between
-// any two changes, so it keeps those variables in a struct, the TxnCursor, and makes one change per step.
+// any two changes, so it keeps those variables in a struct, the TxnCursor, and makes at most one change per step.
 //
 // Example: the store is at revision 5, where a, b1 and b2 exist. A client sends
 //
@@ -63,6 +63,7 @@ struct WriteTxn {
   friend bool operator==(const WriteTxn&, const WriteTxn&) = default;
 };
 
+// A put always has a create revision, since revisions start above 0.
 inline bool is_tombstone(const mvccpb::KeyValue& change) {
   return change.create_revision == 0;
 }
@@ -83,7 +84,7 @@ struct EnterTxn {
 
 struct LeaveTxn {
   template <class F>
-  void fields(F&&) const {}
+  void fields(F&&) const {}  // ORRERY_FIELDS for a type that has none
   friend bool operator==(const LeaveTxn&, const LeaveTxn&) = default;
 };
 

@@ -1,8 +1,9 @@
 // A node of the interval tree (interval_tree.h), and how a query is compared with it.
 //
-// It differs from a textbook's node in one way. The simulator saves a member's state by copying it, so a copy of a tree
-// shares all its nodes with the original. A change then copies only the nodes that it touches: see edit(). A shared
-// node has several parents, which is why there are no parent pointers.
+// Unlike a textbook's nodes, these can be shared. Orrery's simulator saves a member's state by copying it, so a copy of
+// a tree shares all its nodes with the original. A change then copies only the nodes that it touches: see edit(). A
+// shared node has several parents, which is why there are no parent pointers. The search needs neither a node's size
+// nor its digest, a hash by which the simulator compares states.
 //   invariant: between changes, max and size describe the node's subtree.
 #pragma once
 
@@ -102,6 +103,8 @@ struct RangeQuery {
   template <class Node>
   RangeNode compare(const Node& node) const {
     __builtin_prefetch(node.right.get());  // it can load while the search is busy on the left
+    // A query for a range excludes its end, so a node that begins right there is too late. A query for one key
+    // includes its end, which is the key, and the first comparison sees to that.
     return {.begins_later = begin < node.begin && end <= node.begin,
             .has_ended = begin >= node.end,
             .all_have_ended = begin >= node.max};

@@ -64,6 +64,10 @@ class IntervalTree {
 
   // Visits the ranges of a subtree that match the query, in ascending order, and reports each node that it enters to
   // `looked`. Returns false if the visitor has seen enough.
+  //
+  // At each node, `turn` says where matches can be: nowhere if the max rules the subtree out, only on the left if the
+  // node begins too late, and otherwise on both sides, and here too unless the node's own range has ended.
+  // visit_entry just calls the visitor, and returns whether it wants more.
   template <class Visit, class Looked>
   static bool search(const Node* node, const RangeQuery& query, Visit& visit, Looked& looked) {
     if (node == nullptr) return true;

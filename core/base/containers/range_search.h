@@ -11,8 +11,8 @@ namespace orrery {
 
 // ---- The search's decision
 
-// What three comparisons tell the search about a node. If the query is a range instead of a key, "after the key" means
-// after all of that range, and "before the key" before all of it.
+// Not a node itself, but what the search learns by comparing one with its key. If the query is a range instead, "begins
+// after the key" means after every key of that range, and "ends at or before the key" refers to its first key.
 struct RangeNode {
   bool begins_later = false;    // its range begins after the key
   bool has_ended = false;       // its range ends at or before the key

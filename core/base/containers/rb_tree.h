@@ -30,7 +30,7 @@ namespace orrery {
 
 inline constexpr std::size_t kMaxRbHeight = 96;  // enough for 2^48 nodes
 
-// After each step, the observer is called with the step and the highest node that it touched.
+// After each step, the observer is called with the step and the highest node that it touched. You can skip this list.
 enum class RbStep : std::uint8_t {
   Descend,       // past the node; an insertion also raises its max
   Link,          // the new leaf
@@ -53,6 +53,7 @@ struct RbUnobserved {
 
 // One change to a tree. The constructor walks down to a range's place, and then insert() or erase() may be called once.
 // Nodes have no parent pointers (interval_node.h), so we remember the links that we followed, and climb back by those.
+// They are path_[0], the root's, to path_[depth_], which here() returns. node_at(d) is the node that link d leads to.
 template <class Node, class Observe = RbUnobserved>
 class RbEdit {
   using Link = typename Node::Link;
@@ -97,7 +98,7 @@ class RbEdit {
     const Endpoint erased_end = node.end;
 
     // A node with two children cannot simply be cut out. It takes over the entry of its successor, the leftmost node on
-    // its right, and that node goes instead. It has no left child.
+    // its right. The successor has no left child, so we can cut that one out instead.
     if (node.left && node.right) {
       go_down(RbSide::Right);
       while (Node::edit(here()).left) go_down(RbSide::Left);
@@ -197,6 +198,7 @@ class RbEdit {
   void erase_fixup() {
     while (depth_ > 0) {
       const RbSide side = side_at(depth_);
+      // Case 1: the sibling is red. make_sibling_black, below, turns this into one of the other cases.
       if (Node::is_red(child(*path_[depth_ - 1], opposite(side)))) make_sibling_black(side);
       Link& parent = *path_[depth_ - 1];
       Link& sibling = child(parent, opposite(side));
@@ -219,6 +221,11 @@ class RbEdit {
       }
 
       // Case 3: only the near nephew is red. It rises to become the sibling, with a red far child, which is case 4.
+      //
+      //         p                    p
+      //      x    [s]      ->     x    [n]
+      //         (n) [f]                   (s)
+      //                                      [f]
       if (!Node::is_red(child(sibling, opposite(side)))) {
         Node::edit(child(sibling, side)).red = false;
         sibling->red = true;

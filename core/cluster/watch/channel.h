@@ -1,4 +1,4 @@
-// A channel carries batches of events from the store to a stream, which sends them to the client at the client's pace.
+// A channel carries batches of events from the WatchStore to a stream, which sends them on at the client's pace.
 //   from: etcd server/storage/mvcc/watcher.go (WatchResponse), watchable_store.go (chanBufLen)
 #pragma once
 
@@ -14,15 +14,15 @@
 
 namespace orrery::watch {
 
-// Read it like a pointer, and change it through edit(). Watchers that get the same events share one list.
+// A list of events that several watchers can share. Read it like a pointer. edit() makes a private copy to change.
 using Events = CopyOnWrite<std::vector<Event>>;
 
-// One message from the store to a watcher: some events, or a compaction error, or neither. The last is a progress
+// One message for a watcher's client: some events, or a compaction error, or neither. The last is a progress
 // notification, which says "you have every event up to this revision".
 struct WatchBatch {
   WatchId watch_id = 0;  // kInvalidWatchId in a progress notification for the whole stream
   Events events{};
-  std::int64_t revision = 0;          // the store's, when the events were read
+  std::int64_t revision = 0;          // how far the history was read; 0 in a compaction error
   std::int64_t compact_revision = 0;  // in a compaction error, the oldest revision that is left
 
   ORRERY_FIELDS(watch_id, events, revision, compact_revision);

@@ -63,7 +63,7 @@ class WatcherGroup {
   friend bool operator==(const WatcherGroup&, const WatcherGroup&) = default;
 
  private:
-  // The hashes in saved runs count this struct as a level.
+  // Just the tree. Without this wrapper the state's digest would change, and users' saved runs record that digest.
   struct RangeIndex {
     IntervalTree<WatcherKeySet> tree;
 

@@ -1,5 +1,6 @@
 // A watcher's life, in order: it is created, notified of writes, caught up when it is behind, and retried when its
 // channel is full. After that come progress notifications, canceling, and the rare cases.
+// The helpers at the very end do the bookkeeping: move() changes a watcher's place, and its group to match.
 #include "watch/store.h"
 
 #include <algorithm>
@@ -28,6 +29,7 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
                   .no_put = std::ranges::count(request.filters, rpc::WatchFilter::NoPut) > 0,
                   .no_delete = std::ranges::count(request.filters, rpc::WatchFilter::NoDelete) > 0};
 
+  // A stream that is closed takes no new watchers. It gets the same error as an empty range, but has nobody to read it.
   WatchStream* its_stream = streams_.edit(stream);
   /// True if the watched key range is not empty.
   const bool has_keys = watcher.covers(watcher.key);
@@ -112,6 +114,7 @@ Sent WatchStore::notify_one(NotifyPlan& plan) {
 
 // Returns a send for each watcher of the group that needs some of the events, in order (etcd's newWatcherBatch).
 // A send has a limited number of revisions, but never part of one, because a client must see a transaction whole.
+// EventsByWatcher only sorts the pairs by watcher, cuts each list at that limit, and notes the cut in more_revision.
 std::vector<PendingSend> WatchStore::unseen_events(const WatcherGroup& group,
                                                    const std::vector<Event>& events) {
   EventsByWatcher unseen(events);
@@ -157,11 +160,12 @@ SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Event
 //
 //   lock the watch mutex
 //   choose up to 512 unsynced watchers                                       choose_unsynced
-//   scan the history from their lowest min_revision up to now
+//   set aside those whose history is compacted
+//   scan the history from the others' lowest min_revision up to now
 //   share its events out among them                                          give_events
-//   for each of them:                                                        send_one
-//     if its history is compacted, send the error
-//     else put its events in its channel, or else make it a victim
+//   send the error to each that was set aside                                send_one
+//   for each of the others:                                                  send_one
+//     put its events in its channel, or else make it a victim
 //     if it is owed nothing now, make it synced
 //   unlock the watch mutex
 //
@@ -212,7 +216,7 @@ Sent WatchStore::send_one(SyncRound& round) {
   if (watcher == nullptr || watcher->place != Place::Unsynced) return {next.who, SendKind::Gone};
   watcher->restore = false;
 
-  // The scan has covered everything up to the round's revision, so the bookmark moves past that.
+  // The scan has covered everything up to the round's revision, so as a rule the bookmark moves past that.
   raise_min_revision(*watcher, round.current_revision);
   /// Go on only if the history holds events for the watcher.
   if (next.events->empty()) {
@@ -258,7 +262,8 @@ void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revis
 // The retries need no mutex, because no other loop can find a watcher that has been taken. So writes go on meanwhile.
 //   from: etcd server/storage/mvcc/watchable_store.go (moveVictims)
 
-// The first victim of a write or a round opens a batch, and the others join it.
+// The first victim of a write or a round opens a batch, and the others join it. `has_victims` is that write's or
+// round's record of whether it has opened one.
 void WatchStore::make_victim(WatcherKey who, Watcher& watcher, VictimEntry entry,
                              bool& has_victims) {
   move(who, watcher, Place::Victim);
@@ -310,6 +315,7 @@ void WatchStore::settle(VictimRound& round, std::int64_t current_revision) {
   check(round.has_settle(), "a batch of victims is retried before it is settled");
   for (const auto& [who, entry] : round.delivered) {
     Watcher& watcher = *watchers_.edit(who);
+    // After a partial batch it resumes at the cut. As in etcd, this repeats what send_one has set.
     if (entry.more_revision != 0) watcher.min_revision = entry.more_revision;
     // Writes have been skipping this watcher, and it would lose their events by going straight back to synced. We
     // cannot tell whether any of them touched its keys, so a round has to look.
@@ -396,7 +402,7 @@ bool WatchStore::close_stream(StreamId stream) {
 // ---- Rare cases: a snapshot, compacted history, and a crowd of unsynced watchers
 
 // A snapshot brings writes that this member never applied, and so never told anyone of. They are in its history, so the
-// synced watchers become unsynced and read them there.
+// synced watchers become unsynced and read them there. Victims can stay: settle will find that they are behind.
 void WatchStore::restore() {
   synced_ = WatcherGroup();
   const WatcherMap before = watchers_;

@@ -3,13 +3,15 @@
 // Three loops send events: one at the end of each write, one for the unsynced watchers, and one for the victims. A
 // watcher's place assigns it to exactly one of them, which keeps its events in order. In etcd each loop is a single
 // function. Here a client must be able to read, or the member to crash, between any two sends. So each loop is cut into
-// phases, and keeps its local variables in a struct. A phase is atomic, and anything else may happen between two
+// phases, and keeps its local variables in a struct. A phase is atomic, and the rest of the member may run between two
 // phases. store.cc gives each loop whole, as pseudocode, before its parts. You may want to read that first.
 //
 // The watch mutex (server/locks.h) makes it safe for a watcher to become synced. Suppose that a write ended after a
 // round had read the history, but before the round had moved the watcher. The write would be too late for the round,
 // and would not find the watcher synced either, so nobody would ever send its events. Under the mutex, each write comes
-// either wholly before a round, or wholly after it. The store's callers do the locking.
+// either wholly before a round, or wholly after it. WatchStore's callers do the locking.
+//
+// "The store's revision" is always that of the key-value store. WatchStore has none, so its callers pass that in.
 //
 //   invariant: every watcher is in exactly one place, and the groups and victim batches agree with it. An unsynced
 //            watcher has min_revision <= the store's revision, unless a snapshot made it unsynced. Every watcher's
@@ -57,9 +59,9 @@ enum class SendKind : std::uint8_t {
   AllFiltered,     // the client wanted none of them, which counts as delivered
   NothingToSend,   // the history had no events for the watcher
   ChannelFull,     // it became a victim, or remains one
-  NoticeSent,      // the compaction error is in the channel
-  NoticeDeferred,  // the compaction error did not fit
-  Gone,            // it has been canceled or moved since the send was planned
+  NoticeSent,      // a notice, which is the compaction error, is in the channel
+  NoticeDeferred,  // the notice did not fit
+  Gone,            // it was canceled or moved meanwhile, which the mutex normally prevents
 };
 std::string_view to_text(SendKind kind);
 
@@ -78,7 +80,7 @@ struct Sent {
 struct NotifyPlan {
   std::int64_t revision = 0;
   Sequence<PendingSend> sends{};
-  bool has_victims = false;  // one of its sends has found a channel full
+  bool has_victims = false;  // it has opened a VictimBatch, which its next victim will join
 
   bool done() const { return sends.empty(); }
 
@@ -94,10 +96,10 @@ struct SyncRound {
   std::int64_t compact_revision = 0;     // the oldest in the history, or -1 if all are there
   std::int64_t min_revision = kNothing;  // the lowest of the chosen watchers'; the scan begins here
   WatcherGroup group{};                  // all watchers of the round, by the keys that they watch
-  Sequence<WatcherKey> notices{};        // those that get a notice, which is the compaction error
+  Sequence<WatcherKey> notices{};        // those whose history is compacted
   Sequence<WatcherKey> chosen{};         // the others, before the scan
   Sequence<PendingSend> sends{};         // the others, after the scan
-  bool has_victims = false;              // one of its sends has found a channel full
+  bool has_victims = false;              // as in NotifyPlan
 
   bool wants_scan() const { return min_revision <= current_revision; }
   bool done() const { return notices.empty() && chosen.empty() && sends.empty(); }
@@ -116,7 +118,7 @@ struct VictimEntry {
   friend bool operator==(const VictimEntry&, const VictimEntry&) = default;
 };
 
-// The victims of one write or one round.
+// The victims of one write or one round. Unlike a WatchBatch, this is a batch of watchers.
 using VictimBatch = OrderedMap<WatcherKey, VictimEntry>;
 
 // One round of retries, batch by batch. A victim goes from `later` to `to_try`, and on to `delivered` or `failed`.
@@ -194,7 +196,8 @@ class WatchStore {
   void settle(VictimRound& round, std::int64_t current_revision);
   void put_back(VictimRound& round);
 
-  // Progress notifications, for one watcher or a whole stream. They return false if the notification would not be true.
+  // Progress notifications, for one watcher or a whole stream. They return false if there is no watcher to tell, or if
+  // the notification would not be true. A full channel drops it, and they return true all the same.
   bool progress(WatcherKey who, std::int64_t current_revision);
   bool progress_all(StreamId stream, std::int64_t current_revision);
 
@@ -202,7 +205,7 @@ class WatchStore {
   Canceled cancel(WatcherKey who);
   bool close_stream(StreamId stream);
 
-  // Call this after installing a snapshot.
+  // Call this after installing a snapshot. Hold the mutex.
   void restore();
 
   const Watcher* find(WatcherKey who) const { return watchers_.find(who); }
@@ -250,7 +253,7 @@ class WatchStore {
   OrderedMap<StreamId, WatchStream> streams_{};
   WatcherMap watchers_{};    // every watcher, in a sorted map by WatcherKey
   WatcherGroup synced_{};    // the synced ones, by the keys that they watch (group.h)
-  WatcherGroup unsynced_{};  // the unsynced ones, likewise
+  WatcherGroup unsynced_{};  // the unsynced ones, likewise, so that a round can just copy it
   WatcherSet turns_{};       // the unsynced ones again, in the order in which they take turns
   Sequence<VictimBatch> victims_{};  // oldest first
   WatcherKey sync_cursor_{};         // the last watcher to have had a turn

@@ -14,6 +14,7 @@
 
 namespace orrery::watch {
 
+// Returns a response that has only its header and the watch's ID.
 rpc::WatchResponse response_for(WatchId id, const StreamContext& context) {
   rpc::WatchResponse response;
   response.header = context.header;
@@ -34,6 +35,7 @@ static bool has_valid_start(const WatchStore& store, const rpc::WatchCreateReque
 static Result<WatchId> create_watcher(StreamId stream, WatchStore& store,
                                       rpc::WatchCreateRequest request,
                                       const StreamContext& context) {
+  // A negative revision lies before all history, so it gets the same error as a compacted one.
   if (!has_valid_start(store, request))
     return fail(Errc::Compacted, std::string(wire_text(Errc::Compacted)));
   /// Go on only if the user may read the watched range.

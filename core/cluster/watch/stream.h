@@ -4,11 +4,12 @@
 //                     |                             +--> send loop --> outbox --> responses
 //                     +--> store --> event channel -+
 //
-// As in the store, they are cut into atomic steps, which server/lanes/watch/stream_lanes.cc calls. Whole, they read:
+// Everything that the client gets is a response. One that says "created" or "canceled" to a request is an answer.
+// As in the store, the loops are cut into atomic steps (server/lanes/watch/stream_lanes.cc). Whole, they read:
 //
 //   the receive loop, forever:
 //     read a request, and create or cancel a watcher, or ask for progress    on_request
-//     if that has an answer, wait for room in the control channel            push_control
+//     keep any answer in `unsent` until the control channel has room         push_control
 //
 //   the send loop, forever:
 //     wait for any one of these:
@@ -95,6 +96,7 @@ bool push_control(Stream& stream);
 
 // ---- The send loop. take_event and take_control return false if their channel is empty.
 
+// The second half of take_event, which is below.
 void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
                   const StreamContext& context);
 
@@ -103,7 +105,8 @@ template <class Read>
 bool take_event(Stream& stream, WatchStore& store, const StreamContext& context, Read&& read) {
   std::optional<WatchBatch> batch = store.receive(stream.id);
   if (!batch) return false;
-  // Events do not carry the previous value, so a watch that wants it costs a read of the history for each one.
+  // Events do not carry the previous value, so a watch that wants it costs a read of the history for each one. A key
+  // that was created at the event's own revision has none.
   const WatchOptions* options = stream.options.find(batch->watch_id);
   if (options != nullptr && options->prev_kv) {
     for (Event& event : batch->events.edit()) {
@@ -119,6 +122,8 @@ bool take_event(Stream& stream, WatchStore& store, const StreamContext& context,
 bool take_control(Stream& stream);
 void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context);
 rpc::WatchResponse take_response(Stream& stream);
+
+// ---- Helpers, which stream.cc explains
 
 rpc::WatchResponse response_for(WatchId id, const StreamContext& context);
 Nanos progress_interval(Nanos base, std::uint64_t random);

@@ -1,8 +1,9 @@
 // Watches: how a client hears of every change to some keys. Start reading here.
 //
-// Each write advances the store's revision by one, and leaves an event for each key that it put or deleted. A client
-// that watches a key or a range is promised every event there from a start revision on, once and in order, or else an
-// error. It has to trust us: the revisions of other keys lie between its events anyway, so it could not see a gap.
+// The key-value store counts its writes, and the count is its revision. A write leaves an event for each key that it
+// put or deleted, with the write's revision as its mod_revision. A client that watches a key or a range is promised
+// every event there from a start revision on, once and in order, or else an error. It cannot check this: if it gets 4
+// and then 7, it must assume that 5 and 6 changed other keys.
 //
 // A client's watches share one connection, its stream. The member keeps a watcher for each watch, and for each stream a
 // channel: a queue of limited size, in which batches of events wait to be sent. When a client reads slowly, its channel
@@ -15,7 +16,8 @@
 // - Victim: its channel was full. Writes skip it too, and another loop retries the one batch that did not fit.
 //
 // The history does not last forever: a compaction discards its oldest part. An unsynced watcher that still needed that
-// part gets the error that the promise allows for, and its client has to read the keys afresh.
+// part gets the error that the promise allows for, and its client has to read the keys afresh. And the history can
+// grow without a write, when the member installs a Raft snapshot. That leaves every synced watcher behind.
 //
 //                          a watch of the past                              any other watch
 //                                   |                                              |
@@ -24,18 +26,19 @@
 //   | Compacted | <---------- | Unsynced |                                     | Synced |
 //   +-----------+             +----------+ <---- a snapshot is installed ----- +--------+
 //                                |    ^                                          ^    |
-//                                |    +-- it missed a write --+-- it did not ----+    |
+//                                |    +-- it missed a write --+- it missed none -+    |
 //                                |                            | its retry succeeds    |
 //                                |                       +--------+                   |
 //                                +---- channel full ---> | Victim | <-- channel full -+
 //                                                        +--------+
 //
 // Example: a has been put at revisions 2 and 3, and a client watches it from revision 2. Its channel has one slot.
+// "Put 4" is the put of a at revision 4.
 //
 //                                                place      min_revision  the batch in the channel
 //   the watch is created                         unsynced   2             none
 //   a catch-up round                             synced     4             2, 3
-//   put 4 finds the channel full, and is kept    victim     5             2, 3
+//   put 4 does not fit, and is kept for a retry  victim     5             2, 3
 //   put 5 skips the victim                       victim     5             2, 3
 //   the client reads, and the victim is retried  unsynced   5             4
 //   the client reads, and a round catches up     synced     6             5
@@ -52,10 +55,13 @@
 // key, and stream.h talks to the client. server/lanes/watch runs the loops. You can skip support/, which has containers
 // that are tuned for speed, and code for the debugger.
 //
-// Three marks in the code are for the debugger. A comment with three slashes says in words what the next condition
-// tests. follows(rule) is true, and by_rule(rule, condition) is just the condition, unless you switch that safety rule
-// off to see what it prevents. has_bug(bug) is false, unless you switch on a mistake that etcd once shipped, so you can
-// skip those lines. bugs.cc tells their stories.
+// This code runs in a simulator, under a debugger that explains each step. That leaves four marks in it:
+// - A comment with three slashes is the debugger's wording of the next condition. "Go on only if" says what it takes to
+//   get past an early exit.
+// - follows(rule) is true, and by_rule(rule, condition) is just the condition, unless you switch that safety rule off.
+// - has_bug(bug) is false, unless you switch on a mistake that etcd once shipped (bugs.cc). You can skip those lines.
+// - ORRERY_FIELDS lists a struct's fields, so that the state can be shown and hashed. Such a hash is called a digest.
+// As for types, read Blob as a string of bytes, Sequence as a deque, and a map to Present as a set.
 //
 //   from: etcd server/storage/mvcc/watchable_store.go (watcher), watcher.go (WatchID, FilterFunc)
 //   in: support/to_text.cc
@@ -82,8 +88,8 @@ using WatchId = std::int64_t;                 // a watch's number within its str
 inline constexpr WatchId kAutoWatchId = 0;      // in a request: the server is to choose the number
 inline constexpr WatchId kInvalidWatchId = -1;  // in a response: it is about no watch in particular
 
-// Identifies a watcher among all of the member's. Watchers are served in this order. To keep it apart from the keys
-// that are watched, the code calls such a value `who`.
+// Identifies a watcher among all of the member's. Watchers are served by stream, and then by ID. The code calls such a
+// value `who`, to keep it apart from the keys that are watched.
 struct WatcherKey {
   StreamId stream{};
   WatchId id = 0;
@@ -106,8 +112,8 @@ struct Watcher {
   Blob range_end{};       // empty to watch `key` alone, "\0" to watch all keys from `key` on
   Digest key_digest = 0;  // a cache for key_hash(), or 0
   std::int64_t start_revision = 0;  // as the client asked; 0 means from now on
-  // The bookmark: every event that it wants from before this revision has been sent, or is kept for a retry. It never
-  // falls. A synced watcher's moves only with its own events, so on a quiet key it stays far behind the store.
+  // The bookmark: every event that it wants from before this revision has been sent, or is kept for a retry. While
+  // the watcher is synced, only its own events move the bookmark, so on a quiet key it stays far behind the store.
   std::int64_t min_revision = 0;
   Place place = Place::Synced;
   bool no_put = false;     // the client wants no puts

@@ -74,7 +74,7 @@ std::optional<switches::BugExecution> effective_execution(const sim::World& befo
     const auto is_its = [&](Flaw flaw) { return !flaw.is_rule && flaw.bug() == all[i].bug; };
     if (std::ranges::none_of(flaws, is_its)) continue;
     if (tries++ == 0) first = all[i];
-    recorder = {.executions = {}, .skipped = i, .last_traced = {}};
+    recorder = {.executions = {}, .skipped = i};
     if (after_action(traced, traced_action) != actual) return all[i];
   }
   return first;

@@ -92,9 +92,8 @@ class Lookups {
   Lookups(const sim::World& world, std::uint32_t member, auth::AuthInfo auth_info)
       : memory_(world.member(member).running()),
         auth_info_(std::move(auth_info)),
-        has_function_(world.config().function != nullptr) {
-    guards_.omit(world.member(member).behavior().omitted_rules);
-  }
+        has_function_(world.config().function != nullptr),
+        rules_(world.member(member).behavior().omitted_rules) {}
 
   void add(PermissionType type, const KeyRange& keys, std::string purpose = {}) {
     const auth::AuthStore& auth = memory_.auth;
@@ -174,6 +173,7 @@ class Lookups {
   const server::VolatileState& memory_;
   auth::AuthInfo auth_info_;
   bool has_function_;
+  RuleScope rules_;
   std::vector<Access> all_;
 };
 
@@ -181,7 +181,7 @@ class Lookups {
 bool server_allows(const Decision& decision, const rpc::TxnRequest& txn) {
   const sim::World& world = decision.world;
   server::Member member = world.member(decision.member);
-  server::Effects effects(world.now(), world.config().seed, world.settings_of(decision.member), {},
+  server::Effects effects(world.now(), world.config().seed, world.settings_of(decision.member),
                           nullptr);
   return server::may_run_txn(server::Context(effects, member), decision.user, txn).has_value();
 }

@@ -254,6 +254,7 @@ bool Repl::take_typed(const std::string& line) {
     ++number_;
   }
   status_ = kHolds;
+  if (trimmed(line).starts_with('#') && source.text == line) session_.note_comment(line);
   if (!script::Shell::is_for_shell(source)) return take_item(source, true);
   const auto whole = script::with_here_document_inlined(source);
   if (!whole) {

@@ -29,6 +29,7 @@
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/scenario_command.h"
+#include "script/scenario/script_lines.h"
 #include "sim/student_function.h"
 
 namespace orrery::course {
@@ -120,6 +121,15 @@ Result<void> leave_to_lab(const script::Guidance& guidance, const script::Interp
   return {};
 }
 
+// Whether the command's error says something about the run, and so need not stop a script that is being opened.
+bool is_result(const script::Outcome& outcome, const script::Command& command,
+               bool has_failing_lines, script::Interpreter& run) {
+  if (!outcome.error || is_command(command.body, {"load", "open", "include"})) return false;
+  return outcome.error->code == Errc::Expectation ||
+         (has_failing_lines && scenario::kind_of(command.body) &&
+          run.progress_callback().lasts(0, 0));
+}
+
 // requires: the outcome's demand is an AskScenario
 Result<void> answer_about(scenario::EditableScenario& lines, script::Interpreter& run,
                           script::Outcome& outcome) {
@@ -189,14 +199,39 @@ void FileSession::prepare_for(const script::Script& script) {
 }
 
 script::Outcome FileSession::execute(const script::Command& command, std::string line) {
+  return carry_out(command, std::move(line), "");
+}
+
+script::Outcome FileSession::execute(const script::Script& script, std::size_t block,
+                                     std::size_t index) {
+  const script::ScriptBlock& lines = script.blocks[block];
+  const auto note_all = [&](const std::vector<std::string>& comments) {
+    for (const std::string& comment : comments) note_comment(comment);
+  };
+  note_all(scenario::comments_above(lines, index));
+  const script::Command& command = lines.commands[index];
+  script::Outcome outcome =
+      carry_out(command, script::to_text(command.body), scenario::as_written(lines, index));
+  if (index + 1 < lines.commands.size()) return outcome;
+  note_all(scenario::comments_above(lines, index + 1));
+  if (block + 1 == script.blocks.size()) note_all(script.end_comments);
+  return outcome;
+}
+
+void FileSession::note_comment(const std::string& comment) {
+  if (!interpreter_.campaigns_alone()) scenario().record_comment(interpreter_, comment);
+}
+
+script::Outcome FileSession::carry_out(const script::Command& command, std::string line,
+                                       const std::string& written) {
   const bool is_new_run = holds_alternative<script::Cluster>(command.body);
   program_gate_->begin_command(capabilities_,
                                is_new_run ? "" : interpreter_.world().config().program);
-  const auto start = scenario::EditableScenario::start_of(interpreter_);
-  const std::string typed = line;
-  script::Outcome outcome = interpreter_.execute(command, std::move(line));
+  scenario::PlayedCommand played =
+      scenario::play_command(interpreter_, command, std::move(line), written);
   program_gate_->end_command();
-  scenario().record(interpreter_, start, command.body, typed, outcome);
+  scenario().record(interpreter_, played);
+  script::Outcome outcome = std::move(played.outcome);
   const std::vector<script::Piece> own = outcome.pieces;
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)
                         ? answer_about(scenario(), interpreter_, outcome)
@@ -333,7 +368,7 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
           [&](const script::Include& one) {
             return read(one.file, [&](Path path) {
               const auto script = script_in(path, variation_);
-              return script ? include(*script, outcome) : fail(script.error());
+              return script ? include(*script, Failures::Stop, outcome) : fail(script.error());
             });
           },
           [&](const script::Open& one) { return open(one.paths, from, outcome); },
@@ -471,7 +506,8 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
     if (!script) return fail(script.error());
     interpreter_.adopt(sim::Timeline());
     std::swap(capabilities_, of_script);
-    auto played = include(*script, outcome);
+    auto played = include(
+        *script, restores == Restores::Everything ? Failures::AreResults : Failures::Stop, outcome);
     capabilities_ = of_script;
     return played;
   }
@@ -510,32 +546,40 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
 }
 
 // Runs the script's commands and expectations. Questions and quitting are interactive, so they do not apply here.
-Result<void> FileSession::include(const script::Script& script, script::Outcome& outcome) {
+Result<void> FileSession::include(const script::Script& script, Failures failures,
+                                  script::Outcome& outcome) {
   if (depth_ == kDeepest) {
     return fail(Errc::LimitExceeded,
                 text("{}: includes are nested {} levels deep; does a script include itself?",
                      script.file, kDeepest));
   }
   prepare_for(script);
-  script::Outcome of_block;
-  const auto perform = [&](const script::Command& command) -> Result<std::string> {
-    const script::Outcome one = execute(command, script::to_text(command.body));
-    std::ranges::copy(one.pieces, std::back_inserter(outcome.pieces));
-    std::ranges::copy(one.pieces, std::back_inserter(of_block.pieces));
-    outcome.exit_status = one.exit_status;
-    if (one.error) return fail(*one.error);
-    if (holds_alternative<std::monostate>(one.demand)) return script::output_of(one);
-    return script::fail_at(command.place, "this command is not allowed in an included script");
+  const auto original =
+      failures == Failures::AreResults ? scenario::with_failing_lines(script) : std::nullopt;
+  const script::Script& played = original ? *original : script;
+  const auto play_block = [&](std::size_t block) -> Result<void> {
+    script::Outcome printed;
+    for (std::size_t index = 0; index < played.blocks[block].commands.size(); ++index) {
+      const script::Command& command = played.blocks[block].commands[index];
+      const script::Outcome one = execute(played, block, index);
+      std::ranges::copy(one.pieces, std::back_inserter(outcome.pieces));
+      std::ranges::copy(one.pieces, std::back_inserter(printed.pieces));
+      outcome.exit_status = one.exit_status;
+      const bool may_fail = failures == Failures::AreResults &&
+                            is_result(one, command, original.has_value(), interpreter_);
+      if (one.error && !may_fail) return fail(*one.error);
+      if (one.error) outcome.add(script::Piece::Kind::Error, one.error->detail + "\n");
+      if (!holds_alternative<std::monostate>(one.demand))
+        return script::fail_at(command.place, "this command is not allowed in an included script");
+    }
+    return compare(played.file, played.blocks[block], printed);
   };
-  const auto compare_block = [&](std::string_view file, const script::ScriptBlock& block,
-                                 std::string_view /*output*/) {
-    return compare(file, block, std::exchange(of_block, {}));
-  };
+  Result<void> done;
   ++depth_;
-  const auto played =
-      script::play_script(script, script::PlayMode::Compare, perform, compare_block);
+  for (std::size_t block = 0; done && block < played.blocks.size(); ++block)
+    done = play_block(block);
   --depth_;
-  return played ? Result<void>() : fail(played.error());
+  return done;
 }
 
 }  // namespace orrery::course

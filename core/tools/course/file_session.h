@@ -46,7 +46,11 @@ class FileSession {
 
   // Any remaining demand, such as a question or quitting, is left to the caller.
   script::Outcome execute(const script::Command& command, std::string line);
-  // The same for a front end that has the labs' grader, which `rerun` needs for the grader's runs.
+  // Executes a command of a script, whose spelling and comments the scenario keeps.
+  script::Outcome execute(const script::Script& script, std::size_t block, std::size_t index);
+  // Adds a typed comment to the scenario.
+  void note_comment(const std::string& comment);
+  // The first form for a front end that has the labs' grader, which `rerun` needs for the grader's runs.
   script::Outcome execute(const script::Command& command, std::string line,
                           script::RequirementCheck check);
   // Builds the program if Orrery does that, and then replays the run against it.
@@ -105,6 +109,8 @@ class FileSession {
   const std::vector<script::TextPlace>& prose_differences() const { return prose_differences_; }
 
  private:
+  script::Outcome carry_out(const script::Command& command, std::string line,
+                            const std::string& written);
   Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
   template <class Writer>
   Result<void> write(const std::string& name, const script::TextPlace& from,
@@ -118,7 +124,9 @@ class FileSession {
                     script::Outcome& outcome);
   Result<void> open(const std::vector<std::string>& names, const script::TextPlace& from,
                     script::Outcome& outcome);
-  Result<void> include(const script::Script& script, script::Outcome& outcome);
+  // A script that is played stops at its first error. One that the user opens has failures as the results of its lines.
+  enum class Failures : std::uint8_t { Stop, AreResults };
+  Result<void> include(const script::Script& script, Failures failures, script::Outcome& outcome);
   Result<void> eject(const std::string& member, const std::string& folder) const;
   Result<void> load_member(const script::LoadMember& load, const std::string& folder,
                            script::Outcome& outcome);

@@ -52,7 +52,7 @@ LabScene ScriptPlayer::next() {
   }
   const sim::Timeline& timeline = session_.interpreter().timeline();
   scene.from = timeline.position();
-  scene.outcome = session_.execute(scene.command, scene.line);
+  scene.outcome = session_.execute(script_, block_, command_);
   if (begins_again(scene.command.body)) scene.from = timeline.position();
   if (holds_alternative<script::Listen>(scene.outcome.demand)) {
     scene.outcome.error =

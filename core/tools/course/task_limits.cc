@@ -136,7 +136,7 @@ std::vector<sim::CommandMark> lines_since(const script::Interpreter& run, std::s
     if (at >= from && at < end) out.push_back({at, line});
   };
   for (const script::FiredFault& fault : run.conditions().fired(timeline, end)) {
-    if (rule == TaskRule::AllEffects) take(fault.at, fault.line);
+    if (rule == TaskRule::AllEffects && fault.error.empty()) take(fault.at, fault.line);
   }
   for (sim::BranchId id = timeline.branch();; id = timeline.branches()[id].parent) {
     const sim::Branch& branch = timeline.branches()[id];

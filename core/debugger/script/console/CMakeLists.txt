@@ -30,6 +30,7 @@ orrery_library(console
     shell/shell_command_translation.cc shell/shell_operators.cc shell/shell_text.cc syntax/as_etcdctl.cc
     show/show_storage.cc
     debugger/line_session.cc commands/line_stepping.cc commands/scenario.cc fault_endings.cc step_events.cc
+    branch_place.cc fault_layers.cc
   USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 

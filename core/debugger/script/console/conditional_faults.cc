@@ -38,23 +38,6 @@ Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
                              quoted(line)));
 }
 
-// Whether this position of a branch is on the way to `end` on the current one.
-bool leads_to(const sim::Timeline& timeline, std::size_t branch, std::size_t position,
-              std::size_t end) {
-  for (sim::BranchId id = timeline.branch(); id != branch; id = timeline.branches()[id].parent) {
-    if (id == 0) return false;
-    end = std::min(end, timeline.branches()[id].fork);
-  }
-  return position <= end;
-}
-
-// The current branch, or its ancestor that has the step to this position.
-sim::BranchId owner_of(const sim::Timeline& timeline, std::size_t position) {
-  sim::BranchId id = timeline.branch();
-  while (id != 0 && position <= timeline.branches()[id].fork) id = timeline.branches()[id].parent;
-  return id;
-}
-
 }  // namespace
 
 DueFault due_fault(const PlainCommand& fault, const sim::World& world) {
@@ -83,7 +66,7 @@ Result<Condition> condition_of(const Arguments& arguments) {
 
 void Conditions::add_at_cursor(Condition condition, const sim::Timeline& timeline) {
   if (condition.event.empty()) return add(std::move(condition));
-  awaited_.push_back({std::move(condition), timeline.branch(), timeline.position()});
+  awaited_.push_back({std::move(condition), place_of_cursor(timeline)});
 }
 
 bool Conditions::empty() const {
@@ -91,19 +74,24 @@ bool Conditions::empty() const {
          std::ranges::all_of(awaited_, &AwaitedEvent::is_over);
 }
 
-bool Conditions::is_waiting(const std::string& line) const {
-  return std::ranges::count(waiting_, line, &Condition::line) > 0 ||
-         std::ranges::any_of(awaited_, [&](const AwaitedEvent& one) {
-           return !one.is_over && one.condition.line == line;
-         });
+std::vector<std::string> Conditions::waiting_lines(const sim::Timeline& timeline) const {
+  std::vector<std::string> out;
+  for (const Condition& one : waiting_) out.push_back(one.line);
+  for (AwaitedEvent& one : awaited_) {
+    if (!one.place.leads_to(timeline, timeline.branch(), timeline.position())) continue;
+    const std::size_t counted = one.counter ? one.counter->position() : one.place.position;
+    if (counted < timeline.position()) happens_now(one, timeline);
+    if (!one.is_over) out.push_back(one.condition.line);
+  }
+  return out;
 }
 
 bool Conditions::happens_now(AwaitedEvent& awaited, const sim::Timeline& timeline) {
   if (awaited.is_over) return false;
-  awaited.is_over = !leads_to(timeline, awaited.branch, awaited.position, timeline.position() - 1);
+  awaited.is_over = !awaited.place.leads_to(timeline, timeline.branch(), timeline.position() - 1);
   if (awaited.is_over) return false;
   if (awaited.counter == nullptr) {
-    awaited.counter = std::make_shared<EventCounter>(timeline, awaited.position);
+    awaited.counter = std::make_shared<EventCounter>(timeline, awaited.place.position);
   } else if (awaited.counter.use_count() > 1) {
     awaited.counter = std::make_shared<EventCounter>(*awaited.counter);
   }
@@ -118,7 +106,13 @@ void Conditions::fire(const Condition& condition, const sim::World& world,
   due.armed_by = condition.line;
   if (!due.actions) return;
   if (!due.actions->all.empty()) {
-    const auto tried = sim::World(world).perform(due.actions->all.front());
+    // The faults that are due before it may take its target away, or bring it back.
+    sim::World then = world;
+    for (std::size_t i = 0; i + 1 < out.size() && !has_old_endings(world); ++i) {
+      for (const sim::Action& action : out[i].actions.value_or(Actions()).all)
+        (void)then.perform(action);
+    }
+    const auto tried = then.perform(due.actions->all.front());
     if (!tried) due.actions = fail(tried.error());
   }
   if (due.actions) endings_.note(condition.fault, world, world.now());
@@ -139,18 +133,24 @@ std::vector<DueFault> Conditions::due(const sim::World& world, const sim::Timeli
   return out;
 }
 
+void Conditions::note_fired(FiredFault fault, const sim::Timeline& timeline) {
+  BranchPlace place = place_of_cursor(timeline);
+  if (fault.actions > 0) ++place.position;
+  fired_.push_back({place, std::move(fault)});
+}
+
 std::vector<FiredFault> Conditions::fired(const sim::Timeline& timeline,
                                           std::size_t position) const {
-  std::vector<FiredFault> out = fired_;
-  std::erase_if(out, [&](const FiredFault& one) {
-    return !leads_to(timeline, one.branch, one.at + 1, position);
-  });
+  std::vector<FiredFault> out;
+  for (const FiredAt& one : fired_) {
+    if (one.place.leads_to(timeline, timeline.branch(), position)) out.push_back(one.fault);
+  }
   return out;
 }
 
 void Conditions::checkpoint(const sim::Timeline& timeline) {
   if (!endings_.empty() || !checkpoints_.empty())
-    checkpoints_.push_back({timeline.branch(), timeline.position(), endings_});
+    checkpoints_.push_back({place_of_cursor(timeline), endings_});
 }
 
 void Conditions::follow_cursor(const sim::Timeline& timeline) {
@@ -161,16 +161,27 @@ void Conditions::follow_cursor(const sim::Timeline& timeline) {
   if (checkpoints_.empty() || has_old_endings(timeline.world())) return;
   const EndingsAt* last = nullptr;
   for (const EndingsAt& one : checkpoints_) {
-    const bool is_later = last == nullptr || one.position >= last->position;
-    if (is_later && leads_to(timeline, one.branch, one.position, timeline.position())) last = &one;
+    const bool is_later = last == nullptr || one.place.position >= last->place.position;
+    if (is_later && one.place.leads_to(timeline, timeline.branch(), timeline.position()))
+      last = &one;
   }
   endings_ = last == nullptr ? FaultEndings() : last->endings;
 }
 
-void Conditions::move_to(const sim::Timeline& timeline) {
-  for (AwaitedEvent& one : awaited_) one.branch = owner_of(timeline, one.position + 1);
-  for (FiredFault& one : fired_) one.branch = owner_of(timeline, one.at + 1);
-  for (EndingsAt& one : checkpoints_) one.branch = owner_of(timeline, one.position);
+void Conditions::copy_branch(const Conditions& other, const sim::Timeline& of_other,
+                             sim::BranchId from, const sim::Timeline& timeline, sim::BranchId to) {
+  const auto copy = [&](const auto& all, auto& out) {
+    for (const auto& one : all) {
+      if (one.place.leads_to(of_other, from))
+        out.emplace_back(one).place = one.place.moved_to(timeline, to);
+    }
+  };
+  copy(other.awaited_, awaited_);
+  copy(other.fired_, fired_);
+  copy(other.checkpoints_, checkpoints_);
+  if (to != timeline.branch()) return;
+  waiting_ = other.waiting_;
+  endings_ = other.endings_;
 }
 
 }  // namespace orrery::script

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "script/console/branch_place.h"
 #include "script/console/fault_actions.h"
 #include "script/console/syntax/command.h"
 #include "script/language/expression/expression.h"
@@ -49,11 +50,17 @@ DueFault due_fault(const PlainCommand& fault, const sim::World& world);
 
 // A fault that `when` has injected, or the end of a timed one. The timeline has its actions, but not its line.
 struct FiredFault {
-  std::size_t branch = 0;
   std::size_t at = 0;  // the position before its first action
   std::string line;
   std::string armed_by;
   std::size_t actions = 0;
+  std::string error = {};  // why it could not strike; it then has no actions
+};
+
+// One setting that a timed fault has changed (fault_layers.h).
+struct FaultLayer {
+  sim::Action usual;    // its value without any fault, which also identifies it
+  sim::Action covered;  // its value before this fault
 };
 
 // The pending ends of timed faults. Each undoes only what its fault did.
@@ -74,13 +81,21 @@ class FaultEndings {
     PlainCommand command;
     // Of a cut, a partition or a hold: the Cut or Hold actions to undo, in place of the command's own.
     std::optional<std::vector<sim::Action>> parts = {};
+    // Of a fault that is a setting. The command undoes it unless another fault has touched the same settings.
+    std::optional<std::vector<FaultLayer>> layers = {};
+    bool overlaps = false;
   };
 
   std::optional<std::vector<sim::Action>> parts_of(const PlainCommand& fault,
                                                    sim::World world) const;
   Actions repairs(const std::vector<sim::Action>& parts, const sim::World& world) const;
 
-  std::vector<Ending> all_;
+  void note_layers(std::vector<FaultLayer> layers, std::optional<Ending> ending);
+  // The endings from the index `later` on are those of later faults.
+  void uncover(const Ending& ended, std::size_t later, const sim::World& world,
+               std::vector<DueFault>& out);
+
+  std::vector<Ending> all_;  // in the order of their faults
 };
 
 class Conditions {
@@ -93,44 +108,50 @@ class Conditions {
   bool empty() const;
   FaultEndings& endings() { return endings_; }
   const FaultEndings& endings() const { return endings_; }
-  // Whether the fault of this `when` command may still fire.
-  bool is_waiting(const std::string& line) const;
+  // The `when` commands whose faults may still fire after the cursor.
+  std::vector<std::string> waiting_lines(const sim::Timeline& timeline) const;
 
   // Removes and returns the faults that are due. Without a timeline, no event is seen.
   std::vector<DueFault> due(const sim::World& world, const sim::Timeline* timeline = nullptr);
-  void note_fired(FiredFault fault) { fired_.push_back(std::move(fault)); }
+  // Called before the fault's first action.
+  void note_fired(FiredFault fault, const sim::Timeline& timeline);
   // Those on the way to this position of the current branch, in order.
   std::vector<FiredFault> fired(const sim::Timeline& timeline, std::size_t position) const;
 
   // Remembers which faults are to end, as of the cursor.
   void checkpoint(const sim::Timeline& timeline);
   void follow_cursor(const sim::Timeline& timeline);
-  // These were made in a run of one branch. Moves them to the timeline, whose current branch has the same steps.
-  void move_to(const sim::Timeline& timeline);
+  // Adds what `other` knows about a branch of its timeline to a branch of this one, which has the same steps. The
+  // current branch also brings the faults that wait for a condition, which belong to no branch.
+  void copy_branch(const Conditions& other, const sim::Timeline& of_other, sim::BranchId from,
+                   const sim::Timeline& timeline, sim::BranchId to);
 
  private:
   struct AwaitedEvent {
     Condition condition;
-    std::size_t branch = 0;
-    std::size_t position = 0;
+    BranchPlace place;
     // Both are found again after the cursor has moved.
     bool is_over = false;
     std::shared_ptr<EventCounter> counter = {};  // never compared; copied before it changes
   };
 
   struct EndingsAt {
-    std::size_t branch = 0;
-    std::size_t position = 0;
+    BranchPlace place;
     FaultEndings endings;
+  };
+
+  struct FiredAt {
+    BranchPlace place;  // after its first action
+    FiredFault fault;
   };
 
   void fire(const Condition& condition, const sim::World& world, std::vector<DueFault>& out);
   static bool happens_now(AwaitedEvent& awaited, const sim::Timeline& timeline);
 
   std::vector<Condition> waiting_;
-  std::vector<AwaitedEvent> awaited_;
+  mutable std::vector<AwaitedEvent> awaited_;  // waiting_lines() lets their counters catch up
   FaultEndings endings_;
-  std::vector<FiredFault> fired_;
+  std::vector<FiredAt> fired_;
   std::vector<EndingsAt> checkpoints_;
 };
 

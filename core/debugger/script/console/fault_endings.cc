@@ -5,10 +5,12 @@
 
 #include "base/strings/split.h"
 #include "script/console/conditional_faults.h"
+#include "script/console/fault_layers.h"
 #include "script/console/member_references.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "sim/invariants/quiescence_check.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 namespace {
@@ -47,6 +49,14 @@ bool is_in_force(const sim::Action& part, const sim::World& world) {
 sim::Action repair_of_part(const sim::Action& part) {
   if (const auto* cut = get_if<sim::Cut>(&part)) return sim::HealLink{cut->from, cut->to};
   return sim::ReleaseHold{get<sim::Hold>(part).what};
+}
+
+bool pauses_again(const PlainCommand& fault, const sim::World& world) {
+  if (fault.row->name != "pause" || has_old_endings(world)) return false;
+  const std::string name = fault.arguments.text("WATCH");
+  const auto* program = find_program(world, name).program;
+  const auto* watch = find_watch(world, name).watch;
+  return program != nullptr ? program->paused : watch != nullptr && !watch->is_read();
 }
 
 }  // namespace
@@ -99,9 +109,17 @@ void FaultEndings::note(const PlainCommand& written, const sim::World& before, N
   const std::optional<PlainCommand> undoing = undoing_of(fault);
   auto parts = parts_of(fault, before);
   Nanos at = now + lasting.value_or(Nanos(0)).value();
+  if (auto layers = layers_of(without_duration(fault), before);
+      !layers.empty() && !has_old_endings(before)) {
+    return note_layers(std::move(layers),
+                       lasting && undoing ? std::optional(Ending{at, *undoing}) : std::nullopt);
+  }
+  // A client that is paused for good stays so.
+  if (pauses_again(fault, before) && std::ranges::count(all_, undoing, &Ending::command) == 0)
+    return;
   // The same fault again takes over the pending end, and a repair by hand leaves nothing to end.
   std::erase_if(all_, [&](const Ending& ending) {
-    if (ending.parts || has_old_endings(before)) return false;
+    if (ending.parts || ending.layers || has_old_endings(before)) return false;
     const bool is_same_fault = undoing && ending.command == *undoing;
     if (is_same_fault) at = std::max(at, ending.at);
     return is_same_fault || ending.command == fault;
@@ -110,6 +128,42 @@ void FaultEndings::note(const PlainCommand& written, const sim::World& before, N
   for (Ending& ending : all_) {
     for (std::size_t i = 0; parts && ending.parts && i < parts->size(); ++i)
       std::erase(*ending.parts, (*parts)[i]);
+  }
+}
+
+// A fault without an end, or a repair by hand, leaves the pending ends nothing to do about its settings.
+void FaultEndings::note_layers(std::vector<FaultLayer> layers, std::optional<Ending> ending) {
+  const auto is_touched = [&](const FaultLayer& one) {
+    return std::ranges::count(layers, one.usual, &FaultLayer::usual) > 0;
+  };
+  for (Ending& earlier : all_) {
+    if (!earlier.layers || std::ranges::none_of(*earlier.layers, is_touched)) continue;
+    earlier.overlaps = true;
+    if (!ending) std::erase_if(*earlier.layers, is_touched);
+  }
+  std::erase_if(all_, [](const Ending& one) { return one.layers && one.layers->empty(); });
+  if (!ending) return;
+  ending->overlaps =
+      std::ranges::any_of(layers, [](const FaultLayer& one) { return one.covered != one.usual; });
+  ending->layers = std::move(layers);
+  all_.push_back(*std::move(ending));
+}
+
+// A setting that a later fault covers keeps its value, and that fault's end returns to what this one covered.
+void FaultEndings::uncover(const Ending& ended, std::size_t later, const sim::World& world,
+                           std::vector<DueFault>& out) {
+  for (const FaultLayer& layer : *ended.layers) {
+    FaultLayer* above = nullptr;
+    for (std::size_t i = later; i < all_.size() && above == nullptr; ++i) {
+      if (!all_[i].layers) continue;
+      const auto found = std::ranges::find(*all_[i].layers, layer.usual, &FaultLayer::usual);
+      if (found != all_[i].layers->end()) above = &*found;
+    }
+    if (above != nullptr) {
+      above->covered = layer.covered;
+    } else if (DueFault due = uncovering(layer, world); !due.actions->all.empty()) {
+      out.push_back(std::move(due));
+    }
   }
 }
 
@@ -143,6 +197,10 @@ void FaultEndings::take_due(const sim::World& world, std::vector<DueFault>& out)
     }
     const Ending ended = std::move(*next);
     next = all_.erase(next);
+    if (ended.overlaps) {
+      uncover(ended, static_cast<std::size_t>(next - all_.begin()), world, out);
+      continue;
+    }
     DueFault due = due_fault(ended.command, world);
     if (ended.parts) due.actions = repairs(*ended.parts, world);
     // There may be nothing left to undo: a paused member has crashed, or a paused client has exited.

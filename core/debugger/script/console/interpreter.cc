@@ -98,7 +98,7 @@ void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
   for (const TimelineMark& one : setup.marks) marks_.put(one);
   breakpoints_.replace_all(std::move(setup.breakpoints));
   pins_.replace_all(std::move(setup.pins));
-  monitor_ = InvariantMonitor(std::move(setup.invariants));
+  monitor_ = InvariantMonitor(std::move(setup.invariants), std::move(setup.violations));
   on_cursor_moved();
 }
 
@@ -145,8 +145,11 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   live_.collect_responses(timeline_);
   printer ? printer->print(world(), outcome_) : observer_.after(observer_.whose, world(), action);
   check_breakpoints(*this);
-  if (const auto watched = watch_invariants(); !watched) return watched;
-  return carry_out_conditions(process_program_replies(notes));
+  const auto watched = watch_invariants();
+  if (watched) return carry_out_conditions(process_program_replies(notes));
+  // A fault whose event is this step would otherwise never fire.
+  if (!has_old_endings(world()) && world().awaited_program() == 0) (void)carry_out_conditions({});
+  return watched;
 }
 
 Result<void> Interpreter::add_invariant(std::string name, Expression invariant) {
@@ -164,17 +167,37 @@ Result<void> Interpreter::watch_invariants() {
 // One fault may make the next one's condition true.
 Result<void> Interpreter::carry_out_conditions(Result<void> before) {
   if (!before || conditions_.empty()) return before;
+  Result<void> out;
   for (const DueFault& one : conditions_.due(world(), &timeline_)) {
-    if (!one.actions) return fail(one.actions.error());
-    note(text("now: {}", one.line));
-    conditions_.note_fired({timeline_.branch(), timeline_.position(), one.line, one.armed_by,
-                            one.actions->all.size()});
-    for (const sim::Action& action : one.actions->all) {
-      if (const auto done = perform(action); !done) return done;
-    }
-    conditions_.checkpoint(timeline_);
+    const auto done = inject(one);
+    if (!done && (done.error().code != Errc::Expectation || has_old_endings(world()))) return done;
+    if (out) out = done;
   }
-  return {};
+  return out;
+}
+
+// A fault that cannot strike is no error of the command that happens to be running. One that violates an invariant
+// still strikes in full.
+Result<void> Interpreter::inject(const DueFault& fault) {
+  FiredFault fired{.at = timeline_.position(), .line = fault.line, .armed_by = fault.armed_by};
+  if (!fault.actions) {
+    if (has_old_endings(world())) return fail(fault.actions.error());
+    fired.error = fault.actions.error().detail;
+    note(text("`{}` was due now, but cannot run: {}", fault.line, fired.error));
+    conditions_.note_fired(std::move(fired), timeline_);
+    return {};
+  }
+  note(text("now: {}", fault.line));
+  fired.actions = fault.actions->all.size();
+  conditions_.note_fired(std::move(fired), timeline_);
+  Result<void> out;
+  for (const sim::Action& action : fault.actions->all) {
+    const auto done = perform(action);
+    if (!done && (done.error().code != Errc::Expectation || has_old_endings(world()))) return done;
+    if (out) out = done;
+  }
+  conditions_.checkpoint(timeline_);
+  return out;
 }
 
 ProgramTracer& Interpreter::tracer() const {
@@ -292,11 +315,15 @@ Result<void> Interpreter::act(const PlainCommand& command) {
   const bool is_fault = row.actions != nullptr || row.name == "pause" || row.name == "resume";
   if (!is_timed && (!is_fault || conditions_.endings().empty())) return run_row(command);
   const sim::World before = world();
+  const std::uint64_t violations = monitor_.user_violations();
   const auto done = run_row(without_duration(command));
-  if (!done) return done;
+  // A fault that has violated an invariant has struck all the same, and must end.
+  const bool has_struck =
+      done || (monitor_.user_violations() > violations && !has_old_endings(world()));
+  if (!has_struck) return done;
   conditions_.endings().note(command, before, world().now());
   conditions_.checkpoint(timeline_);
-  return {};
+  return done;
 }
 
 Result<void> Interpreter::run_row(const PlainCommand& command) {

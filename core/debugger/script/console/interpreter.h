@@ -51,6 +51,7 @@ struct DebuggerSetup {
   std::vector<Breakpoint> breakpoints;
   std::vector<Pin> pins;
   std::vector<WatchedInvariant> invariants;
+  std::vector<UserViolation> violations = {};
 };
 
 class Interpreter {
@@ -85,12 +86,18 @@ class Interpreter {
   std::uint64_t timelines() const { return timelines_; }
   // Changes only with adopt(), and not when the same run gets another timeline.
   std::uint64_t adoptions() const { return adoptions_; }
-  // Goes on where `played` stands, with its pending faults, on a timeline whose current branch has the same steps.
-  // Breakpoints, pins and invariants stay.
-  void continue_as(const Interpreter& played, sim::Timeline timeline);
-  // Restores the timeline, the pending faults and the marks of an earlier copy of this interpreter.
-  void return_to(const Interpreter& earlier);
-  // Identifies the timeline. Unlike timelines(), it takes its old value again after return_to().
+  // A run with a branch that has the same steps as one of this run.
+  struct BranchOrigin {
+    const Interpreter* run = nullptr;  // null if there is none
+    sim::BranchId branch = 0;
+  };
+  // Takes the pending faults of each branch from its origin. requires: one origin for each branch
+  void revive_faults(const std::vector<BranchOrigin>& origins);
+  // Goes on with another timeline, and with the faults and the invariants of its branches' origins, which may be this
+  // run. Breakpoints, pins and marks stay. requires: every branch has an origin
+  void continue_as(sim::Timeline timeline, const std::vector<BranchOrigin>& origins);
+  // Identifies the timeline. Unlike timelines(), it takes its old value again when an edit is undone.
+  void set_edition(std::uint64_t edition) { edition_ = edition; }
   std::uint64_t edition() const { return edition_; }
 
   // -- external clients (net/server/debugger_api_server.h). Their requests all go to one branch, the live branch.
@@ -275,6 +282,7 @@ class Interpreter {
   Result<void> perform_line(const Capture& at, std::string line);
   // Does nothing if `before` is an error.
   Result<void> carry_out_conditions(Result<void> before);
+  Result<void> inject(const DueFault& fault);
   Result<void> watch_invariants();
   void mark_line(sim::BranchId before);
   void show_student_file();
@@ -286,6 +294,7 @@ class Interpreter {
   // -- timeline_positions.cc
   // Evaluates the breakpoints and the user's invariants at the new cursor, without stopping.
   void on_cursor_moved();
+  void take_faults(const sim::Timeline& timeline, const std::vector<BranchOrigin>& origins);
 
   sim::Timeline timeline_;
   std::uint64_t timelines_ = 0;

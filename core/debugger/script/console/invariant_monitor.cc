@@ -4,7 +4,6 @@
 
 #include "base/text.h"
 #include "script/language/expression/evaluate.h"
-#include "sim/branches.h"
 #include "sim/invariants/run_invariants.h"
 
 namespace orrery::script {
@@ -62,19 +61,24 @@ Result<void> InvariantMonitor::forget(const std::string& name) {
     return fail(Errc::NotFound, text("there is no invariant named {}", name));
   }
   for (UserViolation& one : violations_) {
-    if (one.name == name) one.name.clear();
+    if (one.name == name) one.is_forgotten = true;
   }
   return {};
 }
 
-bool InvariantMonitor::UserViolation::is_on_current_branch(const sim::Timeline& timeline) const {
-  return position <= sim::common_past(timeline, branch, timeline.branch());
+std::vector<UserViolation> InvariantMonitor::violations_on(const sim::Timeline& timeline,
+                                                           sim::BranchId branch) const {
+  std::vector<UserViolation> out = violations_;
+  std::erase_if(out,
+                [&](const UserViolation& one) { return !one.place.leads_to(timeline, branch); });
+  return out;
 }
 
 std::uint64_t InvariantMonitor::earliest_violation(std::string_view name) const {
   std::uint64_t out = UINT64_MAX;
   for (const UserViolation& one : violations_) {
-    if (one.name == name) out = std::min(out, one.position);
+    if (one.name == name && !one.is_forgotten)
+      out = std::min<std::uint64_t>(out, one.place.position);
   }
   return out;
 }
@@ -83,8 +87,11 @@ void InvariantMonitor::follow_branch(const sim::Timeline& timeline) {
   for (WatchedInvariant& invariant : invariants_) {
     invariant.broken_at.reset();
     for (const UserViolation& one : violations_) {
-      if (one.name == invariant.name && one.is_on_current_branch(timeline))
-        invariant.broken_at = std::min(one.position, invariant.broken_at.value_or(UINT64_MAX));
+      if (one.name != invariant.name || one.is_forgotten ||
+          !one.place.leads_to(timeline, timeline.branch()))
+        continue;
+      invariant.broken_at =
+          std::min<std::uint64_t>(one.place.position, invariant.broken_at.value_or(UINT64_MAX));
     }
   }
 }
@@ -94,7 +101,7 @@ std::vector<std::string> InvariantMonitor::violated(const sim::Timeline& timelin
   if (!has_term(asking, "violations")) return {};
   std::vector<std::string> out;
   for (const UserViolation& one : violations_) {
-    if (one.is_on_current_branch(timeline)) out.emplace_back("always");
+    if (one.place.leads_to(timeline, timeline.branch())) out.emplace_back("always");
   }
   for (const Violation& one : log_.violations(timeline)) out.push_back(one.invariant);
   return out;
@@ -108,7 +115,10 @@ Result<void> InvariantMonitor::check_step(const sim::Timeline& timeline, Program
     const std::optional<bool> before = one.holds;
     one.holds = evaluate_invariant(one.invariant, now);
     if (one.holds != false || before == false) continue;
-    violations_.push_back({one.name, timeline.branch(), timeline.position()});
+    // One that is stated in the past may be violated there, on a step of every branch that has it.
+    BranchPlace place = place_of_cursor(timeline);
+    if (std::exchange(place.is_in_past, false)) place.known_branches = 0;
+    violations_.push_back({one.name, place});
     const std::string after = timeline.position() == 0
                                   ? std::string("at the beginning")
                                   : text("after step {} ({})", timeline.position(),

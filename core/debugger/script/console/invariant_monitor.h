@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "script/console/branch_place.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/violation_log.h"
 #include "script/language/expression/expression.h"
@@ -29,15 +30,25 @@ struct WatchedInvariant {
       {};  // the step from which it must hold; older saved runs omit it
 };
 
+// A step after which such an invariant ceased to hold.
+struct UserViolation {
+  std::string name;
+  BranchPlace place;
+  bool is_forgotten = false;  // the invariant has been removed since
+};
+
 class InvariantMonitor {
  public:
   InvariantMonitor() = default;
-  explicit InvariantMonitor(std::vector<WatchedInvariant> invariants)
-      : invariants_(std::move(invariants)) {}
+  InvariantMonitor(std::vector<WatchedInvariant> invariants, std::vector<UserViolation> violations)
+      : invariants_(std::move(invariants)), violations_(std::move(violations)) {}
 
   const std::vector<WatchedInvariant>& user_invariants() const { return invariants_; }
   // How often one of them has been violated, on all branches.
   std::uint64_t user_violations() const { return violations_.size(); }
+  // Those on the way to the end of this branch.
+  std::vector<UserViolation> violations_on(const sim::Timeline& timeline,
+                                           sim::BranchId branch) const;
   // The earliest step of any branch that violated this one; UINT64_MAX if none did.
   std::uint64_t earliest_violation(std::string_view name) const;
   // A cache, whose results depend only on the timeline.
@@ -65,14 +76,6 @@ class InvariantMonitor {
   }
 
  private:
-  struct UserViolation {
-    std::string name;  // empty once the invariant is deleted
-    sim::BranchId branch = 0;
-    std::uint64_t position = 0;
-
-    bool is_on_current_branch(const sim::Timeline& timeline) const;
-  };
-
   void follow_branch(const sim::Timeline& timeline);
 
   std::vector<WatchedInvariant> invariants_;

@@ -7,6 +7,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -133,12 +134,23 @@ Result<void> hide_chosen(const sim::World& world, Arguments& arguments) {
 
 bool may_hold_password(const CommandBody& body) {
   const auto* typed = get_if<PlainCommand>(&body);
+  if (typed != nullptr && typed->row->name == "when")
+    return names_a_password(typed->arguments.text("TEXT"));
   return typed != nullptr && (typed->arguments.has("--user") || typed->row->name == "user");
 }
 
 Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world) {
   if (!may_hold_password(body) || world.config().version == server::Version::V3_4) return body;
   PlainCommand out = get<PlainCommand>(body);
+  if (out.row->name == "when") {
+    const auto fault =
+        parse_command_text("", out.arguments.text("TEXT")).and_then([&](const Command& one) {
+          return without_passwords(one.body, world);
+        });
+    if (!fault) return fail(fault.error());
+    out.arguments.set("TEXT", to_text(*fault));
+    return CommandBody(std::move(out));
+  }
   const bool chooses = out.row->name == "user";
   auto done = hide_login(world, out.arguments);
   if (done && chooses) done = hide_chosen(world, out.arguments);

@@ -80,27 +80,38 @@ void Interpreter::extend(sim::Timeline with_more_branches) {
   on_cursor_moved();
 }
 
-void Interpreter::continue_as(const Interpreter& played, sim::Timeline timeline) {
-  timeline_ = std::move(timeline);
-  edition_ = ++timelines_;
-  conditions_ = played.conditions_;
-  if (played.timeline_.branches().size() == 1) conditions_.move_to(timeline_);
-  last_request_ = played.last_request_;
-  idle_ = played.idle_;
-  idle_at_ = played.idle_at_;
-  std::vector<WatchedInvariant> invariants = monitor_.user_invariants();
-  for (WatchedInvariant& one : invariants) {
-    one.broken_at.reset();
-    one.added_at = timeline_.position();
+void Interpreter::take_faults(const sim::Timeline& timeline,
+                              const std::vector<BranchOrigin>& origins) {
+  Conditions conditions;
+  for (sim::BranchId no = 0; no < origins.size(); ++no) {
+    if (const Interpreter* run = origins[no].run)
+      conditions.copy_branch(run->conditions_, run->timeline_, origins[no].branch, timeline, no);
   }
-  monitor_ = InvariantMonitor(std::move(invariants));
-  on_cursor_moved();
+  conditions_ = std::move(conditions);
+  const Interpreter* current = origins[timeline.branch()].run;
+  if (current == nullptr) return;
+  last_request_ = current->last_request_;
+  idle_ = current->idle_;
+  idle_at_ = current->idle_at_;
 }
 
-void Interpreter::return_to(const Interpreter& earlier) {
-  continue_as(earlier, earlier.timeline_);
-  marks() = earlier.marks();
-  edition_ = earlier.edition_;
+void Interpreter::revive_faults(const std::vector<BranchOrigin>& origins) {
+  take_faults(timeline_, origins);
+  conditions_.follow_cursor(timeline_);
+}
+
+void Interpreter::continue_as(sim::Timeline timeline, const std::vector<BranchOrigin>& origins) {
+  std::vector<UserViolation> violations;
+  for (sim::BranchId no = 0; no < origins.size(); ++no) {
+    const Interpreter& run = *origins[no].run;
+    for (const UserViolation& one : run.monitor_.violations_on(run.timeline_, origins[no].branch))
+      violations.emplace_back(one).place = one.place.moved_to(timeline, no);
+  }
+  monitor_ = InvariantMonitor(origins[timeline.branch()].run->invariants(), std::move(violations));
+  take_faults(timeline, origins);
+  timeline_ = std::move(timeline);
+  edition_ = ++timelines_;
+  on_cursor_moved();
 }
 
 void Interpreter::on_cursor_moved() {

@@ -55,6 +55,7 @@ LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
 LineResult waiting_fault_result(const UserLine& line, const WitnessedRun& run) {
   const script::FiredFault* fault = fault_of(line, run.fired);
   if (fault == nullptr) return {.text = "has not fired", .is_bad = true};
+  if (!fault->error.empty()) return {.text = "could not strike: " + fault->error, .is_bad = true};
   const auto command = script::parse_command_text("", line.armed);
   const script::Arguments& arguments = get<script::PlainCommand>(command->body).arguments;
   const bool names_leader = arguments.text("TEXT").find("leader") != std::string::npos;
@@ -64,12 +65,22 @@ LineResult waiting_fault_result(const UserLine& line, const WitnessedRun& run) {
               text("{} when {}", what, describe(*script::parse_event(arguments.text("EVENT"))))};
 }
 
+LineResult invariant_result(const UserLine& line, const WitnessedRun& run) {
+  if (script::arguments_of(command_of(line)->body, "always") == nullptr) return {};
+  const std::string name = name_in(line);
+  const bool is_broken = std::ranges::any_of(run.broken, [&](const script::UserViolation& one) {
+    return one.name == name && one.place.position >= line.begin;
+  });
+  return {.text = is_broken ? "is violated" : "holds", .is_bad = is_broken};
+}
+
 }  // namespace
 
 const script::FiredFault* fault_of(const UserLine& line,
                                    const std::vector<script::FiredFault>& fired) {
+  std::size_t twins = line.twins;
   const auto found = std::ranges::find_if(fired, [&](const script::FiredFault& one) {
-    return !line.armed.empty() && one.armed_by == line.armed && one.at > line.begin;
+    return !line.armed.empty() && one.armed_by == line.armed && one.at > line.begin && twins-- == 0;
   });
   return found == fired.end() ? nullptr : &*found;
 }
@@ -77,6 +88,8 @@ const script::FiredFault* fault_of(const UserLine& line,
 LineResult result_of(const UserLine& line, const WitnessedRun& run) {
   if (!line.error.empty()) return {.text = line.error, .is_bad = true};
   if (line.kind == UserLine::Kind::Check) return {.text = "holds"};
+  if (line.kind == UserLine::Kind::Invariant) return invariant_result(line, run);
+  if (line.is_aside()) return {.text = line.remark};
   if (line.kind == UserLine::Kind::WaitingFault) return waiting_fault_result(line, run);
   LineResult out = line.kind == UserLine::Kind::Wait ? LineResult() : clients_result(line, run);
   const auto& elections = run.witness.elections();
@@ -85,6 +98,12 @@ LineResult result_of(const UserLine& line, const WitnessedRun& run) {
     out.text = text("n{} is elected", elections[next - 1].leader);
   }
   if (!line.remark.empty()) out.text += (out.text.empty() ? "" : "; ") + line.remark;
+  for (const script::UserViolation& one : run.broken) {
+    if (one.place.position <= line.begin || one.place.position > line.end) continue;
+    out.text += text("{}{} does not hold after step {}", out.text.empty() ? "" : "; ", one.name,
+                     one.place.position);
+    out.is_bad = true;
+  }
   return out;
 }
 

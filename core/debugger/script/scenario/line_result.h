@@ -20,6 +20,8 @@ struct WitnessedRun {
   const sim::World& world;
   const result::RunWitness& witness;
   std::vector<script::FiredFault> fired;
+  // Of the invariants that `always` added. One that fails only at the end has a position beyond it.
+  std::vector<script::UserViolation> broken = {};
 };
 
 LineResult result_of(const UserLine& line, const WitnessedRun& run);

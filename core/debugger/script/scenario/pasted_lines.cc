@@ -45,7 +45,8 @@ class PasteReader {
   void take(std::string text) {
     const std::size_t prompt = script::prompt_length(text);
     text = trimmed(std::string_view(text).substr(prompt));
-    if (script::is_empty_line({"line", 1, text})) return;
+    if (text.empty()) return;
+    if (text.starts_with('#')) return out_.lines.push_back({text});
     if (prompt == 0 && after_prompt_ && !parse_line(text)) {
       ++out_.output_lines;
       return;

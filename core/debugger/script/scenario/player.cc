@@ -1,5 +1,9 @@
 #include "script/scenario/player.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "script/console/password_hashing.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::scenario {
@@ -11,7 +15,107 @@ sim::Timeline timeline_for(const sim::WorldConfig& config, LinePlayer::Use use) 
   return out;
 }
 
+std::string first_text(const script::Outcome& outcome, script::Piece::Kind kind) {
+  const auto found = std::ranges::find(outcome.pieces, kind, &script::Piece::kind);
+  return found == outcome.pieces.end() ? "" : found->text.substr(0, found->text.find('\n'));
+}
+
+// "leader is n3", from the line as it was meant and as it ran.
+std::string leader_remark(const std::string& meant, const std::string& ran) {
+  const std::size_t at = meant.find("leader");
+  if (at == std::string::npos || ran.size() < at + 2 || ran[at] != 'n') return {};
+  return ran.compare(0, at, meant, 0, at) == 0 ? "leader is " + ran.substr(at, 2) : "";
+}
+
+void note_without_steps(UserLine& line, const script::CommandBody& body,
+                        const script::Interpreter& run, const script::Outcome& outcome) {
+  const script::CommandBody hidden = script::without_passwords(body, run.world()).value_or(body);
+  if (hidden != body) line.text = script::to_text(hidden);
+  if (line.kind == UserLine::Kind::WaitingFault && line.error.empty()) {
+    line.armed = script::to_text(hidden);
+    const auto waiting =
+        std::ranges::count(run.conditions().waiting_lines(run.timeline()), line.armed);
+    line.twins = waiting == 0 ? 0 : static_cast<std::size_t>(waiting - 1);
+  }
+  if (line.kind == UserLine::Kind::Fault)
+    line.remark = first_text(outcome, script::Piece::Kind::Note);
+  if (script::arguments_of(body, "print") != nullptr)
+    line.remark = first_text(outcome, script::Piece::Kind::Output);
+  if (line.kind == UserLine::Kind::Request && line.error.empty())
+    line.error = first_text(outcome, script::Piece::Kind::Error);
+}
+
+void note_with_steps(UserLine& line, const script::CommandBody& body,
+                     const sim::Timeline& timeline) {
+  const sim::CommandMark& mark = timeline.branches()[timeline.branch()].commands.back();
+  if (mark.at != line.begin) return;
+  const std::string meant = script::to_text(body);
+  // The timeline has the password's hash, and so must everything else that is saved.
+  if (mark.line != meant && script::may_hold_password(body)) line.text = mark.line;
+  line.remark = leader_remark(meant, mark.line);
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  line.is_recorded = (mark.line == meant || mark.line == line.text) && line.error.empty() &&
+                     plain != nullptr && !plain->arguments.has("PERIOD");
+}
+
+std::optional<UserLine> line_of(const script::CommandBody& body, const std::string& typed) {
+  const auto kind = kind_of(body);
+  if (!kind) return wait_of_continue(body);
+  const std::string meant = script::to_text(body);
+  if (typed == meant) return UserLine{.text = meant, .kind = *kind};
+  const auto same = parse_line(typed);
+  const bool is_usable = same && same->kind == kind && command_of(*same)->body == body;
+  return UserLine{.text = is_usable ? same->text : meant, .kind = *kind};
+}
+
 }  // namespace
+
+script::Outcome play_line(script::Interpreter& run, UserLine& line, const script::Command& command,
+                          std::string recorded) {
+  const std::uint64_t violations = run.monitor().user_violations();
+  line.begin = run.timeline().position();
+  script::Outcome outcome = run.execute(command, std::move(recorded));
+  line.end = run.timeline().position();
+  // A violated invariant stops the line, but is not its fault. result_of() reports it.
+  const bool has_failed = outcome.error && run.monitor().user_violations() == violations;
+  line.error = has_failed ? message_of(*outcome.error) : "";
+  line.remark.clear();
+  line.armed.clear();
+  line.is_recorded = false;
+  if (line.kind == UserLine::Kind::Cluster) {
+    line.begin = line.end = 0;
+  } else if (line.end == line.begin) {
+    note_without_steps(line, command.body, run, outcome);
+  } else {
+    note_with_steps(line, command.body, run.timeline());
+  }
+  return outcome;
+}
+
+PlayedCommand play_command(script::Interpreter& run, const script::Command& command,
+                           std::string recorded, const std::string& written) {
+  PlayedCommand out{.line = line_of(command.body, written.empty() ? recorded : written),
+                    .is_of_script = !written.empty(),
+                    .is_nested = script::arguments_of(command.body, "quietly") != nullptr ||
+                                 script::arguments_of(command.body, "repeat") != nullptr,
+                    .branch = run.timeline().branch(),
+                    .position = run.timeline().position(),
+                    .was_at_tip = run.timeline().at_tip()};
+  const bool looks_around = out.line && out.line->kind == UserLine::Kind::Look &&
+                            !out.is_of_script &&
+                            script::arguments_of(command.body, "print") == nullptr;
+  if (looks_around) out.line.reset();
+  const std::size_t branches = run.timeline().branches().size();
+  out.outcome = out.line ? play_line(run, *out.line, command, std::move(recorded))
+                         : run.execute(command, std::move(recorded));
+  const sim::Timeline& timeline = run.timeline();
+  const bool goes_on = timeline.branch() == out.branch
+                           ? out.was_at_tip
+                           : timeline.branch() >= branches &&
+                                 timeline.branches()[timeline.branch()].fork == out.position;
+  out.has_stepped = goes_on && timeline.position() > out.position;
+  return out;
+}
 
 Result<sim::WorldConfig> config_of(const std::string& cluster_line, std::uint32_t model) {
   const auto command = script::parse_command_text("line", cluster_line);
@@ -28,13 +132,7 @@ Result<sim::WorldConfig> config_of(const std::string& cluster_line, std::uint32_
 
 LinePlayer::LinePlayer(const sim::WorldConfig& config, Use use) : run_(timeline_for(config, use)) {}
 
-bool LinePlayer::play(UserLine& line, const ProgressCallback& progress) {
-  line.begin = line.end = position();
-  const auto command = script::parse_command_text("line", line.text);
-  if (!command) {
-    line.error = message_of(command.error());
-    return true;
-  }
+void LinePlayer::attach(const ProgressCallback& progress) {
   // They are set for each line, because a copy of the player has another address.
   run_.set_observer({.before =
                          [](void* witness, const sim::World& world, const sim::Action& action) {
@@ -55,15 +153,36 @@ bool LinePlayer::play(UserLine& line, const ProgressCallback& progress) {
       this);
   progress_ = progress;
   is_stopped_ = false;
-  note_outcome(line, command->body, run_, run_.execute(*command));
+}
+
+bool LinePlayer::play(UserLine& line, const ProgressCallback& progress) {
+  line.begin = line.end = position();
+  if (line.kind == UserLine::Kind::Cluster || line.kind == UserLine::Kind::Comment) return true;
+  const auto command = command_of(line);
+  if (!command) {
+    line.error = message_of(command.error());
+    return true;
+  }
+  // Nobody would see what `show` and its like print.
+  if (line.kind == UserLine::Kind::Look && script::arguments_of(command->body, "print") == nullptr)
+    return true;
+  attach(progress);
+  play_line(run_, line, *command, script::to_text(command->body));
   return !is_stopped_;
 }
 
 bool LinePlayer::play_all(UserLines& lines, const ProgressCallback& progress) {
-  for (std::size_t i = 1; i < lines.size(); ++i) {
-    if (!play(lines[i], progress)) return false;
-  }
-  return true;
+  return std::ranges::all_of(lines, [&](UserLine& line) { return play(line, progress); });
+}
+
+bool LinePlayer::perform(const sim::Action& action, bool may_fire) {
+  const std::size_t before = position();
+  attach({});
+  script::Conditions waiting;
+  if (!may_fire) std::swap(waiting, run_.conditions());
+  (void)run_.perform(action);
+  if (!may_fire) std::swap(waiting, run_.conditions());
+  return position() > before;
 }
 
 }  // namespace orrery::scenario

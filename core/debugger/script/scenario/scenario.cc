@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "script/console/password_hashing.h"
+#include "base/strings/split.h"
 #include "script/console/release_options.h"
 #include "script/console/syntax/parser.h"
+#include "script/language/expression/evaluate.h"
+#include "script/scenario/standing_lines.h"
 #include "script/scenario/step_spelling.h"
 #include "sim/branches.h"
 #include "sim/replay.h"
@@ -44,30 +46,32 @@ std::optional<UserLine> first_step_of(UserLine line) {
   return line;
 }
 
-std::optional<UserLine> line_of(const script::CommandBody& body, const std::string& typed) {
-  const auto kind = kind_of(body);
-  if (!kind) return wait_of_continue(body);
-  const auto* plain = get_if<script::PlainCommand>(&body);
+// A typed command that was refused is a slip, but a failed `expect` is a result.
+std::optional<UserLine> line_to_record(const script::Interpreter& run,
+                                       const PlayedCommand& played) {
+  const std::optional<UserLine>& line = played.line;
   // The timeline has the lines inside a `repeat`, with hashes in place of their passwords.
-  if (plain != nullptr && !plain->row->is_call && script::names_a_password(typed))
-    return std::nullopt;
-  const std::string meant = script::to_text(body);
-  if (typed == meant) return UserLine{.text = meant, .kind = *kind};
-  const auto same = parse_line(typed);
-  const bool is_usable = same && script::parse_command_text("", same->text)->body == body;
-  return UserLine{.text = is_usable ? same->text : meant, .kind = *kind};
+  if (!line || shows_password(*line, run.world().config())) return std::nullopt;
+  // A lab's asides are its author's, and may tell its answer.
+  if (line->is_aside() && run.campaigns_alone()) return std::nullopt;
+  const std::optional<Error>& error = played.outcome.error;
+  if (line->end == line->begin) {
+    const bool stays =
+        line->error.empty() || played.is_of_script || line->kind == UserLine::Kind::Check;
+    return stays ? line : std::nullopt;
+  }
+  const bool is_stopped = run.break_met() || (error && error->code == Errc::Budget &&
+                                              line->kind != UserLine::Kind::Wait);
+  return is_stopped ? first_step_of(*line) : line;
 }
 
 }  // namespace
-
-EditableScenario::CommandStart EditableScenario::start_of(const script::Interpreter& run) {
-  return {run.timeline().branch(), run.timeline().position(), run.timeline().at_tip()};
-}
 
 void EditableScenario::start_over(const script::Interpreter& run) {
   *this = {};
   adoptions_ = run.adoptions();
   config_ = run.timeline().config();
+  may_lack_standing_lines_ = true;
   const std::string text =
       config_ == sim::WorldConfig() ? "cluster 3" : script::cluster_line(config_);
   branches_[0].lines.push_back({.text = text, .kind = UserLine::Kind::Cluster, .id = next_id_++});
@@ -91,67 +95,94 @@ EditableScenario::BranchLines& EditableScenario::enter_branch(const script::Inte
     for (const auto& [other, lines] : branches_) {
       if (shared(other) > shared(source)) source = other;
     }
-    branches_[branch] = forked(branches_.at(source), shared(source), run);
+    branches_[branch] = forked(branches_.at(source), shared(source));
   }
+  may_lack_standing_lines_ = may_lack_standing_lines_ || branch_ != branch;
   branch_ = branch;
   return branches_.at(branch);
 }
 
-// A `when` stays if its fault has fired on the new branch or still may, wherever it was typed.
-EditableScenario::BranchLines EditableScenario::forked(const BranchLines& source, std::size_t fork,
-                                                       const script::Interpreter& run) {
-  const auto fired = run.conditions().fired(run.timeline(), SIZE_MAX);
-  UserLines all = source.lines;
-  all.insert(all.end(), armed_in_past_.begin(), armed_in_past_.end());
-  armed_in_past_.clear();
+EditableScenario::BranchLines EditableScenario::forked(const BranchLines& source,
+                                                       std::size_t fork) {
   BranchLines out{.lines = {}};
-  for (UserLine& line : all) {
+  for (const UserLine& line : source.lines) {
     const bool is_later = line.end > fork;
-    if (line.kind == UserLine::Kind::WaitingFault) {
-      line.begin = line.end = std::min(line.begin, fork);
-      if (!out.lines.empty()) line.begin = line.end = std::max(line.begin, out.lines.back().end);
-      const bool is_alive =
-          fault_of(line, fired) != nullptr || run.conditions().is_waiting(line.armed);
-      is_alive ? out.lines.push_back(line) : out.offered.push_back(line.text);
-      continue;
-    }
     const auto sent = is_later && line.begin < fork ? first_step_of(line) : std::nullopt;
+    const bool is_written =
+        line.begin >= fork || (line.kind == UserLine::Kind::Wait && !line.is_spelled);
     if (!is_later || sent) {
       out.lines.push_back(sent.value_or(line));
-    } else if (line.begin >= fork || (line.kind == UserLine::Kind::Wait && !line.is_spelled)) {
+    } else if (is_written && line.kind != UserLine::Kind::Mark) {
       out.offered.push_back(line.text);
     }
   }
   return out;
 }
 
-void EditableScenario::record(const script::Interpreter& run, const CommandStart& start,
-                              const script::CommandBody& body, const std::string& typed,
-                              const script::Outcome& outcome) {
-  BranchLines& listed = enter_branch(run);
-  std::optional<UserLine> line = line_of(body, typed);
-  if (!line) return;
-  if (line->kind == UserLine::Kind::Cluster) {
-    if (!outcome.error) listed.lines.front().text = line->text;
+void EditableScenario::give_ids(UserLines& lines) {
+  for (UserLine& line : lines) {
+    if (line.id == 0) line.id = next_id_++;
+  }
+}
+
+// The comments right above it are about the new run.
+void EditableScenario::record_cluster(const script::Interpreter& run, const UserLine& line) {
+  UserLines lines;
+  if (adoptions_ == run.adoptions() - 1) {
+    const UserLines& old = this->lines();
+    const auto is_comment = [](const UserLine& one) { return one.kind == UserLine::Kind::Comment; };
+    lines.assign(std::find_if_not(old.rbegin(), old.rend(), is_comment).base(), old.end());
+  }
+  lines.push_back(line);
+  for (UserLine& one : lines) one = {.text = one.text, .kind = one.kind};
+  start_over(run);
+  give_ids(lines);
+  branches_[0].lines = std::move(lines);
+}
+
+void EditableScenario::add_standing_lines(const script::Interpreter& run, std::size_t position,
+                                          std::size_t kept) {
+  BranchLines& listed = branches_.at(branch_);
+  const std::size_t count = listed.lines.size();
+  UserLines missing = missing_lines(run, position, listed.lines, listed.offered);
+  if (missing.empty() && listed.lines.size() == count) return;
+  give_ids(missing);
+  listed.lines.insert(listed.lines.end() - static_cast<std::ptrdiff_t>(kept), missing.begin(),
+                      missing.end());
+  listed.gapless = 1;
+  listed.is_exact = false;
+}
+
+void EditableScenario::record(const script::Interpreter& run, const PlayedCommand& played) {
+  if (played.line && played.line->kind == UserLine::Kind::Cluster) {
+    played.outcome.error ? void(enter_branch(run)) : record_cluster(run, *played.line);
     return;
   }
+  BranchLines& listed = enter_branch(run);
   const sim::Timeline& timeline = run.timeline();
-  const bool is_new_branch = timeline.branch() != start.branch;
-  line->id = next_id_++;
-  line->begin = start.position;
-  if (!start.is_at_tip && !is_new_branch) {
-    if (line->kind != UserLine::Kind::WaitingFault || outcome.error) return;
-    note_outcome(*line, body, run, outcome);
-    return armed_in_past_.push_back(*std::move(line));
-  }
-  if (line->begin < listed.lines.back().end) return;
-  note_outcome(*line, body, run, outcome);
-  const bool has_steps = line->end > line->begin;
-  const bool is_stopped =
-      run.break_met() ||
-      (outcome.error && outcome.error->code == Errc::Budget && line->kind != UserLine::Kind::Wait);
-  if (has_steps && is_stopped) line = first_step_of(*std::move(line));
-  if (line && (has_steps || line->error.empty())) listed.lines.push_back(*std::move(line));
+  const bool is_at_end =
+      played.has_stepped || (played.was_at_tip && timeline.branch() == played.branch);
+  may_lack_standing_lines_ =
+      may_lack_standing_lines_ || !is_at_end || (played.is_nested && !played.line);
+  if (!is_at_end || played.position < listed.lines.back().end) return;
+  const std::optional<UserLine> line = line_to_record(run, played);
+  if (line) listed.lines.emplace_back(*line).id = next_id_++;
+  const bool has_stepped = played.has_stepped && timeline.at_tip();
+  if (line || has_stepped) listed.is_exact = false;
+  // They must stand before the first step that they were in force for.
+  if (has_stepped && std::exchange(may_lack_standing_lines_, false))
+    add_standing_lines(run, played.position, line ? 1 : 0);
+}
+
+void EditableScenario::record_comment(const script::Interpreter& run, const std::string& comment) {
+  if (run.campaigns_alone()) return;
+  const std::size_t end = length_of_branch(run.timeline());
+  UserLines& lines = enter_branch(run).lines;
+  lines.push_back({.text = std::string(trimmed(comment)),
+                   .kind = UserLine::Kind::Comment,
+                   .id = next_id_++,
+                   .begin = end,
+                   .end = end});
 }
 
 bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end, UserLines& lines,
@@ -166,7 +197,7 @@ bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end,
   }
   for (UserLine& line : recorded_lines(timeline, begin, end)) {
     const auto parsed = parse_line(line.text);
-    line.kind = parsed ? parsed->kind : UserLine::Kind::Wait;
+    line.kind = parsed && !parsed->is_aside() ? parsed->kind : UserLine::Kind::Wait;
     line.is_recorded = true;
     if (line.kind != UserLine::Kind::Cluster) lines.push_back(std::move(line));
   }
@@ -174,13 +205,14 @@ bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end,
   return true;
 }
 
-bool EditableScenario::follow(const script::Interpreter& run, const ProgressCallback& progress) {
+bool EditableScenario::fill_gaps(const script::Interpreter& run, const ProgressCallback& progress) {
   BranchLines& listed = enter_branch(run);
   UserLines& lines = listed.lines;
   const UserLines rest(lines.begin() + static_cast<std::ptrdiff_t>(listed.gapless), lines.end());
   lines.resize(listed.gapless);
   bool goes_on = true;
   const auto reach = [&](std::size_t position) {
+    if (lines.back().end < position) listed.is_exact = false;
     goes_on = goes_on && (lines.back().end >= position || fill_gap(run, position, lines, progress));
     if (goes_on) listed.gapless = lines.size();
   };
@@ -189,9 +221,41 @@ bool EditableScenario::follow(const script::Interpreter& run, const ProgressCall
     lines.push_back(line);
   }
   reach(length_of_branch(run.timeline()));
-  for (UserLine& line : lines) {
-    if (line.id == 0) line.id = next_id_++;
+  give_ids(lines);
+  return goes_on;
+}
+
+bool EditableScenario::follow(const script::Interpreter& run, const ProgressCallback& progress) {
+  if (!fill_gaps(run, progress)) return false;
+  if (!refusal_.empty()) return true;
+  if (std::exchange(may_lack_standing_lines_, false)) {
+    const std::size_t end = length_of_branch(run.timeline());
+    script::Interpreter at_end = run;
+    if (!run.timeline().at_tip()) (void)at_end.go_to(end);
+    add_standing_lines(at_end, end, 0);
   }
+  BranchLines& listed = branches_.at(branch_);
+  add_mark_lines(run, listed.lines);
+  give_ids(listed.lines);
+  listed.gapless = listed.lines.size();
+  return true;
+}
+
+bool EditableScenario::follow_all(const script::Interpreter& run,
+                                  const ProgressCallback& progress) {
+  if (!follow(run, progress)) return false;
+  const std::vector<sim::Branch>& all = run.timeline().branches();
+  bool goes_on = true;
+  for (sim::BranchId no = 0; goes_on && refusal_.empty() && no < all.size(); ++no) {
+    const auto known = branches_.find(no);
+    if (known != branches_.end() && known->second.gapless == known->second.lines.size() &&
+        known->second.lines.back().end == all[no].length())
+      continue;
+    script::Interpreter there = run;
+    (void)there.switch_to(all[no].name);
+    goes_on = fill_gaps(there, progress);
+  }
+  branch_ = run.timeline().branch();
   return goes_on;
 }
 
@@ -215,8 +279,15 @@ bool EditableScenario::witness(const script::Interpreter& run, std::size_t max_s
 }
 
 WitnessedRun EditableScenario::witnessed(const script::Interpreter& run) const {
-  return {observation_->world, observation_->witness,
-          run.conditions().fired(run.timeline(), SIZE_MAX)};
+  WitnessedRun out{observation_->world, observation_->witness,
+                   run.conditions().fired(run.timeline(), SIZE_MAX),
+                   run.monitor().violations_on(run.timeline(), run.timeline().branch())};
+  // One that was stated on another branch has not been checked on this one.
+  for (const script::WatchedInvariant& one : run.invariants()) {
+    if (!script::holds(one.invariant, script::WorldTerms(out.world)).value_or(true))
+      out.broken.push_back({.name = one.name, .place = {.position = SIZE_MAX}});
+  }
+  return out;
 }
 
 }  // namespace orrery::scenario

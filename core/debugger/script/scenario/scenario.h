@@ -1,9 +1,9 @@
-// EditableScenario is a run as a document: the lines that made its current branch, each with its result. Changing a
-// line plays the scenario again and replaces the branch. docs/scenario.md describes it for users.
+// EditableScenario is a run as a document: for each branch, the lines that the user wrote, each with its result.
+// Changing a line plays the branch again and replaces it. docs/scenario.md describes it for users.
 //
 // Recording costs a command almost nothing. Steps that no typed line accounts for stay a gap between two lines, until
 // follow() spells them.
-//   invariant: after follow(), the lines cover the branch without a gap.
+//   invariant: after follow(), the lines cover the branch without a gap, and only comments precede `cluster`.
 //   in: scenario.cc (recording and results), scenario_edits.cc, scenario_files.cc
 #pragma once
 
@@ -16,6 +16,8 @@
 #include <vector>
 
 #include "script/console/runs/saved_run.h"
+#include "script/scenario/branch_rebuilding.h"
+#include "script/scenario/line_list.h"
 #include "script/scenario/line_result.h"
 #include "script/scenario/player.h"
 
@@ -24,20 +26,13 @@ namespace orrery::scenario {
 class EditableScenario {
  public:
   // -- Recording
-  struct CommandStart {
-    sim::BranchId branch = 0;
-    std::size_t position = 0;
-    bool is_at_tip = true;
-  };
-  static CommandStart start_of(const script::Interpreter& run);
-  // Called after each command. `typed` is its text as the user wrote it.
-  void record(const script::Interpreter& run, const CommandStart& start,
-              const script::CommandBody& body, const std::string& typed,
-              const script::Outcome& outcome);
+  // Called after each command.
+  void record(const script::Interpreter& run, const PlayedCommand& played);
+  void record_comment(const script::Interpreter& run, const std::string& comment);
   // Brings the lines up to date with the run's current branch. Returns false if that was canceled.
   bool follow(const script::Interpreter& run, const ProgressCallback& progress = {});
 
-  // -- Reading. requires: follow() has succeeded since the run last changed
+  // -- Reading the current branch. requires: follow() has succeeded since the run last changed
   const UserLines& lines() const { return listed().lines; }
   const sim::WorldConfig& config() const { return config_; }
   // The lines that came later, before the user acted in the past.
@@ -51,64 +46,94 @@ class EditableScenario {
   // The line's result before the last edit, or null.
   const std::string* earlier_result(const UserLine& line) const;
 
-  // -- Editing
-  // Replaces the lines, and the branch with their run. The result is a remark for the user, or empty. Errors leave
-  // everything as it was.
+  // -- Editing the current branch. A result is a remark for the user, or empty. Errors leave everything as it was.
+  // Replaces the lines, and the branch with their run. Another cluster makes every branch play its lines again.
   Result<std::string> edit(script::Interpreter& run, UserLines lines,
                            const ProgressCallback& progress);
   // Makes the last two edits one.
   void join_last_edits();
-  std::size_t edit_count() const { return history_.size(); }
+  bool can_undo() const { return branches_.contains(branch_) && !listed().undo.empty(); }
+  bool can_redo() const;
   // Takes back the last edit. Lines that were added since stay.
-  Result<void> undo(script::Interpreter& run, const ProgressCallback& progress);
+  Result<std::string> undo(script::Interpreter& run, const ProgressCallback& progress);
+  // Makes an undone edit again, unless a numbered line was added since.
+  Result<std::string> redo(script::Interpreter& run, const ProgressCallback& progress);
+  // Grows with every edit, undo and redo.
+  std::uint64_t changes() const { return changes_; }
   // Starts a new run from these lines. Errors: those of the first line, or Budget if it was canceled.
   Result<void> open(script::Interpreter& run, UserLines lines, const ProgressCallback& progress);
 
   // -- Files
-  // The lines of a script that repeats the branch step for step, and so fails nowhere but at an `expect`.
+  // The lines of a script that repeats the branch step for step, and so fails only at an `expect` or an `always`.
   Result<std::vector<std::string>> script_lines(const script::Interpreter& run,
                                                 const ProgressCallback& progress);
-  // What a saved run must add to its steps. It is empty if they tell everything.
+  // What a saved run must add to the steps of its branches. It is empty if they tell everything.
   std::vector<script::RecordedProbe> saved_lines(const script::Interpreter& run);
-  // Takes the lines of the run that has just been loaded, and revives their pending faults. Returns false if they do
-  // not give its steps.
+  // Takes the lines of the run that has just been loaded, and revives their pending faults. Returns false if those of
+  // a branch do not fit its steps.
   bool restore(script::Interpreter& run, const std::vector<script::RecordedProbe>& saved,
                const ProgressCallback& progress);
 
  private:
+  struct Version;
+  using Versions = std::vector<std::shared_ptr<const Version>>;  // never compared
   struct BranchLines {
     UserLines lines;
     std::size_t gapless = 1;  // how many lines are known to follow each other
     std::vector<std::string> offered = {};
+    bool is_exact = false;  // they have been played, and gave the branch
+    Versions undo = {};
+    Versions redo = {};
   };
   struct Observation {
     sim::BranchId branch = 0;
     sim::World world;
     result::RunWitness witness = {};
   };
-  struct BeforeEdit;
+  struct Replayed {
+    UserLines lines;
+    LinePlayer player;
+  };
+  using ReplayedBranches = std::map<sim::BranchId, Replayed>;
 
+  // -- scenario.cc
   const BranchLines& listed() const { return branches_.at(branch_); }
   void start_over(const script::Interpreter& run);
+  void record_cluster(const script::Interpreter& run, const UserLine& line);
   BranchLines& enter_branch(const script::Interpreter& run);
-  BranchLines forked(const BranchLines& source, std::size_t fork, const script::Interpreter& run);
+  static BranchLines forked(const BranchLines& source, std::size_t fork);
+  // They go before the last `kept` lines.
+  void add_standing_lines(const script::Interpreter& run, std::size_t position, std::size_t kept);
   bool fill_gap(const script::Interpreter& run, std::size_t end, UserLines& lines,
                 const ProgressCallback& progress);
-  void take_played(const script::Interpreter& run, UserLines lines, const LinePlayer& player);
-  Result<std::string> replace(script::Interpreter& run, UserLines lines,
+  bool fill_gaps(const script::Interpreter& run, const ProgressCallback& progress);
+  bool follow_all(const script::Interpreter& run, const ProgressCallback& progress);
+  void give_ids(UserLines& lines);
+
+  // -- scenario_edits.cc
+  Result<UserLines> exact_lines_of(const script::Interpreter& run, sim::BranchId branch,
+                                   const ProgressCallback& progress);
+  Result<Version> current_version(const script::Interpreter& run, const ProgressCallback& progress);
+  Result<ReplayedBranches> replay(const script::Interpreter& run, const sim::WorldConfig& config,
+                                  UserLines lines, const ProgressCallback& progress);
+  void take_replayed(script::Interpreter& run, ReplayedBranches replayed);
+  // Completes `before` with what the change has done.
+  Result<std::string> replace(script::Interpreter& run, UserLines lines, Version& before,
                               const ProgressCallback& progress);
+  Result<std::string> return_to(script::Interpreter& run, Versions BranchLines::* from,
+                                Versions BranchLines::* to, const ProgressCallback& progress);
 
   std::optional<std::uint64_t> adoptions_;  // the interpreter's count when the lines began
-  sim::WorldConfig config_;                 // that the first line gave
+  sim::WorldConfig config_;                 // that the `cluster` line gave
   std::map<sim::BranchId, BranchLines> branches_;
+  std::vector<BranchStart> starts_;  // of the branches that there were at the last edit
   sim::BranchId branch_ = 0;
-  UserLines armed_in_past_;  // `when` lines that belong to the branch which the next action starts
+  bool may_lack_standing_lines_ = false;  // standing_lines.h
+  bool has_own_spelling_ = false;  // the lines were edited or loaded, and so are always saved
   std::uint64_t next_id_ = 1;
+  std::uint64_t changes_ = 0;
   std::string refusal_;
   std::optional<Observation> observation_;
-  // The timeline without the branch that the last edit added, which the next edit replaces.
-  std::optional<sim::Timeline> unedited_;
-  std::vector<std::shared_ptr<const BeforeEdit>> history_;  // never compared
 };
 
 }  // namespace orrery::scenario

@@ -12,11 +12,16 @@
 namespace orrery::scenario {
 namespace {
 
-Result<std::ptrdiff_t> index_in(const std::string& number, std::size_t count) {
-  const std::uint64_t n = whole_number(number).value_or(0);
-  if (n >= 1 && n <= count) return static_cast<std::ptrdiff_t>(n - 1);
+// `past_end` also allows the number after the last line's.
+Result<std::ptrdiff_t> index_in(const std::string& label, const UserLines& lines, bool past_end) {
+  std::vector<std::string> labels = labels_of(lines);
+  const std::size_t last = without_asides(lines).size() + (past_end ? 1 : 0);
+  if (past_end) labels.push_back(std::to_string(last));
+  const auto number = whole_number(label);
+  const auto found = std::ranges::find(labels, number ? std::to_string(*number) : label);
+  if (found != labels.end()) return found - labels.begin();
   return fail(Errc::OutOfRange,
-              text("expected a line from 1 to {}, found {}; `scenario` lists them", count, number));
+              text("expected a line from 1 to {}, found {}; `scenario` lists them", last, label));
 }
 
 // Several lines come as one quoted word, with \n between them.
@@ -55,9 +60,9 @@ Result<UserLines> edited_lines(const EditableScenario& scenario, const script::A
                                script::Outcome& outcome) {
   UserLines lines = scenario.lines();
   if (arguments.has("replay")) return with_offered_lines(scenario);
-  const std::vector<std::string> numbers = arguments.texts("N");
-  const auto at = index_in(numbers.front(), lines.size() + (arguments.has("insert") ? 1 : 0));
-  const auto to = index_in(numbers.back(), lines.size() + (arguments.has("insert") ? 1 : 0));
+  const std::vector<std::string> labels = arguments.texts("LINE");
+  const auto at = index_in(labels.front(), lines, arguments.has("insert"));
+  const auto to = index_in(labels.back(), lines, arguments.has("insert"));
   if (!at || !to) return fail(at ? to.error() : at.error());
   auto added = arguments.has("TEXT")
                    ? lines_in_text(arguments.text("TEXT"), scenario.config().members, outcome)
@@ -67,11 +72,20 @@ Result<UserLines> edited_lines(const EditableScenario& scenario, const script::A
   if (arguments.has("edit")) added->front().id = (lines.begin() + *at)->id;
   if (!arguments.has("insert")) lines.erase(lines.begin() + *at);
   // A pasted script brings its own cluster.
-  if (arguments.has("insert") && added->front().kind == UserLine::Kind::Cluster &&
-      lines.size() == 1)
+  if (arguments.has("insert") && lines.size() == 1 &&
+      std::ranges::count(*added, UserLine::Kind::Cluster, &UserLine::kind) > 0)
     return added;
   lines.insert(lines.begin() + *to, added->begin(), added->end());
   return lines;
+}
+
+Result<std::string> change_lines(EditableScenario& scenario, script::Interpreter& run,
+                                 const script::Arguments& arguments, script::Outcome& outcome) {
+  if (arguments.has("undo")) return scenario.undo(run, run.progress_callback());
+  if (arguments.has("redo")) return scenario.redo(run, run.progress_callback());
+  return edited_lines(scenario, arguments, outcome).and_then([&](UserLines lines) {
+    return scenario.edit(run, std::move(lines), run.progress_callback());
+  });
 }
 
 std::size_t changed_results(const EditableScenario& scenario, const script::Interpreter& run) {
@@ -99,14 +113,15 @@ std::string listing(const EditableScenario& scenario, const script::Interpreter&
     width = std::max(width, std::min(line.text.size(), kWidestColumn));
   const WitnessedRun seen = scenario.witnessed(run);
   std::string out;
-  std::size_t number = 0;
+  const std::vector<std::string> labels = labels_of(scenario.lines());
+  auto label = labels.begin();
   for (const UserLine& line : scenario.lines()) {
     std::string result = result_of(line, seen).text;
     const std::string* earlier = scenario.earlier_result(line);
     if (earlier != nullptr && *earlier != result && !earlier->empty())
       result += text("{}(was: {})", result.empty() ? "" : " ", *earlier);
-    out += result.empty() ? text("{:>3}  {}\n", ++number, line.text)
-                          : text("{:>3}  {:<{}}  {}\n", ++number, line.text, width, result);
+    out += result.empty() ? text("{:>3}  {}\n", *label++, line.text)
+                          : text("{:>3}  {:<{}}  {}\n", *label++, line.text, width, result);
   }
   return out;
 }
@@ -122,12 +137,8 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
     return fail(Errc::InvalidState,
                 "the lines of a lab cannot be edited; `again` restarts its part");
   }
-  if (arguments.has("undo")) {
-    if (auto done = scenario.undo(run, run.progress_callback()); !done) return done;
-  } else if (changes) {
-    const auto remark = edited_lines(scenario, arguments, outcome).and_then([&](UserLines lines) {
-      return scenario.edit(run, std::move(lines), run.progress_callback());
-    });
+  if (changes) {
+    const auto remark = change_lines(scenario, run, arguments, outcome);
     if (!remark) return fail(remark.error());
     note(*remark);
   }

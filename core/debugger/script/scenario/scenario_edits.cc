@@ -1,19 +1,26 @@
-// Changes a scenario's lines, and puts their new run in the place of the old one.
+// Changes a branch's lines, and puts their new run in the place of the old one. Undo and redo keep lines, and play them.
 #include <algorithm>
 #include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/scenario/exact_replay.h"
 #include "script/scenario/scenario.h"
 
 namespace orrery::scenario {
 
-struct EditableScenario::BeforeEdit {
-  script::Interpreter run;
-  EditableScenario scenario;                     // without its history
-  std::map<std::uint64_t, std::string> results;  // by the line's ID
-  // -- right after the edit
+// A branch before a change.
+struct EditableScenario::Version {
+  UserLines lines;
+  std::map<std::uint64_t, std::string> results = {};  // by the line's ID
+  std::vector<std::string> offered = {};
+  std::uint64_t edition = 0;
+  // -- what the change did
+  bool changes_cluster = false;
+  std::vector<script::TimelineMark> lost_marks = {};
+  // -- right after it
   std::uint64_t next_id = 0;
+  std::uint64_t next_edition = 0;
   std::vector<std::size_t> lengths = {};  // of the branches
 };
 
@@ -31,173 +38,271 @@ tl::unexpected<Error> edit_stopped() {
   return fail(Errc::Budget, "the edit was stopped, and the scenario is as it was");
 }
 
-// How many steps the current branches of two timelines have in common.
-std::size_t common_steps(const sim::Timeline& a, const sim::Timeline& b) {
-  const std::size_t most =
-      std::min(a.branches()[a.branch()].length(), b.branches()[b.branch()].length());
-  std::size_t out = 0;
-  while (out < most && a.action_before(out + 1) == b.action_before(out + 1)) ++out;
-  return out;
+Result<void> check_cluster_line(const UserLines& lines) {
+  const auto first = std::ranges::find_if(
+      lines, [](const UserLine& line) { return line.kind != UserLine::Kind::Comment; });
+  if (first != lines.end() && first->kind == UserLine::Kind::Cluster &&
+      std::ranges::count(lines, UserLine::Kind::Cluster, &UserLine::kind) == 1)
+    return {};
+  return fail(Errc::InvalidArgument,
+              "line 1, and no other, must be `cluster`, and only comments may come before it");
 }
 
-// Adds the run of one branch to a timeline of several, so that an edit loses none of the others.
-Result<sim::Timeline> grafted(sim::Timeline onto, const sim::Timeline& played) {
-  const std::size_t fork = common_steps(onto, played);
-  if (auto gone = onto.jump(fork); !gone) return fail(gone.error());
-  for (int n = 1; !onto.start_branch(n == 1 ? "edited" : text("edited-{}", n));) ++n;
-  const Sequence<sim::CommandMark>& commands = played.branches().front().commands;
-  std::size_t next = 0;
-  for (std::size_t at = fork; at < played.position(); ++at) {
-    const std::size_t known = next;
-    while (next < commands.size() && commands[next].at <= at) ++next;
-    if (next != known) onto.begin_command(commands[next - 1].line);
-    if (auto done = onto.perform(played.action_before(at + 1)); !done) return fail(done.error());
-  }
-  return onto;
+UserLines with_cluster(UserLines lines, const std::string& cluster) {
+  std::ranges::find(lines, UserLine::Kind::Cluster, &UserLine::kind)->text = cluster;
+  return lines;
 }
 
-// A mark after the first changed step stays with the line that it follows. Returns the names of those that cannot.
-std::vector<std::string> move_marks(script::Interpreter& run, const sim::Timeline& old_timeline,
-                                    const UserLines& old_lines, const UserLines& lines) {
-  const sim::Timeline& timeline = run.timeline();
-  const std::string& replaced = old_timeline.branches()[old_timeline.branch()].name;
-  const bool is_same_cluster = timeline.config() == old_timeline.config();
-  const std::size_t common = is_same_cluster ? common_steps(old_timeline, timeline) : 0;
-  const bool has_others = timeline.branches().size() > 1;
-  const bool keeps_all = timeline.branches().size() > old_timeline.branches().size();
-  std::vector<std::string> lost;
-  const script::MarkSet marks = std::exchange(run.marks(), {});
-  for (script::TimelineMark mark : marks.all()) {
-    const bool is_replaced = mark.branch == replaced && !keeps_all;
-    const auto old = std::ranges::find(old_lines, mark.position, &UserLine::end);
-    const auto now =
-        old == old_lines.end() ? lines.end() : std::ranges::find(lines, old->id, &UserLine::id);
-    const bool can_stay = is_replaced ? mark.position <= common || now != lines.end() : has_others;
-    if (is_replaced) mark.branch = timeline.branches()[timeline.branch()].name;
-    if (is_replaced && can_stay && mark.position > common) mark.position = now->end;
-    can_stay ? run.marks().put(mark) : lost.push_back(mark.name);
+const UserLine* last_mark_line(const UserLines& lines, const std::string& name) {
+  const auto found = std::find_if(lines.rbegin(), lines.rend(), [&](const UserLine& line) {
+    return line.kind == UserLine::Kind::Mark && name_in(line) == name;
+  });
+  return found == lines.rend() ? nullptr : &*found;
+}
+
+// A mark goes where its line goes. One within a line has none, and stays if the first `common` steps include it.
+void move_marks(const std::string& branch, const UserLines& old_lines, const UserLines& lines,
+                std::size_t common, script::MarkSet& marks,
+                std::vector<script::TimelineMark>& lost) {
+  for (script::TimelineMark mark : std::exchange(marks, {}).all()) {
+    const UserLine* line = last_mark_line(lines, mark.name);
+    if (mark.branch != branch ||
+        (line == nullptr && last_mark_line(old_lines, mark.name) == nullptr)) {
+      mark.branch != branch || mark.position <= common ? marks.put(mark) : lost.push_back(mark);
+    } else if (line != nullptr) {
+      marks.put({mark.name, branch, line->end});
+    }
   }
-  return lost;
+  // A line that the branch has inherited does not take the mark away from its parent.
+  for (const UserLine& line : lines) {
+    if (line.kind != UserLine::Kind::Mark) continue;
+    const std::string name = name_in(line);
+    if (marks.find(name) == nullptr || last_mark_line(old_lines, name) == nullptr)
+      marks.put({name, branch, last_mark_line(lines, name)->end});
+  }
+}
+
+std::string remark_on_lost(const std::vector<script::TimelineMark>& marks) {
+  std::vector<std::string> names;
+  names.reserve(marks.size());
+  for (const script::TimelineMark& mark : marks) names.push_back(mark.name);
+  return names.empty() ? "" : text("these marks have no place any more: {}", joined(names, ", "));
 }
 
 }  // namespace
 
-void EditableScenario::take_played(const script::Interpreter& run, UserLines lines,
-                                   const LinePlayer& player) {
-  for (UserLine& line : lines) {
-    if (line.id == 0) line.id = next_id_++;
-    line.is_spelled = false;
+Result<UserLines> EditableScenario::exact_lines_of(const script::Interpreter& run,
+                                                   sim::BranchId branch,
+                                                   const ProgressCallback& progress) {
+  const BranchLines& known = branches_.at(branch);
+  if (known.is_exact) return known.lines;
+  sim::Timeline timeline = run.timeline();
+  if (branch != timeline.branch()) (void)timeline.switch_to(timeline.branches()[branch].name);
+  auto lines = exact_lines(timeline, timeline.config(), known.lines, progress);
+  if (lines) give_ids(*lines);
+  return lines;
+}
+
+Result<EditableScenario::Version> EditableScenario::current_version(
+    const script::Interpreter& run, const ProgressCallback& progress) {
+  if (!follow_all(run, progress)) return edit_stopped();
+  if (!refusal_.empty()) return fail(Errc::Unsupported, refusal_);
+  while (!witness(run, 256)) {
+    if (!progress.lasts(0, 0)) return edit_stopped();
   }
-  branch_ = run.timeline().branch();
-  std::erase_if(branches_,
-                [&](const auto& one) { return one.first >= run.timeline().branches().size(); });
-  const std::size_t count = lines.size();
-  branches_[branch_] = {.lines = std::move(lines), .gapless = count};
+  auto exact = exact_lines_of(run, branch_, progress);
+  if (!exact) return exact.error().code == Errc::Budget ? edit_stopped() : fail(exact.error());
+  Version out{.lines = *std::move(exact), .offered = offered(), .edition = run.edition()};
+  const WitnessedRun seen = witnessed(run);
+  for (const UserLine& line : lines()) out.results[line.id] = result_of(line, seen).text;
+  return out;
+}
+
+// Plays the current branch's new lines, and on another cluster also the lines of the other branches.
+Result<EditableScenario::ReplayedBranches> EditableScenario::replay(
+    const script::Interpreter& run, const sim::WorldConfig& config, UserLines lines,
+    const ProgressCallback& progress) {
+  const std::string cluster = cluster_in(lines).text;
+  std::map<sim::BranchId, UserLines> wanted{{branch_, std::move(lines)}};
+  for (sim::BranchId no = 0; config != config_ && no < run.timeline().branches().size(); ++no) {
+    if (no == branch_) continue;
+    auto exact = exact_lines_of(run, no, progress);
+    if (!exact) return fail(exact.error());
+    wanted[no] = with_cluster(*std::move(exact), cluster);
+  }
+  ReplayedBranches out;
+  for (auto& [no, its_lines] : wanted) {
+    // The root's timeline is taken over, and the others are copied into it.
+    LinePlayer player(config, no == 0 ? LinePlayer::Use::Shown : LinePlayer::Use::Trial);
+    if (!player.play_all(its_lines, progress)) return edit_stopped();
+    out.emplace(no, Replayed{std::move(its_lines), std::move(player)});
+  }
+  return out;
+}
+
+void EditableScenario::take_replayed(script::Interpreter& run, ReplayedBranches replayed) {
+  const LinePlayer& player = replayed.at(branch_).player;
   observation_ = Observation{branch_, player.world(), player.witness()};
+  const std::string cluster = cluster_in(replayed.at(branch_).lines).text;
+  for (auto& [no, one] : replayed) {
+    BranchLines& listed = branches_[no];
+    listed.lines = std::move(one.lines);
+    // The gap that such a line leaves is filled with the commands that it ran, which have hashes.
+    const auto hidden = std::erase_if(
+        listed.lines, [&](const UserLine& line) { return shows_password(line, config_); });
+    for (UserLine& line : listed.lines) line.is_spelled = false;
+    give_ids(listed.lines);
+    listed.gapless = 1;
+    listed.is_exact = hidden == 0;
+  }
+  for (auto& [no, listed] : branches_)
+    listed.lines = with_cluster(std::move(listed.lines), cluster);
+  has_own_spelling_ = true;
+  follow_all(run, {});
 }
 
 Result<std::string> EditableScenario::replace(script::Interpreter& run, UserLines lines,
-                                              const ProgressCallback& progress) {
-  const bool is_same_cluster = lines.front().text == this->lines().front().text;
-  const auto config =
-      is_same_cluster ? config_ : config_of(lines.front().text, config_.settings.model());
-  if (!config) return fail(config.error());
-  LinePlayer player(*config, LinePlayer::Use::Shown);
-  if (!player.play_all(lines, progress)) return edit_stopped();
+                                              Version& before, const ProgressCallback& progress) {
+  before.changes_cluster = cluster_in(lines).text != cluster_in(this->lines()).text;
+  const auto config = before.changes_cluster
+                          ? config_of(cluster_in(lines).text, config_.settings.model())
+                          : config_;
+  auto replayed = config.and_then(
+      [&](const auto& one) { return replay(run, one, std::move(lines), progress); });
+  if (!replayed)
+    return replayed.error().code == Errc::Budget ? edit_stopped() : fail(replayed.error());
   const sim::Timeline old = run.timeline();
-  Result<sim::Timeline> timeline = player.run().timeline();
-  const bool has_branches = old.branches().size() > 1;
-  const bool keeps_branches = has_branches && timeline->config() == old.config();
-  std::vector<std::size_t> others = branch_lengths(old);
-  others.pop_back();
-  if (!unedited_ || old.branch() != others.size() || branch_lengths(*unedited_) != others)
-    unedited_ = old;
-  if (keeps_branches) timeline = grafted(*unedited_, *timeline);
-  if (!timeline) return fail(timeline.error());
-  if (!keeps_branches) unedited_.reset();
-  const UserLines old_lines = this->lines();
-  run.continue_as(player.run(), *std::move(timeline));
+  BranchOrigins origins;
+  sim::WorldConfig of_timeline = *config;
+  for (sim::BranchId no = 0; no < old.branches().size(); ++no) {
+    if (no == starts_.size())
+      starts_.push_back({old.branches()[no].parent, old.branches()[no].fork});
+    const auto found = replayed->find(no);
+    origins.push_back(found == replayed->end()
+                          ? script::Interpreter::BranchOrigin{&run, no}
+                          : script::Interpreter::BranchOrigin{&found->second.player.run(), 0});
+    // `compaction --batch-limit` changes a setting of the whole run.
+    const sim::WorldConfig& used = origins.back().run->timeline().config();
+    if (used != *config && (no == branch_ || of_timeline == *config)) of_timeline = used;
+  }
+  auto timeline = rebuilt(old, of_timeline, origins, starts_, progress);
+  if (!timeline)
+    return timeline.error().code == Errc::Budget ? edit_stopped() : fail(timeline.error());
+  for (const auto& [no, one] : *replayed) {
+    const std::size_t common = *config == config_ ? common_steps(old, no, *timeline, no) : 0;
+    move_marks(old.branches()[no].name, branches_.at(no).lines, one.lines, common, run.marks(),
+               before.lost_marks);
+  }
+  run.continue_as(*std::move(timeline), origins);
   config_ = *config;
-  take_played(run, std::move(lines), player);
-  const std::vector<std::string> lost = move_marks(run, old, old_lines, this->lines());
-  if (has_branches && !keeps_branches)
-    return "the other branches belong to the old cluster; `scenario undo` brings them back";
-  return lost.empty() ? "" : text("these marks have no place any more: {}", joined(lost, ", "));
+  take_replayed(run, *std::move(replayed));
+  ++changes_;
+  before.next_id = next_id_;
+  before.next_edition = run.edition();
+  before.lengths = branch_lengths(run.timeline());
+  return remark_on_lost(before.lost_marks);
 }
 
 Result<std::string> EditableScenario::edit(script::Interpreter& run, UserLines lines,
                                            const ProgressCallback& progress) {
   if (!refusal_.empty()) return fail(Errc::Unsupported, refusal_);
-  if (lines.empty() || lines.front().kind != UserLine::Kind::Cluster ||
-      std::ranges::count(lines, UserLine::Kind::Cluster, &UserLine::kind) != 1) {
-    return fail(Errc::InvalidArgument, "line 1, and no other, must be `cluster`");
-  }
-  while (!witness(run, 256)) {
-    if (!progress.lasts(0, 0)) return edit_stopped();
-  }
-  auto before = std::make_shared<BeforeEdit>(BeforeEdit{run, *this, {}});
-  before->scenario.history_.clear();
-  const WitnessedRun seen = witnessed(run);
-  for (const UserLine& line : this->lines()) before->results[line.id] = result_of(line, seen).text;
-  auto remark = replace(run, std::move(lines), progress);
+  auto before = check_cluster_line(lines).and_then([&] { return current_version(run, progress); });
+  if (!before) return fail(before.error());
+  auto remark = replace(run, std::move(lines), *before, progress);
   if (!remark) return remark;
-  before->next_id = next_id_;
-  before->lengths = branch_lengths(run.timeline());
-  if (history_.size() == kMaxUndoneEdits) history_.erase(history_.begin());
-  history_.push_back(std::move(before));
+  BranchLines& listed = branches_.at(branch_);
+  listed.offered.clear();
+  listed.redo.clear();
+  if (listed.undo.size() == kMaxUndoneEdits) listed.undo.erase(listed.undo.begin());
+  listed.undo.push_back(std::make_shared<const Version>(*std::move(before)));
   return remark;
 }
 
 void EditableScenario::join_last_edits() {
-  const auto last = history_.back();
-  history_.pop_back();
-  auto joined_edit = std::make_shared<BeforeEdit>(*history_.back());
-  joined_edit->next_id = last->next_id;
-  joined_edit->lengths = last->lengths;
-  history_.back() = std::move(joined_edit);
+  Versions& undo = branches_.at(branch_).undo;
+  const auto last = undo.back();
+  undo.pop_back();
+  Version both = *undo.back();
+  both.changes_cluster = both.changes_cluster || last->changes_cluster;
+  both.lost_marks.insert(both.lost_marks.end(), last->lost_marks.begin(), last->lost_marks.end());
+  both.next_id = last->next_id;
+  both.next_edition = last->next_edition;
+  both.lengths = last->lengths;
+  undo.back() = std::make_shared<const Version>(std::move(both));
 }
 
 const std::string* EditableScenario::earlier_result(const UserLine& line) const {
-  if (history_.empty()) return nullptr;
-  const auto found = history_.back()->results.find(line.id);
-  return found == history_.back()->results.end() ? nullptr : &found->second;
+  if (!can_undo()) return nullptr;
+  const auto& results = listed().undo.back()->results;
+  const auto found = results.find(line.id);
+  return found == results.end() ? nullptr : &found->second;
 }
 
-Result<void> EditableScenario::undo(script::Interpreter& run, const ProgressCallback& progress) {
-  if (history_.empty()) return fail(Errc::InvalidState, "there is no edit to undo");
-  const auto before = history_.back();
-  UserLines lines = before->scenario.lines();
-  for (const UserLine& line : this->lines()) {
-    if (line.id >= before->next_id) lines.push_back(line);
+bool EditableScenario::can_redo() const {
+  if (!branches_.contains(branch_) || listed().redo.empty()) return false;
+  return std::ranges::none_of(lines(), [&](const UserLine& line) {
+    return !line.is_aside() && line.id >= listed().redo.back()->next_id;
+  });
+}
+
+// Restores the last version in `from`, and keeps the present one in `to`.
+Result<std::string> EditableScenario::return_to(script::Interpreter& run,
+                                                Versions BranchLines::* from,
+                                                Versions BranchLines::* to,
+                                                const ProgressCallback& progress) {
+  auto present = current_version(run, progress);
+  if (!present) return fail(present.error());
+  const std::shared_ptr<const Version> wanted = (listed().*from).back();
+  UserLines lines = with_newer_lines(wanted->lines, this->lines(), wanted->next_id);
+  // An edit on another branch may have changed the cluster since.
+  if (!wanted->changes_cluster)
+    lines = with_cluster(std::move(lines), cluster_in(this->lines()).text);
+  const bool is_untouched = run.edition() == wanted->next_edition &&
+                            lines.size() == wanted->lines.size() &&
+                            branch_lengths(run.timeline()) == wanted->lengths;
+  auto remark = replace(run, std::move(lines), *present, progress);
+  if (!remark) return remark;
+  if (is_untouched) run.set_edition(present->next_edition = wanted->edition);
+  for (const script::TimelineMark& mark : wanted->lost_marks) {
+    const auto branch =
+        std::ranges::find(run.timeline().branches(), mark.branch, &sim::Branch::name);
+    if (run.marks().find(mark.name) == nullptr && mark.position <= branch->length())
+      run.marks().put(mark);
   }
-  const bool has_gone_on = lines.size() != before->scenario.lines().size() ||
-                           branch_lengths(run.timeline()) != before->lengths;
-  if (has_gone_on) {
-    if (const auto done = replace(run, std::move(lines), progress); !done)
-      return fail(done.error());
-    history_.pop_back();
-    return {};
-  }
-  run.return_to(before->run);
-  auto history = std::move(history_);
-  history.pop_back();
-  const std::uint64_t next_id = next_id_;  // Redo brings lines back with their IDs
-  *this = before->scenario;
-  next_id_ = next_id;
-  history_ = std::move(history);
-  return {};
+  BranchLines& listed = branches_.at(branch_);
+  listed.offered = wanted->offered;
+  (listed.*from).pop_back();
+  (listed.*to).push_back(std::make_shared<const Version>(*std::move(present)));
+  return remark;
+}
+
+Result<std::string> EditableScenario::undo(script::Interpreter& run,
+                                           const ProgressCallback& progress) {
+  if (!can_undo()) return fail(Errc::InvalidState, "there is no edit to undo on this branch");
+  if (!can_redo()) branches_.at(branch_).redo.clear();
+  return return_to(run, &BranchLines::undo, &BranchLines::redo, progress);
+}
+
+Result<std::string> EditableScenario::redo(script::Interpreter& run,
+                                           const ProgressCallback& progress) {
+  if (!can_redo())
+    return fail(Errc::InvalidState, "there is no undone edit to redo on this branch");
+  return return_to(run, &BranchLines::redo, &BranchLines::undo, progress);
 }
 
 Result<void> EditableScenario::open(script::Interpreter& run, UserLines lines,
                                     const ProgressCallback& progress) {
-  const auto config = config_of(lines.front().text, server::kServerModel);
+  const auto config = config_of(cluster_in(lines).text, server::kServerModel);
   if (!config) return fail(config.error());
   LinePlayer player(*config, LinePlayer::Use::Shown);
   if (!player.play_all(lines, progress)) return fail(Errc::Budget, "opening was stopped");
   run.adopt(sim::Timeline(*config));
   start_over(run);
-  run.continue_as(player.run(), player.run().timeline());
-  take_played(run, std::move(lines), player);
+  run.continue_as(player.run().timeline(), {{&player.run(), 0}});
+  run.marks() = player.run().marks();
+  ReplayedBranches replayed;
+  replayed.emplace(0, Replayed{std::move(lines), std::move(player)});
+  take_replayed(run, std::move(replayed));
   return {};
 }
 

@@ -19,7 +19,7 @@ Result<void> print_map(const scenario::EditableScenario& scenario,
   const auto choices = arguments.has("--faults") ? parse_fault_choices(arguments.text("--faults"))
                                                  : default_fault_choices();
   if (!choices) return fail(choices.error());
-  const scenario::UserLines& lines = scenario.lines();
+  const scenario::UserLines lines = without_asides(scenario.lines());
   const std::size_t last = request_near(lines, lines.size());
   if (last == 0)
     return fail(Errc::InvalidState, "the scenario has no request yet; send one, such as `put a 1`");
@@ -54,7 +54,7 @@ Result<void> print_find(scenario::EditableScenario& scenario, script::Interprete
     for (const FaultChoice& one : *choices) kinds.push_back(one.kind);
   }
   const std::uint64_t line = arguments.count("N", 1) - 1;
-  if (line >= scenario.lines().size())
+  if (line >= without_asides(scenario.lines()).size())
     return fail(Errc::InvalidArgument, "expected the number of a line; `scenario` lists the lines");
   const auto find =
       find_outcome(scenario, run, arguments.text("--find"), line, kinds, run.progress_callback());
@@ -79,9 +79,9 @@ Result<Find> find_outcome(scenario::EditableScenario& scenario, script::Interpre
   if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
   auto goal = parse_goal(written_goal);
   if (!goal) return fail(goal.error());
-  if (line > 0) goal->line = scenario.lines().at(line).text;
-  const auto search =
-      FaultSearch::plan(scenario.config(), scenario.lines(), *goal, 2, kinds, progress);
+  const scenario::UserLines lines = without_asides(scenario.lines());
+  if (line > 0) goal->line = lines.at(line).text;
+  const auto search = FaultSearch::plan(scenario.config(), lines, *goal, 2, kinds, progress);
   if (!search) return fail(search.error());
   SearchTally tally;
   std::size_t job = 0;
@@ -91,7 +91,8 @@ Result<Find> find_outcome(scenario::EditableScenario& scenario, script::Interpre
     if (result.is_stopped) break;
     if (!result.find) continue;
     if (result.find->faults.empty()) return *result.find;
-    const auto remark = scenario.edit(run, result.find->lines, progress);
+    const auto remark =
+        scenario.edit(run, with_asides(result.find->lines, scenario.lines()), progress);
     if (!remark) return fail(remark.error());
     return *result.find;
   }

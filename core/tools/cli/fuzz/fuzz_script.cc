@@ -20,6 +20,8 @@
 #include "platform/usable_cores.h"
 #include "platform/user_directories.h"
 #include "platform/worker_pool.h"
+#include "script/scenario/line_list.h"
+#include "script/scenario/script_lines.h"
 
 namespace orrery::cli {
 namespace {
@@ -80,6 +82,12 @@ Result<outcomes::FaultSearch> search_for(const FuzzCommand& command) {
   if (!goal) return fail(Errc::InvalidArgument, "--goal: " + goal.error().detail);
   auto lines = course::script_in(command.script).and_then(scenario::lines_of_script);
   if (!lines) return fail(lines.error());
+  for (const scenario::UserLine& line : *lines) {
+    if (line.kind == scenario::UserLine::Kind::Invariant)
+      err(text("Note: the search does not check `{}`; state what to find with --goal\n",
+               line.text));
+  }
+  *lines = scenario::without_asides(*std::move(lines));
   const auto config = scenario::config_of(lines->front().text, server::kServerModel);
   if (!config) return fail(config.error());
   // They describe the run without a fault.

@@ -63,6 +63,10 @@ class FaultUnroller {
   void add_fault(const script::FiredFault& fault, const script::TextPlace& during) {
     const Nanos time = model_.world_at(fault.at).now();
     const auto when = waiting_.find(fault.armed_by);
+    if (!fault.error.empty()) {
+      if (when != waiting_.end()) waiting_.erase(when);
+      return;
+    }
     if (when == waiting_.end()) {
       wait_until(time, during);
       return add_line(fault.line, during);

@@ -29,6 +29,9 @@ std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
 
 Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string> lines,
                           const std::string& file) {
+  std::string heading;
+  for (; lines.front().starts_with('#'); lines.erase(lines.begin()))
+    heading += lines.front() + "\n";
   const std::string cluster = lines.front();
   lines.erase(lines.begin());
   std::vector<sim::Install> installs = installs_of(timeline);
@@ -55,7 +58,9 @@ Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string
   while (opened < lines.size() && opened < installs.size() && is_load(lines[opened])) ++opened;
   std::string out;
   for (std::size_t i = 0; i < opened; ++i) out += " " + script::word_text(folders[i]);
-  out = opened == 0 ? cluster + "\n\n" : text("open{}\n\n", out);
+  out = heading + (opened == 0 ? cluster : "open" + out) + "\n";
+  // A comment below an empty line is narration, and the debugger would open the script in its guide.
+  if (opened == lines.size() || !lines[opened].starts_with('#')) out += "\n";
   std::size_t next = opened;
   for (std::size_t i = opened; i < lines.size(); ++i) {
     const bool is_another = is_load(lines[i]) && next < installs.size();

@@ -13,7 +13,7 @@ namespace orrery::importer {
 // Returns the actions of the current branch that install a disk.
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 
-// `lines` are the scenario of the current branch, from its `cluster` on. Fails if a file cannot be written.
+// `lines` are the scenario of the current branch, with its `cluster`. Fails if a file cannot be written.
 Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string> lines,
                           const std::string& file);
 

@@ -108,5 +108,94 @@ class Lines(unittest.TestCase):
             self.assertIn(advice, console("cluster 3", "settle", "put a 1", f"scenario {edit}"))
 
 
+def last_listing(*lines):
+    """Each line of the last listing, as its label and the rest."""
+    printed = console(*lines, "version", "scenario")
+    assert "API version" in printed, printed
+    rows = re.findall(r"^ *(\d+[a-z]*)  (.*)", printed[printed.rindex("API version") :], re.MULTILINE)
+    return [f"{label} {re.sub(r'  +', ' | ', rest)}" for label, rest in rows]
+
+
+def last_printed(*lines):
+    return console(*lines).splitlines()[-1]
+
+
+class WholeRecord(unittest.TestCase):
+    def test_a_script_keeps_all_its_lines_through_an_edit(self):
+        written = ["# Title", "cluster 3", "# first", "settle", "always few: n1.keys < 5", "put a 1  # mine", "mark m",
+                   "expect n1.keys == 7", "show members", "print leader.keys", "# last"]  # fmt: skip
+        Path(path("mine.crank")).write_text("\n".join(written) + "\n")
+        console(f"load {path('mine.crank')}", "scenario insert 5 put b 1", f"save {path('kept.crank')}")
+        self.assertEqual(Path(path("kept.crank")).read_text().splitlines(), [*written, "put b 1"])
+        played = subprocess.run([ORRERY, "play", path("kept.crank")], text=True, capture_output=True, check=False)
+        self.assertEqual(played.returncode, 1)
+        self.assertIn("kept.crank:8", played.stderr)
+
+    def test_asides_have_letters_and_can_be_edited(self):
+        rows = last_listing("cluster 3", "settle", "mark m", "print n1.keys", "put a 1", "scenario move 2b 3",
+                            "scenario edit 2a mark n", "jump n")  # fmt: skip
+        self.assertEqual([row.split(" | ")[0] for row in rows][2:], ["2a mark n", "3 put a 1", "3a print n1.keys"])
+
+    def test_an_edit_reports_an_invariant_that_a_later_line_restores(self):
+        session = ["cluster 3", "settle", "always one: n1.keys < 2", "put a 1", "del b", "run 1s",
+                   "scenario insert 4 put b 1", f"save {path('broken.orrery')}"]  # fmt: skip
+        for start in (session, [f"load {path('broken.orrery')}"]):
+            self.assertIn("is violated", last_listing(*start)[2])
+            self.assertIn("broken at step", last_printed(*start, "invariants"))
+        self.assertIn("(holds)", last_printed(*session, "scenario undo", "invariants"))
+
+    def test_each_branch_has_its_own_undo(self):
+        session = ["cluster 3", "settle", "put a 1", "branch other", "put o 1", "switch main", "put m 1",
+                   "scenario edit 3 put a 2", "mark precious", "switch other", "put o2 1"]  # fmt: skip
+        self.assertIn("no edit to undo on this branch", last_printed(*session, "scenario undo"))
+        undone = [*session, "scenario edit 4 put o 2", "switch main", "scenario undo", "jump precious"]
+        self.assertEqual(last_printed(*undone, "print leader.contents"), '["a=1", "m=1"]')
+        self.assertEqual(last_printed(*undone, "scenario redo", "print leader.contents"), '["a=2", "m=1"]')
+        self.assertEqual(last_printed(*undone, "switch other", "print leader.contents"), '["a=1", "o=2", "o2=1"]')
+
+    def test_another_cluster_keeps_the_other_branches(self):
+        session = ["cluster 3", "settle", "branch other", "put o 1", "switch main", "put m 1"]
+        larger = [*session, "scenario edit 1 cluster 5"]
+        self.assertEqual(last_listing(*larger, "switch other")[::2], ["1 cluster 5", "3 put o 1 | OK"])
+        self.assertEqual(digest_after(*larger, "scenario undo", "switch other"), digest_after(*session, "switch other"))
+
+    def test_a_timed_fault_ends_on_every_branch_after_an_edit_or_a_save(self):
+        session = ["cluster 3", "settle", "mark m", "crash n1 for 2s", "jump m", "put b 1"]
+        for more in (["scenario edit 3 put b 2"], [f"save {path('two.orrery')}", f"load {path('two.orrery')}"]):
+            self.assertEqual(last_printed(*session, *more, "switch main", "run 5s", "print n1.status"), '"up"')
+
+    def test_a_timed_fault_ends_although_it_violates_an_invariant(self):
+        rows = ["cluster 3", "settle", "always up: n1.status == up", "run 3s", "scenario insert 3 crash n1 for 1s"]
+        self.assertEqual(last_printed(*rows, "print n1.status"), '"up"')
+
+    def test_a_timed_fault_returns_to_what_it_covered(self):
+        def last_steps(*lines):
+            console("cluster 3", "settle", *lines, "run 3s", f"save --branch {path('covered.orrery')}")
+            actions = re.findall(r"^  (.*)  \w{8}$", Path(path("covered.orrery")).read_text(), re.MULTILINE)
+            return [one for one in actions if re.match("disk|link|clock|wallclock|freeze|thaw|failpoint|rule", one)]
+
+        for lasting, timed in [("disk n1 slow 50ms", "disk n1 slow 200ms"), ("disk n1 errors db", "disk n1 errors wal"),
+                               ("link n1->n2 loss 10", "link n1->n2 latency 9ms"), ("clock n1 150", "clock n1 50"),
+                               ("wallclock n1 ahead 1m", "wallclock n1 behind 1m"),
+                               ("failpoint n1 raftBeforeSave sleep(1)", "failpoint n1 raftBeforeSave sleep(2)")]:  # fmt: skip
+            with self.subTest(lasting):
+                first, _, last = last_steps(lasting, f"{timed} for 1s")
+                self.assertEqual(last, first)
+                first, _, second, _ = last_steps(f"{lasting} for 2s", f"{timed} for 1s")
+                self.assertEqual(second, first)
+        for fault in ["freeze n1", "rule commit_own_term off", "link n1 latency 5ms"]:
+            self.assertEqual(last_steps(fault, f"{fault} for 1s"), last_steps(fault))
+        paused = ["cluster 3", "settle", "watch a", "pause w1", "pause w1 for 1s", "run 2s", "put a 1", "run 1s"]
+        self.assertNotIn("PUT", console(*paused))
+
+    def test_a_when_that_cannot_strike_says_so_itself(self):
+        rows = last_listing("cluster 3", "settle", "crash n2", "when committed crash n2 for 1s", "put a 1")
+        self.assertRegex(rows[3], "could not strike: .*down")
+        self.assertEqual(rows[4], "5 put a 1 | OK")
+        rows = last_listing("cluster 3", "settle", *["when committed crash n2"] * 2, "put a 1 --endpoints=n1")
+        self.assertRegex(rows[3], "could not strike")
+        self.assertTrue(rows[4].endswith("| OK"), rows)
+
+
 if __name__ == "__main__":
     unittest.main(argv=sys.argv[:1])

@@ -32,13 +32,16 @@ constexpr std::array kOutcomesFlags{
 };
 
 constexpr std::array kScenarioCommands{
-    CommandRow{.name = "scenario",
-               .usage = "[edit N TEXT | insert N TEXT | move N N | delete N | undo | replay]",
-               .help = "lists the lines of this run with their results, or changes one and plays "
-                       "the later lines again. After an action in the past, `replay` adds the "
-                       "lines that came later",
-               .example = "scenario insert 3 crash leader for 2s",
-               .act = ask_scenario},
+    CommandRow{
+        .name = "scenario",
+        .usage =
+            "[edit LINE TEXT | insert LINE TEXT | move LINE LINE | delete LINE | undo | redo | "
+            "replay]",
+        .help = "lists the lines of this run with their results, or changes one and plays "
+                "the later lines again. After an action in the past, `replay` adds the "
+                "lines that came later",
+        .example = "scenario insert 3 crash leader for 2s",
+        .act = ask_scenario},
     CommandRow{.name = "outcomes",
                .usage = "[N]",
                .flags = kOutcomesFlags,

@@ -152,7 +152,8 @@ class SetupParser {
       : file_(file), timeline_(timeline) {}
 
   Result<void> parse(const RecordedProbe& probe) {
-    if (probe.kind == ProbeKind::View || probe.kind == ProbeKind::ScenarioLine) return {};
+    if (probe.kind == ProbeKind::Violation) return parse_violation(probe);
+    if (probe.kind > ProbeKind::Always) return {};
     if (probe.kind == ProbeKind::Always) return parse_always(probe);
     const auto number = whole_number<std::uint32_t>(probe.label);
     const bool is_pin = probe.kind == ProbeKind::Pin;
@@ -213,6 +214,24 @@ class SetupParser {
     invariants.push_back({.name = probe.label,
                           .invariant = arguments->expression("CONDITION"),
                           .added_at = added_at});
+    return {};
+  }
+
+  Result<void> parse_violation(const RecordedProbe& probe) {
+    const std::vector<std::string_view> words = split_fields(probe.text);
+    const std::vector<sim::Branch>& all = timeline_.branches();
+    const auto branch =
+        words.size() == 2 ? std::ranges::find(all, words[0], &sim::Branch::name) : all.end();
+    const auto step = branch == all.end() ? std::nullopt : whole_number<std::size_t>(words[1]);
+    if (!step || *step > branch->length()) {
+      return damaged(probe,
+                     text("expected a branch and one of its steps, found {}", excerpt(probe.text)));
+    }
+    out_.setup.violations.push_back(
+        {.name = probe.label,
+         .place = {static_cast<sim::BranchId>(branch - all.begin()), *step, all.size()},
+         .is_forgotten =
+             std::ranges::count(out_.setup.invariants, probe.label, &WatchedInvariant::name) == 0});
     return {};
   }
 
@@ -298,6 +317,13 @@ RecordedSetup recorded_setup_of(const Interpreter& run, bool has_hits) {
             ? text("from {} ", std::min(*one.added_at, run.monitor().earliest_violation(one.name)))
             : "";
     out.probes.push_back({ProbeKind::Always, one.name, from + to_text(one.invariant)});
+  }
+  const std::vector<sim::Branch>& branches = run.timeline().branches();
+  for (sim::BranchId no = 0; has_hits && no < branches.size(); ++no) {
+    for (const UserViolation& one : run.monitor().violations_on(run.timeline(), no)) {
+      out.probes.push_back(
+          {ProbeKind::Violation, one.name, text("{} {}", branches[no].name, one.place.position)});
+    }
   }
   return out;
 }

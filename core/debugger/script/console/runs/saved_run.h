@@ -17,7 +17,9 @@
 //   mark m main 120             a mark, its branch and its step
 //   break 1 n1.term > 5         a breakpoint, a pin or an invariant (`source-break`, `pin`, `always`)
 //   view why 130 key a          what the debugger's window showed beside the run
-//   line 9..60 crash leader     a line of the current branch's scenario, and the steps that it made
+//   violation safe main 80      a step that violated an invariant
+//   line main:9..60 crash n1    a line of a branch's scenario, and the steps that it made
+//   later at-9 put a 1          a line that came later, before the user acted in the past
 //   position at-9 140           the cursor's branch and step
 //
 // Actions are opaque text here. The replayer interprets them and reports the line at which a run diverges.
@@ -98,9 +100,18 @@ struct RecordedMark {
 };
 
 // A breakpoint, a pin, an invariant, a part of the window's view or a line of the scenario. Its text is opaque here.
-// debugger_setup.h interprets the first three.
+// debugger_setup.h interprets the first three, and the violations of invariants.
 struct RecordedProbe {
-  enum class Kind : std::uint8_t { Break, SourceBreak, Pin, Always, View, ScenarioLine };
+  enum class Kind : std::uint8_t {
+    Break,
+    SourceBreak,
+    Pin,
+    Always,
+    View,
+    ScenarioLine,
+    LaterLine,
+    Violation
+  };
   Kind kind = Kind::Break;
   std::string label;       // its number, or an invariant's name
   std::string text;        // one line
@@ -112,8 +123,8 @@ struct RecordedProbe {
 };
 
 // The first word of a probe's line, by kind.
-inline constexpr std::array<std::string_view, 6> kProbeCommands{"break",  "source-break", "pin",
-                                                                "always", "view",         "line"};
+inline constexpr std::array<std::string_view, 8> kProbeCommands{
+    "break", "source-break", "pin", "always", "view", "line", "later", "violation"};
 
 struct RecordedSetup {
   std::vector<RecordedMark> marks = {};

@@ -36,6 +36,11 @@ bool is_ordinal(std::string_view word) {
   return word.starts_with('#') && is_count(word.substr(1));
 }
 
+// "3", or "3a" for a line of the scenario that has no number of its own.
+bool is_line_label(std::string_view word) {
+  return is_count(word.substr(0, word.find_last_not_of("abcdefghijklmnopqrstuvwxyz") + 1));
+}
+
 bool is_positive(std::string_view word) {
   return is_count(word) && word != "0";
 }
@@ -186,6 +191,7 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"BIT", "a bit (0 to 7)", is_count, decimal},
     {"GROUPS", "groups of members (e.g. n1 | n2 n3)", is_party},
     {"N", "a positive number", is_positive, decimal},
+    {"LINE", "a line, as `scenario` lists it (e.g. 3, 3a)", is_line_label},
     {"COUNT", "a whole number", is_count, decimal},
     {"PERCENT", "a percentage (e.g. 50 or 50%)", is_percentage, percentage},
     {"DURATION", "a duration (e.g. 2s, 150ms)", is_duration, duration},

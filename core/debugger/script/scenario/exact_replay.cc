@@ -1,0 +1,136 @@
+#include "script/scenario/exact_replay.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "script/console/syntax/command_table.h"
+
+namespace orrery::scenario {
+namespace {
+
+class ExactReplay {
+ public:
+  ExactReplay(const sim::Timeline& timeline, const sim::WorldConfig& config,
+              const ProgressCallback& progress)
+      : timeline_(timeline), progress_(progress), player_(config, LinePlayer::Use::Trial) {}
+
+  // Notes the results in the line.
+  Result<void> take(UserLine& line) {
+    const UserLine recorded = line;
+    const bool is_same = attempt(line, recorded.end, recorded.end);
+    if (!progress_.lasts(0, 0)) return fail(Errc::Budget, "the replay was canceled");
+    if (is_same) return {};
+    line.begin = recorded.begin;
+    line.end = recorded.end;
+    line.error.clear();
+    while (player_.position() < recorded.end) {
+      if (!progress_.lasts(0, 0)) return fail(Errc::Budget, "the replay was canceled");
+      if (auto done = take_steps(recorded.end); !done) return done;
+    }
+    return {};
+  }
+
+  LinePlayer& player() { return player_; }
+  UserLines& lines() { return lines_; }
+  // After the last step that no line can take, because a pending fault would follow it. 0 if there is none.
+  std::size_t last_forced() const { return last_forced_; }
+
+ private:
+  // Keeps the line if it stays on the branch, and ends at `least` or later.
+  bool attempt(UserLine& line, std::size_t least, std::size_t most) {
+    const std::size_t begin = player_.position();
+    LinePlayer before = player_;
+    player_.stop_after(std::max(begin, most));
+    const bool is_same = player_.play(line, progress_) && player_.position() >= least &&
+                         player_.position() <= std::max(begin, most) &&
+                         follows(player_, timeline_, begin);
+    player_.stop_after(SIZE_MAX);
+    is_same ? lines_.push_back(line) : void(player_ = std::move(before));
+    return is_same;
+  }
+
+  // How far the default schedule follows the branch.
+  std::size_t end_of_wait(std::size_t end) const {
+    LinePlayer ahead = player_;
+    std::size_t out = ahead.position();
+    while (out < end && progress_.lasts(0, 0)) {
+      const auto next = ahead.run().next_action();
+      if (!next || !ahead.perform(*next, true) || !follows(ahead, timeline_, out)) break;
+      out = ahead.position();
+    }
+    return out;
+  }
+
+  Result<void> take_steps(std::size_t end) {
+    const std::size_t at = player_.position();
+    const std::size_t length = timeline_.branches()[timeline_.branch()].length();
+    const std::size_t waited = end_of_wait(end);
+    UserLine wait{.text = text("until steps >= {} within 1000h", waited),
+                  .kind = UserLine::Kind::Wait};
+    if (waited > at && attempt(wait, at + 1, length)) return {};
+    const sim::Action action = timeline_.action_before(at + 1);
+    UserLine step{.text = "perform " + sim::to_text(action), .kind = UserLine::Kind::Fault};
+    if (attempt(step, at + 1, length)) return {};
+    last_forced_ = at + 1;
+    if (player_.perform(action, false)) return {};
+    return fail(Errc::Corrupt, text("step {} cannot be taken again", at + 1));
+  }
+
+  const sim::Timeline& timeline_;
+  const ProgressCallback& progress_;
+  LinePlayer player_;
+  UserLines lines_;
+  std::size_t last_forced_ = 0;
+};
+
+// The steps of a fault that waits, or of a fault's end, then get lines of their own.
+void drop_pending_fault(UserLine& line) {
+  const auto command = command_of(line);
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  if (plain == nullptr) return;
+  const bool is_nested = plain->row->name == "repeat" || plain->row->name == "quietly";
+  if (line.kind == UserLine::Kind::WaitingFault ||
+      (is_nested && line.kind == UserLine::Kind::Fault)) {
+    line.text = "# " + line.text;
+    line.kind = UserLine::Kind::Comment;
+  } else if (plain->arguments.has("PERIOD")) {
+    line.text = script::to_text(script::without_duration(*plain));
+  }
+}
+
+}  // namespace
+
+bool follows(const LinePlayer& player, const sim::Timeline& timeline, std::size_t begin) {
+  if (player.position() > timeline.branches()[timeline.branch()].length()) return false;
+  for (std::size_t at = begin + 1; at <= player.position(); ++at) {
+    if (player.run().timeline().action_before(at) != timeline.action_before(at)) return false;
+  }
+  return true;
+}
+
+Result<UserLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                              const UserLines& lines, const ProgressCallback& progress) {
+  for (std::size_t plain_until = 0;;) {
+    ExactReplay replay(timeline, config, progress);
+    for (UserLine line : lines) {
+      if (line.begin < plain_until) drop_pending_fault(line);
+      if (const auto done = replay.take(line); !done) return fail(done.error());
+    }
+    if (replay.last_forced() == 0) return std::move(replay.lines());
+    if (replay.last_forced() <= plain_until)
+      return fail(Errc::Corrupt, text("no line can take step {}", replay.last_forced()));
+    plain_until = replay.last_forced();
+  }
+}
+
+Result<LinePlayer> replay_along(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                                UserLines& lines, const ProgressCallback& progress) {
+  ExactReplay replay(timeline, config, progress);
+  for (UserLine& line : lines) {
+    if (const auto done = replay.take(line); !done) return fail(done.error());
+  }
+  return std::move(replay.player());
+}
+
+}  // namespace orrery::scenario

@@ -1,0 +1,23 @@
+// An invariant, a mark and a fault that waits for a condition belong to the whole run, whereas lines belong to a branch.
+// After a rewind or a `switch`, these functions make a branch's lines say what is in force on it.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "script/scenario/line.h"
+
+namespace orrery::scenario {
+
+// Returns the `when`, `always` and `forget` lines that are missing, at this position and without IDs. A `when` whose
+// fault can no longer fire here moves from `lines` to `later`. requires: the cursor is at the branch's end
+UserLines missing_lines(const script::Interpreter& run, std::size_t position, UserLines& lines,
+                        std::vector<std::string>& later);
+// Gives a line to each mark of the current branch that is between two lines. requires: the lines have no gap
+void add_mark_lines(const script::Interpreter& run, UserLines& lines);
+// Adds an aside after the lines that end at its position. Returns false if that is within a line.
+bool insert_aside(UserLine aside, UserLines& lines);
+UserLine line_stating(const script::WatchedInvariant& invariant, std::size_t position);
+
+}  // namespace orrery::scenario

@@ -51,12 +51,12 @@ bool Controller::execute(std::string_view line) {
   add_to_history(command);
   const CursorPosition before = stand();
   const RunId run_before = document().id;
-  const std::size_t edits = session().scenario().edit_count();
+  const std::uint64_t edits = session().scenario().changes();
   const bool done = perform(command);
   index_.forget_checks();  // `always` adds an invariant without changing the world
   if (document().id == run_before && stand() != before) document().undo_stack.push_back(before);
   // The places that the cursor has been to belong to the old lines.
-  if (document().id == run_before && session().scenario().edit_count() != edits)
+  if (document().id == run_before && session().scenario().changes() != edits)
     document().undo_stack.clear();
   notify(Change::Console);
   lab_player_.follow_guidance();

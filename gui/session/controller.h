@@ -304,6 +304,8 @@ class Controller : public scene::RunFacts {
   friend class Explainer;
   friend class LabPlayer;
   friend class RunIndex;
+  friend class OutcomeMapPanel;
+  friend class ScenarioLinesPanel;
   friend class ScenarioPanels;
 
   // The state before an action, for finding out what it changed.

@@ -17,6 +17,7 @@
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/syntax/parser.h"
+#include "script/scenario/script_lines.h"
 
 namespace orrery::gui {
 

@@ -313,7 +313,7 @@ bool Controller::go_to_violation(std::size_t position) {
 
 bool Controller::undo() {
   if (is_busy()) return false;
-  if (document().undo_stack.empty() && session().scenario().edit_count() > 0)
+  if (document().undo_stack.empty() && session().scenario().can_undo())
     return execute("scenario undo");
   if (document().undo_stack.empty() && left_) {
     const Place before = place();

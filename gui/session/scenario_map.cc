@@ -1,11 +1,12 @@
-// Fills in the map of "What could go wrong?" between repaints, and tries the faults that the user points at.
+#include "gui/session/scenario_map.h"
+
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
 #include "analysis/outcomes/goal.h"
 #include "analysis/outcomes/outcomes_command.h"
-#include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -13,7 +14,6 @@
 #include "gui/scene/why/why_model.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
-#include "gui/session/scenario_panels.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::gui {
@@ -25,17 +25,10 @@ constexpr std::size_t kStepsMappedUnasked = 3'000'000;  // for the lines that ar
 
 constexpr const char* kPlayedAgain = "Played again with a fault. Scenario has the new results.";
 
-std::vector<std::string> texts_of(const scenario::UserLines& lines) {
-  std::vector<std::string> out;
-  out.reserve(lines.size());
-  for (const scenario::UserLine& line : lines) out.push_back(line.text);
-  return out;
-}
-
-// 0, the `cluster` line, if there is no such line.
-std::size_t index_with_id(const scenario::UserLines& lines, std::uint64_t id) {
-  const auto found = std::ranges::find(lines, id, &scenario::UserLine::id);
-  return found == lines.end() ? 0 : static_cast<std::size_t>(found - lines.begin());
+bool are_same_lines(const scenario::UserLines& a, const scenario::UserLines& b) {
+  return std::ranges::equal(a, b, [](const scenario::UserLine& x, const scenario::UserLine& y) {
+    return x.id == y.id && x.text == y.text;
+  });
 }
 
 bool is_mapped(const scenario::UserLine& line) {
@@ -71,59 +64,67 @@ void add_fault_entries(const std::vector<outcomes::FaultChoice>& chosen,
 
 }  // namespace
 
-std::vector<std::string> ScenarioPanels::featured_panels() const {
-  if (!shows_map_) return {};
+std::string OutcomeMapPanel::subject_view() const {
   const std::vector<std::string_view> words = split_fields(outcomes_.during, " \"");
   const auto found = std::ranges::find_if(kSubjectViews, [&](const SubjectView& one) {
     return std::ranges::count(words, one.word) > 0;
   });
-  return {std::string(kOutcomesPanel),
-          std::string(found == kSubjectViews.end() ? "raft-logs" : found->view)};
+  return std::string(found == kSubjectViews.end() ? "raft-logs" : found->view);
 }
 
-bool ScenarioPanels::answers(std::string_view words) const {
-  std::string question(trimmed(words));
-  std::ranges::transform(question, question.begin(), lower_case);
-  const auto is_named = [&](const outcomes::GoalRow& symptom) {
-    return std::ranges::all_of(split_fields(symptom.name, "-"), [&](std::string_view word) {
-      return question.find(word) != std::string::npos;
-    });
-  };
-  return is_offered() && (question.starts_with("can ") || question.starts_with("could ") ||
-                          std::ranges::any_of(outcomes::symptom_rows(), is_named));
-}
-
-std::string ScenarioPanels::headline() const {
-  if (found_ && found_->position == host_.position() && scenario().edit_count() == found_->edits)
-    return found_->sentence;
+std::string OutcomeMapPanel::headline() const {
   const bool is_there =
-      tried_ && tried_->position == host_.position() && scenario().edit_count() == tried_->edits;
-  return is_there ? tried_->sentence : "";
+      added_ && added_->position == host_.position() && added_->stamp == lines_.stamp();
+  return is_there ? added_->sentence : "";
 }
 
-bool ScenarioPanels::escape() {
-  if (!shows_map_) return false;
-  if (!outcomes_.menu.empty()) {
-    apply("outcomes menu " + outcomes_.menu);
-  } else {
-    apply(outcomes_.is_working ? "outcomes stop" : "outcomes close");
+void OutcomeMapPanel::reset() {
+  outcomes_ = {};
+  is_shown_ = false;
+  map_.reset();
+  tried_.reset();
+  added_.reset();
+  subject_id_ = during_id_ = 0;
+}
+
+// The index of this line of the scenario among `lines`, or else of the next one that they have.
+std::size_t OutcomeMapPanel::index_near(const scenario::UserLines& lines, std::uint64_t id) const {
+  const scenario::UserLines& all = scenario().lines();
+  for (std::size_t i = scenario::index_of(all, id).value_or(all.size()); i < all.size(); ++i) {
+    if (const auto index = scenario::index_of(lines, all[i].id)) return *index;
   }
-  return true;
+  return lines.size();
+}
+
+// Of a line of the map, as the Scenario panel shows it.
+std::string OutcomeMapPanel::label_of(std::size_t index) const {
+  const auto row = lines_.row_with(mapped_lines()[index].id);
+  return row ? lines_.model().rows[*row].label : "";
 }
 
 // The map belongs to the lines without the tried fault. Any other change keeps that fault, and starts a new map.
-void ScenarioPanels::follow_lines() {
-  const scenario::UserLines& lines = scenario().lines();
-  const std::vector<std::string> texts = texts_of(lines);
-  if (tried_ && (tried_->texts != texts || tried_->edits != scenario().edit_count()))
+bool OutcomeMapPanel::follow_lines() {
+  if (std::exchange(listings_, lines_.listings()) == lines_.listings()) return false;
+  const scenario::UserLines lines = without_asides(scenario().lines());
+  if (added_ &&
+      (added_->stamp != lines_.stamp() || (tried_ && !are_same_lines(tried_->lines, lines)))) {
+    added_.reset();
     tried_.reset();
-  if (map_ && !tried_ && texts_of(map_->baseline().lines()) != texts) map_.reset();
-  if (map_ || !shows_map_) return;
+  }
+  if (map_ && !tried_ && !are_same_lines(mapped_lines(), lines)) map_.reset();
+  if (!map_ && is_shown_) start_map(lines);
+  const auto row = added_ ? lines_.row_with(added_->id) : std::nullopt;
+  lines_.model().tried = tried_ ? row : std::nullopt;
+  if (row && !added_->window.empty()) lines_.model().rows[*row].result = added_->window;
+  describe_map();
+  return true;
+}
+
+void OutcomeMapPanel::start_map(const scenario::UserLines& lines) {
   outcomes_ = {.problem = scenario().refusal()};
-  const std::size_t wanted = index_with_id(lines, subject_id_);
-  subject_ =
-      outcomes::request_near(lines, wanted > 0 ? wanted : lines_.selected.value_or(lines.size()));
-  during_ = index_with_id(lines, during_id_);
+  subject_ = outcomes::request_near(
+      lines, scenario::index_of(lines, subject_id_).value_or(index_near(lines, lines_.selected())));
+  during_ = scenario::index_of(lines, during_id_).value_or(0);
   if (lines[during_].begin == lines[during_].end) during_ = subject_;
   if (outcomes_.problem.empty() && subject_ == 0) {
     outcomes_.problem =
@@ -139,7 +140,7 @@ void ScenarioPanels::follow_lines() {
   outcomes_.is_working = map_.has_value();
 }
 
-void ScenarioPanels::advance_map() {
+void OutcomeMapPanel::advance() {
   const scenario::UserLines& lines = map_->baseline().lines();
   const std::size_t until = map_->steps() + kStepsMappedAtOnce;
   while (outcomes_.is_working && map_->steps() < until) {
@@ -153,8 +154,8 @@ void ScenarioPanels::advance_map() {
   describe_map();
 }
 
-void ScenarioPanels::describe_map() {
-  if (!map_ || !shows_map_) return;
+void OutcomeMapPanel::describe_map() {
+  if (!map_ || !is_shown_) return;
   const outcomes::Baseline& baseline = map_->baseline();
   const scenario::UserLines& lines = baseline.lines();
   outcomes_.subject = excerpt(lines[subject_].text);
@@ -172,9 +173,9 @@ void ScenarioPanels::describe_map() {
   const auto& breach = map_->first_breach();
   outcomes_.breach = !breach || (breach->during == during_ && breach->subject == subject_)
                          ? ""
-                         : text("A fault during line {} breaks {}.", breach->during + 1,
+                         : text("A fault during line {} breaks {}.", label_of(breach->during),
                                 narration::invariant_text(breach->violation.invariant));
-  mark_lines_that_differ();
+  mark_rows();
   outcomes_.tried.reset();
   outcomes_.story.reset();
   const auto row = std::ranges::find_if(outcomes_.rows, [&](const outcomes::MapRow& one) {
@@ -189,17 +190,20 @@ void ScenarioPanels::describe_map() {
   list_menu();
 }
 
-void ScenarioPanels::mark_lines_that_differ() {
-  const scenario::UserLines& lines = map_->baseline().lines();
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    const std::size_t row = tried_ && i >= tried_->line ? i + 1 : i;
-    if (row >= lines_.rows.size()) break;
-    lines_.rows[row].can_differ = is_mapped(lines[i]) && map_->can_end_otherwise(i);
-    lines_.rows[row].is_on_map = i == subject_ && map_->line_that_changes(i) == during_;
+void OutcomeMapPanel::mark_rows() {
+  const scenario::UserLines& lines = mapped_lines();
+  std::map<std::uint64_t, std::size_t> indexes;
+  for (std::size_t i = 0; i < lines.size(); ++i) indexes[lines[i].id] = i;
+  for (scene::ScenarioRow& row : lines_.model().rows) {
+    const auto found = indexes.find(row.id);
+    if (found == indexes.end()) continue;
+    const std::size_t i = found->second;
+    row.can_differ = is_mapped(lines[i]) && map_->can_end_otherwise(i);
+    row.is_on_map = i == subject_ && map_->line_that_changes(i) == during_;
   }
 }
 
-void ScenarioPanels::list_menu() {
+void OutcomeMapPanel::list_menu() {
   std::vector<scene::MapMenuEntry>& out = outcomes_.entries;
   out.clear();
   if (outcomes_.menu == "faults") return add_fault_entries(choices_, out);
@@ -214,63 +218,65 @@ void ScenarioPanels::list_menu() {
   const scenario::UserLines& lines = map_->baseline().lines();
   for (std::size_t i = 0; !outcomes_.menu.empty() && i < lines.size(); ++i) {
     if (is_during ? lines[i].begin == lines[i].end : !is_mapped(lines[i])) continue;
-    const std::size_t number = i + (tried_ && i >= tried_->line ? 2 : 1);
-    out.push_back({text("{}. {}", number, excerpt(lines[i].text)),
-                   text("outcomes {} {}", outcomes_.menu, number),
+    out.push_back({text("{}. {}", label_of(i), excerpt(lines[i].text)),
+                   text("outcomes {} line=@{}", outcomes_.menu, lines[i].id),
                    i == (is_during ? during_ : subject_)});
   }
 }
 
-void ScenarioPanels::show_map(bool is_shown) {
-  shows_map_ = is_shown;
-  is_stale_ = true;
+void OutcomeMapPanel::show_map(bool is_shown) {
+  is_shown_ = is_shown;
+  lines_.follow_run();
   if (is_shown) host_.explainer().close();
-  if (is_shown && map_ && lines_.selected) choose_sheet("subject", *lines_.selected);
+  if (is_shown && map_ && lines_.model().selected) choose_sheet("subject", lines_.selected());
   outcomes_.is_working = is_shown && map_;
   outcomes_.is_stopped = false;
-  for (scene::ScenarioRow& row : lines_.rows) row.can_differ = false;
+  for (scene::ScenarioRow& row : lines_.model().rows) row.can_differ = false;
 }
 
-void ScenarioPanels::apply_to_map(std::string_view verb, const Words& words,
-                                  std::string_view rest) {
+void OutcomeMapPanel::apply(const PanelAction& action) {
+  const std::string& verb = action.verb;
+  if (verb == "keep") return keep_fault();
+  if (verb == "discard") return discard_fault();
   if (verb == "open" || verb == "close") return show_map(verb == "open");
-  if (!map_ || !shows_map_) return;
+  if (!map_ || !is_shown_) return;
   if (verb == "stop" || verb == "resume") {
     outcomes_.is_working = verb == "resume";
     outcomes_.is_stopped = !outcomes_.is_working;
   }
-  if (verb == "menu") outcomes_.menu = outcomes_.menu == rest ? "" : rest;
-  if (verb == "subject" || verb == "during" || verb == "breach")
-    choose_sheet(verb, leading_number<std::size_t>(rest) - 1);
-  if (verb == "fault") toggle_fault(rest);
-  if (verb == "find") find(rest);
-  point_at_cell(verb, words);
+  if (verb == "menu") outcomes_.menu = outcomes_.menu == action.text ? "" : action.text;
+  if (verb == "subject" || verb == "during" || verb == "breach") {
+    const auto row = lines_.row_named(action.word("line"));
+    choose_sheet(verb, row ? lines_.model().rows[*row].id : 0);
+  }
+  if (verb == "fault") toggle_fault(action.text);
+  if (verb == "find") find(action.text);
+  point_at_cell(action);
   describe_map();
 }
 
-void ScenarioPanels::point_at_cell(std::string_view verb, const Words& words) {
-  const auto number = [&](std::size_t word) { return leading_number<std::size_t>(words[word]); };
-  if (verb == "try" && words.size() == 4) try_cell(number(2), number(3));
-  // "outcomes drag over ROW FIRST LAST X"
-  if (verb == "drag" && words.size() == 7 && number(5) >= number(4)) {
-    const std::size_t columns = number(5) - number(4) + 1;
-    try_cell(number(3), number(4) + columns * std::min<std::size_t>(number(6), 999) / 1000);
-  }
+void OutcomeMapPanel::point_at_cell(const PanelAction& action) {
+  const std::string& verb = action.verb;
+  const auto row = action.number("row");
+  if (const auto column = action.number("column"); row && column) try_cell(*row, *column);
+  const auto first = action.number("first");
+  const auto last = action.number("last");
+  if (const auto across = action.number("across"); row && first && last && across && first <= last)
+    try_cell(*row, *first + (*last - *first + 1) * std::min<std::size_t>(*across, 999) / 1000);
   if (outcomes_.tried && (verb == "earlier" || verb == "later")) {
     try_fault(outcomes::AddedFault(tried_->fault),
               verb == "later" ? tried_->column + 1 : tried_->column - 1);
   }
 }
 
-// `index` counts the lines as the panel shows them, with the tried fault.
-void ScenarioPanels::choose_sheet(std::string_view verb, std::size_t index) {
-  const scenario::UserLines& lines = map_->baseline().lines();
-  if (tried_ && index > tried_->line) --index;
+void OutcomeMapPanel::choose_sheet(std::string_view verb, std::uint64_t id) {
+  const scenario::UserLines& lines = mapped_lines();
+  const std::size_t index = index_near(lines, id);
   if (verb == "breach" && map_->first_breach()) {
     subject_ = map_->first_breach()->subject;
     during_ = map_->first_breach()->during;
   } else if (verb == "subject") {
-    subject_ = outcomes::request_near(lines, std::min(index, lines.size()));
+    subject_ = outcomes::request_near(lines, index);
     during_ = map_->line_that_changes(subject_);
   } else if (index < lines.size() && lines[index].end > lines[index].begin) {
     during_ = index;
@@ -283,7 +289,7 @@ void ScenarioPanels::choose_sheet(std::string_view verb, std::size_t index) {
 }
 
 // A kind has one duration at a time, and the last fault stays.
-void ScenarioPanels::toggle_fault(std::string_view choice) {
+void OutcomeMapPanel::toggle_fault(std::string_view choice) {
   const auto parsed = outcomes::parse_fault_choices(choice);
   if (!parsed || *parsed == choices_) return;
   const outcomes::FaultChoice one = parsed->front();
@@ -298,15 +304,15 @@ void ScenarioPanels::toggle_fault(std::string_view choice) {
   outcomes_.is_stopped = false;
 }
 
-void ScenarioPanels::try_cell(std::size_t row, std::size_t column) {
+void OutcomeMapPanel::try_cell(std::size_t row, std::size_t column) {
   if (row >= outcomes_.rows.size() || outcomes_.rows[row].is_fixed) return;
   const bool is_tried =
       outcomes_.tried && outcomes_.tried->row == row && outcomes_.tried->column == column;
-  is_tried ? host_.scrub(tried_->position) : try_fault(outcomes_.rows[row].faults.front(), column);
+  is_tried ? host_.scrub(added_->position) : try_fault(outcomes_.rows[row].faults.front(), column);
 }
 
 // All tries are one edit, which Discard undoes.
-void ScenarioPanels::try_fault(const outcomes::AddedFault& fault, std::size_t column) {
+void OutcomeMapPanel::try_fault(const outcomes::AddedFault& fault, std::size_t column) {
   const outcomes::Baseline& baseline = map_->baseline();
   if (column >= baseline.moments(during_).size()) return;
   const outcomes::FaultMoment& moment = baseline.moments(during_)[column];
@@ -317,30 +323,32 @@ void ScenarioPanels::try_fault(const outcomes::AddedFault& fault, std::size_t co
     scenario::UserLines lines =
         baseline.with_line(moment.line, outcomes::anchored(moment, command));
     for (const std::string& wait : trial.tail) lines.push_back(*scenario::parse_line(wait));
+    lines = with_asides(std::move(lines), scenario().lines());
     return scenario().edit(host_.session().interpreter(), std::move(lines), progress).has_value();
   });
   if (!is_done) return;
   tried_ ? scenario().join_last_edits() : host_.note(kPlayedAgain);
-  const scenario::UserLines& lines = scenario().lines();
+  scenario::UserLines lines = without_asides(scenario().lines());
   const scenario::WitnessedRun seen = scenario().witnessed(host_.interpreter());
-  const scenario::UserLine& subject = lines[subject_ + (subject_ >= moment.line ? 1 : 0)];
-  tried_ = {.fault = fault,
-            .during = during_,
-            .column = column,
-            .line = moment.line,
-            .texts = texts_of(lines),
-            .edits = scenario().edit_count(),
-            .position = moment_of(lines[moment.line]),
+  const scenario::UserLine& subject =
+      lines[*scenario::index_of(lines, mapped_lines()[subject_].id)];
+  added_ = {.id = lines[moment.line].id,
+            .stamp = lines_.stamp(),
+            .position = lines_.moment_of(lines[moment.line]),
             .sentence = text("With \"{}\" here, {} ends: {}.", command, excerpt(subject.text),
                              result_of(subject, seen).text)};
-  lines_.selected = static_cast<std::size_t>(&subject - lines.data());
-  host_.scrub(tried_->position);
+  lines_.select(subject.id);
+  tried_ = {.fault = fault, .during = during_, .column = column, .lines = std::move(lines)};
+  host_.scrub(added_->position);
   host_.narrate_again();
-  catch_up(SIZE_MAX);
+}
+
+void OutcomeMapPanel::discard_fault() {
+  if (tried_ && lines_.run_edit("scenario undo")) follow_lines();
 }
 
 // The line keeps its band's edges, as that of a find does.
-void ScenarioPanels::keep_fault() {
+void OutcomeMapPanel::keep_fault() {
   if (tried_ && outcomes_.tried) {
     const auto& bands = outcomes_.rows[outcomes_.tried->row].bands;
     const auto band = std::ranges::lower_bound(bands, tried_->column, {}, &outcomes::Band::last);
@@ -350,19 +358,15 @@ void ScenarioPanels::keep_fault() {
     const std::string end = band->last + 1 < moments.size()
                                 ? text(" until just before \"{}\"", moments[band->last + 1])
                                 : "";
-    found_ = {.line = tried_->line,
-              .edits = tried_->edits,
-              .position = tried_->position,
-              .sentence = tried_->sentence,
-              .window = text("It works from {}{}.", begin, end)};
+    added_->window = text("It works from {}{}.", begin, end);
   }
   tried_.reset();
-  is_stale_ = true;
+  lines_.follow_run();
 }
 
-void ScenarioPanels::find(std::string_view goal) {
+void OutcomeMapPanel::find(std::string_view goal) {
   if (trimmed(goal).empty()) return;
-  if (tried_) run_edit("scenario undo");
+  discard_fault();
   Result<outcomes::Find> found;
   host_.change_run([&](const ProgressCallback& progress) {
     found = outcomes::find_outcome(scenario(), host_.session().interpreter(),
@@ -375,16 +379,16 @@ void ScenarioPanels::find(std::string_view goal) {
   host_.note(kPlayedAgain);
   const scenario::UserLines& lines = scenario().lines();
   const auto line = std::ranges::find(lines, found->faults.back(), &scenario::UserLine::text);
-  found_ = {.line = static_cast<std::size_t>(line - lines.begin()),
-            .edits = scenario().edit_count(),
-            .position = moment_of(*line),
+  added_ = {.id = line->id,
+            .stamp = lines_.stamp(),
+            .position = lines_.moment_of(*line),
             .sentence = scene::with_quotes(std::exchange(outcomes_.notice, {})),
             .window = scene::with_quotes(found->window)};
   outcomes_.menu.clear();
-  shows_map_ = outcomes_.is_working = false;
+  is_shown_ = outcomes_.is_working = false;
   host_.document().shows_scenario = true;
-  is_stale_ = true;
-  host_.scrub(found_->position);
+  lines_.follow_run();
+  host_.scrub(added_->position);
   host_.narrate_again();
 }
 

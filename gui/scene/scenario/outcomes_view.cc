@@ -183,9 +183,9 @@ class MapGrid {
                 .name = text("{}, from \"{}\": {}", row.title, model_.moments[band.first],
                              outcomes::band_label(band))};
       if (!row.is_fixed && band.outcome.verdict != CellVerdict::NotPossible) {
-        item.view_action = text("outcomes try {} {}", index, band.first);
+        item.view_action = text("outcomes try row={} column={}", index, band.first);
         item.drag = "outcomes drag";
-        item.drop = text("{} {} {}", index, band.first, band.last);
+        item.drop = text("row={} first={} last={}", index, band.first, band.last);
       }
       canvas_.picture().item(std::move(item));
     }

@@ -1,8 +1,9 @@
-// What the Scenario panel and the map of "What could go wrong?" show. gui/session/scenario_panels.h fills both, and
-// lists their view actions.
+// What the Scenario panel and the map of "What could go wrong?" show. gui/session/scenario_lines.h and
+// scenario_map.h fill them, and list their view actions.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,10 +14,14 @@
 namespace orrery::scene {
 
 struct ScenarioRow {
+  std::uint64_t id = 0;  // of its line
+  std::string label;     // "3", or "3a"
   std::string text;
   std::string result = {};
   std::string earlier = {};  // the result before the last edit, if it was another
   bool is_bad = false;
+  bool is_cluster = false;
+  bool is_aside = false;  // it takes no steps, as a comment or a mark
   bool is_fault = false;
   bool is_waiting = false;  // a `when`
   bool has_client = false;  // Why? can ask about its result

@@ -14,6 +14,15 @@ namespace {
 constexpr double kScenarioMargin = 10;
 constexpr double kScenarioNumbers = 32;
 
+std::string line_action(std::string_view verb, const ScenarioRow& row) {
+  return text("{} line=@{}", verb, row.id);
+}
+
+Color line_color(const ScenarioRow& row) {
+  if (row.is_fault) return Color::Bad;
+  return row.is_aside ? Color::Muted : Color::Text;
+}
+
 class ScenarioList {
  public:
   ScenarioList(const ScenarioModel& model, const Scene& scene, Canvas& canvas)
@@ -99,12 +108,12 @@ class ScenarioList {
     return flow;
   }
 
-  void add_tools(TextFlow& flow, std::size_t number) const {
-    const auto action = [&](std::string_view verb) { return text("scenario {} {}", verb, number); };
+  static void add_tools(TextFlow& flow, const ScenarioRow& row) {
     flow.new_line(2);
-    flow.link("Edit", "Edit this line", action("edit"));
-    flow.icon_link(Icon::Plus, "Insert a line below", text("scenario insert {}", number + 1));
-    if (number > 1) flow.icon_link(Icon::Cross, "Delete this line", action("delete"));
+    flow.link("Edit", "Edit this line", line_action("scenario edit", row));
+    flow.icon_link(Icon::Plus, "Insert a line below", text("scenario insert below=@{}", row.id));
+    if (!row.is_cluster)
+      flow.icon_link(Icon::Cross, "Delete this line", line_action("scenario delete", row));
   }
 
   void add_result(TextFlow& flow, std::size_t index) const {
@@ -114,23 +123,23 @@ class ScenarioList {
     flow.words(one.result, one.is_bad ? Color::Bad : Color::Muted,
                one.is_bad ? Face::DenseStrong : Face::Dense);
     if (one.has_client && (one.is_bad || model_.selected == index))
-      flow.link("Why?", "Why this result?", text("scenario why {}", index + 1));
+      flow.link("Why?", "Why this result?", line_action("scenario why", one));
     if (one.can_follow && model_.selected == index) {
       flow.link("Follow", "Follow this request through the code",
-                text("scenario follow {}", index + 1));
+                line_action("scenario follow", one));
     }
     if (one.can_differ && one.is_on_map) {
       flow.say("can end otherwise", Color::Text, Face::DenseStrong);
     } else if (one.can_differ) {
       flow.link("can end otherwise", "Show how this line can end otherwise",
-                text("outcomes subject {}", index + 1));
+                line_action("outcomes subject", one));
     }
     if (model_.tried == index) {
       flow.new_line(3);
       flow.button("Keep", "scenario keep", true);
       flow.button("Discard", "scenario discard", false);
     } else if (model_.selected == index && model_.is_editable) {
-      add_tools(flow, index + 1);
+      add_tools(flow, one);
     }
   }
 
@@ -139,7 +148,7 @@ class ScenarioList {
     const double left = px(kScenarioNumbers + (one.is_waiting ? 10 : 0));
     TextFlow flow(scene_, canvas_, left, canvas_.width() - px(kScenarioMargin + 2));
     flow.new_line(5);
-    flow.words(one.text, one.is_fault ? Color::Bad : Color::Text, Face::MonoDense);
+    flow.words(one.text, line_color(one), Face::MonoDense);
     add_result(flow, index);
     flow.new_line(5);
     const Rect area(0, 0, canvas_.width() - px(kScenarioMargin), flow.height());
@@ -150,8 +159,8 @@ class ScenarioList {
     if (model_.current == index) picture.box(Rect(0, 0, px(3), area.height()), Color::Accent);
     if (one.is_waiting)
       picture.box(Rect(left - px(9), px(5), px(2), area.height() - px(5)), Color::Bad);
-    picture.text(Rect(px(3), px(5), px(kScenarioNumbers - 10), px(18)), text("{}", index + 1),
-                 Color::Muted, Face::Small, Align::Right);
+    picture.text(Rect(px(3), px(5), px(kScenarioNumbers - 10), px(18)),
+                 one.is_aside ? "" : one.label, Color::Muted, Face::Small, Align::Right);
     picture.box(Rect(0, area.bottom() - 1, area.width(), 1), Color::Faint);
     if (model_.dragged && model_.drop == index && *model_.dragged != index) {
       const double y = *model_.dragged < index ? area.bottom() - 2 : 0;
@@ -160,12 +169,12 @@ class ScenarioList {
     picture.items.insert(
         picture.items.begin(),
         {.area = area,
-         .name = text("{}. {}{}{}{}{}", index + 1, one.text, one.result.empty() ? "" : ": ",
+         .name = text("{}. {}{}{}{}{}", one.label, one.text, one.result.empty() ? "" : ": ",
                       one.result, one.earlier.empty() ? "" : "; was: " + one.earlier,
                       is_selected ? kRelatedSuffix : ""),
-         .view_action = text("scenario line {} {}", index + 1, first_ + 1),
-         .drag = text("scenario drag {}", index + 1),
-         .drop = text("{} {}", index + 1, first_ + 1)});
+         .view_action = text("{} top={}", line_action("scenario line", one), first_ + 1),
+         .drag = line_action("scenario drag", one),
+         .drop = text("onto=@{} top={}", one.id, first_ + 1)});
     return flow;
   }
 
@@ -185,7 +194,8 @@ void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
   for (std::size_t i = 0; i < model.rows.size(); ++i) {
     if (model.rows[i].earlier.empty() || ++count > kMaxLinks) continue;
     if (count == 1) flow.say("New result in line", Color::Muted);
-    flow.link(text("{}", i + 1), text("Show the new result of line {}", i + 1), text("row {}", i));
+    const std::string& label = model.rows[i].label;
+    flow.link(label, text("Show the new result of line {}", label), text("row {}", i));
     result = model.rows[i].result;
   }
   if (count == 1) flow.say(result.substr(0, result.find(';')), Color::Text);
@@ -194,12 +204,19 @@ void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
 }
 
 // The arrows are in the footer, so that they stay under the pointer while their line moves.
-void add_arrows(TextFlow& flow, std::size_t number, std::size_t last) {
-  flow.icon_link(Icon::Up, "Move this line up", number > 2 ? text("scenario up {}", number) : "");
+void add_arrows(TextFlow& flow, const std::vector<ScenarioRow>& rows, std::size_t index) {
+  const bool can_rise = index > 0 && !rows[index - 1].is_cluster;
+  flow.icon_link(Icon::Up, "Move this line up",
+                 can_rise ? line_action("scenario up", rows[index]) : "");
   flow.icon_link(Icon::Down, "Move this line down",
-                 number < last ? text("scenario down {}", number) : "");
-  flow.words(text("Move line {}", number), Color::Muted);
+                 index + 1 < rows.size() ? line_action("scenario down", rows[index]) : "");
+  flow.words("Move line " + rows[index].label, Color::Muted);
   flow.new_line(3);
+}
+
+// Whether the selected line can be moved and deleted.
+bool has_loose_selection(const ScenarioModel& model) {
+  return model.is_editable && model.selected && !model.rows[*model.selected].is_cluster;
 }
 
 TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canvas& canvas) {
@@ -214,8 +231,8 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
               "Add what came later: " + joined(model.offered, "; "), "scenario replay");
     flow.new_line(3);
   }
-  if (model.is_editable && model.selected.value_or(0) > 0 && !model.tried && !model.draft)
-    add_arrows(flow, *model.selected + 1, model.rows.size());
+  if (has_loose_selection(model) && !model.tried && !model.draft)
+    add_arrows(flow, model.rows, *model.selected);
   if (model.is_editable)
     flow.field({.verb = "scenario add", .placeholder = "Add a line, or paste several"}, false);
   flow.new_line(3);
@@ -238,8 +255,9 @@ Picture draw_scenario(const ScenarioModel& model, const Scene& scene) {
   canvas.rule(bottom);
   footer.place(canvas, bottom, canvas.height());
   if (model.is_editable) canvas.picture().gestures["paste"] = "scenario paste";
-  if (model.is_editable && model.selected.value_or(0) > 0)
-    canvas.picture().gestures["delete"] = text("scenario delete {}", *model.selected + 1);
+  if (has_loose_selection(model))
+    canvas.picture().gestures["delete"] =
+        line_action("scenario delete", model.rows[*model.selected]);
   return canvas.finish({});
 }
 

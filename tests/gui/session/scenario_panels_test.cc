@@ -161,6 +161,35 @@ TEST_F(ScenarioPanelsTest, UndoKeepsTheSelectionWithItsLine) {
   EXPECT_EQ(panels().lines_model().selected, 3U);
 }
 
+TEST_F(ScenarioPanelsTest, AnActionFindsItsLineAfterTheRowsHaveShifted) {
+  on.type("cluster 3|settle|put a 1|get a");
+  const std::uint64_t put = rows()[2].id;
+  on.type("scenario insert 2 run 1s");
+  finish();
+  apply(text("scenario drag line=@{} to onto=@{} top=1 500", put, rows()[4].id));
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "run 1s", "settle", "get a", "put a 1"));
+  apply(text("scenario delete line=@{}", put));
+  apply(text("scenario delete line=@{}", put));
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "run 1s", "settle", "get a"));
+}
+
+TEST_F(ScenarioPanelsTest, AsidesAreRowsThatCanBeEditedAndThatATriedFaultKeeps) {
+  on.type("cluster 3|settle|always few: n1.keys < 2|mark m|put a 1|run 3s|print n2.keys");
+  apply("scenario add # the end");
+  apply("scenario edit 2a");
+  apply("scenario fix 1 always few: n1.keys < 9");
+  const std::vector<std::string> before = texts();
+  ASSERT_THAT(before, ElementsAre("cluster 3", "settle", "always few: n1.keys < 9", "mark m",
+                                  "put a 1", "run 3s", "print n2.keys", "# the end"));
+  apply("outcomes open");
+  try_band(outcomes::CellVerdict::Fails);
+  try_band(outcomes::CellVerdict::TakesEffect);
+  EXPECT_EQ(panels().lines_model().tried, 4U);
+  EXPECT_THAT(texts(), ::testing::IsSupersetOf(before));
+  apply("scenario discard");
+  EXPECT_EQ(texts(), before);
+}
+
 TEST_F(ScenarioPanelsTest, MovesOfOneLineInARowAreOneEdit) {
   on.type("cluster 3|settle|put b 1|put a 1|get a");
   apply("scenario up 5");

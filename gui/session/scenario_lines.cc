@@ -1,0 +1,283 @@
+#include "gui/session/scenario_lines.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/requests/request_facts.h"
+#include "gui/session/controller.h"
+#include "gui/session/explainer.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::gui {
+namespace {
+
+// More than this show their progress, and can be stopped.
+constexpr std::size_t kStepsSpelledUnasked = 20'000;  // units: steps
+
+// Empty if the result is the same as before the last edit.
+std::string replaced_result(const std::string* earlier, const std::string& now) {
+  if (earlier == nullptr || *earlier == now) return {};
+  return earlier->empty() ? "no result" : *earlier;
+}
+
+}  // namespace
+
+scenario::EditableScenario& ScenarioLinesPanel::scenario() const {
+  return host_.session().scenario();
+}
+
+EditStamp ScenarioLinesPanel::stamp() const {
+  return {scenario().changes(), host_.timeline().branch()};
+}
+
+void ScenarioLinesPanel::reset() {
+  model_ = {};
+  selected_ = 0;
+  nudged_.reset();
+  is_stale_ = true;
+  followed_steps_ = 0;
+}
+
+ScenarioLinesPanel::Listing ScenarioLinesPanel::catch_up(std::size_t max_steps) {
+  if (!is_stale_) return Listing::Current;
+  const script::Interpreter& run = host_.interpreter();
+  bool is_followed = true;
+  if (host_.branch().length() > followed_steps_ + kStepsSpelledUnasked) {
+    host_.work("Reading the run's lines.", [&](const ProgressCallback& progress) {
+      is_followed = scenario().follow(run, progress);
+    });
+  } else {
+    scenario().follow(run);
+  }
+  if (!is_followed) return Listing::Stopped;
+  followed_steps_ = host_.branch().length();
+  if (!scenario().witness(run, max_steps)) return Listing::Unfinished;
+  is_stale_ = false;
+  list_lines();
+  return Listing::Current;
+}
+
+std::optional<std::size_t> ScenarioLinesPanel::row_with(std::uint64_t id) const {
+  return row_named(text("@{}", id));
+}
+
+std::optional<std::size_t> ScenarioLinesPanel::row_named(std::string_view word) const {
+  const auto id = word.starts_with('@') ? whole_number(word.substr(1)) : std::nullopt;
+  const auto found = std::ranges::find_if(model_.rows, [&](const scene::ScenarioRow& row) {
+    return id ? row.id == *id : row.label == word;
+  });
+  if (found == model_.rows.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - model_.rows.begin());
+}
+
+// After the last row, it is the number that a new line would get.
+std::string ScenarioLinesPanel::label_at(std::size_t index) const {
+  if (index < model_.rows.size()) return model_.rows[index].label;
+  return std::to_string(leading_number<std::size_t>(model_.rows.back().label) + 1);
+}
+
+void ScenarioLinesPanel::select(std::uint64_t id) {
+  model_.selected = row_with(id);
+  selected_ = id;
+}
+
+void ScenarioLinesPanel::list_lines() {
+  using enum scenario::UserLine::Kind;
+  const scenario::EditableScenario& all = scenario();
+  const scenario::WitnessedRun seen = all.witnessed(host_.interpreter());
+  const std::vector<std::string> labels = scenario::labels_of(all.lines());
+  ++listings_;
+  model_.rows.clear();
+  model_.current = 0;
+  for (const scenario::UserLine& line : all.lines()) {
+    const scenario::LineResult result = result_of(line, seen);
+    const bool has_client = result.client.kind != result::ClientResult::Kind::None;
+    if (line.begin < host_.position() && line.end > line.begin) model_.current = model_.rows.size();
+    model_.rows.push_back({.id = line.id,
+                           .label = labels[model_.rows.size()],
+                           .text = line.text,
+                           .result = result.text,
+                           .earlier = replaced_result(all.earlier_result(line), result.text),
+                           .is_bad = result.is_bad,
+                           .is_cluster = line.kind == Cluster,
+                           .is_aside = line.is_aside(),
+                           .is_fault = line.kind == Fault || line.kind == WaitingFault,
+                           .is_waiting = line.kind == WaitingFault,
+                           .has_client = has_client,
+                           .can_follow = has_client && result.client.work.kind !=
+                                                           result::StartedWork::Kind::Program});
+  }
+  select(selected_);
+  if (model_.draft && model_.draft->at + (model_.draft->replaces ? 1 : 0) > model_.rows.size())
+    model_.draft = {.at = model_.rows.size(), .lines = std::move(model_.draft->lines)};
+  model_.offered = all.offered();
+  model_.is_editable = all.refusal().empty();
+  model_.notice = all.refusal();
+  model_.can_undo = all.can_undo();
+  model_.can_redo = all.can_redo();
+  model_.is_copied = false;
+}
+
+void ScenarioLinesPanel::apply(const PanelAction& action) {
+  const std::string& verb = action.verb;
+  if (const auto top = action.number("top")) model_.top = *top - 1;
+  if (verb == "undo" || verb == "redo" || verb == "replay") {
+    if (run_edit("scenario " + verb) && verb == "undo") host_.note("The last edit is undone.");
+  } else if (verb == "cancel") {
+    model_.draft.reset();
+  } else if (verb == "add" || verb == "paste") {
+    const std::size_t last = model_.rows.size() - 1;
+    model_.draft = {.at = (verb == "add" ? last : model_.selected.value_or(last)) + 1,
+                    .lines = {{}}};
+    fix_draft(0, action.text);
+  } else if (verb == "fix") {
+    fix_draft(action.number("draft").value_or(0) - 1, action.text);
+  } else if (verb == "drag") {
+    drag_line(action);
+  } else if (verb == "insert") {
+    begin_insert(action);
+  } else if (const auto index = row_named(action.word("line"))) {
+    apply_to_line(verb, *index);
+  }
+}
+
+void ScenarioLinesPanel::begin_insert(const PanelAction& action) {
+  std::optional<std::size_t> at = row_named(action.word("line"));
+  if (action.word("line") == label_at(model_.rows.size())) at = model_.rows.size();
+  if (const auto above = row_named(action.word("below"))) at = *above + 1;
+  if (at) model_.draft = {.at = *at, .lines = {{}}};
+}
+
+void ScenarioLinesPanel::apply_to_line(std::string_view verb, std::size_t index) {
+  if (verb == "line") choose_line(index);
+  if (verb == "why") ask_why(index);
+  if (verb == "follow") follow_line(index);
+  if (verb == "edit" && model_.is_editable)
+    model_.draft = {.at = index, .replaces = true, .lines = {{.text = model_.rows[index].text}}};
+  if (verb == "delete" && run_edit("scenario delete " + label_at(index))) select(0);
+  if (verb == "up" || verb == "down") nudge_line(index, verb == "up" ? index - 1 : index + 1);
+}
+
+bool ScenarioLinesPanel::move_line(std::size_t from, std::size_t to) {
+  const std::uint64_t id = model_.rows[from].id;
+  if (to >= model_.rows.size() ||
+      !run_edit(text("scenario move {} {}", label_at(from), label_at(to))))
+    return false;
+  select(id);
+  return true;
+}
+
+// Several clicks on the arrows are one edit, so that the results are compared with those before the first.
+void ScenarioLinesPanel::nudge_line(std::size_t from, std::size_t to) {
+  const bool goes_on = nudged_ == Nudge{stamp(), model_.rows.size(), model_.rows[from].id};
+  if (!move_line(from, to)) return;
+  if (goes_on) scenario().join_last_edits();
+  nudged_ = {stamp(), model_.rows.size(), selected_};
+  is_stale_ = true;
+}
+
+std::size_t ScenarioLinesPanel::moment_of(const scenario::UserLine& line) const {
+  const auto fired = host_.interpreter().conditions().fired(host_.timeline(), SIZE_MAX);
+  const script::FiredFault* fault = fault_of(line, fired);
+  return fault != nullptr ? fault->at + fault->actions : line.end;
+}
+
+void ScenarioLinesPanel::choose_line(std::size_t index) {
+  const std::size_t moment = moment_of(scenario().lines()[index]);
+  model_.draft.reset();
+  if (model_.selected == index && moment == host_.position()) return apply_to_line("edit", index);
+  select(model_.rows[index].id);
+  host_.scrub(moment);
+}
+
+void ScenarioLinesPanel::drag_line(const PanelAction& action) {
+  const auto from = row_named(action.word("line"));
+  const auto to = row_named(action.word("onto"));
+  model_.dragged.reset();
+  if (!from || !to) return;
+  if (action.word("phase") == "over") {
+    if (model_.is_editable) model_.dragged = from;
+    model_.drop = *to;
+  } else if (from == to) {
+    choose_line(*from);
+  } else {
+    move_line(*from, *to);
+  }
+}
+
+// Nothing of a draft runs until all of it is understood.
+void ScenarioLinesPanel::fix_draft(std::size_t index, std::string_view typed) {
+  if (!model_.draft || index >= model_.draft->lines.size()) return;
+  std::vector<scenario::PastedLine>& lines = model_.draft->lines;
+  const scenario::Paste paste = scenario::read_paste(typed, scenario().config().members);
+  lines.insert(lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(index)), paste.lines.begin(),
+               paste.lines.end());
+  const std::string left_out =
+      paste.output_lines == 0
+          ? ""
+          : text("Left out as pasted output: {}.", scene::counted(paste.output_lines, "line"));
+  if (!left_out.empty()) host_.note(left_out);
+  std::vector<std::string> texts;
+  for (const scenario::PastedLine& line : lines) {
+    if (!line.error.empty()) return;
+    texts.push_back(line.text);
+  }
+  const std::size_t at = model_.draft->at;
+  const bool replaces = model_.draft->replaces;
+  const bool is_unchanged = replaces && texts == std::vector{model_.rows[at].text};
+  if (!texts.empty() && !is_unchanged) {
+    if (!run_edit(text("scenario {} {} {}", replaces ? "edit" : "insert", label_at(at),
+                       script::word_text(joined(texts, "\n"))))) {
+      return;
+    }
+    select(replaces && at < model_.rows.size() ? model_.rows[at].id : 0);
+    if (!left_out.empty()) model_.notice = left_out;
+  }
+  model_.draft.reset();
+}
+
+bool ScenarioLinesPanel::run_edit(const std::string& command) {
+  const bool is_done = host_.execute(command);
+  if (catch_up(SIZE_MAX) != Listing::Current) return false;
+  if (!is_done) model_.notice = host_.error_message();
+  return is_done;
+}
+
+// "r3" or "w1". It leaves the cursor at the run's end.
+std::string ScenarioLinesPanel::name_of_work(std::size_t index) {
+  const result::StartedWork work =
+      result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter())).client.work;
+  host_.scrub(host_.branch().length());
+  if (work.kind != result::StartedWork::Kind::Call) return work.name;
+  scene::RequestFacts& facts = host_.requests();
+  facts.follow(host_.timeline());
+  return trace::request_name(facts.requests().of_call(work.client, work.call));
+}
+
+// A result is what became of a line by the end of the run, so the question is asked there.
+void ScenarioLinesPanel::ask_why(std::size_t index) {
+  using enum result::ClientResult::Kind;
+  // These two are in the past by then, so the thing's state would lead to another question.
+  const auto kind =
+      result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter())).client.kind;
+  std::string_view noun = kind == TwoHolders ? "holders " : "";
+  if (kind == RepeatedEvent) noun = "repeated-event ";
+  host_.explainer().apply(text("why words why {}{}", noun, name_of_work(index)));
+  // The views then show that result, and not the last line's.
+  if (const std::size_t step = host_.explainer().model().answer.question.position)
+    host_.scrub(step);
+}
+
+void ScenarioLinesPanel::follow_line(std::size_t index) {
+  const std::size_t sent =
+      result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter()))
+          .client.work.step;
+  const std::string name = name_of_work(index);
+  host_.scrub(sent);
+  host_.execute("follow " + name);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,92 @@
+// ScenarioLinesPanel is the Scenario panel: the lines of the current branch with their results, the selected one, and
+// the draft of a new one. An edit is the console's `scenario` command. Its view actions (panel_action.h) name a line
+// by its ID, as "@7", or by its label:
+//   scenario line LINE [TOP]           select it and go there; again: edit it
+//   scenario edit LINE, insert LINE    scenario fix K TEXT       line K of the draft; scenario cancel
+//   scenario up, down, delete LINE     scenario add, paste TEXT  at the end, or below the selected line
+//   scenario undo, redo, replay        scenario why, follow LINE; scenario drag (Item::drag)
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "gui/scene/scenario/scenario_model.h"
+#include "gui/session/panel_action.h"
+#include "script/scenario/scenario.h"
+
+namespace orrery::gui {
+
+class Controller;
+
+// Stays the same until the scenario is edited or another branch becomes current.
+struct EditStamp {
+  std::uint64_t changes = 0;
+  sim::BranchId branch = 0;
+  friend bool operator==(const EditStamp&, const EditStamp&) = default;
+};
+
+class ScenarioLinesPanel {
+ public:
+  enum class Listing : std::uint8_t { Current, Unfinished, Stopped };
+
+  explicit ScenarioLinesPanel(Controller& host) : host_(host) {}
+
+  // requires: catch_up() has returned Current
+  void apply(const PanelAction& action);
+  // Reads the run's new lines, and looks at up to `max_steps` steps for their results.
+  Listing catch_up(std::size_t max_steps);
+  void follow_run() { is_stale_ = true; }
+  void reset();
+  // Shows the command's error in the panel.
+  bool run_edit(const std::string& command);
+  // 0 selects nothing.
+  void select(std::uint64_t id);
+
+  bool is_stale() const { return is_stale_; }
+  // Grows whenever the rows are listed again.
+  std::uint64_t listings() const { return listings_; }
+  scene::ScenarioModel& model() { return model_; }
+  const scene::ScenarioModel& model() const { return model_; }
+  scenario::EditableScenario& scenario() const;
+  EditStamp stamp() const;
+  std::uint64_t selected() const { return selected_; }
+  // The index of the row that this word of an action names, or that has this ID.
+  std::optional<std::size_t> row_named(std::string_view word) const;
+  std::optional<std::size_t> row_with(std::uint64_t id) const;
+  // The position right after the line, or after its fault has struck.
+  std::size_t moment_of(const scenario::UserLine& line) const;
+
+ private:
+  struct Nudge {
+    EditStamp stamp;
+    std::size_t lines = 0;
+    std::uint64_t id = 0;
+    friend bool operator==(const Nudge&, const Nudge&) = default;
+  };
+
+  void list_lines();
+  void apply_to_line(std::string_view verb, std::size_t index);
+  std::string label_at(std::size_t index) const;
+  void begin_insert(const PanelAction& action);
+  void choose_line(std::size_t index);
+  bool move_line(std::size_t from, std::size_t to);
+  void nudge_line(std::size_t from, std::size_t to);
+  void drag_line(const PanelAction& action);
+  void fix_draft(std::size_t index, std::string_view typed);
+  std::string name_of_work(std::size_t index);
+  void ask_why(std::size_t index);
+  void follow_line(std::size_t index);
+
+  Controller& host_;
+  scene::ScenarioModel model_;
+  std::uint64_t selected_ = 0;  // a line's ID
+  bool is_stale_ = true;
+  std::size_t followed_steps_ = 0;
+  std::uint64_t listings_ = 0;
+  std::optional<Nudge> nudged_;  // the last move by an arrow
+};
+
+}  // namespace orrery::gui

@@ -135,7 +135,8 @@ std::vector<DueFault> Conditions::due(const sim::World& world, const sim::Timeli
 
 void Conditions::note_fired(FiredFault fault, const sim::Timeline& timeline) {
   BranchPlace place = place_of_cursor(timeline);
-  if (fault.actions > 0) ++place.position;
+  // A branch that forks among its actions has only some of them, which then need lines of their own.
+  place.position += fault.actions;
   fired_.push_back({place, std::move(fault)});
 }
 

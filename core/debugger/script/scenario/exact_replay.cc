@@ -33,8 +33,8 @@ class ExactReplay {
 
   LinePlayer& player() { return player_; }
   UserLines& lines() { return lines_; }
-  // After the last step that no line can take, because a pending fault would follow it. 0 if there is none.
-  std::size_t last_forced() const { return last_forced_; }
+  // After the first step that no line can take, because a pending fault would follow it. SIZE_MAX if there is none.
+  std::size_t first_forced() const { return first_forced_; }
 
  private:
   // Keeps the line if it stays on the branch, and ends at `least` or later.
@@ -72,7 +72,7 @@ class ExactReplay {
     const sim::Action action = timeline_.action_before(at + 1);
     UserLine step{.text = "perform " + sim::to_text(action), .kind = UserLine::Kind::Fault};
     if (attempt(step, at + 1, length)) return {};
-    last_forced_ = at + 1;
+    first_forced_ = std::min(first_forced_, at + 1);
     if (player_.perform(action, false)) return {};
     return fail(Errc::Corrupt, text("step {} cannot be taken again", at + 1));
   }
@@ -81,14 +81,14 @@ class ExactReplay {
   const ProgressCallback& progress_;
   LinePlayer player_;
   UserLines lines_;
-  std::size_t last_forced_ = 0;
+  std::size_t first_forced_ = SIZE_MAX;
 };
 
-// The steps of a fault that waits, or of a fault's end, then get lines of their own.
-void drop_pending_fault(UserLine& line) {
+// The steps of a fault that waits, or of a fault's end, then get lines of their own. Returns false if it has none.
+bool drop_pending_fault(UserLine& line) {
   const auto command = command_of(line);
   const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
-  if (plain == nullptr) return;
+  if (plain == nullptr) return false;
   const bool is_nested = plain->row->name == "repeat" || plain->row->name == "quietly";
   if (line.kind == UserLine::Kind::WaitingFault ||
       (is_nested && line.kind == UserLine::Kind::Fault)) {
@@ -96,7 +96,45 @@ void drop_pending_fault(UserLine& line) {
     line.kind = UserLine::Kind::Comment;
   } else if (plain->arguments.has("PERIOD")) {
     line.text = script::to_text(script::without_duration(*plain));
+  } else {
+    return false;
   }
+  return true;
+}
+
+struct PlainerLines {
+  UserLines given;
+  UserLines played;
+  std::size_t first_forced = 0;
+};
+
+Result<PlainerLines> play_plainer(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                                  UserLines lines, const ProgressCallback& progress) {
+  ExactReplay replay(timeline, config, progress);
+  for (UserLine line : lines) {
+    if (const auto done = replay.take(line); !done) return fail(done.error());
+  }
+  return PlainerLines{std::move(lines), std::move(replay.lines()), replay.first_forced()};
+}
+
+// Gets past the first forced step by giving up one of the latest pending faults, or else all before that step.
+Result<PlainerLines> past_forced_step(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                                      const PlainerLines& stuck, const ProgressCallback& progress) {
+  constexpr int kMaxSuspects = 12;
+  UserLines without_all = stuck.given;
+  int suspects = 0;
+  for (std::size_t i = without_all.size(); i-- > 0;) {
+    if (without_all[i].begin >= stuck.first_forced || !drop_pending_fault(without_all[i]) ||
+        ++suspects > kMaxSuspects)
+      continue;
+    UserLines lines = stuck.given;
+    lines[i] = without_all[i];
+    auto played = play_plainer(timeline, config, std::move(lines), progress);
+    if (!played || played->first_forced > stuck.first_forced) return played;
+  }
+  auto played = play_plainer(timeline, config, std::move(without_all), progress);
+  if (!played || played->first_forced > stuck.first_forced) return played;
+  return fail(Errc::Corrupt, text("no line can take step {}", stuck.first_forced));
 }
 
 }  // namespace
@@ -111,17 +149,11 @@ bool follows(const LinePlayer& player, const sim::Timeline& timeline, std::size_
 
 Result<UserLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,
                               const UserLines& lines, const ProgressCallback& progress) {
-  for (std::size_t plain_until = 0;;) {
-    ExactReplay replay(timeline, config, progress);
-    for (UserLine line : lines) {
-      if (line.begin < plain_until) drop_pending_fault(line);
-      if (const auto done = replay.take(line); !done) return fail(done.error());
-    }
-    if (replay.last_forced() == 0) return std::move(replay.lines());
-    if (replay.last_forced() <= plain_until)
-      return fail(Errc::Corrupt, text("no line can take step {}", replay.last_forced()));
-    plain_until = replay.last_forced();
-  }
+  auto played = play_plainer(timeline, config, lines, progress);
+  while (played && played->first_forced != SIZE_MAX)
+    played = past_forced_step(timeline, config, *played, progress);
+  if (!played) return fail(played.error());
+  return std::move(played->played);
 }
 
 Result<LinePlayer> replay_along(const sim::Timeline& timeline, const sim::WorldConfig& config,

@@ -12,6 +12,8 @@
 #include "gui/session/explainer.h"
 #include "gui/session/scenario_panels.h"
 #include "script/console/debugger/line_session.h"
+#include "script/console/shell/paste.h"
+#include "script/console/shell/shell.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
@@ -36,6 +38,7 @@ Controller::Controller(Policy policy)
       work_([this](std::uint64_t done, std::uint64_t all) { report_progress(done, all); }),
       explainer_(std::make_unique<Explainer>(*this)),
       scenario_panels_(std::make_unique<ScenarioPanels>(*this)),
+      shell_(std::make_unique<script::Shell>()),
       base_(world()) {
   index_.follow();
 }
@@ -60,6 +63,37 @@ bool Controller::execute(std::string_view line) {
     document().undo_stack.clear();
   notify(Change::Console);
   lab_player_.follow_guidance();
+  return done;
+}
+
+bool Controller::execute_typed(std::string_view typed) {
+  if (trimmed(typed).empty() || is_busy()) return false;
+  script::Shell shell = *shell_;
+  const script::Paste paste = script::read_paste(typed, shell, {.members = world().member_count()});
+  const auto checked = paste.check();
+  const auto is_command = [](const script::PastedLine& line) {
+    return !line.text.starts_with('#');
+  };
+  if (!checked || std::ranges::none_of(paste.lines, is_command)) {
+    say(LineKind::Command, std::string(trimmed(typed)));
+    add_to_history(std::string(trimmed(typed)));
+    error_message_.clear();
+  }
+  bool done = checked.has_value();
+  if (done) {
+    *shell_ = std::move(shell);
+    for (const script::PastedLine& line : paste.lines) {
+      if (done && !is_command(line)) session().note_comment(line.text);
+      done = done && (!is_command(line) || execute(line.text));
+    }
+    for (const std::string& one : paste.notes) say(LineKind::Note, one);
+  } else {
+    const bool is_one_line = trimmed(typed).find('\n') == std::string_view::npos;
+    complain({.code = Errc::Syntax,
+              .detail = is_one_line ? paste.lines.back().error
+                                    : "nothing was run; " + checked.error().detail});
+  }
+  notify(Change::Console);
   return done;
 }
 

@@ -40,6 +40,10 @@ namespace orrery::scene {
 struct SourceLink;
 }  // namespace orrery::scene
 
+namespace orrery::script {
+class Shell;
+}  // namespace orrery::script
+
 namespace orrery::gui {
 
 class Explainer;
@@ -53,6 +57,8 @@ class Controller : public scene::RunFacts {
 
   // -- Actions. Each returns whether it succeeded; error_message() has the reason if it did not.
   bool execute(std::string_view line);
+  // Runs what the user has typed or pasted at the prompt. Nothing runs unless all of it is understood.
+  bool execute_typed(std::string_view typed);
   // Runs the commands of a button or a form. If one fails, the run is left as it was before the first.
   bool attempt(const std::vector<std::string>& lines);
   // Runs a line without echoing it or making it an undo step. The caller echoes a summary with echo().
@@ -400,6 +406,7 @@ class Controller : public scene::RunFacts {
   mutable RunIndex index_{*this};
   std::unique_ptr<Explainer> explainer_;
   std::unique_ptr<ScenarioPanels> scenario_panels_;
+  std::unique_ptr<script::Shell> shell_;  // has the variables that were set at the prompt
 
   std::unique_ptr<course::FileSession> left_;      // the student's own run, after the lab moved on
   std::unique_ptr<course::FileSession> replaced_;  // the run that the running command has replaced

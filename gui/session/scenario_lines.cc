@@ -10,6 +10,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "script/language/text/scanner.h"
+#include "script/scenario/pasted_lines.h"
 
 namespace orrery::gui {
 namespace {
@@ -211,17 +212,19 @@ void ScenarioLinesPanel::drag_line(const PanelAction& action) {
 // Nothing of a draft runs until all of it is understood.
 void ScenarioLinesPanel::fix_draft(std::size_t index, std::string_view typed) {
   if (!model_.draft || index >= model_.draft->lines.size()) return;
-  std::vector<scenario::PastedLine>& lines = model_.draft->lines;
-  const scenario::Paste paste = scenario::read_paste(typed, scenario().config().members);
+  // A script's line may read differently at a prompt, so one that was left as it is must not be read again.
+  if (model_.draft->replaces && model_.draft->lines.size() == 1 &&
+      typed == model_.rows[model_.draft->at].text)
+    return model_.draft.reset();
+  std::vector<script::PastedLine>& lines = model_.draft->lines;
+  const script::Paste paste =
+      scenario::read_pasted_lines(typed, scenario().config().members, script::InputPlace::Debugger);
   lines.insert(lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(index)), paste.lines.begin(),
                paste.lines.end());
-  const std::string left_out =
-      paste.output_lines == 0
-          ? ""
-          : text("Left out as pasted output: {}.", scene::counted(paste.output_lines, "line"));
+  const std::string left_out = joined(paste.notes, "; ");
   if (!left_out.empty()) host_.note(left_out);
   std::vector<std::string> texts;
-  for (const scenario::PastedLine& line : lines) {
+  for (const script::PastedLine& line : lines) {
     if (!line.error.empty()) return;
     texts.push_back(line.text);
   }

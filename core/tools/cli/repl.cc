@@ -3,6 +3,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
@@ -13,15 +14,12 @@
 #include "platform/terminal.h"
 #include "script/console/leader_retry.h"
 #include "script/console/password_hashing.h"
-#include "script/console/password_prompt.h"
+#include "script/console/shell/command_input.h"
+#include "script/console/shell/password_prompt.h"
 #include "script/console/shell/pipe_filters.h"
-#include "script/console/shell/shell_input.h"
 #include "script/console/shell/shell_substitution.h"
-#include "script/console/shell/shell_text.h"
-#include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/completion.h"
 #include "script/console/syntax/parser.h"
-#include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::cli {
@@ -32,24 +30,6 @@ constexpr std::string_view kMore = "  ... ";
 
 // The maximum number of retries during an election.
 constexpr int kTurns = 20;
-
-// The maximum number of continuation lines.
-constexpr int kMaxLines = 1000;
-
-// Reads the lines of a multi-line command until its block is complete or the input ends.
-std::vector<script::SourceLine> own_lines(platform::LineEditor& reader, script::Block block,
-                                          std::uint32_t& number) {
-  script::BlockParser out(block);
-  while (!out.is_whole()) {
-    const auto more = reader.read_line(std::string(kMore));
-    if (!more) break;
-    const bool is_txn = block == script::Block::Txn;
-    out.take({.file = "console",
-              .number = ++number,
-              .text = is_txn ? script::as_it_looks(*more).text : *more});
-  }
-  return out.all();
-}
 
 std::string prompt_of(const script::Interpreter& interpreter) {
   const sim::Timeline& timeline = interpreter.timeline();
@@ -95,67 +75,13 @@ script::Outcome noted(const std::string& message) {
   return out;
 }
 
-// `txn` reads its requests from standard input, `put KEY` its value, and others a password.
-Result<script::Command> with_input(script::SourceLine source, const std::string& input) {
-  const std::vector<script::SourceLine> lines = script::lines_of("standard input", input);
-  if (script::block_of(source) == script::Block::Txn) {
-    script::BlockParser block(script::Block::Txn);
-    for (const script::SourceLine& line : lines) {
-      if (!block.is_whole()) block.take(line);
-    }
-    return script::parse_command(source, block.all());
-  }
-  const script::CommandRow* row = script::row_of(source);
-  const auto prompt = script::missing_password(source);
-  auto as_typed = script::parse_command(source);
-  if (prompt && !lines.empty()) {
-    // Without a prompt, etcdctl reads the password with Scanf("%s").
-    const std::vector<std::string_view> words = split_fields(lines.front().text);
-    const bool reads_word =
-        source.text.find(" --interactive=false") != std::string::npos && !words.empty();
-    source.text = script::answered_line(
-        source.text, *prompt, reads_word ? std::string(words.front()) : lines.front().text);
-  } else if (!as_typed && row != nullptr && row->name == "put") {
-    source.text += " " + quoted(input);
-  } else if (as_typed) {
-    return script::fail_at(
-        as_typed->place,
-        "this command does not read standard input; only `txn` and `put KEY` (without a value) do");
-  }
-  return script::parse_command(source);
-}
-
-// etcdctl reads whole lines, and needs the empty one that ends each of a transaction's three sections.
-bool has_whole_txn(std::string_view input) {
-  script::BlockParser block(script::Block::Txn);
-  for (std::size_t end = input.find('\n'); end != std::string_view::npos && !block.is_whole();
-       end = input.find('\n')) {
-    block.take({.file = "", .number = 1, .text = std::string(trimmed(input.substr(0, end)))});
-    input.remove_prefix(end + 1);
-  }
-  return block.is_whole();
-}
-
-// Returns what etcdctl prints in place of sending a request, if its standard input ends too early.
-std::optional<script::Outcome> refusal_of_input(const script::ShellCommand& command) {
-  constexpr int kInvalidInput = 3;
-  constexpr int kBadArguments = 128;
-  if (!command.line || !command.input || script::Scanner(*command.line).peek() != "etcdctl")
-    return std::nullopt;
+std::optional<script::Outcome> outcome_if_unsent(const script::ShellCommand& command) {
+  const auto refusal = script::refusal_of_input(command);
+  if (!refusal) return std::nullopt;
   script::Outcome out;
-  if (script::block_of(*command.line) == script::Block::Txn && !has_whole_txn(*command.input)) {
-    out.add(script::Piece::Kind::Error, "Error: EOF\n");
-    out.add(script::Piece::Kind::Note,
-            "nothing was sent: the comparisons, the success requests and the failure requests must "
-            "each end with an empty line\n");
-    out.exit_status = kInvalidInput;
-    return out;
-  }
-  const script::CommandRow* row = script::row_of(*command.line);
-  if (row == nullptr || row->name != "put" || !command.input->empty()) return std::nullopt;
-  out.add(script::Piece::Kind::Error,
-          "Error: put command needs 1 argument and input from stdin or 2 arguments\n");
-  out.exit_status = kBadArguments;
+  out.add(script::Piece::Kind::Error, refusal->error);
+  if (!refusal->note.empty()) out.add(script::Piece::Kind::Note, refusal->note);
+  out.exit_status = refusal->exit_status;
   return out;
 }
 
@@ -238,6 +164,66 @@ std::string Repl::poll_server() {
   return out;
 }
 
+std::optional<std::string> Repl::next_line(const std::string& prompt) {
+  if (pasted_.empty()) return reader_.read_line(prompt);
+  std::string line = std::move(pasted_.front());
+  pasted_.pop_front();
+  return line;
+}
+
+// A terminal delivers a paste all at once, so what is already waiting belongs to this line.
+bool Repl::gather_paste(const std::string& first) {
+  if (!reader_.is_interactive() || !script::begins_transcript(first)) return true;
+  std::string all = first;
+  // A password must be left for the question that hides it.
+  const auto asks_password = [&] {
+    return script::missing_password({"", 1, pasted_.empty() ? first : pasted_.back()}).has_value();
+  };
+  while (!asks_password() && platform::has_waiting_input()) {
+    const auto more = reader_.read_line(std::string(kMore));
+    if (platform::Interrupt::came()) return false;
+    if (!more) break;
+    pasted_.push_back(*more);
+    all += "\n" + *more;
+  }
+  if (pasted_.empty()) return true;
+  script::Shell trial = shell_;
+  const script::Paste paste = script::read_paste(all, trial, input_context());
+  bool is_clear = true;
+  for (const script::PastedLine& line : paste.lines) {
+    if (!line.is_doubtful) continue;
+    is_clear = false;
+    status_ = stopped(
+        Error{.code = Errc::Syntax, .detail = text("{}: {}", excerpt(line.text), line.error)});
+  }
+  if (is_clear) {
+    transcript_.begin_paste(script::lines_of("console", all));
+  } else {
+    pasted_.clear();
+    out(course::narrate(noted("nothing of this paste was run"), style_));
+  }
+  return is_clear;
+}
+
+// Reads the lines of a multi-line command until its block is complete or the input ends.
+std::vector<script::SourceLine> Repl::block_after(const script::SourceLine& line) {
+  const script::Block kind = script::block_of(line);
+  script::BlockParser block(kind);
+  while (!block.is_whole()) {
+    const auto more = next_line(std::string(kMore));
+    if (!more) break;
+    block.take(script::block_line(kind, {.file = "console", .number = ++number_, .text = *more}));
+  }
+  return block.all();
+}
+
+script::InputContext Repl::input_context() const {
+  const script::Interpreter& interpreter = session_.interpreter();
+  return {
+      .place = interpreter.in_lab() ? script::InputPlace::Debugger : script::InputPlace::Terminal,
+      .members = interpreter.world().member_count()};
+}
+
 // Returns false if the user quits.
 bool Repl::take_typed(const std::string& line) {
   if (line.size() > platform::kLongestLine) {
@@ -246,22 +232,32 @@ bool Repl::take_typed(const std::string& line) {
                                            number_ + 1, platform::kLongestLine)});
     return true;
   }
-  script::SourceLine source{.file = "console", .number = ++number_, .text = line};
-  for (int lines = 1; lines < kMaxLines && !script::Shell::is_whole(source); ++lines) {
-    const auto more = reader_.read_line(std::string(kMore));
+  script::TranscriptEntry entry =
+      transcript_.take({.file = "console", .number = ++number_, .text = line});
+  while (entry.is_unfinished()) {
+    const auto more = next_line(std::string(kMore));
     if (!more) break;
-    source.text += "\n" + *more;
+    entry.add_line(*more);
     ++number_;
   }
   status_ = kHolds;
-  if (trimmed(line).starts_with('#') && source.text == line) session_.note_comment(line);
-  if (!script::Shell::is_for_shell(source)) return take_item(source, true);
-  const auto whole = script::with_here_document_inlined(source);
-  if (!whole) {
-    status_ = stopped(whole.error());
+  if (entry.kind == script::TranscriptEntry::Kind::Doubtful) {
+    status_ = stopped(script::fail_at(entry.line.place(0), entry.doubt).value());
     return true;
   }
-  const std::vector<script::ListItem> items = script::list_items(*whole);
+  const bool is_output = entry.kind == script::TranscriptEntry::Kind::Output;
+  if ((is_output && !entry.line.is_blank()) || entry.resembles_command) {
+    const std::string_view what = is_output ? "pasted command output" : "a comment";
+    out(course::narrate(noted(text("ignored as {}: {}", what, entry.line.text)), style_));
+  }
+  if (is_output) return true;
+  if (!entry.has_prompt && trimmed(line).starts_with('#')) session_.note_comment(line);
+  const auto listed = script::Shell::items_of(entry.line);
+  if (!listed) {
+    status_ = stopped(listed.error());
+    return true;
+  }
+  const std::vector<script::ListItem>& items = *listed;
   for (const script::ListItem& item : items) {
     if (!is_skipped(item.runs_if) && !take_item(item.line, &item == items.data())) return false;
     if (is_line_over() || status_ == kUsageError) break;
@@ -286,15 +282,14 @@ bool Repl::take_item(const script::SourceLine& line, bool is_first) {
   const bool is_shells = !is_first || script::Shell::is_for_shell(line);
   const auto understood =
       (is_shells ? answered(line) : line).and_then([&](script::SourceLine whole) {
-        if (is_first) return read(whole);
-        whole.text = script::as_it_looks(script::joined_lines(whole.text)).text;
-        return shell_.read_pipelines(whole);
+        return is_first ? read(whole) : shell_.read_later_item(std::move(whole));
       });
   if (!understood) {
     status_ = stopped(understood.error());
     exit_status_ = status_;
     return true;
   }
+  transcript_.output().expect(*understood);
   bool stays = true;
   for (const script::ShellCommand& one : understood->commands) {
     if (!is_skipped(one.runs_if)) stays = take_command(one);
@@ -326,7 +321,6 @@ Result<script::SourceLine> Repl::answered(script::SourceLine line) {
 Result<std::string> Repl::answer_of(const script::SourceLine& line) {
   // The variables that it sets are its own.
   script::Shell outer = shell_;
-  shell_.expect_command();
   const auto understood = read(line);
   shell_ = std::move(outer);
   if (!understood) return fail(understood.error());
@@ -346,7 +340,7 @@ Result<std::string> Repl::output_of(const script::ShellCommand& one) {
   if (command && !*command) return fail(command->error());
   const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
   if (!allowed) return fail(allowed.error());
-  const auto unsent = command ? refusal_of_input(one) : echo_of(one);
+  const auto unsent = command ? outcome_if_unsent(one) : echo_of(one);
   script::Outcome outcome = redirected(unsent ? *unsent : execute(**command), one);
   if (!unsent) print_executed(**command);
   if (outcome.error) return fail(*outcome.error);
@@ -360,14 +354,15 @@ Result<std::string> Repl::output_of(const script::ShellCommand& one) {
 
 std::optional<Result<script::Command>> Repl::parsed(const script::ShellCommand& command) {
   script::SourceLine source = *command.line;
-  if (command.input) return with_input(std::move(source), *command.input);
-  if (reader_.is_interactive() && !ask_passwords(source)) return std::nullopt;
-  if (!reader_.is_interactive()) choose_password(source);
-  auto out = script::parse_command(source, own_lines(reader_, script::block_of(source), number_));
-  auto* plain = out ? get_if<script::PlainCommand>(&out->body) : nullptr;
-  if (plain != nullptr && !session_.interpreter().in_lab())
-    script::mark_as_etcdctl(*plain->row, plain->arguments);
-  return out;
+  if (!command.input && reader_.is_interactive() && !ask_passwords(source)) return std::nullopt;
+  if (!command.input && !reader_.is_interactive()) choose_password(source);
+  auto own = command.input ? script::with_input(source, *command.input)
+                           : script::parse_command(source, block_after(source));
+  if (!own) return own;
+  const auto notes = script::apply_prompt_rules(*own, shell_, input_context());
+  if (!notes) return Result<script::Command>(fail(notes.error()));
+  for (const std::string& note : *notes) out(course::narrate(noted(note), style_));
+  return own;
 }
 
 bool Repl::take_command(const script::ShellCommand& command) {
@@ -387,7 +382,7 @@ bool Repl::take_command(const script::ShellCommand& command) {
         script::fail_at((*own)->place, allowed.error().detail, allowed.error().code).value());
     return true;
   }
-  const auto refusal = refusal_of_input(command);
+  const auto refusal = outcome_if_unsent(command);
   const script::Outcome outcome = redirected(refusal ? *refusal : execute(**own), command);
   exit_status_ = outcome.error ? exit_status(*outcome.error) : outcome.exit_status;
   const bool stays = show(**own, outcome);
@@ -448,7 +443,7 @@ bool Repl::take(const script::Script& script) {
 
 bool Repl::show(const script::Command& command, const script::Outcome& outcome) {
   out(course::narrate(command.body, outcome, style_));
-  shell_.take_printed(script::output_of(outcome));
+  transcript_.output().take_printed(script::output_of(outcome));
   if (const auto* ask = get_if<script::Ask>(&outcome.demand)) {
     out(course::question_text(*ask, style_));
   }
@@ -479,8 +474,12 @@ int Repl::converse(const std::string& greeting) {
       reader_.watch(platform::EventSource{.descriptor = api_server_->descriptor(),
                                           .poll = [&] { return poll_server(); }});
     }
-    const auto line = reader_.read_line(prompt_of(session_.interpreter()));
-    if (!line || !take_typed(*line)) return kHolds;
+    const bool is_pasted = !pasted_.empty();
+    if (!is_pasted) transcript_.end_paste();
+    const auto line = next_line(prompt_of(session_.interpreter()));
+    if (!line) return kHolds;
+    if ((is_pasted || gather_paste(*line)) && !take_typed(*line)) return kHolds;
+    if (platform::Interrupt::came()) pasted_.clear();
     if (survives_errors_) status_ = kHolds;
     if (!reader_.is_interactive() && status_ != kHolds) return status_;
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -14,7 +15,9 @@
 #include "course/script_output_format.h"
 #include "net/server/debugger_api_server.h"
 #include "platform/line_editor.h"
+#include "script/console/shell/paste.h"
 #include "script/console/shell/shell.h"
+#include "script/console/shell/transcript_reader.h"
 #include "script/console/syntax/script.h"
 
 namespace orrery::cli {
@@ -58,6 +61,11 @@ class Repl {
   platform::LineEditor& reader() { return reader_; }
 
  private:
+  std::optional<std::string> next_line(const std::string& prompt);
+  // Reads the rest of a pasted transcript ahead. Returns false, and drops it, if a line is doubtful.
+  bool gather_paste(const std::string& first);
+  std::vector<script::SourceLine> block_after(const script::SourceLine& line);
+  script::InputContext input_context() const;
   bool take_typed(const std::string& line);
   // Returns false if the user quits.
   bool take_item(const script::SourceLine& line, bool is_first);
@@ -81,6 +89,8 @@ class Repl {
   course::FileSession& session_;
   platform::LineEditor reader_;
   script::Shell shell_;
+  script::TranscriptReader transcript_;
+  std::deque<std::string> pasted_;                  // read ahead, and not yet run
   std::unique_ptr<net::SteppedServer> api_server_;  // null = none is open
   course::OutputFormat style_;
   std::function<int(script::Guidance)> guide_;

@@ -209,6 +209,12 @@ std::optional<std::string> LineEditor::piped_line() {
   return line;
 }
 
+bool has_waiting_input() {
+  constexpr int kTimeout = 20;  // units: milliseconds
+  pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+  return ::poll(&input, 1, kTimeout) > 0 && input.revents == POLLIN;
+}
+
 std::optional<std::string> LineEditor::read_line(const std::string& prompt) {
   if (DeferredHangup::came()) return std::nullopt;
   return interactive_ ? edited_line(prompt) : piped_line();

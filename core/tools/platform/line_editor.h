@@ -60,4 +60,7 @@ class LineEditor {
   std::string history_;
 };
 
+// Whether the terminal has more input at once, as it has in the middle of a paste.
+bool has_waiting_input();
+
 }  // namespace orrery::platform

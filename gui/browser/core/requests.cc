@@ -27,7 +27,6 @@
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
-#include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::browser {
@@ -118,7 +117,7 @@ Json stand_json(PageSession& session) {
 
 Json execute(PageSession& session, const Json& question) {
   const auto line = question.at("line").get<std::string>();
-  session.execute(question.value("typed", false) ? script::as_meant(line) : line);
+  question.value("typed", false) ? session.execute_typed(line) : session.execute(line);
   return stand_json(session);
 }
 

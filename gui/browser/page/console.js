@@ -31,6 +31,7 @@ class Console {
       this.send();
     };
     at('line').oninput = () => this.offer();
+    at('line').onpaste = (event) => this.paste(event);
     at('line').onkeydown = (event) => this.hearKey(event);
     at('line').onblur = () => setTimeout(() => { at('offers').hidden = true; }, 200);
     at('hide-said').onclick = () => this.showSaid(false);
@@ -64,15 +65,25 @@ class Console {
     at('line').setSelectionRange(word, line.endsWith(' &') ? line.length - 2 : line.length);
   }
 
-  async send() {
-    const line = at('line').value.trim();
+  // The field would join the lines of a paste into one, so they are entered at once, as in a terminal.
+  paste(event) {
+    const pasted = event.clipboardData.getData('text');
+    if (!pasted.trim().includes('\n')) return;
+    event.preventDefault();
+    const { value, selectionStart, selectionEnd } = at('line');
+    this.send(value.slice(0, selectionStart) + pasted + value.slice(selectionEnd));
+  }
+
+  async send(line = at('line').value.trim()) {
     if (!line) return;
-    this.typed.push(line);
+    if (!line.includes('\n')) this.typed.push(line);
     this.back = 0;
     at('line').value = '';
     at('offers').hidden = true;
     this.completion = null;
-    await this.run.act('execute', /[^ -~]/.test(line) ? { line, typed: true } : { line });
+    // A class keeps a line of plain words as it is, and such a line needs no reading.
+    const isPlain = !/[^\w ./:-]|--|etcd|^(sleep|unset|export|echo|goreman|[A-Z])/.test(line);
+    await this.run.act('execute', isPlain ? { line } : { line, typed: true });
     this.run.tell('typed');
     this.revealOutput();
   }

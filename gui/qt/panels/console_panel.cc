@@ -15,7 +15,6 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/checks_progress.h"
 #include "script/console/syntax/parser.h"
-#include "script/console/syntax/unicode_lookalikes.h"
 
 namespace orrery::gui {
 namespace {
@@ -247,7 +246,7 @@ void ConsolePanel::mouseMoveEvent(QMouseEvent* event) {
 // The panels show what a command that advances the run did, so its trace does not open the transcript.
 void ConsolePanel::run_line(const QString& line) {
   const std::size_t before = session_->position();
-  session_->execute(q(script::as_meant(line.toStdString())));
+  session_->execute_typed(line.toStdString());
   const bool is_query = session_->position() == before || is_request_for_data(line);
   if (log_->isHidden() && is_query && has_long_answer()) show_transcript(true);
 }

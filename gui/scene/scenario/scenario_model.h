@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "analysis/outcomes/map_report.h"
-#include "script/scenario/pasted_lines.h"
+#include "script/console/shell/paste.h"
 
 namespace orrery::scene {
 
@@ -34,7 +34,7 @@ struct ScenarioRow {
 struct ScenarioDraft {
   std::size_t at = 0;  // the index of the row that it replaces or precedes
   bool replaces = false;
-  std::vector<scenario::PastedLine> lines = {};
+  std::vector<script::PastedLine> lines = {};
 };
 
 struct ScenarioModel {

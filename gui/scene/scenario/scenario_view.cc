@@ -92,7 +92,7 @@ class ScenarioList {
   }
 
   TextFlow draft_line(std::size_t index) const {
-    const scenario::PastedLine& line = model_.draft->lines[index];
+    const script::PastedLine& line = model_.draft->lines[index];
     const bool has_focus = index == draft_focus();
     TextFlow flow(scene_, canvas_, px(kScenarioMargin), canvas_.width() - px(kScenarioMargin + 2));
     flow.new_line(4);

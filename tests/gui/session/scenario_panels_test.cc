@@ -153,6 +153,16 @@ TEST_F(ScenarioPanelsTest, NothingOfAPasteRunsUntilAllOfItIsUnderstood) {
   EXPECT_EQ(rows()[4].result, "a = 1");
 }
 
+TEST_F(ScenarioPanelsTest, TheConsoleReadsAPasteAsThePanelDoes) {
+  const std::string paste = "root@n1:~# K=job\nroot@n1:~# etcdctl get \\\n> $K\njob\ndel a";
+  on.type("cluster 3|settle");
+  EXPECT_FALSE(on.execute_typed("$ etcdctl put a 1\nOK\n$ etcdctl get b\nb\none\ndel a"));
+  EXPECT_THAT(on.error_message(), HasSubstr("may be output"));
+  EXPECT_TRUE(on.execute_typed(paste));
+  apply("scenario paste " + paste);
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle", "get job", "get job"));
+}
+
 TEST_F(ScenarioPanelsTest, UndoKeepsTheSelectionWithItsLine) {
   on.type("cluster 3|settle|put a 1|partition n2|get a");
   apply("scenario up 4");

@@ -176,7 +176,8 @@ TEST(ShellSyntax, UnsupportedSyntaxIsRefusedByName) {
       {"echo x | etcdctl del /a", "does not read standard input"},
       {"etcdctl txn <<EOF\n\ndel /a", "to end this here-document"},
       {"for i in 1 2; do etcdctl put $i v; done", "`repeat "},
-      {"etcdctl del /a; sleep 1", "`run 2s`"},
+      {"etcdctl del /a; sleep soon", "one duration"},
+      {"etcdctl del /a; kill 1", "`crash n1`"},
   };
   for (const auto& [line, expected_error] : cases) {
     const ProcessResult result = typed_with_keys(line);

@@ -31,15 +31,17 @@ orrery_library(console
     show/show_storage.cc
     debugger/line_session.cc commands/line_stepping.cc commands/scenario.cc fault_endings.cc step_events.cc
     branch_place.cc fault_layers.cc
+    shell/command_input.cc shell/etcd_line.cc shell/grep_pattern.cc shell/password_prompt.cc shell/paste.cc
+    shell/pasted_output.cc shell/pipe_filters.cc shell/restore_flags.cc shell/shell.cc shell/shell_expansion.cc
+    shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc
+    shell/transcript_reader.cc
   USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 
 # What only the command line uses, so that the window does not wait for it.
 orrery_library(terminal
   SOURCES
-    leader_retry.cc password_prompt.cc runs/join_runs.cc runs/member_recording.cc runs/message_matching.cc
-    shell/etcd_line.cc shell/grep_pattern.cc shell/pipe_filters.cc shell/shell.cc shell/shell_expansion.cc
-    shell/shell_input.cc shell/shell_pipeline.cc shell/shell_substitution.cc
+    leader_retry.cc runs/join_runs.cc runs/member_recording.cc runs/message_matching.cc
   USES base sim language etcdctl console)
 
 # Whether the user has changed the reference implementation. It is a unit of its own, so that an edit there does not

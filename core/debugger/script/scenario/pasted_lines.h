@@ -1,25 +1,14 @@
-// Reads text that a user has pasted into a scenario, usually from a bug report: lines of Orrery's own, or a terminal's
-// transcript with prompts, `etcdctl`, `sleep` and what etcdctl printed.
+// Reads text for a scenario with the prompts' common reader, and marks the commands that a scenario cannot hold.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <string>
 #include <string_view>
-#include <vector>
+
+#include "script/console/shell/paste.h"
 
 namespace orrery::scenario {
 
-struct PastedLine {
-  std::string text;
-  std::string error = {};  // why it is not understood
-};
-
-struct Paste {
-  std::vector<PastedLine> lines;
-  std::size_t output_lines = 0;  // those after a prompt's line that were taken for its output
-};
-
-Paste read_paste(std::string_view text, std::uint32_t members);
+script::Paste read_pasted_lines(std::string_view text, std::uint32_t members,
+                                script::InputPlace place);
 
 }  // namespace orrery::scenario

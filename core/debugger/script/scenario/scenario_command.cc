@@ -2,11 +2,9 @@
 
 #include <algorithm>
 
-#include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/text/scanner.h"
 #include "script/scenario/pasted_lines.h"
 
 namespace orrery::scenario {
@@ -24,24 +22,15 @@ Result<std::ptrdiff_t> index_in(const std::string& label, const UserLines& lines
               text("expected a line from 1 to {}, found {}; `scenario` lists them", last, label));
 }
 
-// Several lines come as one quoted word, with \n between them.
-Result<UserLines> lines_in_text(std::string typed, std::uint32_t members,
+// A prompt has already turned what was typed there into a script's lines.
+Result<UserLines> lines_in_text(const std::string& typed, std::uint32_t members,
                                 script::Outcome& outcome) {
-  const script::SourceLine source{"line", 1, typed};
-  script::Scanner scanner(source);
-  if (const auto word = scanner.word(); word && word->quoted && scanner.at_end())
-    typed = word->text;
-  const Paste paste = read_paste(typed, members);
-  if (paste.output_lines > 0) {
-    outcome.add(script::Piece::Kind::Note,
-                text("left out as pasted output: {}\n", count_text(paste.output_lines, "line")));
-  }
+  const script::Paste paste =
+      read_pasted_lines(script::unquoted_lines(typed), members, script::InputPlace::Script);
+  if (const auto checked = paste.check(); !checked) return fail(checked.error());
+  for (const std::string& note : paste.notes) outcome.add(script::Piece::Kind::Note, note + "\n");
   UserLines out;
-  for (const PastedLine& line : paste.lines) {
-    if (!line.error.empty())
-      return fail(Errc::Syntax, text("{}: {}", excerpt(line.text), line.error));
-    out.push_back(*parse_line(line.text));
-  }
+  for (const script::PastedLine& line : paste.lines) out.push_back(*parse_line(line.text));
   if (out.empty()) return fail(Errc::Syntax, "expected a line, such as `put a 1`");
   return out;
 }

@@ -1,4 +1,4 @@
-#include "script/console/password_prompt.h"
+#include "script/console/shell/password_prompt.h"
 
 #include <string>
 

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "script/console/shell/paste.h"
 #include "script/console/shell/pipe_filters.h"
 #include "script/console/shell/shell.h"
 #include "script/console/syntax/parser.h"
@@ -144,14 +145,24 @@ TEST(Shell, MapsExampleHostsToMembers) {
   EXPECT_EQ(shell_output(shell, "etcdctl --endpoints=$HOST_3:2379 get a"), "get a --endpoints=n3");
 }
 
-TEST(Shell, SkipsPastedExampleOutput) {
-  Shell shell;
-  EXPECT_EQ(shell_output(shell, "$ etcdctl put foo bar"), "put foo bar");
-  EXPECT_EQ(shell_output(shell, "OK"), "");
-  EXPECT_EQ(shell_output(shell, "foo"), "");
-  EXPECT_EQ(shell_output(shell, "lease 32695410dcc0ca06 granted with TTL(60s)"), "");
-  EXPECT_EQ(shell_output(shell, "get foo"), "get foo");
-  EXPECT_NE(shell_output(shell, "foo"), "");
+TEST(Paste, SkipsPastedExampleOutput) {
+  const Paste paste = read_paste(
+      "$ etcdctl put foo bar\nOK\nlease 32695410dcc0ca06 granted with TTL(60s)\nget foo\nfoo", {});
+  ASSERT_EQ(paste.lines.size(), 3U);
+  EXPECT_EQ(paste.lines[0].text, "etcdctl put foo bar");
+  EXPECT_EQ(paste.lines[1].text, "get foo");
+  EXPECT_EQ(paste.lines[1].error, "");
+  EXPECT_NE(paste.lines[2].error, "");
+}
+
+TEST(Paste, OnlyTheTerminalReadsAPlainCommandAsEtcdctls) {
+  const auto stored = [](std::string_view typed, InputPlace place) {
+    return read_paste(typed, {.place = place}).lines.at(0).text;
+  };
+  EXPECT_EQ(stored("lock m", InputPlace::Terminal), "etcdctl lock m");
+  EXPECT_EQ(stored("lock m", InputPlace::Debugger), "lock m");
+  EXPECT_EQ(stored(R"(etcdctl put a "x\ny")", InputPlace::Debugger), R"(put a "x\\ny")");
+  EXPECT_EQ(stored(R"(etcdctl put a "x\ny")", InputPlace::Script), R"(etcdctl put a "x\ny")");
 }
 
 TEST(Shell, ALineContinuesAfterABackslashOrInsideQuotes) {

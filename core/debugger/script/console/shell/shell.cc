@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/strings/excerpt.h"
+#include "base/strings/go_duration.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/shell/pipe_filters.h"
@@ -14,6 +15,8 @@
 #include "script/console/shell/shell_text.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/unicode_lookalikes.h"
+#include "script/language/text/duration.h"
+#include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/shell_commands.h"
 
@@ -22,30 +25,6 @@ namespace orrery::script {
 namespace {
 
 constexpr std::string_view kPrompt = "$";
-
-// The documentation never shows more sample output than this.
-// units: bytes
-constexpr std::size_t kMaxShown = 10'000;
-
-// "mutex1/694d99fafea88404": the key of a lock or an election.
-bool is_key_of_lease(std::string_view line) {
-  constexpr std::size_t kDigits = 16;
-  const std::size_t slash = line.rfind('/');
-  return slash != std::string_view::npos && line.size() == slash + 1 + kDigits &&
-         line.find_first_not_of("0123456789abcdef", slash + 1) == std::string_view::npos;
-}
-
-// Recognizes etcdctl output and surrounding prose that was pasted from documentation without a prompt.
-bool is_known_output(std::string_view line) {
-  constexpr std::array<std::string_view, 7> kInside{
-      " is healthy: ", " granted with TTL(", "Snapshot saved at ", "Error: ",
-      "{\"header\"",   "etcdctl version: ",  "API version: "};
-  const bool is_heading = line.ends_with(':') && line.find(' ') != std::string_view::npos;
-  return line.starts_with("+-") || line.starts_with("| ") || line == "OK" || is_heading ||
-         is_key_of_lease(line) || std::ranges::any_of(kInside, [&](std::string_view one) {
-           return line.find(one) != std::string_view::npos;
-         });
-}
 
 // Recognizes a synopsis such as "etcdctl del $KEY [$END_KEY]".
 bool is_synopsis(const SourceLine& line) {
@@ -126,17 +105,72 @@ bool is_inside_compound(std::string_view lines) {
   return depth > 0;
 }
 
-// Whether a shell would run the command, so that its rules for quotes and escapes apply.
-bool is_shell_command(std::string_view word) {
-  return assigned_name(word) > 0 || word == "export" || is_program(word) || is_text_source(word);
+// "sleep 1.5" is "run 1s500ms".
+Result<SourceLine> wait_of_sleep(const SourceLine& line) {
+  const auto words = all_tokens(line);
+  if (!words) return fail(words.error());
+  const std::string argument = words->size() == 2 ? words->back().text : "";
+  auto time = parse_go_duration(argument);
+  if (!time && !argument.empty()) time = parse_go_duration(argument + "s");
+  if (!time || Nanos(*time) < Nanos(0))
+    return fail_at(Scanner(line).place(), "expected one duration after sleep, such as 2 or 0.5");
+  return SourceLine{line.file, line.number, "run " + duration_text(Nanos(*time))};
+}
+
+// Blanks out the "as c2:" before a shell's command, and returns that client.
+std::string take_client_prefix(SourceLine& line) {
+  Scanner scanner(line);
+  if (!scanner.take("as") || !scanner.peek().ends_with(':')) return {};
+  std::string client(scanner.skip());
+  client.pop_back();
+  if (!is_name(client) || !is_shell_command(scanner.peek())) return {};
+  line = line.part(scanner.offset());
+  return client;
+}
+
+Result<void> send_as_client(const std::string& client, const TextPlace& place,
+                            ShellCommand& command) {
+  const CommandRow* row = command.line ? row_of(*command.line) : nullptr;
+  if (command.line && row == nullptr) return {};  // the parser names the mistake
+  if (row == nullptr || !row->is_call)
+    return fail_at(place, "expected a client's command (put, get, ...) after \"as\"");
+  Scanner scanner(*command.line);
+  scanner.skip();
+  command.line->text.insert(scanner.offset(), text("--client={} ", client));
+  return {};
+}
+
+// Only etcdctl's translation knows the flags that describe a real machine.
+bool is_restore_for_real_member(const SourceLine& line) {
+  Scanner scanner(line);
+  return scanner.take("snapshot") && scanner.take("restore") &&
+         (line.text.find("://") != std::string::npos || !parse_command(line));
 }
 
 }  // namespace
 
+bool is_shell_command(std::string_view word) {
+  return assigned_name(word) > 0 || word == "export" || word == "unset" || word == "sleep" ||
+         is_program(word) || is_text_source(word);
+}
+
+bool is_irrelevant_program(std::string_view word) {
+  constexpr std::array<std::string_view, 9> kPrograms{
+      "cd", "ls", "pwd", "date", "clear", "whoami", "which", "hostname", "uname"};
+  return std::ranges::count(kPrograms, word) > 0;
+}
+
 bool Shell::is_for_shell(const SourceLine& line) {
-  const std::string_view word = Scanner(line).peek();
-  if (line.text.starts_with("etcdctl version: ")) return false;
-  return word == kPrompt || is_shell_command(word) || has_shell_syntax(line);
+  Scanner scanner(line);
+  if (line.text.starts_with("etcdctl version: ") || line.text.starts_with("etcd Version: "))
+    return false;
+  if (scanner.take("as")) scanner.skip();
+  return scanner.peek() == kPrompt || is_shell_command(scanner.peek()) || has_shell_syntax(line);
+}
+
+Result<std::vector<ListItem>> Shell::items_of(const SourceLine& line) {
+  if (!is_for_shell(line)) return std::vector<ListItem>{{RunsIf::Always, line}};
+  return with_here_document_inlined(line).map(list_items);
 }
 
 bool Shell::is_whole(const SourceLine& line) {
@@ -148,6 +182,10 @@ bool Shell::is_whole(const SourceLine& line) {
 
 // "$" is literal in the command language, unless it names a variable that was set at this prompt.
 bool Shell::uses_variable(const SourceLine& line) const {
+  // The lines that `scenario` is given are expanded when they are read.
+  if (Scanner scanner(line);
+      scanner.take("scenario") && (scanner.take("insert") || scanner.take("edit")))
+    return false;
   return mentions_variable(line.text, variables_) && row_of(line) != nullptr;
 }
 
@@ -158,30 +196,37 @@ std::string Shell::variable_with(std::string output) {
   return text("${{{}}}", name);
 }
 
-Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
-                              std::optional<std::uint64_t> empty_run) {
+void Shell::use_cluster_size(std::uint32_t members) {
   if (members != members_) machines_ = ExampleHosts(members);
   members_ = members;
+}
+
+Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
+                              std::optional<std::uint64_t> empty_run) {
+  use_cluster_size(members);
   may_restart_ = empty_run == etcd_lines_.clusters();
   ShellLine out;
   SourceLine line = typed;
   const NormalizedLine looks = as_it_looks(joined_lines(line.text));
   line.text = looks.text;
-  // Columns stay as they are. A comment is never run, whatever it says.
-  if (const std::size_t prompt = line.text.starts_with('#') ? 0 : prompt_length(line.text))
-    line.text.replace(0, prompt, std::string(prompt - 2, ' ') + "$ ");
   if (!looks.hidden.empty()) {
     out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));
   }
   if (is_empty_line(line)) return out;
   if (!is_for_shell(line) && !uses_variable(line)) {
     if (is_meant_literally(typed, looks)) line = typed;
-    take_own(std::move(line), out);
+    if (is_restore_for_real_member(line))
+      return read_literal({line.file, line.number, "etcdctl " + line.text}, members);
+    out.commands.push_back({.line = std::move(line)});
     return out;
   }
-  Scanner scanner(line);
-  after_prompt_ = scanner.peek() == kPrompt;
-  if (after_prompt_) line = line.part(scanner.offset() + kPrompt.size());
+  if (Scanner scanner(line); scanner.take(kPrompt)) line = line.part(scanner.offset());
+  const std::string_view program = Scanner(line).peek();
+  if (is_irrelevant_program(program) && line.text.find_first_of(";&|") == std::string::npos) {
+    out.notes.push_back(text("ignored `{}`, which does not affect the cluster", program));
+    out.prints_unknown_text = program != "cd";
+    return out;
+  }
   if (is_synopsis(line)) {
     out.commands.push_back({.line = help_for_synopsis(line)});
     return out;
@@ -189,6 +234,20 @@ Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
   auto listed = read_pipelines(line);
   if (listed) listed->notes.insert(listed->notes.begin(), out.notes.begin(), out.notes.end());
   return listed;
+}
+
+Result<ShellLine> Shell::read_later_item(SourceLine line) {
+  line.text = as_it_looks(joined_lines(line.text)).text;
+  return read_pipelines(line);
+}
+
+Result<ShellLine> Shell::read_literal(const SourceLine& line, std::uint32_t members) {
+  use_cluster_size(members);
+  auto translated = translate(line);
+  if (!translated) return fail(translated.error());
+  ShellLine out{.commands = {}, .notes = std::move(translated->notes)};
+  for (SourceLine& one : translated->lines) out.commands.push_back({.line = std::move(one)});
+  return out;
 }
 
 Result<ShellLine> Shell::read_pipelines(const SourceLine& line) {
@@ -206,27 +265,16 @@ void Shell::take_status(std::optional<int> exit_status) {
   if (exit_status) variables_["?"] = std::to_string(*exit_status);
 }
 
-void Shell::take_printed(std::string_view output) {
-  printed_ = line_texts(output.size() > kMaxShown ? "" : output);
-}
-
-// Handles a line that is a plain command or pasted sample output.
-void Shell::take_own(SourceLine line, ShellLine& out) {
-  const bool may_be_shown = after_prompt_ || is_known_output(line.text) ||
-                            std::ranges::find(printed_, line.text) != printed_.end();
-  if (may_be_shown && !parse_command(line)) {
-    out.notes.push_back("ignored as pasted command output: " + line.text);
-    return;
-  }
-  after_prompt_ = false;
-  out.commands.push_back({.line = std::move(line)});
-}
-
 Result<void> Shell::take(const Pipeline& pipeline, ShellLine& out) {
   ShellCommand command{.runs_if = pipeline.runs_if};
-  for (const PipelineStage& stage : pipeline.stages) {
+  std::string client;
+  for (PipelineStage stage : pipeline.stages) {
+    if (client.empty()) client = take_client_prefix(stage.command);
     if (auto done = take_stage(stage, command, out); !done) return done;
   }
+  const TextPlace place = Scanner(pipeline.stages.front().command).place();
+  if (auto done = client.empty() ? Result<void>() : send_as_client(client, place, command); !done)
+    return done;
   if (command.line || command.input) out.commands.push_back(std::move(command));
   return {};
 }
@@ -234,7 +282,8 @@ Result<void> Shell::take(const Pipeline& pipeline, ShellLine& out) {
 // A pipeline has any number of text sources and filters, and at most one command between them.
 Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command, ShellLine& out) {
   const Scanner first(stage.command);
-  if (const auto instead = instead_of_shell_command(first.peek())) {
+  if (const auto instead = instead_of_shell_command(first.peek());
+      instead && first.peek() != "sleep") {
     return fail_at(first.place(), *instead);
   }
   const bool filters = command.line || (command.input && is_filter(first.peek()));
@@ -283,7 +332,13 @@ Result<TranslatedCommand> Shell::translate(const SourceLine& line) {
     return out;
   }
   own.insert(variables_.begin(), variables_.end());
-  if (starts_etcd(*rest)) {
+  if (Scanner names(*rest); names.take("unset")) {
+    while (!names.at_end()) variables_.erase(std::string(names.skip()));
+  } else if (names.peek() == "sleep") {
+    const auto wait = wait_of_sleep(*rest);
+    if (!wait) return fail(wait.error());
+    out.lines.push_back(*wait);
+  } else if (starts_etcd(*rest)) {
     etcd_lines_.take(*rest, etcd_flags_of(*rest, own), members_, may_restart_, out);
   } else if (!is_program(Scanner(*rest).peek())) {
     out.lines.push_back(*rest);

@@ -1,7 +1,7 @@
 // Translates shell input into the command language, so that examples from etcd's documentation and from bug reports can
-// be pasted at the prompt. It handles prompts, variables, pipelines, redirections, here-documents and example host
-// names, and skips pasted sample output. Shell syntax that it cannot honor is an error that names it. Other lines pass
-// through unchanged. Scripts are not translated, so "$" is literal in them.
+// be pasted at the prompt. It handles variables, pipelines, redirections, here-documents and example host names, after
+// transcript_reader.h has reduced any prompt to "$ ". Shell syntax that it cannot honor is an error that names it.
+// Other lines pass through unchanged. Scripts are not translated, so "$" is literal in them.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +14,7 @@
 #include "script/console/shell/etcd_line.h"
 #include "script/console/shell/shell_command_translation.h"
 #include "script/console/shell/shell_pipeline.h"
+#include "script/console/shell/shell_substitution.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {
@@ -31,8 +32,14 @@ struct ShellCommand {
 
 struct ShellLine {
   std::vector<ShellCommand> commands;
-  std::vector<std::string> notes;  // tell the user how the line was interpreted
+  std::vector<std::string> notes;    // tell the user how the line was interpreted
+  bool prints_unknown_text = false;  // it ran a program that is left out here
 };
+
+// Whether a shell would run the command, so that its rules for quotes and escapes apply.
+bool is_shell_command(std::string_view word);
+// Whether the program cannot affect a cluster, as `cd` and `ls` cannot. A transcript's are left out.
+bool is_irrelevant_program(std::string_view word);
 
 class Shell {
  public:
@@ -41,24 +48,26 @@ class Shell {
   // A line continues inside quotes and here-documents, and after a "\", "|" or "&&" at its end.
   static bool is_whole(const SourceLine& line);
 
+  // The parts of a whole line that must be read and run one after the other (shell_substitution.h).
+  static Result<std::vector<ListItem>> items_of(const SourceLine& line);
+
   // `members` is the cluster size. `empty_run` is set if the run has no steps, and counts the runs before it.
   // requires: the line is complete, or the input has ended
   Result<ShellLine> read(const SourceLine& line, std::uint32_t members,
                          std::optional<std::uint64_t> empty_run = {});
   // Like read(), for a later item of a list (shell_substitution.h), which is shell syntax whatever it begins with.
-  Result<ShellLine> read_pipelines(const SourceLine& line);
+  Result<ShellLine> read_later_item(SourceLine line);
+  // Like read(), for a line of a script, which has neither expansions nor operators.
+  Result<ShellLine> read_literal(const SourceLine& line, std::uint32_t members);
   // Stores the output of a command substitution in a new variable, and returns a reference to it.
   std::string variable_with(std::string output);
-  // The next line is a command, even though pasted sample output could follow the last one.
-  void expect_command() { after_prompt_ = false; }
   // Sets $?. Without a status, a line that uses it is refused.
   void take_status(std::optional<int> exit_status);
-  // Remembers the last output, so that the same lines in pasted documentation are not taken for commands.
-  void take_printed(std::string_view output);
 
  private:
   bool uses_variable(const SourceLine& line) const;
-  void take_own(SourceLine line, ShellLine& out);
+  void use_cluster_size(std::uint32_t members);
+  Result<ShellLine> read_pipelines(const SourceLine& line);
   Result<void> take(const Pipeline& pipeline, ShellLine& out);
   Result<void> take_stage(const PipelineStage& stage, ShellCommand& command, ShellLine& out);
   Result<void> take_input(const PipelineStage& stage, ShellCommand& command) const;
@@ -68,9 +77,7 @@ class Shell {
   EtcdLines etcd_lines_;
   bool may_restart_ = false;  // the run has no steps, and the user has not configured its cluster
   ExampleHosts machines_{0};
-  std::vector<std::string> printed_;  // the last command's output, line by line
   std::uint32_t members_ = 0;
-  bool after_prompt_ = false;  // the last command followed "$ ", so sample output may come next
 };
 
 }  // namespace orrery::script

@@ -8,6 +8,7 @@
 
 #include "base/strings/ascii.h"
 #include "base/text.h"
+#include "script/console/shell/restore_flags.h"
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
@@ -36,18 +37,30 @@ struct LeftOut {
   std::string_view name;
   bool has_value;
 };
-constexpr std::array<LeftOut, 12> kLeftOut{{{"--cert", true},
+constexpr std::array<LeftOut, 13> kLeftOut{{{"--cert", true},
                                             {"--cacert", true},
                                             {"--key", true},
                                             {"--insecure-skip-tls-verify", false},
                                             {"--insecure-transport", false},
                                             {"--insecure-discovery", false},
                                             {"--discovery-srv", true},
+                                            {"-d", true},
                                             {"--discovery-srv-name", true},
                                             {"--dial-timeout", true},
                                             {"--keepalive-time", true},
                                             {"--keepalive-timeout", true},
                                             {"--debug", false}}};
+
+// Flags of later etcdctl releases that have no counterpart here, and the commands that take them (empty = all).
+struct UnsupportedFlag {
+  std::string_view name;
+  bool has_value;
+  std::string_view command;
+};
+constexpr std::array<UnsupportedFlag, 4> kUnsupportedFlags{{{"--max-request-bytes", true, ""},
+                                                            {"--max-recv-bytes", true, ""},
+                                                            {"--range", false, "del"},
+                                                            {"--consistency", true, "member"}}};
 
 // A word and its original spelling in the line.
 struct Written {
@@ -87,26 +100,39 @@ std::vector<Written> tokenize(const SourceLine& line) {
   return out;
 }
 
+bool is_snapshot_command(const std::vector<Written>& argv, std::string_view name) {
+  const auto is_pair = [&](const Written& a, const Written& b) {
+    return a.text == "snapshot" && b.text == name;
+  };
+  return std::ranges::adjacent_find(argv, is_pair) != argv.end();
+}
+
 // Translates one etcdctl invocation, word by word.
 class EtcdctlLine {
  public:
   EtcdctlLine(const Variables& environment, ExampleHosts& machines, TranslatedCommand& out)
       : environment_(environment), machines_(machines), out_(out) {}
 
-  void take(const SourceLine& line, const std::vector<Written>& argv) {
+  Result<void> take(const SourceLine& line, const std::vector<Written>& argv) {
+    is_restore_ = is_snapshot_command(argv, "restore");
     for (std::size_t i = 0; i < argv.size(); ++i) {
       if (!is_over_ && argv[i].is_flag()) {
         if (!line.text.substr(0, argv[i].end).ends_with(argv[i].raw)) is_changed_ = true;
         take_flag(argv, i);
+      } else if (argv[i].raw == "&" && i + 1 == argv.size()) {
+        is_in_background_ = true;
       } else {
         plain_.push_back(argv[i].text);
         keep(argv[i].raw);
       }
     }
+    if (auto added = add_restore_arguments(); !added)
+      return fail_at(Scanner(line).place(), added.error().detail);
     add_login();
     add_environment();
     add_timeout();
     finish(line);
+    return {};
   }
 
  private:
@@ -134,6 +160,12 @@ class EtcdctlLine {
     } else if (left_out != kLeftOut.end()) {
       if (left_out->has_value) (void)value_of(argv, at);
       is_changed_ = true;
+    } else if (is_restore_ && is_restore_flag(name)) {
+      restore_flags_[std::string(name)] = value_of(argv, at);
+    } else if (const UnsupportedFlag* unsupported = unsupported_flag(name)) {
+      out_.notes.push_back(text("ignored {}, which the simulator's etcdctl does not have", name));
+      if (unsupported->has_value) (void)value_of(argv, at);
+      is_changed_ = true;
     } else if (name == "--command-timeout") {
       timeout_ = value_of(argv, at);
       is_changed_ = true;
@@ -149,6 +181,22 @@ class EtcdctlLine {
     } else {
       keep(argv[at].raw);
     }
+  }
+
+  const UnsupportedFlag* unsupported_flag(std::string_view name) const {
+    const auto found = std::ranges::find(kUnsupportedFlags, name, &UnsupportedFlag::name);
+    if (found == kUnsupportedFlags.end()) return nullptr;
+    const bool applies = found->command.empty() || (!plain_.empty() && plain_[0] == found->command);
+    return applies ? &*found : nullptr;
+  }
+
+  Result<void> add_restore_arguments() {
+    if (restore_flags_.empty()) return {};
+    const auto arguments = restore_arguments(restore_flags_, out_.notes);
+    if (!arguments) return fail(arguments.error());
+    text_ += *arguments;
+    is_changed_ = true;
+    return {};
   }
 
   void take_endpoints(const std::vector<Written>& argv, std::size_t& at) {
@@ -211,7 +259,7 @@ class EtcdctlLine {
       text_ = name.empty() ? "help" : "help " + word_text(name);
       is_changed_ = true;
     } else {
-      text_ = "etcdctl" + text_;
+      text_ = "etcdctl" + text_ + (is_in_background_ ? " &" : "");
     }
     out_.lines.push_back(is_changed_ ? SourceLine{line.file, line.number, text_} : line);
   }
@@ -226,8 +274,11 @@ class EtcdctlLine {
   std::string user_raw_;
   std::string password_;
   std::string timeout_;
-  bool is_over_ = false;     // "--" stood there
-  bool is_changed_ = false;  // if false, the line and its error columns are kept as typed
+  Variables restore_flags_;
+  bool is_restore_ = false;
+  bool is_in_background_ = false;  // the "&" must stay behind the flags that are added
+  bool is_over_ = false;           // "--" stood there
+  bool is_changed_ = false;        // if false, the line and its error columns are kept as typed
   bool wants_help_ = false;
 };
 
@@ -315,19 +366,6 @@ std::string_view host_of(std::string_view endpoint) {
   return endpoint.substr(0, endpoint.find('/'));
 }
 
-std::size_t prompt_length(std::string_view line) {
-  const std::size_t sign = std::min({line.find("$ "), line.find("# "), line.find("% ")});
-  if (sign == std::string_view::npos) return 0;
-  const std::string_view head = line.substr(0, sign);
-  const std::string_view rest = line.substr(sign + 2);
-  const bool is_one_part =
-      head.find(' ') == std::string_view::npos || (head.starts_with('[') && head.ends_with(']'));
-  // A bare "#" begins a comment, unless root runs etcdctl after it.
-  const bool is_bare =
-      head.empty() && (line[0] == '$' || is_etcdctl(rest.substr(0, rest.find(' '))));
-  return is_bare || (is_one_part && head.find('@') != std::string_view::npos) ? sign + 2 : 0;
-}
-
 bool is_program(std::string_view word) {
   const std::string_view name = without_folder(word);
   return is_etcdctl(word) || name == "etcdutl" || name == "etcd" || name == "goreman" ||
@@ -363,14 +401,13 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
   argv.erase(argv.begin(), name + 1);
   const bool is_status =
       std::ranges::any_of(argv, [](const Written& one) { return one.text == "status"; });
-  if (program == "etcdutl" && !is_status) {
+  if (program == "etcdutl" && !is_status && !is_snapshot_command(argv, "restore")) {
     return fail_at(line.place(0),
                    "etcdutl works on data directories, which a simulated cluster does not have. "
                    "`open FILE` starts a cluster from a snapshot or from data directories, and "
                    "`snapshot restore FILE` restores the current cluster from a snapshot");
   }
-  EtcdctlLine(environment, machines, out).take(own, argv);
-  return {};
+  return EtcdctlLine(environment, machines, out).take(own, argv);
 }
 
 }  // namespace orrery::script

@@ -42,8 +42,6 @@ class ExampleHosts {
 
 // Returns the host and port of a URL: "10.0.0.1:2379" for "https://10.0.0.1:2379/".
 std::string_view host_of(std::string_view endpoint);
-// The length of a prompt at the start of a pasted line, such as "$ " or "[root@node1 ~]# ". 0 if it has none.
-std::size_t prompt_length(std::string_view line);
 // Whether the word names a program that take_program() can translate.
 bool is_program(std::string_view word);
 // Whether the line starts a member, and not a proxy. See etcd_line.h.

@@ -179,10 +179,9 @@ Result<void> refuse_shell_syntax(const SourceLine& line) {
   const auto words = shell_word_spans(line);
   if (words.empty()) return {};
   const auto [begin, end] = words.front();
-  return fail_at(line.place(begin),
-                 text("{} is shell syntax, which only the prompt of `orrery console` understands; "
-                      "remove it, or put it in quotes if it is an argument",
-                      excerpt(line.text.substr(begin, end - begin))));
+  return fail_at(line.place(begin), text("{} is shell syntax, which only a prompt understands; "
+                                         "remove it, or put it in quotes if it is an argument",
+                                         excerpt(line.text.substr(begin, end - begin))));
 }
 
 Result<void> refuse_shell_syntax(const Script& script) {

@@ -123,10 +123,27 @@ bool is_as_etcdctl(const SourceLine& line) {
   return scanner.peek() == "etcdctl" || scanner.peek().starts_with("--");
 }
 
-// Afterward the line starts with neither a flag nor "etcdctl", unless it is invalid anyway.
+// The offset of what follows "as c2:", or else 0.
+std::size_t behind_client_prefix(const SourceLine& line) {
+  Scanner scanner(line);
+  if (!scanner.take("as") || !scanner.skip().ends_with(':')) return 0;
+  return scanner.offset();
+}
+
+bool names_etcdctl(const SourceLine& line) {
+  return Scanner(line, behind_client_prefix(line)).peek() == "etcdctl";
+}
+
+// Afterward the command starts with neither a flag nor "etcdctl", unless it is invalid anyway.
 SourceLine ordered(const SourceLine& line) {
-  const SourceLine out = is_as_etcdctl(line) ? in_order(line) : line;
-  return is_as_etcdctl(out) ? line : out;
+  const std::size_t begin = behind_client_prefix(line);
+  const SourceLine command = line.part(begin);
+  if (!is_as_etcdctl(command)) return line;
+  SourceLine out = in_order(command);
+  if (is_as_etcdctl(out)) return line;
+  const std::size_t padding = std::min(begin, out.text.find_first_not_of(' '));
+  out.text.replace(0, padding, line.text, 0, begin);
+  return out;
 }
 
 }  // namespace
@@ -180,7 +197,7 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
         Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
   }
   Arguments arguments(head->place, std::move(*captures), block);
-  if (Scanner(line).peek() == "etcdctl") mark_as_etcdctl(*head->row, arguments);
+  if (names_etcdctl(line)) mark_as_etcdctl(*head->row, arguments);
   auto body = body_of(*head->row, std::move(arguments));
   if (!body) return fail(body.error());
   return Command{.place = head->place, .body = std::move(*body)};

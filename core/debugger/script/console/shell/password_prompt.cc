@@ -1,4 +1,4 @@
-#include "script/console/password_prompt.h"
+#include "script/console/shell/password_prompt.h"
 
 #include <algorithm>
 #include <string_view>
@@ -46,6 +46,7 @@ std::vector<const Word*> positional_arguments(const std::vector<Word>& all) {
     if (!is_flag && !is_value) out.push_back(&word);
     is_value = word.text == kUserFlag || word.text == "--endpoints";
   }
+  if (out.size() > 1 && out.front()->text == "as") out.erase(out.begin(), out.begin() + 2);
   if (!out.empty() && out.front()->text == "etcdctl") out.erase(out.begin());
   return out;
 }

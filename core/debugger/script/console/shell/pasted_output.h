@@ -1,0 +1,71 @@
+// PastedOutput follows what the last command of a transcript has printed. A stored value can be any text, even
+// `del a`, so only its position tells it from a command.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "script/console/shell/shell.h"
+#include "script/console/syntax/command.h"
+
+namespace orrery::script {
+
+// Recognizes etcdctl's fixed messages, and the headings of documentation.
+bool is_known_output(std::string_view line);
+
+class PastedOutput {
+ public:
+  // Whether the next line is output.
+  enum class Chance : std::uint8_t {
+    Unlikely,  // the command prints only fixed messages, or has finished
+    Possible,  // any text may come, such as a value's second line
+    Likely,    // a value without its key, which is missing if there was no such key
+    Certain,   // the value after a key
+  };
+
+  // Until expect() has described it, a command after a prompt may print anything.
+  void begin_command(bool has_prompt);
+  void expect(const ShellLine& line);
+  // What the command has printed in the simulator, which the real one probably printed too.
+  void take_printed(std::string_view output);
+  // Moves past a line of output.
+  void take(std::string_view line);
+
+  Chance chance_of(std::string_view line) const;
+  // Whether the command has printed this very line, or an earlier one has stored it.
+  bool has_printed(std::string_view line) const { return printed_.contains(line); }
+  bool has_stored(std::string_view line) const { return stored_.contains(line); }
+  bool is_the_key(std::string_view line) const;
+
+ private:
+  // Each line of some texts, and whether it ends its text.
+  using TextLines = std::map<std::string, bool, std::less<>>;
+  struct PrintedKeys {
+    std::string begin;
+    std::string end;  // empty = none was given
+    bool is_prefix = false;
+    bool is_endless = false;
+    bool has_values = true;
+  };
+
+  static void add_lines(std::string_view lines, TextLines& out);
+  void expect_command(const ShellCommand& command);
+  void expect_keys(const PlainCommand& command);
+  const PrintedKeys* range_with(std::string_view line) const;
+
+  TextLines printed_;
+  TextLines stored_;
+  std::vector<PrintedKeys> ranges_;
+  int lines_due_ = 0;  // of keys and values
+  bool has_prompt_ = false;
+  bool is_described_ = true;
+  bool is_free_text_ = false;
+  bool awaits_bare_value_ = false;
+  bool is_inside_text_ = false;  // the last line may not have been the end of its value
+};
+
+}  // namespace orrery::script

@@ -1,0 +1,115 @@
+#include "script/console/shell/shell_prompt.h"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "base/strings/split.h"
+#include "script/console/shell/shell.h"
+#include "script/console/syntax/command_table.h"
+
+namespace orrery::script {
+namespace {
+
+// units: bytes
+constexpr std::size_t kLongestShellPrompt = 200;
+
+std::string_view leading_word(std::string_view line) {
+  line = trimmed(line);
+  return line.substr(0, line.find_first_of(" \t"));
+}
+
+std::size_t behind_word_and_blanks(std::string_view line, std::size_t at) {
+  return std::min(line.find_first_not_of(' ', line.find(' ', at)), line.size());
+}
+
+// oh-my-zsh's default has no closing sign: an arrow, two spaces, the folder, and perhaps the state of git.
+std::size_t arrow_prompt_length(std::string_view line, std::size_t begin) {
+  if (!line.substr(begin).starts_with("\u279c ")) return 0;
+  std::size_t at = behind_word_and_blanks(line, begin);
+  const bool has_folder = line[at - 2] == ' ' || !starts_shell_command(line.substr(at));
+  if (has_folder) at = behind_word_and_blanks(line, at);
+  if (line.substr(at).starts_with("git:(")) at = behind_word_and_blanks(line, at);
+  if (line.substr(at).starts_with("\u2717")) at = behind_word_and_blanks(line, at);
+  return at;
+}
+
+// Whether the text before a prompt's sign names a user, a host, a folder or a shell.
+bool names_a_place(std::string_view head) {
+  const std::string_view first = leading_word(head);
+  if (first.starts_with('(') || first.starts_with('[')) return true;
+  if (!head.ends_with(' ') && head.find('@') != head.npos) return true;
+  if (first.ends_with(':')) return false;
+  return first.find_first_of("@~/:") != first.npos || first.find("sh-") != first.npos;
+}
+
+// In "put price 5$ each" and "etcdctl get /a # why", the sign is part of a command.
+bool is_start_of_command(std::string_view head, std::string_view rest) {
+  const std::string_view first = leading_word(head);
+  if (first == "as" || first.starts_with('#') || find_command(first) != nullptr) return true;
+  if (first.find('=') != first.npos || head.find_first_of("\"'") != head.npos) return true;
+  if (first.find('@') != first.npos || !is_shell_command(first)) return false;
+  // A folder may be named etcd.
+  const bool is_folder = first == trimmed(head) && first.ends_with("etcd");
+  return !is_folder || (first != head && !starts_shell_command(rest));
+}
+
+bool is_shell_prompt(std::string_view head, std::string_view sign, std::string_view rest) {
+  const bool is_idle = sign != ">" && (trimmed(rest).empty() || trimmed(rest).starts_with('#'));
+  if (head.empty()) return sign == "$" || (sign != "#" && (is_idle || starts_shell_command(rest)));
+  if (is_start_of_command(head, rest)) return false;
+  if (!names_a_place(head)) {
+    return (head.find(' ') == head.npos || (sign != "#" && leading_word(head) == trimmed(head))) &&
+           starts_shell_command(rest);
+  }
+  // These signs are also common in output.
+  const bool is_common = sign == ">" || sign == "%" || (sign == "#" && head.ends_with(' '));
+  return !is_common || is_idle || head.find('@') != head.npos || starts_shell_command(rest);
+}
+
+}  // namespace
+
+bool starts_shell_command(std::string_view line) {
+  const std::string_view word = leading_word(line);
+  return is_shell_command(word) || is_irrelevant_program(word);
+}
+
+std::size_t prompt_length(std::string_view line) {
+  constexpr std::array<std::string_view, 7> kSigns{"$",      "#",      "%",     ">",
+                                                   "\u276f", "\u00bb", "\u03bb"};
+  const std::size_t begin = std::min(line.find_first_not_of(" \t"), line.size());
+  if (const std::size_t length = arrow_prompt_length(line, begin)) return length;
+  for (std::size_t at = begin; at < std::min(line.size(), kLongestShellPrompt); ++at) {
+    for (const std::string_view sign : kSigns) {
+      const std::size_t end = at + sign.size();
+      if (!line.substr(at).starts_with(sign) || (end < line.size() && line[end] != ' ')) continue;
+      const bool is_prompt =
+          is_shell_prompt(line.substr(begin, at - begin), sign, line.substr(end));
+      return is_prompt ? std::min(end + 1, line.size()) : 0;
+    }
+  }
+  return 0;
+}
+
+std::size_t continuation_prompt_length(std::string_view line) {
+  constexpr std::array<std::string_view, 8> kStates{"",     "quote",  "dquote", "heredoc",
+                                                    "pipe", "cmdand", "cmdor",  "heredocd"};
+  const std::size_t sign = line.find('>');
+  if (sign == line.npos || std::ranges::count(kStates, line.substr(0, sign)) == 0) return 0;
+  if (sign + 1 == line.size()) return line.size();
+  // Documentation leaves this prompt out, so there the sign may be a redirection.
+  return line[sign + 1] == ' ' && !line.substr(sign + 2).starts_with("/dev/null") ? sign + 2 : 0;
+}
+
+bool invokes_etcdctl(std::string_view line) {
+  const std::vector<std::string_view> words = split_fields(line, " \t");
+  for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+    if (!words[i].ends_with("etcdctl") && !words[i].ends_with("etcdctl.exe")) continue;
+    const std::string_view next = words[i + 1];
+    if (next.starts_with('-') || next.starts_with('$') || next == "\\") return true;
+    if (find_command(next) != nullptr) return true;
+  }
+  return false;
+}
+
+}  // namespace orrery::script

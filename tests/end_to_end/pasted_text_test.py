@@ -1,0 +1,133 @@
+"""A line means the same whether it is typed, inserted or pasted, and pasted output never runs."""
+
+import json
+import re
+
+import pytest
+from typed_text_test import terminal
+
+START = ["cluster 1", "settle"]
+
+
+def inserted(text):
+    return f"scenario insert 3 {json.dumps(text, ensure_ascii=False)}"
+
+
+def last_line(printed):
+    return printed.splitlines()[-1]
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize("prompt", ["$ ", "root@node1:~# ", "[root@node1 ~]# ", "➜  ~ ", "  / # ", "$\u00a0"])
+@pytest.mark.parametrize("second", ["    1", "> 1"])
+def test_a_line_continues_after_any_prompt(console, enter, prompt, second):
+    assert last_line(console(*START, enter(f"{prompt}etcdctl put a \\\n{second}\nOK"), "print leader.contents")) == '["a=1"]'
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize(
+    "output", ["get job\njob\ndel a", "get j --prefix\njam\n1\njob\netcdctl del a", "put x 1\nOK\nPUT\nx\ndel a"]
+)
+def test_a_value_that_looks_like_a_command_is_named_and_does_not_run(console, enter, output):
+    printed = console(*START, enter(f"$ etcdctl put a 1\nOK\n$ etcdctl {output}"), 'expect leader.exists("a")')
+    assert re.search(r"output: .*del a", printed)
+
+
+@pytest.mark.parametrize(
+    ("text", "advice"),
+    [
+        ("$ etcdctl get job\njob\nfirst line\ndel a", "may be output"),
+        ("$ etcdctl get job\njob\n$ etcdctl del a", "may be output"),
+        ("$ etcdctl get a\nthen I ran etcdctl del a", "no known prompt"),
+        ("# etcdctl put a 1\n# etcdctl del a", "root's prompt or a comment"),
+        ("$ etcdctl del a^C", "^C"),
+        ("$ etcdctl put a \\", "no line follows"),
+        ("etcdctl get a --rev=99 && etcdctl del a", "write ;"),
+        ("$ L=$(etcdctl lease grant 5)", "substitution"),
+    ],
+)
+def test_a_doubtful_line_is_marked(console, text, advice):
+    assert advice in console(*START, inserted(text), status=2)
+
+
+def test_a_terminal_runs_nothing_of_a_paste_with_a_doubtful_line(tmp_path):
+    with terminal(tmp_path, "C.UTF-8") as enter:
+        enter(b"settle")
+        assert b"nothing of this paste" in enter(b"$ etcdctl put a 1\nOK\n$ etcdctl get b\nb\none\ndel a")
+        assert b"[]" in enter(b"print leader.contents")
+        enter(b"root@node1:~# etcdctl put a \\\n> 1\nOK")
+        assert b'["a=1"]' in enter(b"print leader.contents")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "lock m",
+        "as c2: lock m",
+        "watch a",
+        "member list",
+        r'etcdctl put a "x\ny"',
+        r'put a "x\ny"',
+        r'as c2: etcdctl put a "x\ny"',
+        r"etcdctl lock $'a\nb'",
+        "etcdctl put $K '$K'",
+        "put $K 1",
+        "etcdctl put a '>x'",
+        "etcdctl put a '“x”'",
+        "echo 1 | etcdctl put a",
+        "sleep 1.5",
+    ],
+)
+def test_a_line_means_the_same_typed_inserted_and_in_the_saved_script(console, orrery, line):
+    def digest(*lines):
+        console(*lines, "save run.orrery", "save run.crank")
+        return json.loads(orrery("replay", "--json", "run.orrery"))["digest"]
+
+    typed = digest(*START, "K=key", line)
+    assert digest(*START, "K=key", f"scenario insert 3 {line}") == typed
+    assert digest("load run.crank") == typed
+
+
+def test_an_inserted_line_is_stored_as_etcdctls(console):
+    assert "3  etcdctl lock m" in console(*START, "scenario insert 3 lock m")
+
+
+def test_a_script_keeps_its_meaning(orrery, tmp_path):
+    lines = [*START, r'etcdctl put a "x\ny"', r'scenario insert 3 etcdctl put b "x\ny"', "scenario insert 3 lock m"]
+    lines += [r'expect leader.value("a") == "x\ny" and leader.value("b") == "x\ny"']
+    lines += ["lease grant 5 --name svc", "lease timetolive L1"]
+    (tmp_path / "old.crank").write_text("\n".join(lines) + "\n")
+    assert "TTL(60s)" in orrery("play", "old.crank")
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["etcdctl put a 1", "etcdctl --endpoints=n1 put a 1", "--endpoints=n1 put a 1", "ETCDCTL_API=3 ./etcdctl --cacert=x put a 1"],
+)
+def test_another_client_can_run_etcdctl(console, line):
+    assert re.search(r"put a 1 .*--client=c2 +OK", console(*START, f"as c2: {line}", "scenario"))
+
+
+def test_a_script_can_name_a_client_and_etcdctl(orrery, tmp_path):
+    (tmp_path / "both.crank").write_text("settle\nas c2: etcdctl -w simple lock m\nlease timetolive L1\n")
+    assert "TTL(10s)" in orrery("play", "both.crank")
+
+
+@pytest.mark.parametrize("program", ["etcdctl", "etcdutl", ""])
+def test_a_restore_takes_the_flags_of_a_real_member(console, program):
+    members = ",".join(f"m{no}=http://host{no}:2380" for no in (1, 2, 3))
+    flags = f"--data-dir d --initial-cluster {members} --initial-advertise-peer-urls http://host:2380"
+    restores = [f"{program} snapshot restore b.db --name m{no} {flags}" for no in (1, 2, 3)]
+    restarts = [f"restart n{no}" for no in (1, 2, 3)]
+    printed = console("put a 1", "snapshot save b.db", "put b 1", *restores, *restarts, "run 5s", "print leader.contents")
+    assert last_line(printed) == '["a=1"]'
+    assert '"m2" is treated as n2' in printed
+    assert "ignored --data-dir, --initial-advertise-peer-urls" in printed
+
+
+@pytest.mark.parametrize(
+    "line", ["lease grant 5 --name svc", "endpoint status --rev=2", "member list --learner", "role get r --prefix"]
+)
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_flag_of_another_subcommand_is_refused(console, enter, line):
+    assert "applies only to" in console(*START, enter(line), status=2)

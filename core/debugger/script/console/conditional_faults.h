@@ -141,7 +141,7 @@ class Conditions {
   };
 
   struct FiredAt {
-    BranchPlace place;  // after its first action
+    BranchPlace place;  // after its actions
     FiredFault fault;
   };
 

@@ -9,8 +9,8 @@
 
 namespace orrery::scenario {
 
-// Both are about the timeline's current branch, and fail only with Budget, if they are canceled, or Corrupt, if `config`
-// cannot take its steps. requires: the lines' positions cover the branch in order
+// Both are about the timeline's current branch. Errors: Budget, if they are canceled; Corrupt, if `config` cannot take
+// its steps. requires: the lines' positions cover the branch in order
 
 // Returns lines that give the branch's steps.
 Result<UserLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,

@@ -1,4 +1,4 @@
-// Changes a branch's lines, and puts their new run in the place of the old one. Undo and redo keep lines, and play them.
+// Changes a branch's lines, and puts their new run in the place of the old one. Undo and redo keep lines too.
 #include <algorithm>
 #include <utility>
 

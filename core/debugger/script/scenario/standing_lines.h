@@ -1,4 +1,4 @@
-// An invariant, a mark and a fault that waits for a condition belong to the whole run, whereas lines belong to a branch.
+// An invariant, a mark and a fault that waits for a condition belong to the whole run, and lines to a branch.
 // After a rewind or a `switch`, these functions make a branch's lines say what is in force on it.
 #pragma once
 

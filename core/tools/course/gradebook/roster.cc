@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
-#include <map>
 #include <set>
 #include <utility>
 
@@ -107,7 +106,8 @@ std::string recorded_student(const StudentSubmission& submission) {
 struct RosterPerson {
   std::string platform_id;
   StudentName name;
-  std::vector<StudentName> aliases = {};  // the cells of the row, or the ID in the record
+  std::vector<StudentName> aliases =
+      {};  // the student's own names and IDs, or the ID in the record
 
   bool is_called(const StudentName& other) const {
     const auto is_like = [&](const StudentName& own) {
@@ -119,7 +119,7 @@ struct RosterPerson {
 
 RosterPerson listed_person(const RosterEntry& entry) {
   RosterPerson out{entry.owner.id, StudentName(entry.owner.name)};
-  for (const std::string& cell : entry.row.cells) out.aliases.emplace_back(cell);
+  for (const std::string& one : entry.names) out.aliases.emplace_back(one);
   for (const std::string& one : entry.identifiers) {
     out.aliases.emplace_back(one);
     out.aliases.emplace_back(one.substr(0, one.find('@')));
@@ -128,69 +128,78 @@ RosterPerson listed_person(const RosterEntry& entry) {
 }
 
 // Zero if the two are different people. The ID in a record counts less than the name, because records get copied.
+// A name that only overlaps counts least.
 int strength_of_match(const RosterPerson& listed, const RosterPerson& sender) {
   using enum StudentName::Likeness;
   if (!listed.platform_id.empty() && !sender.platform_id.empty())
-    return listed.platform_id == sender.platform_id ? 16 : 0;
+    return listed.platform_id == sender.platform_id ? 32 : 0;
   const StudentName::Likeness names = listed.name.likeness(sender.name);
-  return (names != Different ? 8 : 0) + (listed.is_called(sender.aliases.front()) ? 4 : 0) +
-         (names == Equal ? 2 : 0) +
-         (listed.is_called(sender.name) || listed.name.overlaps(sender.name) ? 1 : 0);
+  return (names != Different ? 16 : 0) + (listed.is_called(sender.aliases.front()) ? 8 : 0) +
+         (names == Equal ? 4 : 0) + (listed.is_called(sender.name) ? 2 : 0) +
+         (listed.name.overlaps(sender.name) ? 1 : 0);
 }
 
-// The positions of the students whom the submission fits best.
-std::vector<std::size_t> best_matches(const std::vector<RosterPerson>& listed,
-                                      const StudentSubmission& one) {
+// The students whom a submission fits best.
+struct RosterMatch {
+  StudentSubmission* submission = nullptr;
+  std::vector<std::size_t> rows = {};  // positions in the roster
+  int strength = 1;
+};
+
+RosterMatch best_match(const std::vector<RosterPerson>& listed, StudentSubmission& one) {
   const RosterPerson sender{
       one.owner.id, StudentName(one.owner.name), {StudentName(recorded_student(one))}};
-  std::vector<std::size_t> out;
-  int best = 1;
+  RosterMatch out{.submission = &one};
   for (std::size_t i = 0; i < listed.size(); ++i) {
     const int strength = strength_of_match(listed[i], sender);
-    if (strength > best) out.clear();
-    if (strength >= best) out.push_back(i);
-    best = std::max(best, strength);
+    if (strength > out.strength) out.rows.clear();
+    if (strength >= out.strength) out.rows.push_back(i);
+    out.strength = std::max(out.strength, strength);
   }
   return out;
 }
 
-// Gives the submission to one of the students whom it fits, and notes any doubt about that.
-void assign_submission(StudentSubmission& one, std::vector<std::size_t> matches,
-                       const std::vector<RosterEntry>& roster, std::vector<bool>& has_submitted) {
-  if (matches.empty()) {
-    one.unread.emplace_back("this student is not in the roster");
-    return;
+std::string roster_place(const RosterEntry& entry) {
+  return text("{} (line {})", excerpt(entry.owner.name), entry.row.line);
+}
+
+// Why the submission cannot be given to a student of the roster. Empty if it can.
+std::string doubt_about_match(const RosterMatch& match, const std::vector<RosterMatch>& all,
+                              const std::vector<RosterEntry>& roster) {
+  if (match.rows.empty()) return "this student is not in the roster";
+  const std::string first = roster_place(roster[match.rows.front()]);
+  if (match.rows.size() > 1) {
+    return text(
+        "this submission fits both the roster's {} and {}, and was counted for neither; name "
+        "it after the student's e-mail address or ID",
+        first, roster_place(roster[match.rows[1]]));
   }
-  const auto described = [&](std::size_t i) {
-    return text("{} (line {})", excerpt(roster[i].owner.name), roster[i].row.line);
-  };
-  const std::size_t first = matches.front();
-  std::erase_if(matches, [&](std::size_t i) { return has_submitted[i]; });
-  if (matches.empty()) {
-    return one.unread.push_back(
-        text("another submission also fits the roster's {}", described(first)));
-  }
-  has_submitted[matches.front()] = true;
+  const auto rival = std::ranges::find_if(all, [&](const RosterMatch& other) {
+    return &other != &match && other.rows == match.rows && other.strength >= match.strength;
+  });
+  if (rival == all.end()) return {};
+  return text(
+      "this submission was not counted for the roster's {}, because {} also fits that student",
+      first, excerpt(rival->submission->owner.name));
+}
+
+// Gives the submission the IDs of the student, under which the exports list its grade.
+void assign_submission(StudentSubmission& one, const RosterEntry& student,
+                       const std::vector<RosterEntry>& roster) {
   const std::string id = recorded_student(one);
   const auto has_id = [&](const RosterEntry& entry) {
     return !id.empty() && std::ranges::count(entry.identifiers, id) > 0;
   };
   const auto other = std::ranges::find_if(roster, has_id);
-  if (other != roster.end() && !has_id(roster[matches.front()])) {
-    one.unread.push_back(text(
-        "this submission was counted for the roster's {}, but has the ID of {}",
-        described(matches.front()), described(static_cast<std::size_t>(other - roster.begin()))));
+  if (other != roster.end() && !has_id(student)) {
+    one.unread.push_back(
+        text("this submission was counted for the roster's {}, but has the ID of {}",
+             roster_place(student), roster_place(*other)));
   }
-  if (matches.size() == 1) {
-    const Owner& listed = roster[matches.front()].owner;
-    one.owner.listed = listed.listed;
-    if (one.owner.platform != Platform::None || listed.platform == Platform::None) return;
-    one.owner.platform = listed.platform;
-    one.owner.id = listed.id;
-    return;
-  }
-  one.unread.push_back(text("this submission was counted for the roster's {}, but also fits {}",
-                            described(matches[0]), described(matches[1])));
+  one.owner.listed = student.owner.listed;
+  if (one.owner.platform != Platform::None || student.owner.platform == Platform::None) return;
+  one.owner.platform = student.owner.platform;
+  one.owner.id = student.owner.id;
 }
 
 }  // namespace
@@ -202,24 +211,27 @@ Result<std::vector<std::string>> add_roster(Download& download, const std::strin
   keep_only_platform_ids(roster, download);
   std::vector<RosterPerson> listed;
   std::ranges::transform(roster, std::back_inserter(listed), listed_person);
-  // A submission that fits only one student goes first, which may settle whose another one is. Among those, a whole
-  // name goes before one that only overlaps.
-  std::multimap<std::pair<std::size_t, bool>,
-                std::pair<StudentSubmission*, std::vector<std::size_t>>>
-      by_doubt;
-  for (StudentSubmission& one : download.students) {
-    const std::vector<std::size_t> matches = best_matches(listed, one);
-    const bool is_loose =
-        matches.empty() || !listed[matches.front()].is_called(StudentName(one.owner.name));
-    by_doubt.emplace(std::pair(matches.size(), is_loose), std::pair(&one, matches));
+  std::vector<RosterMatch> matches;
+  matches.reserve(download.students.size());
+  for (StudentSubmission& one : download.students) matches.push_back(best_match(listed, one));
+  std::vector<StudentSubmission> absent;
+  absent.reserve(roster.size());
+  for (const RosterEntry& one : roster) absent.push_back({.owner = one.owner, .is_absent = true});
+  for (const RosterMatch& match : matches) {
+    std::string doubt = doubt_about_match(match, matches, roster);
+    if (doubt.empty()) {
+      assign_submission(*match.submission, roster[match.rows.front()], roster);
+      absent[match.rows.front()].is_absent = false;
+      continue;
+    }
+    match.submission->unread.push_back(std::move(doubt));
+    for (const std::size_t row : match.rows) {
+      absent[row].unread.push_back(
+          text("the submission {} may be this student's", excerpt(match.submission->owner.name)));
+    }
   }
-  std::vector<bool> has_submitted(roster.size());
-  for (const auto& [count, one] : by_doubt)
-    assign_submission(*one.first, one.second, roster, has_submitted);
-  for (std::size_t i = 0; i < roster.size(); ++i) {
-    if (has_submitted[i]) continue;
-    download.students.push_back({.owner = roster[i].owner, .is_absent = true});
-  }
+  std::ranges::copy_if(absent, std::back_inserter(download.students),
+                       &StudentSubmission::is_absent);
   return std::move(table->notes);
 }
 

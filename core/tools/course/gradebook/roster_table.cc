@@ -52,7 +52,9 @@ constexpr auto kRosterHeadings = std::to_array<std::pair<RosterColumn, std::stri
      "email mail emailaddress emailadresse courriel adressedecourriel correo "
      "sid idnumber studentid studentnumber studentno sisuserid "
      "orgdefinedid matriculationnumber matrikelnummer matrikelnr \u5b66\u53f7 \u90ae\u7bb1"},
-    {RosterColumn::Login, "username login userid netid benutzername sisloginid"},
+    {RosterColumn::Login,
+     "username login loginid loginname userid netid account benutzername sisloginid github "
+     "githubusername"},
 });
 
 // What spreadsheets and Canvas put in the column of names.
@@ -60,6 +62,16 @@ constexpr std::string_view kSummaryLabels =
     "total totals subtotal grandtotal totalstudents sum count average classaverage overallaverage "
     "mean "
     "median summe gesamt durchschnitt moyenne pointspossible studenttest teststudent";
+
+// A column whose heading has one of these words is about another person, even if it has names or addresses.
+constexpr std::string_view kOtherPeople =
+    "tutor tutors ta tas assistant teacher instructor lecturer professor supervisor advisor "
+    "adviser "
+    "mentor grader marker examiner staff partner partners teammate parent parents guardian "
+    "emergency "
+    "tutorin betreuer betreuerin dozent dozentin lehrer lehrkraft tuteur enseignant profesor "
+    "docente "
+    "\u043f\u0440\u0435\u043f\u043e\u0434\u0430\u0432\u0430\u0442\u0435\u043b\u044c";
 
 bool is_listed_in(std::string_view list, std::string_view word) {
   return std::ranges::count(split_fields(list), word) > 0;
@@ -77,6 +89,16 @@ RosterColumn column_headed(const std::string& cell) {
     }
   }
   return RosterColumn::Other;
+}
+
+bool is_about_others(const std::string& heading) {
+  return std::ranges::any_of(folded_words(heading), [](const std::string& word) {
+    return is_listed_in(kOtherPeople, word);
+  });
+}
+
+bool is_name_column(RosterColumn one) {
+  return one >= RosterColumn::FullName && one <= RosterColumn::LastName;
 }
 
 RosterColumns columns_headed(const CsvRow& row) {
@@ -132,6 +154,7 @@ class RosterReader {
 
   Result<RosterTable> read() {
     take_headings();
+    leave_out_repeated_columns();
     find_other_half_of_names();
     find_unheaded_identifiers(is_mail_address, "e-mail addresses");
     find_unheaded_identifiers(is_student_number, "student numbers");
@@ -173,14 +196,20 @@ class RosterReader {
     rows_ = rows_.subspan(above + 1);
   }
 
+  // In "Name, Email, Tutor, Email", the second address is the tutor's.
+  void leave_out_repeated_columns() {
+    std::set<std::vector<std::string>> seen;
+    for (std::size_t column = 0; column < columns_.size(); ++column) {
+      if (!seen.insert(folded_words(headings_[column])).second)
+        columns_[column] = RosterColumn::Other;
+    }
+  }
+
   // If the only known column of names has single words, the rest is in a neighbor whose heading is unknown.
   void find_other_half_of_names() {
-    const auto is_name = [](RosterColumn one) {
-      return one >= RosterColumn::FullName && one <= RosterColumn::LastName;
-    };
-    if (rows_.empty() || std::ranges::count_if(columns_, is_name) != 1) return;
+    if (rows_.empty() || std::ranges::count_if(columns_, is_name_column) != 1) return;
     const auto at =
-        static_cast<std::size_t>(std::ranges::find_if(columns_, is_name) - columns_.begin());
+        static_cast<std::size_t>(std::ranges::find_if(columns_, is_name_column) - columns_.begin());
     const auto is_one_word = [&](const CsvRow& row) {
       return folded_words(row.cell(at)).size() == 1;
     };
@@ -188,7 +217,8 @@ class RosterReader {
         2 * std::ranges::count_if(rows_, is_one_word) <= std::ssize(rows_))
       return;
     for (const std::size_t other : {at + 1, at - 1}) {
-      if (other >= columns_.size() || columns_[other] != RosterColumn::Other || !has_names(other))
+      if (other >= columns_.size() || columns_[other] != RosterColumn::Other || !has_names(other) ||
+          is_about_others(headings_[other]))
         continue;
       columns_[other] =
           columns_[at] == RosterColumn::LastName ? RosterColumn::FirstName : RosterColumn::LastName;
@@ -211,7 +241,7 @@ class RosterReader {
       }
       if (2 * count <= rows_.size() || cells.size() < count) continue;
       if (columns_[column] != RosterColumn::Other) return;
-      found = std::min(found, column);
+      if (!is_about_others(headings_[column])) found = std::min(found, column);
     }
     if (found == columns_.size()) return;
     columns_[found] = RosterColumn::Identifier;
@@ -291,6 +321,7 @@ class RosterReader {
                               columns_[i] == RosterColumn::Identifier ||
                               columns_[i] == RosterColumn::Login;
       if (identifies && !row.cell(i).empty()) out.identifiers.push_back(row.cell(i));
+      if (is_name_column(columns_[i])) out.names.push_back(row.cell(i));
     }
     if (out.owner.name.empty() && !out.identifiers.empty())
       out.owner.name = out.identifiers.front();
@@ -313,6 +344,10 @@ class RosterReader {
       if (looks_like_identifier(cell)) out.identifiers.push_back(cell);
       if (!looks_like_identifier(cell) && !cell.empty()) names.push_back(cell.substr(0, address));
     }
+    // Without headings, nothing says whose a second address is.
+    auto& ids = out.identifiers;
+    if (const auto own = std::ranges::find_if(ids, is_mail_address); own != ids.end())
+      ids.erase(std::remove_if(own + 1, ids.end(), is_mail_address), ids.end());
     const bool is_whole =
         names.size() > 1 && std::ranges::all_of(rows_, [](const CsvRow& one) {
           const auto first = std::ranges::find_if_not(one.cells, looks_like_identifier);
@@ -320,6 +355,7 @@ class RosterReader {
         });
     names.resize(std::min<std::size_t>(names.size(), is_whole ? 1 : 2));
     out.owner.name = names.empty() ? out.identifiers.front() : joined(names, " ");
+    out.names = std::move(names);
     return out;
   }
 

@@ -76,8 +76,46 @@ TEST_F(Roster, ANameIsFoundInAnySpellingAndEncoding) {
 TEST_F(Roster, SimilarStudentsKeepTheirOwnRows) {
   EXPECT_EQ(rows("Name\nAn L\u00ea\nAn Le\n", {.name = "An Le"}), "An Le|An L\u00ea");
   EXPECT_EQ(notes_, "");
-  EXPECT_EQ(rows("Name,Email\nAnna Smith,a@x\nAnna Smith,b@x\n"), "Anna Smith|Anna Smith");
-  EXPECT_THAT(notes_, testing::HasSubstr("(line 3)"));
+  EXPECT_EQ(rows("Name,Email\nAnna Smith,a@x\nAnna Smith,b@x\n"),
+            "Anna Smith|Anna Smith|Anna Smith");
+  EXPECT_THAT(notes_, testing::HasSubstr("(line 3), and was counted for neither"));
+  EXPECT_EQ(download_.students.front().owner.listed, RosterIds());
+}
+
+TEST_F(Roster, AnotherPersonInAStudentsRowIsNotThatStudent) {
+  for (const auto& [roster, tutor] : std::vector<std::pair<std::string, std::string>>{
+           {"Name,Email,Tutor\nBob Li,b@x,Tutor One\n", "Tutor One"},
+           {"Name,Notes\nBob Li,Tutor One\n", "Tutor One"},
+           {"Name,Tutor's e-mail\nBob Li,t@x\n", "t@x"},
+           {"Name,Email,Tutor,Email\nBob Li,b@x,Tutor One,t@x\n", "t@x"},
+           {"Name,Partner ID\nBob Li,7002\n", "7002"},
+           {"Bob Li,b@x,Tutor One\n", "Tutor One"},
+           {"Bob Li,b@x,t@x\n", "t@x"}}) {
+    EXPECT_EQ(rows(roster, {.name = tutor}), tutor + "|Bob Li") << roster;
+    EXPECT_THAT(notes_, testing::HasSubstr("not in the roster")) << roster;
+  }
+  EXPECT_EQ(rows("Name,Tutor\nBob,Eve\n", {.name = "Eve"}), "Eve|Bob");
+}
+
+TEST_F(Roster, AStudentIsFoundByEachOfTheirOwnColumns) {
+  for (const char* name : {"Bob Li", "li", "b@x", "bli", "7001"}) {
+    EXPECT_EQ(rows("First name,Last name,Tutor,Email,Login,ID number\nBob,Li,Eve,b@x,bli,7001\n",
+                   {.name = name}),
+              name);
+    EXPECT_EQ(download_.students.front().owner.listed.mail, "b@x") << name;
+  }
+}
+
+TEST_F(Roster, OfTwoSubmissionsOnlyOneThatFitsBetterCounts) {
+  const std::string file = folder_.folder() + "/list";
+  ASSERT_TRUE(platform::write_file(file, "Name,Email\nAnna Maria Smith,a@x\n"));
+  const auto addresses = [&](const std::string& first, const std::string& second) {
+    Download both{.students = {{.owner = {.name = first}}, {.owner = {.name = second}}}};
+    EXPECT_TRUE(add_roster(both, file));
+    return both.students[0].owner.listed.mail + "|" + both.students[1].owner.listed.mail;
+  };
+  EXPECT_EQ(addresses("Anna Smith", "Maria Smith"), "|");
+  EXPECT_EQ(addresses("Anna Smith", "Anna Maria Smith"), "|a@x");
 }
 
 TEST_F(Roster, ARegistrarsNumberIsNoParticipantOfMoodle) {

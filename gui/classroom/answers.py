@@ -39,10 +39,11 @@ def top_of(request: web.Request) -> str:
 
 
 def page(
-    request: web.Request, name: str, status: int = 200, **words: str
+    request: web.Request, name: str, status: int = 200, markup: str = "", **words: str
 ) -> web.Response:
+    """`markup` is HTML for the page's ${markup}. The words are text."""
     text = string.Template((PAGES / name).read_text("utf-8")).substitute(
-        {key: html.escape(value) for key, value in words.items()}, top=top_of(request)
+        {key: html.escape(value) for key, value in words.items()}, top=top_of(request), markup=markup
     )
     return web.Response(text=text, status=status, content_type="text/html")
 

@@ -14,6 +14,7 @@ from typing import Any
 
 from aiohttp import web
 from answers import PAGES, careful, page
+from remembered_seats import cookie_for, offers_html, remembered
 from results import BACK, Results, lab_titles
 from roster import Roster, Student, is_same
 from tiles import in_order
@@ -70,20 +71,34 @@ class Classroom:
     async def see_door(self, request: web.Request) -> web.StreamResponse:
         if not is_same(request.match_info["key"], self.roster.door):
             raise web.HTTPNotFound
-        return page(request, "join.html", trouble="")
+        return self.join_page(request)
+
+    def join_page(self, request: web.Request, status: int = 200, trouble: str = "") -> web.Response:
+        offers = offers_html(remembered(request.cookies, self.roster))
+        return page(request, "join.html", status, offers, trouble=trouble)
+
+    def forget(self, request: web.Request, seat: str) -> web.Response:
+        answer = web.Response(status=303, headers={"Location": self.roster.door})
+        for one in remembered(request.cookies, self.roster):
+            if str(one.seat) == seat:
+                answer.headers.add("Set-Cookie", cookie_for(one, request.secure, lifetime=0))
+        return answer
 
     async def come_in(self, request: web.Request) -> web.StreamResponse:
         await self.see_door(request)
         said = await request.post()
+        if "forget" in said:
+            return self.forget(request, str(said["forget"]))
         name = str(said.get("name", ""))
         if taken := self.roster.named(name):
             words = (
                 f"{taken.name} has already joined. If that's you, open your own link again, or ask your teacher for it. "
                 "Otherwise, add something to your name to make it unique."
             )
-            return page(request, "join.html", 409, trouble=words)
+            return self.join_page(request, 409, words)
         student = self.roster.add(name, str(said.get("id", "")))
-        return web.Response(status=303, headers={"Location": f"../seat/{student.key}/"})
+        headers = {"Location": f"../seat/{student.key}/", "Set-Cookie": cookie_for(student, request.secure)}
+        return web.Response(status=303, headers=headers)
 
     # -- the teacher
 

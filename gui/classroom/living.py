@@ -39,7 +39,7 @@ SAFE = (
 
 # What a class adds to the page.
 STYLES = ("class.css",)
-SCRIPTS = ("class.js", "code_saver.js", "function.js", "member.js")
+SCRIPTS = ("class.js", "code_saver.js", "function.js", "member.js", "unsent_work.js")
 
 
 class Living(Classroom):
@@ -162,6 +162,12 @@ class Living(Classroom):
             {"have": have, "looks": looks, "visit": self._visit_for(student)}
         )
 
+    async def seat_unsent(self, request: web.Request) -> web.StreamResponse:
+        """Takes the work that the student's browser kept while this server was down."""
+        notebook = self.notebook(self.owner(request))
+        notebook.take_unsent(await said_in(request), self._fingerprint)
+        return web.json_response({})
+
     async def see_visit(self, request: web.Request) -> web.StreamResponse:
         """The run to which the teacher has brought everyone."""
         self.owner(request)
@@ -230,6 +236,7 @@ class Living(Classroom):
         for own in ("/seat/{key}", "/class/{key}/0"):
             out += [
                 web.post(own + "/lines", self.seat_lines),
+                web.post(own + "/unsent", self.seat_unsent),
                 web.get(own + "/", self.see_seat),
                 web.get(own + "/kept", self.seat_kept),
                 web.get(own + "/visit", self.see_visit),

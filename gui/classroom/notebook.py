@@ -18,14 +18,16 @@ from typing import Any
 
 from bounded_json import parse_json
 from earlier_release import back_up, open_lab_in, reopening, restore_overwritten
-from journal import Journal
+from journal import Journal, attempts_in
 from kept import RECORD, TOO_LONG, append, encoded, read_json, write_whole
 from roster import Trouble
+from unsent_work import merged
 
 LINES = "run.jsonl"
 FACTS = "record.jsonl"  # of the record, not yet in it
 PLACE = "place.json"
 FREE_RUN = "last.orrery"  # the window's name for it, too
+LATE = "late.json"  # the last unsent work whose lines did not fit the chapter
 LEFT = "seat.json"  # where a window was left
 
 MOST_LINES = 8 << 20  # bytes
@@ -119,9 +121,13 @@ class Notebook:
             return
         if opened is lines[-1] and "resume" not in opened and not is_restored:
             return  # nothing was pressed yet
+        self._reopen(opened.get("lab"), record, site)
+
+    def _reopen(self, lab: Any, record: dict[str, Any], site: str) -> None:
+        """Replaces the chapter with one that opens the lab from the record."""
         chapter = f"{self.chapter}~"
         back_up(self.home / LINES)
-        again = reopening(opened.get("lab"), record, self.shown.get("part", 0))
+        again = reopening(lab, record, self.shown.get("part", 0))
         write_whole(self.home / LINES, as_lines([{"chapter": chapter, "site": site}, again]))
         self.chapter, self.count = chapter, 1
 
@@ -163,6 +169,50 @@ class Notebook:
             self._take_shown(shown_in(said["shown"]), now)
         return have
 
+    def take_unsent(self, said: dict[str, Any], site: str) -> None:
+        """Takes what a closed page had not delivered, without replacing anything that has arrived since."""
+        if self._is_continued_by(said):
+            self.take(said)
+            return
+        self.settle()
+        before = read_json(self.home / RECORD)
+        record = merged(before, facts_in(said.get("record")))
+        if not self._has_lines_of(said):
+            write_whole(self.home / LATE, json.dumps(said))
+        run = said.get("run")
+        if isinstance(run, str) and len(run) <= MOST_RUN and not (self.home / FREE_RUN).exists():
+            write_whole(self.home / FREE_RUN, run)
+        if attempts_in(record) == attempts_in(before):
+            return
+        text = json.dumps(record, ensure_ascii=False, indent=1)
+        if len(text) > MOST_RECORD:
+            raise Trouble(TOO_LONG)
+        if self._journal:
+            self._journal.add(record)
+        (self.home / RECORD).parent.mkdir(parents=True, exist_ok=True)
+        write_whole(self.home / RECORD, text)
+        self._record = None
+        # Replaying the chapter would store its own record over the merged one.
+        if opened := open_lab_in(self._lines()):
+            self._reopen(opened.get("lab"), record, site)
+
+    def _stored_since(self, said: dict[str, Any]) -> list[Any] | None:
+        """Returns the stored lines from where the message's lines begin, or None if those belong elsewhere."""
+        begin = said.get("from")
+        if not isinstance(begin, int) or not isinstance(said.get("lines"), list):
+            return None
+        if said.get("chapter") == self.chapter:
+            return self._lines()[1 + begin :] if 0 <= begin <= self.count else None
+        return [] if begin == 0 and said.get("after") == [self.chapter, self.count] else None
+
+    def _is_continued_by(self, said: dict[str, Any]) -> bool:
+        stored = self._stored_since(said)
+        return stored is not None and said["lines"][: len(stored)] == stored
+
+    def _has_lines_of(self, said: dict[str, Any]) -> bool:
+        stored = self._stored_since(said)
+        return stored is not None and stored[: len(said["lines"])] == said["lines"]
+
     def _take_lines(self, said: dict[str, Any], now: float) -> int:
         chapter, begin, lines = said.get("chapter"), said.get("from"), said.get("lines")
         if not isinstance(chapter, str) or not isinstance(begin, int):
@@ -188,11 +238,7 @@ class Notebook:
 
     def _take_record(self, facts: dict[str, Any]) -> None:
         """A record is written as a whole, which takes ten times as long as a line: so that waits."""
-        own = {
-            name: value
-            for name, value in facts.items()
-            if FACT.fullmatch(name) and isinstance(value, (str, int))
-        }
+        own = facts_in(facts)
         if self._journal:
             if self._record is None:
                 self.settle()
@@ -236,6 +282,12 @@ class Notebook:
                 "wrong": self.wrong_before,
             }
             write_whole(self.home / PLACE, json.dumps(place))
+
+
+def facts_in(said: Any) -> dict[str, Any]:
+    """Returns the entries that a lab record can have."""
+    facts = said if isinstance(said, dict) else {}
+    return {name: value for name, value in facts.items() if FACT.fullmatch(name) and isinstance(value, (str, int))}
 
 
 def part_of(shown: dict[str, Any]) -> tuple[Any, Any]:

@@ -19,14 +19,26 @@ export class Chromium {
     browser.ended = new Promise((resolve) => { browser.process.on('exit', resolve); });
     Object.assign(browser, { count: 0, waiting: new Map(), rest: '', faults: [], questions: 0, lastTap: 0 });
     browser.process.stdio[4].setEncoding('utf8').on('data', (data) => browser.hear(data));
-    const { targetId } = await browser.send('Target.createTarget', { url: 'about:blank' });
-    const { sessionId } = await browser.send('Target.attachToTarget', { targetId, flatten: true });
-    browser.session = sessionId;
-    await browser.send('Runtime.enable');
-    await browser.send('Page.enable');
+    await browser.openTab();
     await browser.send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: folder });
     if (hand === 'touch') await browser.send('Emulation.setTouchEmulationEnabled', { enabled: true });
     return browser;
+  }
+
+  async openTab() {
+    const { targetId } = await this.send('Target.createTarget', { url: 'about:blank' }, true);
+    const { sessionId } = await this.send('Target.attachToTarget', { targetId, flatten: true }, true);
+    Object.assign(this, { tab: targetId, session: sessionId });
+    await this.send('Runtime.enable');
+    await this.send('Page.enable');
+  }
+
+  // Closes the tab, and opens an empty one in the same profile.
+  async replaceTab() {
+    const { tab } = this;
+    await this.send('Target.closeTarget', { targetId: tab }, true);
+    while ((await this.send('Target.getTargets', {}, true)).targetInfos.some(({ targetId }) => targetId === tab)) await setTimeout(30);
+    await this.openTab();
   }
 
   send(method, params = {}, toBrowser = false) {

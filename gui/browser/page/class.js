@@ -121,10 +121,12 @@ const Class = {
 
 // Where a reader works: a student's place, or the teacher's own.
 class Seat {
-  constructor(page, kept) {
+  constructor(page, kept, unsent) {
     const [head, ...lines] = kept.lines;
     Object.assign(this, { page, core: page.run.core, kept, lines, chapter: head?.chapter ?? '', sent: lines.length,
-      record: { ...kept.record }, changed: {}, visit: kept.visit, isVisiting: false, wrong: new Set(), isLoaded: false });
+      record: { ...kept.record }, changed: {}, visit: kept.visit, isVisiting: false, wrong: new Set(), isLoaded: false, unsent, notice: '' });
+    // The chapter and the number of lines that the server is known to have.
+    this.confirmed = [this.chapter, this.sent];
     if (kept.id) this.record.student ??= kept.id;
   }
 
@@ -138,10 +140,18 @@ class Seat {
     else await page.showStart();
     page.run.addEventListener('stand', () => this.soon());
     addEventListener('pagehide', () => this.tell(true));
+    // A phone discards a hidden tab without any other event.
+    document.addEventListener('visibilitychange', () => document.hidden && this.tell());
+    addEventListener('beforeunload', (event) => {
+      this.readOn();
+      this.keepUnsent();
+      if (!this.unsent.isSafe) event.preventDefault();
+    });
+    page.guide.handIn = () => this.handIn();
     this.soon();
   }
 
-  // Several students may share a browser, and one may come back with another: nothing of theirs stays here.
+  // Several students may share a browser, and one may come back with another: only unsent work stays here.
   keepInClass(labs) {
     const { get, set } = Kept;
     const left = labs.find(({ name }) => this.kept.left.endsWith(name));
@@ -170,6 +180,7 @@ class Seat {
       const isOwn = fact.startsWith(`${name} `) || fact === 'format' || fact === 'student';
       if (isOwn && this.record[fact] !== value) this.record[fact] = this.changed[fact] = value;
     }
+    if (Object.keys(this.changed).length) this.soon();
   }
 
   // A chapter begins wherever the page goes to another place. What is loaded comes before.
@@ -247,47 +258,86 @@ class Seat {
     return out;
   }
 
+  // A run that is left is kept as a whole, for the start page.
+  get leftRun() {
+    return this.free && (this.isAtStart || this.page.guide.isOpen) ? { run: this.free } : {};
+  }
+
   message() {
     this.readOn();
-    const { chapter, sent, changed, free } = this;
-    const own = chapter && !this.isElsewhere ? { chapter, site: this.kept.site, from: sent, lines: this.next() } : {};
-    // A run that is left is kept as a whole, for the start page.
-    const run = free && (this.isAtStart || this.page.guide.isOpen) ? { run: free } : {};
-    return { ...own, ...run, shown: this.shown(), ...(Object.keys(changed).length ? { record: changed } : {}) };
+    const { chapter, sent, changed } = this;
+    // This window's record would replace the other one's.
+    if (this.isElsewhere) return {};
+    const own = chapter ? { chapter, site: this.kept.site, from: sent, lines: this.next() } : {};
+    return { ...own, ...this.leftRun, shown: this.shown(), ...(Object.keys(changed).length ? { record: { ...changed } } : {}) };
+  }
+
+  // All that the server has not confirmed; null = nothing. It has whole parts of the record, which the server can merge.
+  unsentWork() {
+    const { chapter, sent, changed, lines, leftRun } = this;
+    if (sent >= lines.length && !Object.keys(changed).length && !leftRun.run) return null;
+    const partOf = (fact) => fact.match(/^\S+ \d+ /)?.[0] ?? '';
+    const parts = new Set(['', ...Object.keys(changed).map(partOf)]);
+    const record = Object.fromEntries(Object.entries(this.record).filter(([fact]) => parts.has(partOf(fact))));
+    return { chapter, site: this.kept.site, from: sent, lines: lines.slice(sent), after: this.confirmed, record, ...leftRun, shown: this.shown() };
+  }
+
+  keepUnsent() {
+    this.unsent.keep(this.unsentWork());
   }
 
   async tell(isLast = false) {
     clearTimeout(this.timer);
-    if (isLast) return void navigator.sendBeacon(new URL('lines', location.href), JSON.stringify(this.message()));
-    if (this.isTelling) return void (this.hasMore = true);
-    Object.assign(this, { isTelling: true, hasMore: false });
     const { chapter } = this;
     const message = this.message();
-    this.changed = {};
+    this.keepUnsent();
+    if (isLast) return void navigator.sendBeacon(new URL('lines', location.href), JSON.stringify(message));
+    if (this.isTelling) return void (this.hasMore = true);
+    Object.assign(this, { isTelling: true, hasMore: false });
     try {
       const answer = await Class.ask('lines', message);
-      if (message.run) this.free = null;
+      if (answer.have >= 0) this.confirm(message, answer.have);
       if (chapter === this.chapter) this.hear(answer, message);
       this.isAlone = false;
+      this.keepUnsent();
     } catch (error) {
-      this.changed = { ...message.record, ...this.changed };
       this.isAlone = true;
-      Class.say(error.isRefused ? error.message : 'The classroom server is not responding. Keep working: your work is uploaded when it is back.');
+      Class.say(error.isRefused ? error.message : `The classroom server is not responding. ${this.outageAdvice}`);
     }
     this.isTelling = false;
-    const isBehind = this.hasMore || this.sent < this.lines.length;
+    const isBehind = this.hasMore || (this.sent < this.lines.length && !this.isElsewhere);
     return this.soon(isBehind && !this.isAlone && !this.trouble ? kTellAfter : kAskAfter);
+  }
+
+  get outageAdvice() {
+    return this.unsent.isSafe
+      ? 'Keep working: this browser keeps your work, and uploads it when the server is back and your page is open.'
+      : 'This browser cannot store your work, so keep this page open until the server is back.';
+  }
+
+  // The server has taken this message. What has changed again meanwhile is still unsent.
+  confirm({ chapter, record = {}, run }, have) {
+    if (chapter) this.confirmed = [chapter, have];
+    if (run && run === this.free) this.free = null;
+    for (const [fact, value] of Object.entries(record)) if (this.changed[fact] === value) delete this.changed[fact];
+  }
+
+  // Replaces the advice to submit a file.
+  handIn() {
+    const isStuck = (this.isAlone || this.trouble || this.isElsewhere) && this.unsentWork();
+    return [make('p', {}, isStuck ? 'The classroom server does not have your latest work yet. The bar at the top of the page says why.'
+      : 'The classroom server stores your work, so you have nothing to submit.')];
   }
 
   hear({ have, looks, visit, trouble }, { chapter }) {
     this.trouble = trouble;
-    this.isElsewhere = have < 0;
+    if (chapter) this.isElsewhere = have < 0;
     if (chapter && have >= 0) this.sent = Math.min(have, this.lines.length);
     if (visit && visit !== this.visit) return this.goToTeacher(visit);
     if (this.isVisiting) return null;
     if (trouble) return Class.say(trouble);
     if (this.isElsewhere) return Class.say('You have continued in another window. Work in this one is not saved.', 'Continue here', () => this.takeOver());
-    return Class.say(looks ? Class.kViewed : '');
+    return Class.say(looks ? Class.kViewed : this.notice);
   }
 
   takeOver() {
@@ -380,7 +430,10 @@ Class.begin = async (page) => {
   // A run is its lines, so an act that is stopped has never been.
   page.run.core.goesBack = true;
   page.deeds = new Deeds(page.run.core);
-  const kept = await Class.ask('kept');
-  const place = document.body.dataset.class === 'look' ? new Onlooker(page, kept) : new Seat(page, kept);
-  await place.begin();
+  if (document.body.dataset.class === 'look') return new Onlooker(page, await Class.ask('kept')).begin();
+  const unsent = new UnsentWork(location.pathname);
+  const failure = await unsent.upload((work) => Class.ask('unsent', work));
+  const seat = new Seat(page, await Class.ask('kept'), unsent);
+  if (failure) seat.notice = `Work from your last visit is still in this browser only. ${failure}`;
+  return seat.begin();
 };

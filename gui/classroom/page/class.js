@@ -226,6 +226,7 @@ byId("see-results").addEventListener("click", () => doing(() => {
 }));
 byId("find").addEventListener("input", show);
 
-const keepLooking = () => look().catch(() => say("The classroom server is not responding. This page will update when it is back."));
+const kNoServer = "The classroom server is not responding. This page will update when it is back.";
+const keepLooking = () => look().then(() => byId("said").textContent === kNoServer && say(""), () => say(kNoServer));
 setInterval(keepLooking, 2000);
 keepLooking();

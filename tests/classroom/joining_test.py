@@ -1,0 +1,32 @@
+"""Tests that the join page offers a browser the students who have joined in it, and no others."""
+
+import unittest
+
+from living_test import Case
+
+
+class Joining(Case):
+    async def offered(self):
+        return await (await self.web.get(f"/join/{self.roster.door}")).text()
+
+    async def test_a_browser_continues_as_its_students_until_it_forgets_them(self):
+        seats = [await self.come(name) for name in ("Student <A>", "Student B")]
+        again = await self.web.post(f"/join/{self.roster.door}", data={"name": "Student B"})
+        self.assertIn(seats[1], await again.text())
+        self.assertIn("Continue as Student &lt;A&gt;", await self.offered())
+        await self.web.post(f"/join/{self.roster.door}", data={"forget": "1"})
+        self.assertNotIn(seats[0], await self.offered())
+        self.assertIn(seats[1], await self.offered())
+        self.assertEqual(len(self.roster.students), 2)
+
+    async def test_a_revoked_link_and_another_browser_get_no_offer(self):
+        await self.come("Student A")
+        self.roster.new_link(self.roster.students[0])
+        self.assertNotIn("Continue as", await self.offered())
+        await self.come("Student B")
+        self.web.session.cookie_jar.clear()
+        self.assertNotIn("Continue as", await self.offered())
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -154,6 +154,7 @@ class Router {
     };
     const holds = this.page.guide.lab ? 'The link opens this part of the lab. It does not include your answers.'
       : 'The link contains the run with its keys and values, all branches and marks, the current step, and the breakpoints and pinned values.';
-    return openSheet('Share a link', make('p', {}, holds), make('div', { className: 'row' }, link, copy));
+    return openSheet('Share a link', make('p', {}, holds), make('div', { className: 'row' }, link, copy),
+      make('p', {}, 'A page in one file needs Orrery installed: save the run, then run ', make('code', {}, 'orrery share FILE'), '.'));
   }
 }

@@ -1,8 +1,10 @@
 // Implements the commands that manage the console session, such as creating a cluster and saving or loading a run.
+#include <algorithm>
 #include <array>
 #include <limits>
 #include <utility>
 
+#include "base/strings/ascii.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/release.h"
@@ -95,6 +97,14 @@ Result<CommandBody> cluster(const Arguments& arguments) {
 }
 
 Result<void> save(Interpreter& on, const Arguments& arguments) {
+  std::string name = arguments.text("FILE");
+  std::ranges::transform(name, name.begin(), lower_case);
+  if (name.ends_with(".html") || name.ends_with(".htm")) {
+    return fail(
+        Errc::InvalidArgument,
+        "`save` writes a run, not a web page. Save it as NAME.orrery, and make a page of that "
+        "with `orrery share NAME.orrery`, which needs Orrery installed");
+  }
   on.demand(Save{.file = arguments.text("FILE"), .only_branch = arguments.is_on("--branch")});
   return {};
 }

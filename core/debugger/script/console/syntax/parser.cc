@@ -35,6 +35,11 @@ std::string unknown_command(std::string_view name) {
   if (auto instead = instead_of_shell_command(name)) return std::move(*instead);
   std::string out = text("expected a command (try help), found {}", excerpt(name));
   if (name.size() > 30) return out;
+  if (name == "share") {
+    return out +
+           "; to make a web page, type `save NAME.orrery`, then run `orrery share NAME.orrery` "
+           "in a terminal, which needs Orrery installed";
+  }
   if (name.starts_with('c') && name.find_first_of("123456789") == 1)
     return out + "; another client sends a request as in `as c2: put a 1`";
   for (const CommandRow& row : command_table()) {

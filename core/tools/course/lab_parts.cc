@@ -8,6 +8,7 @@
 #include "course/lab_heading.h"
 #include "platform/files.h"
 #include "script/console/syntax/command_table.h"
+#include "script/console/syntax/forbidden_commands.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::course {
@@ -95,8 +96,8 @@ void take_declaration(const script::PlainCommand& command, Part& part) {
   if (name == "reading") part.reading = declaration_text;
   if (name == "faulty-line") part.faulty_line = arguments.text("PLACE");
   if (name != "forbid") return;
-  for (const std::string_view word : split_fields(declaration_text))
-    part.forbidden.emplace_back(word);
+  for (std::string& one : script::forbidden_in(declaration_text))
+    part.forbidden.push_back(std::move(one));
 }
 
 void take_declarations(Part& part, const std::vector<const script::Command*>& commands) {

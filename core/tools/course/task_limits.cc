@@ -83,6 +83,21 @@ bool uses(const std::vector<std::string_view>& words, bool carries_command, std:
                      });
 }
 
+// `what` is a command and its subcommand, such as "lease revoke".
+bool uses_subcommand(const script::CommandBody& body, bool carries_command, std::string_view what) {
+  const std::size_t space = what.find(' ');
+  const script::CommandRow* row = script::find_command(what.substr(0, space));
+  const std::string_view subcommand = what.substr(space + 1);
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  if (plain != nullptr && plain->row == row) return plain->arguments.has(subcommand);
+  const std::string line = script::to_text(body);
+  const std::vector<std::string_view> words = split_fields(line, " \"'");
+  const auto command = std::ranges::find_if(
+      words, [&](std::string_view word) { return script::find_command(word) == row; });
+  return (carries_command || command == words.begin()) &&
+         std::find(command, words.end(), subcommand) != words.end();
+}
+
 }  // namespace
 
 std::string to_text(const Limit& limit) {
@@ -101,7 +116,11 @@ Result<void> check_allowed(const script::CommandBody& body,
   const std::string line = script::to_text(body);
   const std::vector<std::string_view> words = split_fields(line);
   for (const std::string& what : forbidden) {
-    if (what == kRewind || !uses(words, carries_command, what)) continue;
+    if (what == kRewind) continue;
+    const bool is_used = what.find(' ') == std::string::npos
+                             ? uses(words, carries_command, what)
+                             : uses_subcommand(body, carries_command, what);
+    if (!is_used) continue;
     return fail(Errc::InvalidState,
                 text("this task does not allow `{}`; reach the goal in another way", what));
   }

@@ -35,6 +35,7 @@ orrery_library(console
     shell/pasted_output.cc shell/pipe_filters.cc shell/restore_flags.cc shell/shell.cc shell/shell_expansion.cc
     shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc
     shell/transcript_reader.cc
+    syntax/forbidden_commands.cc
   USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 

@@ -9,6 +9,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/replay_searches.h"
 #include "script/console/show/describe.h"
+#include "script/console/syntax/forbidden_commands.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -218,14 +219,12 @@ Result<void> check_points(const Arguments& arguments) {
 }
 
 Result<void> check_forbidden(const Arguments& arguments) {
-  const std::string all = arguments.text("TEXT");
-  const std::vector<std::string_view> words = split_fields(all);
-  const auto unknown = std::ranges::find_if(words, [](std::string_view word) {
-    return !word.starts_with("--") && word != "rewind" && find_command(word) == nullptr;
-  });
+  const std::vector<std::string> words = forbidden_in(arguments.text("TEXT"));
+  const auto unknown = std::ranges::find_if_not(words, can_be_forbidden);
   if (!words.empty() && unknown == words.end()) return {};
   return fail_at(arguments.place(),
-                 text("expected the commands or flags to forbid, such as `crash --bug`, found {}",
+                 text("expected the commands or flags to forbid, such as `crash --bug` or "
+                      "`lease revoke`, found {}",
                       words.empty() ? "none" : excerpt(*unknown)));
 }
 
@@ -345,9 +344,10 @@ constexpr std::array kLabCommands{
                .check = check_points},
     CommandRow{.name = "forbid",
                .usage = "TEXT",
-               .help = "refuses these commands and flags during a lab task. With the word "
-                       "`rewind`, the goals count only in a run that continues from the task's "
-                       "start",
+               .help =
+                   "refuses these commands, subcommands and flags during a lab task. With the word "
+                   "`rewind`, the goals count only in a run that continues from the task's "
+                   "start",
                .example = "forbid cluster --bug",
                .act = state,
                .check = check_forbidden},

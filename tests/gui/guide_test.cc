@@ -185,14 +185,17 @@ TEST_F(SmallScreen, AHintInADeadEndOffersTheWayBackAndStaysInViewWithRestart) {
   EXPECT_EQ(student_.session().lab_player().struggle(), "");
 }
 
-TEST_F(SmallScreen, AnOpenConsoleLeavesRoomForTheVerdict) {
+TEST_F(SmallScreen, AnOpenConsoleLeavesRoomForTheExplanationOfACompletedTask) {
   ASSERT_NO_FATAL_FAILURE(go_to_task_of(2));
   student_.enter(u"help reconcile"_s);
   student_.enter(u"reconcile cache --ordinal-names"_s);
   WindowDriver::settle();
   save_picture(u"console"_s);
   ASSERT_EQ(student_.lab().task->state, TaskState::State::Done);
-  expect_verdict_in_view();
+  const TaskCard* closing = student_.guide().task();
+  ASSERT_FALSE(closing->closing().isEmpty());
+  EXPECT_EQ(seen_of(closing).top(), 0);
+  EXPECT_GE(seen_of(closing).height(), std::min(closing->height(), 120));
 }
 
 TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {

@@ -148,7 +148,7 @@ interface PageApi {
   console: { draft(line: string): void; revealOutput(): void; print(lines: { kind: string; text: string }[]): void };
   crank: { pause(): void; followLayout(): Promise<boolean> };
   look: { mode: string; turn(): void; resize(by: number): void };
-  guide: { lab: { part: number; task: string; question: object | null } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
+  guide: { lab: { part: number; task: string; question: object | null; closing: string[]; over: boolean } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
     open(lab: object, record?: string, part?: number): Promise<boolean> };
   start: { gallery: BugGallery };

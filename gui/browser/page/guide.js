@@ -185,6 +185,7 @@ class Guide {
     at('goal').hidden = !this.hasGoal;
     at('goal').className = this.hasGoal ? `card task ${lab.task}` : '';
     at('goal').replaceChildren(...this.goal());
+    at('guide').classList.toggle('explained', this.isExplained);
     const folded = (title, passages) => (passages.length
       ? make('details', {}, make('summary', {}, title), ...passages.flatMap((one) => Words.paragraphs(one, this.draft))) : '');
     const reading = lab.reading ? make('p', { className: 'label' }, 'Read: ', ...Words.line(Guide.withBookLinks(lab.reading))) : '';
@@ -218,6 +219,11 @@ class Guide {
     if (!lab || this.hasGoal || lab.given || lab.over || lab.part_over) return;
     this.earlyCommandPage = this.page;
     this.show();
+  }
+
+  // The task is done, and its explanation gets the room of the task's text and the part's title.
+  get isExplained() {
+    return this.lab.task === 'done' && this.lab.closing.length > 0;
   }
 
   // A question below the task is part of it.
@@ -259,7 +265,7 @@ class Guide {
     at('goal-strip').hidden = !lab || this.panel.isVisible || !this.host.side.has('lab');
     if (at('goal-strip').hidden) return;
     at('goal-strip').className = lab.task;
-    at('goal-strip').firstChild.replaceChildren(...lab.task ? this.goal() : [`${lab.topic}: ${lab.parts[lab.part].name}`]);
+    at('goal-strip').firstChild.replaceChildren(...lab.task ? [...this.goal(), ...lab.closing.flatMap((one) => Words.paragraphs(one, this.draft))] : [`${lab.topic}: ${lab.parts[lab.part].name}`]);
   }
 
   wayShown() {
@@ -320,7 +326,7 @@ class Guide {
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
       make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
     return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), states[task] || whyOpen ? '. ' : '', states[task] ?? make('b', {}, whyOpen)),
-      ...Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
+      ...this.isExplained ? [] : Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
   }
 
   outcome() {

@@ -71,7 +71,9 @@ class ProgramSheet {
     const { guide, run } = this.page;
     // An open task needs the room for its goal, and an open question for its choices. A Raft lab's offer has a button.
     const asks = !this.isInRaftLab && guide.lab?.question && !('answered' in guide.lab.question);
-    const place = guide.lab && guide.lab.task !== 'open' && !asks ? `${guide.name} ${guide.lab.part}` : '';
+    // A completed task needs it for its explanation.
+    const explains = guide.lab?.task === 'done' && guide.lab.closing.length > 0 && !guide.lab.over;
+    const place = guide.lab && guide.lab.task !== 'open' && !asks && !explains ? `${guide.name} ${guide.lab.part}` : '';
     if (place === this.offered) return;
     this.offered = place;
     const offer = at('program-offer');

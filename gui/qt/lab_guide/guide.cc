@@ -26,7 +26,7 @@ namespace {
 
 // Scrolls these widgets into view from their first line, showing as much as fits of what precedes them.
 void scroll_to(QScrollArea& area, const QWidget& first, const QWidget& last) {
-  const int top = first.mapTo(area.widget(), QPoint()).y() - 8;
+  const int top = first.mapTo(area.widget(), QPoint()).y() - 2;
   const int bottom = last.mapTo(area.widget(), QPoint(0, last.height())).y() + 8;
   area.verticalScrollBar()->setValue(std::min(top, bottom - area.viewport()->height()));
 }
@@ -127,13 +127,14 @@ void Guide::lay_out() {
 }
 
 // The goal may take all but the room for the button and two lines of text. A short guide does without its title,
-// and its goal gives way to a verdict or a hint.
+// and its goal gives way to a verdict, a hint or the closing text.
 void Guide::fit() {
   const bool is_short = height() < whole(*theme_, 360);
-  title_->setVisible(!place_->isHidden() && !title_->text().isEmpty() && !is_short);
+  const bool explains = was_done_ && !task_->closing().isEmpty();
+  title_->setVisible(!place_->isHidden() && !title_->text().isEmpty() && !is_short && !explains);
   int goal_height = std::max(height() / 3, height() - whole(*theme_, 150));
   const bool has_hint = !hints_->isHidden() && !session_->lab().hints.empty();
-  if (is_short && (has_hint || !verdict_->isHidden()))
+  if (is_short && (has_hint || !verdict_->isHidden() || explains))
     goal_height = was_done_ ? whole(*theme_, 34) : height() / 3;
   goal_->fit(width(), goal_height);
 }
@@ -225,8 +226,8 @@ void Guide::refresh() {
   const bool is_proven = proof_->is_done();
   if (is_proven) verdict_->show_verdict(*proof_->answered());
   verdict_->setVisible(is_proven);
-  // The verdict is read before the passage that follows it, or together with the closing text.
-  const int verdict_row = was_done_ ? 2 : 0;
+  // The verdict is read before the passage that follows it, or else below the task's closing text.
+  const int verdict_row = was_done_ ? to_do_->indexOf(review_) - 1 : 0;
   if (to_do_->indexOf(verdict_) != verdict_row) {
     to_do_->removeWidget(verdict_);
     to_do_->insertWidget(verdict_row, verdict_);
@@ -315,7 +316,7 @@ void Guide::show_text(const OpenLab& lab) {
 void Guide::show_what_to_do() {
   // Deferred until the new texts are laid out.
   QTimer::singleShot(0, this, [this] {
-    if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *verdict_, *task_);
+    if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *task_, *verdict_);
     if (hints_->isVisible() && !session_->lab().hints.empty()) {
       const int bottom = hints_->geometry().bottom() + 8;
       return scroll_->verticalScrollBar()->setValue(bottom - scroll_->viewport()->height());

@@ -70,6 +70,8 @@ void GoalCard::refresh() {
   conditions_->show_conditions(lab.task ? lab.task->conditions
                                         : std::vector<course::GoalCondition>());
   text_label_->say(lab.given);
+  // The closing text needs the room more than a task that is done.
+  text_label_->setVisible(!is_done_ || lab.task->closing.empty());
   state_->setText(goal_state(lab));
   state_->set_color(is_done_ ? Color::Good : Color::Text);
   state_->setVisible(!state_->text().isEmpty());

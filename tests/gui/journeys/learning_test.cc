@@ -125,6 +125,7 @@ class LabJourney : public Journey {
 
   void expect_done() {
     EXPECT_THAT(labels(), HasSubstr("Done: this is what the task asks for."));
+    EXPECT_TRUE(testing::is_in_sight(*guide().task()));
     EXPECT_TRUE(testing::is_in_sight(guide().verdict()));
   }
 

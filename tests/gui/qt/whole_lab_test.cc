@@ -41,8 +41,10 @@ class WholeLab : public ::testing::Test {
       return;
     const LabText* text = guide().goal()->text();
     EXPECT_EQ(text->source_text(), lab().given);
-    // In a short guide, a goal that has been reached gives its room to the verdict.
-    if (is_done() && !guide().verdict().visibleRegion().isEmpty()) return;
+    // A goal that has been reached gives its room to the closing text and the verdict.
+    if (is_done() &&
+        !(guide().task()->visibleRegion().isEmpty() && guide().verdict().visibleRegion().isEmpty()))
+      return;
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << "action " << actions_;
   }
 

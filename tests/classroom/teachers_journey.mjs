@@ -152,7 +152,7 @@ test('the console takes what an input method writes, as a pipe does', async () =
 
 for (const name of ['first-format', 'first-edition/partly', 'second-edition/right', 'before-rewording/partial', 'before-whole-state/right']) {
   test(`an old class with the record ${name} is opened, left idle, continued and saved`, async () => {
-    const record = JSON.parse(readFileSync(own(`../course/records/${name}.json`), 'utf8'));
+    const record = JSON.parse(readFileSync(own(`../tools/course/records/${name}.json`), 'utf8'));
     const labs = Object.keys(record).filter((key) => / \d lines$/.test(key)).map((key) => key.split(' ')[0]);
     const lab = labs.includes('first-watch') ? 'first-watch' : labs[0];
     const press = (what) => ({ ask: 'lab', do: what, words: '2' });

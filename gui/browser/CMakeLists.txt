@@ -11,6 +11,7 @@ orrery_library(page_lab SOURCES
   ${lab}/faq.cc ${catalog}
   ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
   ${lab}/scoring/goal_facts.cc ${lab}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc
+  ${lab}/withheld_points.cc
   USES outcomes console fuzz)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.

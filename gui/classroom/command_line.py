@@ -52,6 +52,11 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
         help="serve no solutions, and grade from the server's append-only record; saved in the class folder",
     )
     add(
+        "--credit",
+        choices=("right", "any"),
+        help="which answers to a lab's questions earn points: right ones (the default), or any; saved in the class folder",
+    )
+    add(
         "--folder",
         type=Path,
         default=usual_folder(),

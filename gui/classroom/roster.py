@@ -79,6 +79,7 @@ class Roster:
         self.door = new_key()  # where students come in
         self.students: list[Student] = []
         self.is_graded = False
+        self.credit = "right"  # the answers that earn points, as in `orrery grade --credit`
         self._by_key: dict[bytes, Student] = {}
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if self._file().exists():
@@ -94,6 +95,7 @@ class Roster:
             self.teacher = student_in(kept["teacher"])
             self.door = str(kept["door"])
             self.is_graded = bool(kept.get("graded"))
+            self.credit = "any" if kept.get("credit") == "any" else "right"
             self.students = [student_in(one) for one in kept["students"]]
         except (ValueError, KeyError, TypeError) as error:
             raise Trouble(
@@ -109,6 +111,7 @@ class Roster:
             "door": self.door,
             "students": [asdict(one) for one in self.students],
             **({"graded": True} if self.is_graded else {}),
+            **({"credit": self.credit} if self.credit != "right" else {}),
         }
         with open(
             beside,

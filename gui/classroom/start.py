@@ -107,6 +107,8 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             print("This class is graded: the labs are served without solutions.")
         elif not given.desktop:
             print("Students can see the labs' solutions. For credit, use --graded.")
+        if classroom.roster.credit == "any":
+            print("Any answer to a question earns its points, right or wrong.")
         if given.site is None and not given.alone:
             print(
                 "The students' windows run on this computer. To run them in the browser, run ./labs/page once."
@@ -145,7 +147,7 @@ def why_not(error: OSError, given: argparse.Namespace) -> str:
 def classroom_for(
     given: argparse.Namespace, roster: Roster, limits: Limits
 ) -> Classroom:
-    results = Results([given.orrery], has_checks=not given.desktop)
+    results = Results([given.orrery], has_checks=not given.desktop, credit=roster.credit)
     if not given.desktop:
         checks = Checks([given.orrery], usable_page_build())
         replaced = (
@@ -158,6 +160,7 @@ def classroom_for(
 def choose_grading(given: argparse.Namespace, roster: Roster) -> None:
     if given.graded is not None:
         roster.is_graded = given.graded
+    roster.credit = given.credit or roster.credit
     if roster.is_graded and given.desktop:
         raise Trouble(
             "A graded class needs the web app (./labs/page) and cannot use --desktop, whose windows can read the "

@@ -15,6 +15,32 @@
 
 namespace orrery::gui {
 
+namespace {
+
+// Whether a question that must be answered without trying is open, or still to come in this part. A question below
+// the task is answered by experiment. One that is still to come counts, because a student can read it and restart
+// the part.
+bool owes_prediction(const LabState& lab, const Lesson& lesson) {
+  if (lesson.stepping != Stepping::Reader || lesson.plays_way || lab.is_over() ||
+      !lab.given.empty())
+    return false;
+  const course::Part& part = lesson.course.parts()[lab.at];
+  const std::size_t below_task = part.asks ? 1 : 0;
+  return lab.waits_for_answer() ||
+         lesson.questions.size() + below_task < part.question_points.size();
+}
+
+// These show only what the lab has already played, lead on in the lab, or leave its cluster for another.
+bool is_fair_before_prediction(const script::CommandBody& body) {
+  const script::Arguments* onward = script::arguments_of(body, "continue");
+  return (onward != nullptr && onward->captures().empty()) ||
+         holds_alternative<script::Cluster>(body) ||
+         course::is_command(body, {"back", "forward", "jump", "show", "source", "save", "load",
+                                   "open", "task", "help", "version", "quit"});
+}
+
+}  // namespace
+
 // Returns nothing if the command is to be executed, and otherwise whether it succeeded.
 std::optional<bool> LabPlayer::take_input(const script::Command& command) {
   if (!is_open()) return std::nullopt;
@@ -33,6 +59,14 @@ std::optional<bool> LabPlayer::take_input(const script::Command& command) {
     host_.say(LineKind::Note,
               text("Hint {} of {}: {}", lab().hints.size(), lab().hint_count, lab().hints.back()));
     return true;
+  }
+  // A student copy is what a graded class serves.
+  if (owes_prediction(lab(), lesson()) && !is_fair_before_prediction(command.body) &&
+      course::student_in(lesson().course.file())) {
+    host_.complain({Errc::InvalidState,
+                    "this command waits for your prediction: answer or skip the "
+                    "lab's question first, then try it"});
+    return false;
   }
   auto allowed = lab().task ? lesson().course.allows(command) : Result<void>();
   const bool is_asked = lab().has_points && (lab().waits_for_answer() || hides_commit());

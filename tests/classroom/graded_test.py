@@ -93,6 +93,17 @@ class Graded(Case):
         self.assertIn("the record was edited", row[4])
         self.assertTrue(journal.read_text("utf-8").startswith(before))
 
+    async def test_the_folder_keeps_the_credit_for_any_answer(self) -> None:
+        seat = await self.come("Anna")
+        await self.say(seat, 0, [], record=self.record_of("1", "answer 2\n"))
+        for credit, points in (("right", 0), ("any", 1)):
+            self.roster.credit = credit
+            self.roster.save()
+            self.assertEqual(Roster(self.roster.folder, 5).credit, credit)
+            command = [ORRERY, "grade", "1", "--class", str(self.roster.folder)]
+            table = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+            self.assertRegex(table, rf"Anna .*\b{points} of 13")
+
     async def test_results_and_exports_have_one_total(self) -> None:
         await self.come("Zoë")
         self.roster.set_id(self.roster.students[0], "zoe@example.org")

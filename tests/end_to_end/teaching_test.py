@@ -170,3 +170,77 @@ def test_a_download_from_blackboard_is_matched_by_user_names(export):
 def test_surnames_under_an_unknown_heading_are_kept(export):
     rows = export("csv", "Nome,Sloinne,Email\nAna,Silva,a@example.org\nRui,Costa,r@example.org\n", "Ana Silva.record")
     assert [row[0] for row in rows] == ["Ana Silva", "Rui Costa"]
+
+
+LEASES = """quietly cluster 1 --seed 1
+quietly settle
+quietly lease grant 60
+quietly put a 1 --lease=L1
+ask How many keys are there?
+? n1.keys
+
+points 2
+reveal
+task Remove the key.
+{rule}
+del a
+goal n1.keys == 0 as No key is left
+"""
+
+
+def write_lease_lab(folder, rule=""):
+    write_lab(folder, "")
+    (folder / "labs/90-mine/scenario.crank").write_text(LEASES.format(rule=rule))
+
+
+@pytest.mark.parametrize(
+    ("rule", "refused", "allowed"),
+    [
+        ("lease revoke", "lease revoke L1", "lease timetolive L1"),
+        ("lease revoke", "as c2: lease revoke L1", "put lease revoke"),
+        ("lease grant revoke put", "repeat 1 lease revoke L1", "quietly lease list"),
+        ("lease revoke put", "put a 2", "lease list"),
+        ('"user delete"', "user delete bob", "user list"),
+        ("user delete", "user list", "lease list"),
+    ],
+)
+def test_a_lab_forbids_a_subcommand(orrery, tmp_path, rule, refused, allowed):
+    write_lease_lab(tmp_path, f"forbid {rule}")
+    assert "does not allow" in orrery("lab", "mine", typed=f"answer 1\n{refused}\n", status=2, with_errors=True)
+    orrery("lab", "mine", typed=f"answer 1\n{allowed}\n")
+
+
+def test_an_unknown_subcommand_is_not_forbidden_silently(orrery, tmp_path):
+    write_lease_lab(tmp_path, "forbid lease revok")
+    assert "revok'" in orrery("lab", "mine", status=2, with_errors=True).replace('"', "'")
+
+
+@pytest.mark.parametrize(
+    ("attempts", "usual", "credited"),
+    [
+        (["answer 1\ndel a"], 3, 3),
+        (["answer 5\ndel a"], 1, 3),
+        (["del a"], 1, 1),
+        (["answer 5\nshow me"], 0, 0),
+    ],
+)
+def test_a_teacher_may_credit_any_answer(orrery, tmp_path, attempts, usual, credited):
+    write_lease_lab(tmp_path)
+    for typed in attempts:
+        orrery("lab", "mine", "--record", "a.record", typed=typed + "\n")
+    for flags, points in (([], usual), (["--credit", "any"], credited)):
+        assert f"\n{points} of 3 points" in orrery("grade", "mine", "a.record", *flags, status=int(points < 3))
+
+
+@pytest.mark.parametrize(("edition", "is_late", "points"), [(6, False, 4), (6, True, 1), (5, True, 4)])
+def test_lab_9_wants_the_compaction_first_since_edition_6(orrery, tmp_path, edition, is_late, points):
+    wake = "resume stuck\nresume frozen\nrun 2s\n"
+    lines = wake + "compact 180\n" if is_late else "compact 180\n" + wake
+    (tmp_path / "a.record").write_text(f"# Lab: watcher-groups\n\n# Part 4\n# Edition: {edition}\n{lines}")
+    assert f"Part 4: {points} of 4" in orrery("grade", 9, "a.record", status=1)
+
+
+@pytest.mark.parametrize("line", ["save mine.html", "save --branch mine.HTM", "share"])
+def test_a_wish_for_a_page_leads_to_orrery_share(console, tmp_path, line):
+    assert "orrery share" in console(line, status=2)
+    assert not list(tmp_path.glob("mine.*"))

@@ -79,7 +79,9 @@ struct GradeOptions {
   std::string roster;
   std::string gradescope;  // results.json
   std::string junit;
-  std::string count;         // "record", "code" or "both"; empty = whatever was submitted
+  std::string count;  // "record", "code" or "both"; empty = whatever was submitted
+  std::string
+      credit;  // "right" or "any": the answers that earn points; empty = the class's, or "right"
   std::string code_scores;   // from the class server, which has graded the code already
   std::string feedback;      // pages for the students: a folder, or a *.zip
   bool whole = false;        // make each feedback page self-contained

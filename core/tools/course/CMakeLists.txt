@@ -7,4 +7,5 @@ orrery_library(course
     student_variant.cc task_limits.cc tracks.cc failure_replay.cc scoring/failure_text.cc scoring/goal_text.cc
     question_scores.cc lab_completion.cc task_starts.cc open_goal.cc web_app_file.cc
     scoring/goal_facts.cc source_text.cc dead_end.cc fair_play.cc lab_heading.cc script_narration.cc
+    withheld_points.cc
   USES datadir server console scenario outcomes sim invariants narration explain platform node_runner fuzz importer bug_catalog)

@@ -8,6 +8,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/answer_credit.h"
 #include "course/open_goal.h"
 #include "course/question_scores.h"
 #include "course/record_integrity.h"
@@ -160,6 +161,15 @@ struct AttemptGrade {
 
   bool is_perfect() const { return max_points() > 0 && points() == max_points(); }
 
+  // lose_all() leaves a question no reason of its own, so its points stay lost.
+  void credit_wrong_answers() {
+    for (QuestionGrade& one : questions) {
+      if (one.lost.empty() || one.prediction.answer.empty()) continue;
+      one.points = one.max_points;
+      one.lost.clear();
+    }
+  }
+
   void lose_all(std::string why) {
     for (QuestionGrade& one : questions) {
       one.points = 0;
@@ -307,13 +317,15 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
   return out;
 }
 
-Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
+Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record,
+                                AnswerCredit credit) {
   const std::vector<Attempt>& attempts = record.attempts;
   const bool keeps_first_answers = courses.default_starts().lab().keeps_first_answers();
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
     if (!one) return fail(one.error());
+    if (credit == AnswerCredit::Any) one->credit_wrong_answers();
     if (number < attempts.size()) one->task.attempt = number;
     if (best) add_earlier(std::move(*one), keeps_first_answers, *best);
     if (!best) best = std::move(*one);
@@ -324,6 +336,19 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
   }
   if (best) return *std::move(best);
   return grade_lines(courses.default_starts(), part, {}, false);
+}
+
+Result<Grade> grade_parts(TaskStarts starts, const LabRecord& record, AnswerCredit credit) {
+  Grade out{.parts = {}, .edition = starts.lab().edition()};
+  const std::size_t parts = starts.lab().parts().size();
+  Courses courses(std::move(starts));
+  for (std::size_t part = 0; part < parts; ++part) {
+    auto one = grade_part(courses, part, record.part(part), credit);
+    if (!one) return fail(one.error());
+    out.parts.push_back(
+        as_part(std::move(*one), courses.default_starts().lab().parts()[part].name));
+  }
+  return out;
 }
 
 }  // namespace
@@ -383,16 +408,7 @@ std::size_t question_worth(const Part& part, std::size_t question, std::size_t d
 }
 
 Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record) {
-  Grade out{.parts = {}, .edition = starts.lab().edition()};
-  const std::size_t parts = starts.lab().parts().size();
-  Courses courses(std::move(starts));
-  for (std::size_t part = 0; part < parts; ++part) {
-    auto one = grade_part(courses, part, record.part(part));
-    if (!one) return fail(one.error());
-    out.parts.push_back(
-        as_part(std::move(*one), courses.default_starts().lab().parts()[part].name));
-  }
-  return out;
+  return grade_parts(std::move(starts), record, AnswerCredit::Right);
 }
 
 Result<PartGrade> grade_commands(TaskStarts& starts, std::size_t part,
@@ -410,7 +426,7 @@ std::vector<std::size_t> parts_worth_retrying(const LabProgress& course, const L
   Courses courses{TaskStarts(course)};
   std::vector<std::size_t> out;
   for (std::size_t part = 0; part < course.parts().size(); ++part) {
-    const auto best = grade_part(courses, part, current.part(part));
+    const auto best = grade_part(courses, part, current.part(part), AnswerCredit::Right);
     if (!best) continue;
     if (best->task.points < best->task.max_points ||
         std::ranges::any_of(best->questions, is_winnable))
@@ -420,6 +436,10 @@ std::vector<std::size_t> parts_worth_retrying(const LabProgress& course, const L
 }
 
 Result<Grade> grade(LabProgress course, const LabRecord& record) {
+  return grade(std::move(course), record, AnswerCredit::Right);
+}
+
+Result<Grade> grade(LabProgress course, const LabRecord& record, AnswerCredit credit) {
   const std::vector<std::uint32_t> editions = record.editions();
   if (editions.empty()) return grade_edition(TaskStarts(std::move(course)), record);
   std::optional<Grade> best;
@@ -430,7 +450,7 @@ Result<Grade> grade(LabProgress course, const LabRecord& record) {
       missing = lab.error();
       continue;
     }
-    auto one = grade_edition(TaskStarts(std::move(*lab)), record.of_edition(edition));
+    auto one = grade_parts(TaskStarts(std::move(*lab)), record.of_edition(edition), credit);
     if (!one) return one;
     if (!best || one->points() * best->max_points() > best->points() * one->max_points())
       best = std::move(*one);

@@ -10,6 +10,7 @@
 #include "course/lab_completion.h"
 #include "course/question_scores.h"
 #include "course/tracks.h"
+#include "course/withheld_points.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/queries/lab_focus.h"
@@ -164,6 +165,16 @@ Json grade_json(PageSession& session) {
                      {"points", one.points},
                      {"most", one.max_points},
                      {"lost", std::move(lost)}});
+  }
+  const gui::Lesson& lesson = *session.lesson();
+  // The grade may be that of another edition.
+  const auto withheld = lesson.course.in_edition(grade->edition).and_then([&](const auto& lab) {
+    return course::withheld_points(lab, lesson.record);
+  });
+  if (!withheld) return {{"error", withheld.error().detail}};
+  for (std::size_t i = 0; i < withheld->size(); ++i) {
+    parts[i]["awaiting"] = (*withheld)[i].answered;
+    parts[i]["unanswered"] = (*withheld)[i].unanswered;
   }
   return {{"points", grade->points()}, {"most", grade->max_points()}, {"parts", std::move(parts)}};
 }

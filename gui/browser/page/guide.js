@@ -216,7 +216,7 @@ class Guide {
   // The cluster takes commands during a part's introduction too, but the task starts afresh.
   warnBeforeTask() {
     const { lab } = this;
-    if (!lab || this.hasGoal || lab.given || lab.over || lab.part_over) return;
+    if (!lab || this.hasGoal || lab.given || lab.over || lab.part_over || this.run.stand.refused) return;
     this.earlyCommandPage = this.page;
     this.show();
   }
@@ -378,14 +378,27 @@ class Guide {
     if (!grade) return;
     const lost = ({ why, step }, part) => make('li', {}, ...Words.line(why), step
       ? make('button', { type: 'button', className: 'link', onclick: () => at('sheet').close() || this.tell({ do: 'review', part, step }) }, `Step ${step}`) : '');
-    const parts = grade.parts.map((one, i) => make('section', {},
-      make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, `${one.points} of ${one.most}`)), make('ul', {}, ...one.lost.map((point) => lost(point, i)))));
-    const save = make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record');
+    const count = (points) => `${points} point${points === 1 ? '' : 's'}`;
+    // A student copy has no answers, so it cannot grade its questions.
+    const withheld = ({ awaiting, unanswered }) => [awaiting ? make('li', {}, `Your teacher grades your answers, which are worth ${count(awaiting)}.`) : '',
+      unanswered ? make('li', {}, `Questions without an answer: ${count(unanswered)}.`) : ''];
+    const most = (one) => one.most + one.unanswered;
+    const score = (one) => [most(one) || !one.awaiting ? `${one.points} of ${most(one)}` : '', one.awaiting ? `${one.awaiting} awaiting grading` : ''].filter(Boolean).join(', ');
+    const parts = grade.parts.map((one, i) => make('section', {}, make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, score(one))),
+      make('ul', {}, ...withheld(one), ...one.lost.map((point) => lost(point, i)))));
+    const total = (of) => grade.parts.reduce((sum, one) => sum + of(one), 0);
+    const awaiting = total((one) => one.awaiting);
     const code = await this.codePoints();
     if (code) parts.push(make('section', {}, make('h3', {}, 'Your code', make('span', { className: 'points' }, code.of ? `${code.points} of ${code.of}` : 'not graded')), make('p', {}, code.note)));
-    openSheet(`${grade.points + (code?.points ?? 0)} of ${grade.most + (code?.of ?? 0)} points`, ...parts,
-      make('p', {}, 'Save the record of your answers and submit that file. ', make('code', {}, `orrery grade ${this.lab.number} ${this.name}.json`), code ? ' gives the same points for the parts.' : ' gives the same points.'), save,
-      ...await this.afterwards());
+    openSheet(`${grade.points + (code?.points ?? 0)} of ${total(most) + (code?.of ?? 0)} points${awaiting ? `, and ${awaiting} more awaiting grading` : ''}`,
+      ...parts, ...this.handIn(Boolean(code), awaiting > 0), ...await this.afterwards());
+  }
+
+  // How the work gets to the teacher. A class replaces this, because its server has the record.
+  handIn(hasCode, awaitsGrading) {
+    const check = [make('code', {}, `orrery grade ${this.lab.number} ${this.name}.json`), hasCode ? ' gives the same points for the parts.' : ' gives the same points.'];
+    return [make('p', {}, 'Save the record of your answers and submit that file. ', ...awaitsGrading ? [] : check),
+      make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record')];
   }
 
   // The points for the lab's programming task; null = it has none. A class replaces this, because its server compiles code.

@@ -91,6 +91,24 @@ TEST(LabParts, AnOpenGoalSaysWhyAndLeadsBackToTheStepThatEarnsItsPoints) {
   EXPECT_THAT(on.lab_player().parts_worth_retrying(), ::testing::ElementsAre(1, 2));
 }
 
+TEST(LabSecrets, InAStudentCopyACommandWaitsForThePrediction) {
+  HeadlessController on;
+  const std::string lab = on.write_lab();
+  on.write("77-small/scenario.crank",
+           course::mark_of("", "small") +
+               "cluster 1\nsettle\nsay Look.\nask Which revision?\n? []\n\nreveal\n");
+  ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
+  on.lab_player().continue_lab();
+  EXPECT_FALSE(on.execute("get a")) << "the question is still to come";
+  on.lab_player().continue_lab();
+  ASSERT_TRUE(on.lab().waits_for_answer());
+  EXPECT_FALSE(on.execute("get a"));
+  EXPECT_THAT(on.console, ::testing::HasSubstr("waits for your prediction"));
+  EXPECT_TRUE(on.execute("back"));
+  on.lab_player().answer_lab_with_text("1");
+  EXPECT_TRUE(on.execute("get a"));
+}
+
 TEST(LabSecrets, TheCommitIndexIsHiddenOnlyUntilItsQuestionIsAnswered) {
   HeadlessController on;
   go_to_question(on, "5", 0);

@@ -30,7 +30,7 @@ const std::vector<HelpRow> kHelp{
     {"lab starter", "LAB TO --student --for --github"},
     {"grade",
      "LAB FILE --json --student --class --csv --html --roster --moodle --canvas --feedback --whole "
-     "--gradescope --junit --count --see --save --build --page --allow-unconfined"},
+     "--gradescope --junit --count --credit --see --save --build --page --allow-unconfined"},
     {"ask", "QUESTION"},
     {"console", "WHAT --trust"},
     {"replay", "FILE --json --checks"},

@@ -101,6 +101,12 @@ void add_grade_outputs(CLI::App* command, GradeOptions& options) {
                    "(default: everything submitted)")
       ->check(CLI::IsMember({"record", "code", "both"}))
       ->excludes("--json");
+  command
+      ->add_option(
+          "--credit", options.credit,
+          "Which answers to a lab's questions earn points: `right` ones, or `any`, so that a wrong "
+          "prediction costs nothing (default: `right`, or the setting of a classroom's folder)")
+      ->check(CLI::IsMember({"right", "any"}));
   // Only the class server passes this.
   command->add_option("--code-scores", options.code_scores)->group("");
 }

@@ -12,6 +12,7 @@
 #include "cli/course/grade_modes.h"
 #include "cli/course/programming_task.h"
 #include "cli/course/raft_submission.h"
+#include "cli/course/submission_grader.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
@@ -86,7 +87,7 @@ int grade_one(const GradeOptions& options, const course::Lab& lab, const std::st
       options.what, options.student.empty() ? record->worlds() : options.student);
   if (!course) return stopped(course.error());
   const std::string title = course->title();
-  const auto grade = course::grade(std::move(*course), *record);
+  const auto grade = course::grade(std::move(*course), *record, answer_credit(options));
   if (!grade) return stopped(grade.error());
   if (const std::string instead = record->what_instead(); !instead.empty()) {
     err(text("{}: {}\n", file, instead));

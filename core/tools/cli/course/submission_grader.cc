@@ -122,6 +122,15 @@ course::ExpectedWork expected_work(const course::Lab& lab) {
   return out;
 }
 
+course::AnswerCredit answer_credit(const GradeOptions& options) {
+  std::string credit = options.credit;
+  if (credit.empty() && !options.folder.empty()) {
+    const auto settings = platform::read_file(options.folder + "/class.json");
+    if (settings) credit = json_string_field(parse_json(*settings), "credit");
+  }
+  return credit == "any" ? course::AnswerCredit::Any : course::AnswerCredit::Right;
+}
+
 SubmissionGrader::SubmissionGrader(const GradeOptions& options, const course::Lab& lab)
     : options_(&options),
       lab_(&lab),
@@ -220,7 +229,8 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
     auto course = course::LabProgress::open(options_->what, worlds);
     if (course && edition_ != 0 && out.record.editions().empty())
       course = course->in_edition(edition_).value_or(*course);
-    auto graded = course ? course::grade(*course, out.record) : fail(course.error());
+    auto graded = course ? course::grade(*course, out.record, answer_credit(*options_))
+                         : fail(course.error());
     if (graded) {
       out.grade = std::move(*graded);
       out.record = out.record.of_edition(out.grade.edition);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/commands.h"
+#include "course/answer_credit.h"
 #include "course/function_grader/task.h"
 #include "course/gradebook/class_table.h"
 #include "course/gradebook/submissions.h"
@@ -16,6 +17,9 @@
 namespace orrery::cli {
 
 course::ExpectedWork expected_work(const course::Lab& lab);
+
+// What --credit says, or else the setting of the classroom whose folder is graded.
+course::AnswerCredit answer_credit(const GradeOptions& options);
 
 struct GradedSubmission {
   course::CohortRow row;

@@ -1,6 +1,6 @@
 // Plays random schedules, and prints what compare.py compares between two builds.
 //
-//   schedule_digests runs FIRST COUNT     a line for each run: its seed, its steps, and a hash of all its steps' digests
+//   schedule_digests runs FIRST COUNT     a line for each run: its seed, its steps, and a hash of their digests
 //   schedule_digests steps FIRST COUNT    a line for each step, with its digest and its action
 //   schedule_digests census FIRST COUNT   how often each model, release, bug, omitted rule and condition was met
 #include <cstdio>

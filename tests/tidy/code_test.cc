@@ -78,7 +78,7 @@ bool is_never_compared(const File& file, std::size_t i, const Ban& ban) {
   return ban.word == std::string_view("std::shared_ptr") && (says(i) || (i > 0 && says(i - 1)));
 }
 
-// The probes find their thread's recorder in a variable, and a safety rule its member's omissions. None outlasts a step.
+// The probes find their thread's recorder in a variable, and a rule or a bug its member's switches, for one step.
 bool is_recorder_slot(const File& file) {
   return file.path == "core/base/probes/probe.h" || file.path == "core/base/probes/condition_probe.cc" ||
          file.path == "core/base/condition_trace.h" || file.path == "core/base/safety_rule_set.h" ||

@@ -1,5 +1,5 @@
-// Finds the comments with three slashes, and writes the probes (base/probes/condition_probe.h) that they stand for. Such a
-// comment is on the lines above a statement, and has one of three forms:
+// Finds the comments with three slashes, and writes the probes (base/probes/condition_probe.h) that they stand for.
+// Such a comment is on the lines above a statement, and has one of three forms:
 //
 //   /// True if SENTENCE.         above `if (C)`, `while (C)`, `const bool name = C;` or `return C;`. SENTENCE says C.
 //   /// Go on only if SENTENCE.   above an `if (C)` that leaves or refuses. SENTENCE says the opposite of C.

@@ -186,6 +186,21 @@ TEST(LineDebugger, AFormerNameLeadsToTodaysFileOrFunction) {
   EXPECT_FALSE(debugger::find_place("up.cc"));
 }
 
+TEST(LineDebugger, ALineOfAFormerFileLeadsToItsCodeAndSaysSo) {
+  for (const debugger::FormerLines& one : debugger::former_lines()) {
+    const auto place = debugger::find_place(text("{}:{}", one.path, one.first_line));
+    ASSERT_TRUE(place) << one.path << ": " << place.error().detail;
+  }
+  TestConsole console;
+  EXPECT_THAT(console.run("cluster 3\nbreak commit.cc:27 false"),
+              HasSubstr("its code is now in maybe_commit"));
+  ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
+  EXPECT_EQ(console.interpreter.breakpoints().front().trigger.site,
+            site_of(place_with("replication.cc", "SafetyRule::CommitOwnTerm")).value());
+  EXPECT_THAT(console.run("break function maybe_commit"),
+              testing::Not(HasSubstr("earlier release")));
+}
+
 TEST(LineDebugger, TheFormerFunctionOfAPhaseLeadsToItsCase) {
   for (const debugger::FormerPhase& one : debugger::former_phases()) {
     const auto place = debugger::find_former_phase(one.file, one.was);

@@ -169,25 +169,34 @@ void on_append(State& raft, const Io& io, const Message& m) {
 
 // ---- 4. The leader hears back
 
+// The followers cannot apply an entry until they hear that it is committed, so the leader tells them at once. Reads may
+// have been waiting for its first commit, too (reads.h).
+static void announce_commit(State& raft, const Io& io) {
+  release_postponed_reads(raft, io);
+  broadcast_append(raft, io);
+}
+
+// Sends a follower whatever else it lacks. If it is the leader's chosen successor, it may now be ready to take over.
+static void bring_up_to_date(State& raft, const Io& io, const Progress& progress, NodeId follower) {
+  fill_window(raft, io, follower);
+  continue_transfer(raft, io, progress, follower);
+}
+
 static void on_append_accepted(State& raft, const Io& io, Progress& progress, const Message& m) {
   // Raise `match`. An acknowledgment that does not raise it is an old one, and is ignored. But in Probe, one for
   // exactly `match` is the answer that the leader is waiting for.
   const bool confirms_guess = progress.state == ProgressState::Probe && m.index == progress.match;
   if (!progress.maybe_update(m.index) && !confirms_guess) return;
-  resume_replication(raft, io, progress, m);
+  resume_replication(raft, io, progress, m);  // flow control may let more through now
 
-  // The followers cannot apply an entry until they hear that it is committed, so tell them now. If nothing new is
-  // committed, this follower may still have to hear of what the others committed without it.
+  // The higher `match` may complete a majority. If not, this follower may still have to hear of what the others
+  // committed without it.
   if (maybe_commit(raft, io)) {
-    release_postponed_reads(raft, io);
-    broadcast_append(raft, io);
+    announce_commit(raft, io);
   } else if (m.from != raft.id() && progress.can_bump_commit(raft.log.committed())) {
     send_append(raft, io, m.from);
   }
-
-  // Send it whatever else it lacks. If it is the leader's chosen successor, it may now be ready to take over.
-  fill_window(raft, io, m.from);
-  continue_transfer(raft, io, progress, m.from);
+  bring_up_to_date(raft, io, progress, m.from);
 }
 
 static void on_append_rejected(State& raft, const Io& io, Progress& progress, const Message& m) {

@@ -66,7 +66,7 @@ static void on_lower_term(State& raft, const Io& io, const Message& m) {
 // Returns whether the message is still to be handled.
 static bool compare_terms(State& raft, const Io& io, const Message& m) {
   if (m.term == raft.term || m.term == Term(0)) return true;
-  /// True if the message's term is higher than this member's, and not lower.
+  /// True if the message's term is higher than this member's.
   if (m.term > raft.term) return on_higher_term(raft, io, m);
   if (!refuses_old_term(m)) return true;
   on_lower_term(raft, io, m);

@@ -85,19 +85,30 @@ void finish_transaction(mvcc::Store& store, ApplyLane& lane) {
   lane.notify = {};
 }
 
+// True for a put, and for whatever else has made its changes one by one in a transaction of the store.
+bool has_open_transaction(const ApplyLane& lane) {
+  return lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
+}
+
+// False for a put, which can stay in the batch for a while. A compaction is one of the few requests that cannot.
+bool forces_commit(const ApplyLane& lane) {
+  return lane.force_commit || (lane.schedules_compaction && !lane.error);
+}
+
+// Today the next backend commit saves the consistent index. In etcd 3.4, each entry must see to that itself.
+void save_index_in_older_release(Context& context, const ApplyLane& lane) {
+  if (!context.release_does(Change::CommitHookSavesIndex))
+    save_index_in_transaction(context, has_open_transaction(lane));
+}
+
 // The revision and its records become visible in this one phase, so no reader sees one without the other. (etcd needs
-// another lock for that, revMu.) For a put, `in_store` is true and `forces_commit` false, so this finishes the
-// transaction and releases the two locks, unless the batch is full.
+// another lock for that, revMu.) Then both locks are released, unless the batch has to be committed first.
 ApplyPhase publish_and_unlock(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
-  const bool in_store = lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
-  // The next backend commit will save the consistent index. Only in etcd 3.4 must each entry see to that itself.
-  if (!context.release_does(Change::CommitHookSavesIndex))
-    save_index_in_transaction(context, in_store);
-  if (in_store) finish_transaction(memory.store, lane);
+  save_index_in_older_release(context, lane);
+  if (has_open_transaction(lane)) finish_transaction(memory.store, lane);
 
-  const bool forces_commit = lane.force_commit || (lane.schedules_compaction && !lane.error);
-  const BatchTx batch_tx = end_batch_tx(context, forces_commit);
+  const BatchTx batch_tx = end_batch_tx(context, forces_commit(lane));
   if (memory.watch_mutex.owner == LaneKind::Apply) {
     release_watch_mutex(context);
     arm_watch_loops(context);  // they serve the watchers that are behind

@@ -33,26 +33,33 @@ bool has_conf_change(const std::vector<raftpb::Entry>& entries) {
       entries, [](const raftpb::Entry& entry) { return entry.type != raftpb::EntryType::Normal; });
 }
 
+// Only committed entries are applied. The next leader may discard one that is only appended, and applying it cannot be
+// undone (section 5.3).
+std::vector<raftpb::Entry> take_entries_to_apply(raft::Ready& ready) {
+  if (ready.entries.empty() || follows(SafetyRule::ApplyOnlyCommitted))
+    return std::exchange(ready.committed_entries, {});
+  unsafe_commit_all(ready);  // a user has switched the rule off
+  return std::exchange(ready.committed_entries, {});
+}
+
 // Queues the committed entries as one job for the apply lane, which can then work while this lane waits for the disk.
 // They may not be in this member's own WAL yet. That is safe, because a majority has them: if a crash erases them here,
 // the leader sends them again.
 void hand_to_apply(Context& context, RaftLane& lane) {
   ApplyLane& apply = context.memory.apply;
   raft::Ready& ready = lane.ready.edit();
-  // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).
-  if (!ready.entries.empty() && !follows(SafetyRule::ApplyOnlyCommitted)) unsafe_commit_all(ready);
-  if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
-  note_committed_entries(context, ready.committed_entries);
+  std::vector<raftpb::Entry> entries = take_entries_to_apply(ready);
+  if (entries.empty() && ready.snapshot.empty()) return;
+  note_committed_entries(context, entries);
 
   const std::uint64_t job = ++apply.jobs_taken;
   // A follower must apply a membership change before it sends anything more. Otherwise it could campaign or vote under
   // an outdated configuration, whose majority need not overlap the current one.
-  if (!lane.leader && has_conf_change(ready.committed_entries)) lane.wait_conf_job = job;
+  if (!lane.leader && has_conf_change(entries)) lane.wait_conf_job = job;
   /// Bug #7280: the follower does not wait.
   if (context.has_bug(Bug::CampaignWithUnappliedConf)) lane.wait_conf_job = 0;
-  apply.jobs.push_back(CopyOnWrite<ApplyJob>(ApplyJob{
-      .no = job, .snapshot = ready.snapshot, .entries = std::move(ready.committed_entries)}));
-  ready.committed_entries.clear();
+  apply.jobs.push_back(CopyOnWrite<ApplyJob>(
+      ApplyJob{.no = job, .snapshot = ready.snapshot, .entries = std::move(entries)}));
 }
 
 // The lessor keeps the leases, and only a leader's is primary, which means that it expires them. So a member whose
@@ -88,16 +95,14 @@ void send_messages(Context& context, const std::vector<raftpb::Message>& message
 
 // -- Saving
 
-// Returns `state` unchanged, unless a rule is switched off. It starts from what the log alone would tell a restarted
-// member, which is the term of its last entry and no vote, and each rule adds what is missing.
-raftpb::HardState state_to_persist(const raft::Log& log, const raftpb::HardState& state) {
-  raftpb::HardState saved{
-      .term = log.last_entry().term, .vote = raft::kNobody, .commit = state.commit};
-  // A member that restarted in an earlier term would let a deposed leader commit over its successor (Figure 2).
-  if (follows(SafetyRule::PersistTerm)) saved.term = state.term;
-  // A member that forgot its vote could vote again in the same term (Figure 2).
-  if (follows(SafetyRule::PersistVote)) saved.vote = state.vote;
-  return saved;
+// All of `state` is saved. If a user switches one of these rules off, that part is replaced by what the log alone would
+// tell a restarted member.
+raftpb::HardState state_to_persist(const raft::Log& log, raftpb::HardState state) {
+  // Without its term, a restarted member would let a deposed leader commit over its successor (Figure 2).
+  if (!follows(SafetyRule::PersistTerm)) state.term = log.last_entry().term;
+  // Without its vote, it could vote again in the same term (Figure 2).
+  if (!follows(SafetyRule::PersistVote)) state.vote = raft::kNobody;
+  return state;
 }
 
 // The records reach only the page cache. Returns what it takes to make them durable. A member that cannot write must

@@ -19,10 +19,9 @@ TEST(Commands, TheWhyCommandNamesTheHigherTermThatMadeALeaderStepDown) {
   const std::string why = console.run("why");
 
   const std::string first_reason = why.substr(why.find("\n  yes: ") + 1);
-  const std::string expected =
-      "  yes: the message's term is higher than this member's, and not lower (m.term " +
-      new_term.substr(0, new_term.size() - 1) + ", raft.term " +
-      old_term.substr(0, old_term.size() - 1);
+  const std::string expected = "  yes: the message's term is higher than this member's (m.term " +
+                               new_term.substr(0, new_term.size() - 1) + ", raft.term " +
+                               old_term.substr(0, old_term.size() - 1);
   EXPECT_TRUE(first_reason.starts_with(expected)) << why;
 }
 

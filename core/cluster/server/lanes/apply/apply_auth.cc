@@ -9,8 +9,9 @@
 //   uses or revokes a lease         write all of that lease's keys
 //   is a transaction                do all that is in it, in both branches
 //
-// The functions go from the parts to the whole, which is authorize_entry. The code is today's etcd: read release_does()
-// and has_correction() as true. ../auth_by_release.h has what older releases left unchecked, and can be skipped.
+// authorize_entry comes first, and then a function for each kind of request. The code is today's etcd: read
+// release_does() and has_correction() as true. ../auth_by_release.h has what older releases left unchecked, and can be
+// skipped.
 //
 //   from: etcd server/etcdserver/apply/apply_auth.go
 #include "base/overloaded.h"
@@ -20,6 +21,37 @@
 #include "server/lanes/auth_by_release.h"
 
 namespace orrery::server {
+
+namespace {
+
+Result<void> may_range(const Context& context, const auth::AuthInfo& user,
+                       const rpc::RangeRequest& range);
+Result<void> may_put(const Context& context, const auth::AuthInfo& user,
+                     const rpc::PutRequest& put);
+Result<void> may_delete(const Context& context, const auth::AuthInfo& user,
+                        const rpc::DeleteRangeRequest& erase);
+Result<void> may_revoke(const Context& context, const auth::AuthInfo& user, LeaseId id);
+Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& user,
+                             const rpc::AuthRequest& request);
+Result<void> may_do_other(const Context& context, const auth::AuthInfo& user,
+                          const rpc::Request& request);
+
+}  // namespace
+
+Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
+                             const rpc::Request& request) {
+  const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request);
+  if (revoke != nullptr) return may_revoke(context, user, revoke->id);
+  return visit(Overloaded{
+                   [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
+                   [&](const rpc::PutRequest& r) { return may_put(context, user, r); },
+                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
+                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, user, r); },
+                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, user, r); },
+                   [&](const auto&) { return may_do_other(context, user, request); },
+               },
+               request);
+}
 
 // ---- Keys
 
@@ -125,9 +157,9 @@ Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& user,
   return as_root;
 }
 
-// ---- A whole entry
+// ---- Other requests
 
-// Any other request was authorized when it arrived (handler/request_checks.cc).
+// These were authorized when they arrived (handler/request_checks.cc). An earlier Orrery checked some of them here.
 Result<void> may_do_other(const Context& context, const auth::AuthInfo& user,
                           const rpc::Request& request) {
   if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival))
@@ -136,21 +168,6 @@ Result<void> may_do_other(const Context& context, const auth::AuthInfo& user,
 }
 
 }  // namespace
-
-Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
-                             const rpc::Request& request) {
-  const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request);
-  if (revoke != nullptr) return may_revoke(context, user, revoke->id);
-  return visit(Overloaded{
-                   [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
-                   [&](const rpc::PutRequest& r) { return may_put(context, user, r); },
-                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
-                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, user, r); },
-                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, user, r); },
-                   [&](const auto&) { return may_do_other(context, user, request); },
-               },
-               request);
-}
 
 // ---- Calls that need only a login, or need root
 //

@@ -39,8 +39,7 @@ HandlerPhase answer_ttl(HandlerLane& handler, std::int64_t ttl) {
   return HandlerPhase::Answer;
 }
 
-void set_ttl_if_revoked(const Context& context, HandlerLane& handler);
-HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler);
+HandlerPhase prepare_refresh(const Context& context, HandlerLane& handler);
 
 }  // namespace
 
@@ -74,9 +73,7 @@ NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
       if (!by_rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now()))) {
         return HandlerPhase::WaitRevoked;
       }
-      set_ttl_if_revoked(context, handler);
-      if (lessor.must_clear_checkpoint(id)) return clear_checkpoint_then_refresh(handler);
-      return HandlerPhase::Refresh;
+      return prepare_refresh(context, handler);  // to Refresh, or first Propose for a checkpoint
     }
 
     // etcd has released the lessor's mutex since Renew, so this member may have been deposed, or the lease revoked.
@@ -133,6 +130,13 @@ HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler) {
   handler.proposal = rpc::LeaseRequest(rpc::LeaseCheckpointRequest{{none}});
   handler.after_apply = HandlerPhase::Refresh;
   return HandlerPhase::Propose;
+}
+
+HandlerPhase prepare_refresh(const Context& context, HandlerLane& handler) {
+  set_ttl_if_revoked(context, handler);
+  if (context.memory.lessor.must_clear_checkpoint(renewed(handler)))
+    return clear_checkpoint_then_refresh(handler);
+  return HandlerPhase::Refresh;
 }
 
 }  // namespace

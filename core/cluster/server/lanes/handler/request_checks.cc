@@ -8,10 +8,10 @@
 //   only root may   compact, change the membership, and do all other maintenance, such as taking a backup
 //
 // A call that reaches a lease's keys also needs the permission for those. Validity comes first when a call is checked,
-// but last in this file, since it has nothing to do with auth.
+// but after auth in this file, since the two have nothing to do with each other.
 //
-// The code is today's etcd: read release_does() and has_correction() as true. ../auth_by_release.h has what older
-// releases did instead, and can be skipped.
+// The code is today's etcd: read release_does() and has_correction() as true. What older releases did instead is in
+// the last section and in ../auth_by_release.h, and can be skipped.
 //
 //   from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew)
 #include "mvcc/request.h"
@@ -27,6 +27,8 @@ Result<void> identify(Context& context, HandlerLane& handler);
 Result<void> may_call(const Context& context, const auth::AuthInfo& user,
                       const rpc::Request& request);
 Result<void> validate_call(Context& context, HandlerLane& handler);
+bool older_release_skips_lease_keys(const Context& context, const rpc::Request& request);
+Result<void> identify_in_earlier_orrery(Context& context, HandlerLane& handler);
 
 }  // namespace
 
@@ -39,6 +41,21 @@ Result<void> check_call(Context& context, HandlerLane& handler) {
 namespace {
 
 // ---- Who is calling?
+
+bool reads_token(const Context& context, const HandlerLane& handler);
+Result<void> identify_member(const Context& context, HandlerLane& handler);
+
+// Sets `handler.user`, which goes into the call's entry. The entry does not carry the token.
+Result<void> identify(Context& context, HandlerLane& handler) {
+  if (!reads_token(context, handler)) return {};
+  if (!handler.is_of_client()) return identify_member(context, handler);
+  if (handler.token.empty()) return {};  // the call has no user, and fails any check that needs one
+  const auto user = context.memory.auth.info_of(handler.token, context.token_clock());
+  /// Go on only if the auth token is valid.
+  if (!user.has_value()) return fail(Errc::InvalidAuthToken);
+  handler.user = *user;
+  return {};
+}
 
 bool reads_token(const Context& context, const HandlerLane& handler) {
   const auto* login = get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&handler.request));
@@ -64,18 +81,6 @@ Result<void> identify_member(const Context& context, HandlerLane& handler) {
   return {};
 }
 
-// Sets `handler.user`, which goes into the call's entry. The entry does not carry the token.
-Result<void> identify(Context& context, HandlerLane& handler) {
-  if (!reads_token(context, handler)) return {};
-  if (!handler.is_of_client()) return identify_member(context, handler);
-  if (handler.token.empty()) return {};  // the call has no user, and fails any check that needs one
-  const auto user = context.memory.auth.info_of(handler.token, context.token_clock());
-  /// Go on only if the auth token is valid.
-  if (!user.has_value()) return fail(Errc::InvalidAuthToken);
-  handler.user = *user;
-  return {};
-}
-
 // ---- May they?
 
 // Returns who may make the call, by the table at the top of this file.
@@ -98,35 +103,8 @@ Clearance clearance_for(const rpc::Request& request) {
   return Clearance::Anyone;  // for now: it is authorized later
 }
 
-// Three lease calls reach keys without going through the log, so their keys are checked here too. Root skips that
-// check, as it does in a revocation (apply/apply_auth.cc).
-
-// A renewal keeps the lease's keys alive, which counts as writing them.
-Result<void> may_renew(const Context& context, const auth::AuthInfo& user, LeaseId id) {
-  if (!context.release_does(Change::RenewalNeedsWrite)) return {};
-  if (context.memory.auth.may_administer(user)) return {};
-  return may_write_lease_keys(context, user, id);
-}
-
-Result<void> may_read_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
-  const auth::AuthStore& auth = context.memory.auth;
-  if (!context.release_does(Change::LeaseKeysNeedRead)) return {};
-  if (context.release_does(Change::RootMayReadAnyLease) && auth.may_administer(user)) return {};
-  for (const Blob& key : context.memory.lessor.keys_of(id)) {
-    if (const auto allowed = auth.may_read(user, key, {}); !allowed) return allowed;
-  }
-  return {};
-}
-
-Result<void> may_list_leases(const Context& context, const auth::AuthInfo& user) {
-  const auth::AuthStore& auth = context.memory.auth;
-  if (!context.release_does(Change::AuthenticationRequired)) return {};
-  if (context.release_does(Change::RootMayReadAnyLease) && auth.may_administer(user)) return {};
-  for (const auto& [key, id] : context.memory.lessor.items()) {
-    if (const auto allowed = auth.may_read(user, key, {}); !allowed) return allowed;
-  }
-  return {};
-}
+Result<void> may_reach_lease_keys(const Context& context, const auth::AuthInfo& user,
+                                  const rpc::Request& request);
 
 Result<void> may_call(const Context& context, const auth::AuthInfo& user,
                       const rpc::Request& request) {
@@ -136,6 +114,41 @@ Result<void> may_call(const Context& context, const auth::AuthInfo& user,
   if (needed == Clearance::AnyUser) {
     if (const auto known = require_user(context, user); !known) return known;
   }
+  return may_reach_lease_keys(context, user, request);
+}
+
+// ---- The keys of a lease
+//
+// Three lease calls reach keys without going through the log, so their keys are checked here too. Root skips that
+// check, as it does in a revocation (apply/apply_auth.cc).
+
+// A renewal keeps the lease's keys alive, which counts as writing them.
+Result<void> may_renew(const Context& context, const auth::AuthInfo& user, LeaseId id) {
+  if (context.memory.auth.may_administer(user)) return {};
+  return may_write_lease_keys(context, user, id);
+}
+
+Result<void> may_read_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
+  const auth::AuthStore& auth = context.memory.auth;
+  if (context.release_does(Change::RootMayReadAnyLease) && auth.may_administer(user)) return {};
+  for (const Blob& key : context.memory.lessor.keys_of(id)) {
+    if (const auto allowed = auth.may_read(user, key, {}); !allowed) return allowed;
+  }
+  return {};
+}
+
+Result<void> may_list_leases(const Context& context, const auth::AuthInfo& user) {
+  const auth::AuthStore& auth = context.memory.auth;
+  if (context.release_does(Change::RootMayReadAnyLease) && auth.may_administer(user)) return {};
+  for (const auto& [key, id] : context.memory.lessor.items()) {
+    if (const auto allowed = auth.may_read(user, key, {}); !allowed) return allowed;
+  }
+  return {};
+}
+
+Result<void> may_reach_lease_keys(const Context& context, const auth::AuthInfo& user,
+                                  const rpc::Request& request) {
+  if (older_release_skips_lease_keys(context, request)) return {};
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
   const auto* ttl = lease_request<rpc::LeaseTimeToLiveRequest>(request);
   const auto* list = lease_request<rpc::LeaseLeasesRequest>(request);
@@ -161,18 +174,31 @@ Result<void> validate_call(Context& context, HandlerLane& handler) {
     /// Go on only if a learner may serve this call.
     if (!is_served_by_learners(context, request)) return fail(Errc::NotForLearner);
   }
-  // An earlier Orrery identified the caller too soon, and its saved runs must still replay.
-  if (!context.has_correction(Correction::ValidationPrecedesAuthentication)) {
-    if (const auto identified = identify(context, handler); !identified) return identified;
-  }
+  if (const auto early = identify_in_earlier_orrery(context, handler); !early) return early;
   if (!fits_quota(context, request)) return fail(Errc::NoSpace);
   return mvcc::validate(request, context.settings().calls.max_txn_ops);
 }
 
+// ---- Older releases, and an earlier Orrery. For today's etcd, nothing here changes the outcome.
+
+bool older_release_skips_lease_keys(const Context& context, const rpc::Request& request) {
+  const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
+  const auto* ttl = lease_request<rpc::LeaseTimeToLiveRequest>(request);
+  const auto* list = lease_request<rpc::LeaseLeasesRequest>(request);
+  if (renewal != nullptr) return !context.release_does(Change::RenewalNeedsWrite);
+  if (ttl != nullptr && ttl->keys) return !context.release_does(Change::LeaseKeysNeedRead);
+  return list != nullptr && !context.release_does(Change::AuthenticationRequired);
+}
+
+// An earlier Orrery identified the caller too soon, and its saved runs must still replay.
+Result<void> identify_in_earlier_orrery(Context& context, HandlerLane& handler) {
+  if (context.has_correction(Correction::ValidationPrecedesAuthentication)) return {};
+  return identify(context, handler);
+}
+
 }  // namespace
 
-// ---- How older releases word a refusal
-
+// Older releases word some refusals differently.
 Error error_for_client(const Context& context, const rpc::Request& request, Error error) {
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
   if (maintenance == nullptr || translates_refusal(context, *maintenance)) return error;

@@ -91,9 +91,12 @@ Result<void> hand_to_raft(Context& context, HandlerLane& handler) {
 HandlerPhase await_outcome(Context& context, std::uint64_t no, HandlerLane& handler) {
   const bool is_put = holds_alternative<rpc::PutRequest>(handler.request);
   // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
-  if (is_put && !follows(SafetyRule::ReplyAfterApply)) return unsafe_answer_now(context, handler);
-  context.memory.waiters.put(handler.request_id, no);
-  return HandlerPhase::WaitApply;
+  if (!is_put || follows(SafetyRule::ReplyAfterApply)) {
+    context.memory.waiters.put(handler.request_id, no);
+    return HandlerPhase::WaitApply;
+  }
+  // A user has switched the rule off, which affects only puts.
+  return unsafe_answer_now(context, handler);
 }
 
 }  // namespace

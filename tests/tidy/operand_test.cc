@@ -16,14 +16,15 @@ TEST(Operands, EachThatWhyReadsByNameIsRecordedByACondition) {
   std::string probes;
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core/cluster")) continue;
-    for (const auto& one : code_outline::marked_conditions_in(joined(file.lines, "\n")).probes)
+    for (const auto& one :
+         code_outline::marked_conditions_in(orrery::joined(file.lines, "\n")).probes)
       probes += one.code;
   }
   const std::regex lookup(R"re(failed_(?:fact|guard)\(("[^"]+")\))re");
   int lookups = 0;
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core/debugger")) continue;
-    const std::string code = joined(file.lines, "\n");
+    const std::string code = orrery::joined(file.lines, "\n");
     for (std::sregex_iterator one(code.begin(), code.end(), lookup), end; one != end;
          ++one, ++lookups)
       EXPECT_NE(probes.find("(" + one->str(1) + ", "), std::string::npos)

@@ -252,7 +252,7 @@ Result<std::string> EditableScenario::return_to(script::Interpreter& run,
                                                 const ProgressCallback& progress) {
   auto present = current_version(run, progress);
   if (!present) return fail(present.error());
-  const std::shared_ptr<const Version> wanted = (listed().*from).back();
+  const auto wanted = (listed().*from).back();
   UserLines lines = with_newer_lines(wanted->lines, this->lines(), wanted->next_id);
   // An edit on another branch may have changed the cluster since.
   if (!wanted->changes_cluster)

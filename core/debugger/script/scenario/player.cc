@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "script/console/password_hashing.h"
 #include "script/console/syntax/parser.h"
 
@@ -68,6 +69,40 @@ std::optional<UserLine> line_of(const script::CommandBody& body, const std::stri
   return UserLine{.text = is_usable ? same->text : meant, .kind = *kind};
 }
 
+// `perform` is left out, because it is the way to choose every single step.
+bool goes_its_own_way(const script::CommandBody& body, const std::optional<UserLine>& line) {
+  if (const script::Arguments* step = script::arguments_of(body, "step"))
+    return !step->has("notable");
+  if (script::arguments_of(body, "branch") != nullptr) return true;
+  return line && script::arguments_of(body, "perform") == nullptr &&
+         (line->kind == UserLine::Kind::Request || line->kind == UserLine::Kind::Fault ||
+          line->kind == UserLine::Kind::Wait);
+}
+
+// A `when` with a condition fires only once, so a rewind to before its fault takes the fault back.
+bool follows_cursor(const script::FiredFault& fault) {
+  if (fault.armed_by.empty()) return true;
+  const auto when = script::parse_command_text("", fault.armed_by);
+  return when && script::arguments_of(when->body, "when")->has("EVENT");
+}
+
+// A step and the faults that it sets off happen at once, but a rewind can stop among them. A run that went on from
+// there would end a fault too late, or miss one whose event has happened. Returns a note if it has moved the cursor.
+std::string complete_due_faults(script::Interpreter& run) {
+  const sim::Timeline& timeline = run.timeline();
+  // A lab's record must replay as it was made.
+  if (timeline.at_tip() || run.campaigns_alone() || script::has_old_endings(run.world())) return {};
+  std::size_t end = timeline.position();
+  std::string due;
+  for (const script::FiredFault& one : run.conditions().fired(timeline, SIZE_MAX)) {
+    if (one.at > end || one.at + one.actions <= timeline.position()) continue;
+    end = std::max(end, one.at + one.actions);
+    if (due.empty() && one.actions > 0 && follows_cursor(one)) due = one.line;
+  }
+  if (due.empty() || !run.go_to(end)) return {};
+  return text("`{}` was due, so the run goes on after it, from step {}\n", due, end);
+}
+
 }  // namespace
 
 script::Outcome play_line(script::Interpreter& run, UserLine& line, const script::Command& command,
@@ -94,7 +129,9 @@ script::Outcome play_line(script::Interpreter& run, UserLine& line, const script
 
 PlayedCommand play_command(script::Interpreter& run, const script::Command& command,
                            std::string recorded, const std::string& written) {
-  PlayedCommand out{.line = line_of(command.body, written.empty() ? recorded : written),
+  std::optional<UserLine> line = line_of(command.body, written.empty() ? recorded : written);
+  std::string moved = goes_its_own_way(command.body, line) ? complete_due_faults(run) : "";
+  PlayedCommand out{.line = std::move(line),
                     .is_of_script = !written.empty(),
                     .is_nested = script::arguments_of(command.body, "quietly") != nullptr ||
                                  script::arguments_of(command.body, "repeat") != nullptr,
@@ -108,6 +145,10 @@ PlayedCommand play_command(script::Interpreter& run, const script::Command& comm
   const std::size_t branches = run.timeline().branches().size();
   out.outcome = out.line ? play_line(run, *out.line, command, std::move(recorded))
                          : run.execute(command, std::move(recorded));
+  if (!moved.empty()) {
+    out.outcome.pieces.insert(out.outcome.pieces.begin(),
+                              script::Piece{script::Piece::Kind::Note, std::move(moved)});
+  }
   const sim::Timeline& timeline = run.timeline();
   const bool goes_on = timeline.branch() == out.branch
                            ? out.was_at_tip

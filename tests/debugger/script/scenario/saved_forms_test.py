@@ -21,7 +21,6 @@ FOLDER = tempfile.TemporaryDirectory()
 PASSWORD = "s3same"
 # `version` is no line of a scenario, so its output can divide the rest.
 DIVIDER = re.compile(r"^etcdctl version.*\nAPI version.*\n", re.MULTILINE)
-LISTED = re.compile(r"\d+[a-z]* (?!steps?,)")
 RUN_ON = ["put z 1 &", "run 3s"]
 
 
@@ -97,7 +96,6 @@ class GeneratedSessions(unittest.TestCase):
     maxDiff = None
 
     def test_both_saved_forms_reopen_whole_and_run_on_identically(self):
-        respelled = []
         for seed in range(FIRST_SEED, FIRST_SEED + SESSIONS):
             session, branches, invariants = random_session(random.Random(seed))
             original = going_on([*session, "save run.orrery", "save run.crank"], invariants, branches)
@@ -107,15 +105,7 @@ class GeneratedSessions(unittest.TestCase):
             with self.subTest(seed=seed, form="script", session=session):
                 # A script has one branch, and so no lines that came later on another.
                 expected = [line for line in original[0] if "what came later" not in line]
-                reopened = going_on(["load run.crank"], invariants, [])[0]
-                # No script can say that a rewind has cut a fault's end in two. It must still run on identically.
-                if "until steps >= " in read("run.crank") and reopened != expected:
-                    print(f"seed {seed}: the script has plainer lines than the session")
-                    respelled.append(seed)
-                    reopened = [line for line in reopened if not LISTED.match(line)]
-                    expected = [line for line in expected if not LISTED.match(line)]
-                self.assertEqual(reopened, expected)
-        self.assertLessEqual(len(respelled), max(1, SESSIONS // 50), respelled)
+                self.assertEqual(going_on(["load run.crank"], invariants, [])[0], expected)
 
 
 if __name__ == "__main__":

@@ -131,6 +131,20 @@ class WholeRecord(unittest.TestCase):
         self.assertEqual(played.returncode, 1)
         self.assertIn("kept.crank:8", played.stderr)
 
+    def test_a_rewind_does_not_part_a_step_from_the_faults_that_it_sets_off(self):
+        for armed in (["partition n1 for 300ms"], ["when committed partition n1 for 5s", "put a 1 &"]):
+            start = ["cluster 3", "settle", *armed, "run 1s"]
+            console(*start, f"save --branch {path('whole.orrery')}")
+            steps = re.findall(r"^  (.*)  \w{8}$", Path(path("whole.orrery")).read_text(), re.MULTILINE)
+            counts = [int(one[6:]) if one.startswith("next x") else 1 for one in steps]
+            last = max(sum(counts[:i]) for i, one in enumerate(steps, 1) if re.match("cut|mend", one))
+            expected = digest_after(*start, f"jump {last}", "put b 1 &", "run 6s")
+            for position in range(last - 4, last):
+                with self.subTest(armed=armed, position=position):
+                    going_on = [*start, f"jump {position}", "put b 1 &", "run 6s"]
+                    self.assertEqual(digest_after(*going_on, f"save {path('cut.crank')}"), expected)
+                    self.assertEqual(last_listing(f"load {path('cut.crank')}"), last_listing(*going_on))
+
     def test_asides_have_letters_and_can_be_edited(self):
         rows = last_listing("cluster 3", "settle", "mark m", "print n1.keys", "put a 1", "scenario move 2b 3",
                             "scenario edit 2a mark n", "jump n")  # fmt: skip

@@ -83,7 +83,10 @@ bool Controller::execute_typed(std::string_view typed) {
   if (done) {
     *shell_ = std::move(shell);
     for (const script::PastedLine& line : paste.lines) {
-      if (done && !is_command(line)) session().note_comment(line.text);
+      if (done && !is_command(line)) {
+        session().note_comment(line.text);
+        scenario_panels_->follow_run();
+      }
       done = done && (!is_command(line) || execute(line.text));
     }
     for (const std::string& one : paste.notes) say(LineKind::Note, one);

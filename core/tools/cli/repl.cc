@@ -251,7 +251,8 @@ bool Repl::take_typed(const std::string& line) {
     out(course::narrate(noted(text("ignored as {}: {}", what, entry.line.text)), style_));
   }
   if (is_output) return true;
-  if (!entry.has_prompt && trimmed(line).starts_with('#')) session_.note_comment(line);
+  if (const std::string bare = entry.bare_text(); bare.starts_with('#'))
+    session_.note_comment(bare);
   const auto listed = script::Shell::items_of(entry.line);
   if (!listed) {
     status_ = stopped(listed.error());

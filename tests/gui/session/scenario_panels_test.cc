@@ -163,6 +163,13 @@ TEST_F(ScenarioPanelsTest, TheConsoleReadsAPasteAsThePanelDoes) {
   EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle", "get job", "get job"));
 }
 
+TEST_F(ScenarioPanelsTest, ACommentAtThePromptIsListedAtOnce) {
+  on.type("cluster 3|settle");
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle"));
+  EXPECT_TRUE(on.execute_typed("# typed"));
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle", "# typed"));
+}
+
 TEST_F(ScenarioPanelsTest, UndoKeepsTheSelectionWithItsLine) {
   on.type("cluster 3|settle|put a 1|partition n2|get a");
   apply("scenario up 4");

@@ -131,6 +131,12 @@ class WholeRecord(unittest.TestCase):
         self.assertEqual(played.returncode, 1)
         self.assertIn("kept.crank:8", played.stderr)
 
+    def test_a_paste_keeps_its_comments(self):
+        pasted = r"# one\n$ # two\n$ K=a # three\n$ etcdctl put $K '# b' # four\nOK"
+        rows = last_listing("cluster 3", "settle", "$ # typed", f'scenario insert 3 "{pasted}"')
+        self.assertEqual(rows[2:6], ["2a # typed", "2b # one", "2c # two", "2d # three"])
+        self.assertRegex(rows[6], r'put a "# b" \| # four \| OK$')
+
     def test_a_rewind_does_not_part_a_step_from_the_faults_that_it_sets_off(self):
         for armed in (["partition n1 for 300ms"], ["when committed partition n1 for 5s", "put a 1 &"]):
             start = ["cluster 3", "settle", *armed, "run 1s"]

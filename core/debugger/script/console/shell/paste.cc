@@ -12,6 +12,7 @@
 #include "script/console/shell/shell_input.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/shell/shell_substitution.h"
+#include "script/console/shell/shell_text.h"
 #include "script/console/shell/transcript_reader.h"
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/parser.h"
@@ -62,6 +63,15 @@ std::string script_line(const CommandBody& body, const SourceLine& read, std::st
   return with_shell_syntax_quoted(to_text(body));
 }
 
+// Empty if the line has none. A here-document's # is data.
+std::string_view comment_at_end(std::string_view line) {
+  for (std::size_t at = 0; at < line.size() && line[at] != '\n';
+       at = behind_shell_token(line, at)) {
+    if (begins_comment(line, at)) return trimmed(line.substr(at, line.find('\n', at) - at));
+  }
+  return {};
+}
+
 class PasteReader {
  public:
   PasteReader(std::string_view pasted, Shell& shell, InputContext context)
@@ -105,9 +115,25 @@ class PasteReader {
     const auto done = is_literal
                           ? take_commands(shell_.read_literal(entry.line, context_.members), entry)
                           : take_list(entry);
-    if (done) return;
+    if (done) return keep_comment(comment_at_end(entry.line.text), known);
     out_.lines.resize(known);
     out_.lines.push_back({entry.bare_text(), without_place(done.error())});
+  }
+
+  // A command that was translated has lost its comment. The lines from `first` on are what it became.
+  void keep_comment(std::string_view comment, std::size_t first) {
+    if (comment.empty()) return;
+    if (first == out_.lines.size()) return out_.lines.push_back({std::string(comment)});
+    std::string& last = out_.lines.back().text;
+    if (last.find(comment) != last.npos) return;
+    const std::string both = text("{}  {}", last, comment);
+    const auto bare = parse_command_text("", last);
+    const auto commented = parse_command_text("", both);
+    if (bare && commented && bare->body == commented->body && last.find('\n') == last.npos) {
+      last = both;
+    } else {
+      out_.lines.insert(out_.lines.end() - 1, {std::string(comment)});
+    }
   }
 
   bool is_script_line(const TranscriptEntry& entry) const {

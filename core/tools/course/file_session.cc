@@ -28,6 +28,7 @@
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
+#include "script/scenario/expected_output.h"
 #include "script/scenario/scenario_command.h"
 #include "script/scenario/script_lines.h"
 #include "sim/student_function.h"
@@ -139,6 +140,44 @@ Result<void> answer_about(scenario::EditableScenario& lines, script::Interpreter
              : scenario::run_scenario_command(lines, run, command.arguments, outcome);
 }
 
+// A script may compare what `scenario` lists, so a comment in the middle of such a script could make it fail.
+std::vector<std::string> carried_expectations(const script::Script& script,
+                                              const script::ScriptBlock& block, std::size_t index) {
+  const auto lists_lines = [](const script::ScriptBlock& one) {
+    return std::ranges::any_of(one.commands, [](const script::Command& command) {
+      return is_command(command.body, {"scenario"});
+    });
+  };
+  std::vector<std::string> out = scenario::expectation_comments(block, index);
+  const bool is_last = &block == &script.blocks.back() && index + 1 == block.commands.size();
+  if ((out.empty() && !is_last) || std::ranges::none_of(script.blocks, lists_lines)) return out;
+  const auto expects = [](const script::ScriptBlock& one) {
+    for (std::size_t i = 0; i < one.commands.size(); ++i) {
+      if (!scenario::expectation_comments(one, i).empty()) return true;
+    }
+    return false;
+  };
+  if (!is_last || std::ranges::none_of(script.blocks, expects)) return {};
+  return {text("{}all, because the script uses `scenario`", scenario::kLeftOutPrefix)};
+}
+
+Result<void> write_scenario(const FileSession& session, const std::string& file,
+                            const ProgressCallback& progress, script::Outcome& outcome) {
+  const auto lines = session.scenario().script_lines(session.interpreter(), progress);
+  if (!lines) return fail(lines.error().code, text("{}: {}", file, lines.error().detail));
+  auto written = importer::write_script(session.interpreter().timeline(), *lines, file);
+  const auto is_left_out = [](const std::string& line) {
+    return line.starts_with(scenario::kLeftOutPrefix);
+  };
+  if (written && std::ranges::any_of(*lines, is_left_out)) {
+    outcome.add(script::Piece::Kind::Note,
+                text("{}: expected output that these lines do not print is left out, and a comment "
+                     "marks each place\n",
+                     file));
+  }
+  return written;
+}
+
 }  // namespace
 
 Result<sim::Timeline> read_and_replay(const std::string& file) {
@@ -212,6 +251,7 @@ script::Outcome FileSession::execute(const script::Script& script, std::size_t b
   const script::Command& command = lines.commands[index];
   script::Outcome outcome =
       carry_out(command, script::to_text(command.body), scenario::as_written(lines, index));
+  if (depth_ > 0) note_all(carried_expectations(script, lines, index));
   if (index + 1 < lines.commands.size()) return outcome;
   note_all(scenario::comments_above(lines, index + 1));
   if (block + 1 == script.blocks.size()) note_all(script.end_comments);
@@ -342,6 +382,8 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
       Overloaded{
           [&](const script::Save& one) {
             return write(one.file, from, outcome, [&](Path path) {
+              if (path.ends_with(".crank"))
+                return write_scenario(*this, path, progress_callback_, outcome);
               return one.only_branch ? save_branch(path) : save(path);
             });
           },
@@ -424,9 +466,8 @@ Result<void> FileSession::save(const std::string& file, bool is_private) const {
 }
 
 Result<void> FileSession::write_script(const std::string& file) const {
-  const auto lines = scenario().script_lines(interpreter_, progress_callback_);
-  if (!lines) return fail(lines.error().code, text("{}: {}", file, lines.error().detail));
-  return importer::write_script(interpreter_.timeline(), *lines, file);
+  script::Outcome unread;
+  return write_scenario(*this, file, progress_callback_, unread);
 }
 
 Result<void> FileSession::save_branch(const std::string& file) const {

@@ -8,6 +8,7 @@
 #include "script/console/shell/shell_operators.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/exact_replay.h"
+#include "script/scenario/expected_output.h"
 #include "script/scenario/scenario.h"
 #include "script/scenario/script_lines.h"
 #include "script/scenario/standing_lines.h"
@@ -139,7 +140,8 @@ Result<std::vector<std::string>> EditableScenario::script_lines(const script::In
   if (!lines) return lines.error().code == Errc::Budget ? canceled() : fail(lines.error());
   std::vector<std::string> out;
   for (const UserLine& line : *lines) out.push_back(checked_text(line.text));
-  return out;
+  auto whole = with_expected_output(std::move(out), refusal_.empty(), progress);
+  return whole ? whole : canceled();
 }
 
 std::vector<script::RecordedProbe> EditableScenario::saved_lines(const script::Interpreter& run) {

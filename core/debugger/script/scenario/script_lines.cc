@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
+#include "script/scenario/expected_output.h"
 
 namespace orrery::scenario {
 namespace {
@@ -85,6 +86,7 @@ Result<UserLines> lines_of_script(const script::Script& script) {
     for (std::size_t i = 0; i < block.commands.size(); ++i) {
       add_comment_lines(comments_above(block, i), out);
       if (const auto added = add_script_command(block, i, out); !added) return fail(added.error());
+      add_comment_lines(expectation_comments(block, i), out);
     }
     add_comment_lines(comments_above(block, block.commands.size()), out);
   }

@@ -137,6 +137,26 @@ class WholeRecord(unittest.TestCase):
         self.assertEqual(rows[2:6], ["2a # typed", "2b # one", "2c # two", "2d # three"])
         self.assertRegex(rows[6], r'put a "# b" \| # four \| OK$')
 
+    def test_expected_output_is_saved_while_it_holds(self):
+        written = ("cluster 3\n\nsettle\n\nput a 1\nget a\n----\nOK\na\n1\n\nget a\nexpect output\na\n1\n\n"
+                   'put b ""\nget b\n----\n----\nOK\nb\n\n----\n----\n\nget c\n----\n')  # fmt: skip
+        Path(path("golden.crank")).write_text(written)
+        load, save = f"load {path('golden.crank')}", f"save {path('again.crank')}"
+        through_a_run = [f"save {path('golden.orrery')}", f"load {path('golden.orrery')}"]
+        for between in ([], through_a_run, ["scenario edit 3 put a 2", "scenario undo"]):
+            self.assertNotIn("left out", console(load, *between, save))
+            self.assertEqual(Path(path("again.crank")).read_text(), written)
+        self.assertIn("left out", console(load, "scenario edit 3 put a 2", save))
+        saved = Path(path("again.crank")).read_text()
+        self.assertEqual((saved.count("# expected output that was left out"), saved.count("----")), (2, 5))
+        subprocess.run([ORRERY, "play", path("again.crank")], capture_output=True, check=True)
+
+    def test_a_script_that_compares_its_listing_says_that_it_loses_that(self):
+        Path(path("listing.crank")).write_text("cluster 3\n----\n\nscenario\n----\n  1  cluster 3\n")
+        printed = console(f"load {path('listing.crank')}", f"save {path('again.crank')}")
+        self.assertNotIn("orrery: ", printed)
+        self.assertIn("left out", printed)
+
     def test_a_rewind_does_not_part_a_step_from_the_faults_that_it_sets_off(self):
         for armed in (["partition n1 for 300ms"], ["when committed partition n1 for 5s", "put a 1 &"]):
             start = ["cluster 3", "settle", *armed, "run 1s"]

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <span>
 
 #include "base/text.h"
 #include "script/console/step_events.h"
@@ -30,9 +31,11 @@ class StepSpeller {
         at_(steps.begin),
         world_(timeline_.world_at(at_)) {}
 
-  // `waits_from` is where the wait begins that the first steps would extend.
-  std::optional<UserLines> spell(std::size_t waits_from, const ProgressCallback& progress) {
+  // `waits_from` is where the wait begins that the first steps would extend, and `above` are the lines before it.
+  std::optional<UserLines> spell(std::size_t waits_from, std::span<const UserLine> above,
+                                 const ProgressCallback& progress) {
     waits_from_ = waits_from;
+    above_ = above;
     const UserLines commands = recorded_lines(timeline_, steps_.begin, steps_.end);
     auto command = commands.begin();
     while (at_ < steps_.end) {
@@ -144,9 +147,22 @@ class StepSpeller {
            world.now() > timeline_.world_at(waits_from_).now();
   }
 
+  // The time of a `run` that took no step carries over to the next one (Interpreter::idle).
+  std::int64_t start_of_run() {
+    std::int64_t out = timeline_.world_at(waits_from_).now().value();
+    for (std::size_t i = out_.empty() ? above_.size() : 0; i-- > 0;) {
+      if (above_[i].end > above_[i].begin) break;
+      const auto command = command_of(above_[i]);
+      const script::Arguments* run = command ? script::arguments_of(command->body, "run") : nullptr;
+      if (run != nullptr && above_[i].error.empty())
+        out += run->duration("DURATION").value_or(Nanos(0)).value();
+    }
+    return out;
+  }
+
   // With the roundest duration that ends before the next step is due.
   std::string run_line(std::size_t end) {
-    const std::int64_t began = timeline_.world_at(waits_from_).now().value();
+    const std::int64_t began = start_of_run();
     const sim::World world = timeline_.world_at(end);
     const std::int64_t least = world.now().value() - began;
     const std::int64_t limit = world.next_due().value_or(world.now()).value() - began;
@@ -168,6 +184,7 @@ class StepSpeller {
   std::size_t at_;
   sim::World world_;
   std::size_t waits_from_ = 0;
+  std::span<const UserLine> above_;
   UserLines out_;
 };
 
@@ -194,7 +211,8 @@ bool spell_steps(const sim::Timeline& timeline, const StepsToSpell& steps, UserL
   std::size_t kept = lines.size();
   while (kept > 0 && lines[kept - 1].is_spelled) --kept;
   const auto more = StepSpeller(timeline, steps)
-                        .spell(kept == lines.size() ? steps.begin : lines[kept].begin, progress);
+                        .spell(kept == lines.size() ? steps.begin : lines[kept].begin,
+                               std::span(lines).first(kept), progress);
   if (!more) return false;
   const std::uint64_t id = kept == lines.size() ? 0 : lines[kept].id;
   lines.resize(kept);

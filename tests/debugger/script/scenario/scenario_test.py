@@ -171,6 +171,12 @@ class WholeRecord(unittest.TestCase):
                     self.assertEqual(digest_after(*going_on, f"save {path('cut.crank')}"), expected)
                     self.assertEqual(last_listing(f"load {path('cut.crank')}"), last_listing(*going_on))
 
+    def test_steps_after_a_run_are_spelled_from_where_it_was_to_end(self):
+        for steps in range(1, 25):
+            session = ["cluster 3", "settle", "run 300ms", "run 1ms", f"step {steps}"]
+            console(*session, f"save {path('idle.crank')}")
+            self.assertEqual(last_listing(f"load {path('idle.crank')}"), last_listing(*session))
+
     def test_asides_have_letters_and_can_be_edited(self):
         rows = last_listing("cluster 3", "settle", "mark m", "print n1.keys", "put a 1", "scenario move 2b 3",
                             "scenario edit 2a mark n", "jump n")  # fmt: skip

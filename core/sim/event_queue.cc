@@ -183,11 +183,6 @@ std::optional<Nanos> World::next_due() const {
   return std::max(now_, row->due);
 }
 
-bool World::can_take_steps(const server::Member& member) {
-  /// True if the member is up.
-  return member.up();
-}
-
 std::vector<BlockedAction> World::blocked(std::size_t per_member) const {
   std::vector<BlockedAction> out;
   for (const auto& member : members_) {

@@ -177,6 +177,11 @@ Result<void> World::perform_guarded(const Action& action, std::vector<GuardRecor
   return done;
 }
 
+bool World::can_take_steps(const server::Member& member) {
+  /// True if the member is up.
+  return member.up();
+}
+
 Result<void> World::possible(const Deliver& action) const {
   const MessageId& id = action.message;
   const InFlight* head = network_.front({id.from, id.to, id.channel});

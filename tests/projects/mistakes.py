@@ -68,8 +68,8 @@ MISTAKES = {
         ),
         Mistake(
             "the next batch skips the rest of a revision",
-            "mvcc/store_compact.cc", "{row->revision.main, row->revision.sub + 1}",
-            "{row->revision.main + 1, 0}",
+            "mvcc/store_compact.cc", "{bucket_key->revision.main, bucket_key->revision.sub + 1}",
+            "{bucket_key->revision.main + 1, 0}",
             6, "--trace", "Store::compact_batch",
         ),
     ],

@@ -80,9 +80,11 @@ bool is_never_compared(const File& file, std::size_t i, const Ban& ban) {
 
 // The probes find their thread's recorder in a variable, and a rule or a bug its member's switches, for one step.
 bool is_recorder_slot(const File& file) {
-  return file.path == "core/base/probes/probe.h" || file.path == "core/base/probes/condition_probe.cc" ||
+  return file.path == "core/base/probes/probe.h" ||
+         file.path == "core/base/probes/condition_probe.cc" ||
          file.path == "core/base/condition_trace.h" || file.path == "core/base/safety_rule_set.h" ||
-         file.path == "core/base/switches/bug_recorder.cc" || file.path == "core/base/switches/bug_scope.h";
+         file.path == "core/base/switches/bug_recorder.cc" ||
+         file.path == "core/base/switches/bug_scope.h";
 }
 
 // Code that drives a World or handles files on the host is exempt from single bans, because no World holds it.
@@ -223,9 +225,10 @@ TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
   }
 }
 
-// Two subfolders count as part of their parent: a member holds its lanes and each lane works on the member, and
-// likewise the interpreter holds the debugger's breakpoints and pins.
+// Some subfolders count as part of their parent: a member holds its lanes and each lane works on the member, and
+// likewise the interpreter holds the debugger's breakpoints and pins. A module's `support` is what a reader may skip.
 std::string whole_of(const std::string& folder) {
+  if (folder.ends_with("/support")) return folder.substr(0, folder.rfind('/'));
   if (folder == "core/debugger/script/console/debugger") return "core/debugger/script/console";
   return folder.starts_with("core/cluster/server/lanes") ? "core/cluster/server" : folder;
 }

@@ -9,7 +9,11 @@
 namespace orrery::probes {
 namespace {
 
-using WaitingOperand = std::pair<const char*, std::int64_t>;
+struct WaitingOperand {
+  std::size_t position;
+  const char* name;
+  std::int64_t value;
+};
 
 std::vector<WaitingOperand>& waiting_operands() {
   thread_local std::vector<WaitingOperand> operands;
@@ -18,8 +22,8 @@ std::vector<WaitingOperand>& waiting_operands() {
 
 }  // namespace
 
-void push_operand(const char* name, std::int64_t value) {
-  waiting_operands().emplace_back(name, value);
+void push_operand(std::size_t position, const char* name, std::int64_t value) {
+  waiting_operands().push_back({position, name, value});
 }
 
 std::size_t operand_count() {
@@ -36,7 +40,9 @@ void Evaluation::record(std::size_t first_operand, bool value, const ConditionTe
                   .line = text.line,
                   .rule = text.rule};
   out.ignored = !out.held && text.rule && RuleScope::omits(*text.rule);
-  for (const auto& [name, number] : std::span(waiting_operands()).subspan(first_operand)) {
+  const std::span operands = std::span(waiting_operands()).subspan(first_operand);
+  std::ranges::stable_sort(operands, {}, &WaitingOperand::position);
+  for (const auto& [position, name, number] : operands) {
     const std::pair<std::string, std::int64_t> fact(name, number);
     if (std::ranges::find(out.facts, fact) == out.facts.end()) out.facts.push_back(fact);
   }

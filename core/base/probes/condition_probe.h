@@ -24,28 +24,31 @@ template <class T>
 concept IsOperand = std::integral<T> || (!requires(const T& one) { one.has_value(); } &&
                                          requires(const T& one) { requires std::integral<decltype(one.value())>; });
 
-// Operands wait on a stack for their condition, because evaluating one may run other conditions.
-[[gnu::cold]] void push_operand(const char* name, std::int64_t value);
+// Operands wait on a stack for their condition, because evaluating one may run other conditions. Compilers
+// evaluate them in different orders, so a record sorts them by their `position` in the source.
+[[gnu::cold]] void push_operand(std::size_t position, const char* name, std::int64_t value);
 [[gnu::cold]] std::size_t operand_count();
 
 // A value that a comment names. Unlike an operand it may be an enumerator, and an empty optional counts as 0.
 template <class T>
-[[gnu::cold, gnu::noinline]] void shown(const char* name, const T& value) {
+[[gnu::cold, gnu::noinline]] void shown(const char* name, const T& value,
+                                        std::size_t position = 0) {
   if constexpr (std::integral<T> || std::is_enum_v<T>) {
-    push_operand(name, static_cast<std::int64_t>(value));
+    push_operand(position, name, static_cast<std::int64_t>(value));
   } else if constexpr (IsOperand<T>) {
-    push_operand(name, static_cast<std::int64_t>(value.value()));
+    push_operand(position, name, static_cast<std::int64_t>(value.value()));
   } else if constexpr (requires { value.has_value(); }) {
-    shown(name, value.value_or(typename T::value_type()));
+    shown(name, value.value_or(typename T::value_type()), position);
   }
 }
 
 // Returns its argument.
 template <class T>
-[[gnu::always_inline]] inline T&& operand([[maybe_unused]] const char* name, T&& value) {
+[[gnu::always_inline]] inline T&& operand([[maybe_unused]] const char* name,
+                                          [[maybe_unused]] std::size_t position, T&& value) {
   using Plain = std::remove_cvref_t<T>;
   if constexpr (IsOperand<Plain>) {
-    if (traces_conditions()) shown(name, Plain(value));
+    if (traces_conditions()) shown(name, Plain(value), position);
   }
   return static_cast<T&&>(value);
 }

@@ -1,4 +1,5 @@
 // Computes the checksum that kv_hash.h describes, and remembers those of the last few compactions.
+//   from: etcd server/storage/mvcc/hash.go, kvstore.go (hashByRev)
 #include <utility>
 
 #include "base/condition_trace.h"

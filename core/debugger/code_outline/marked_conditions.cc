@@ -247,8 +247,9 @@ class MarkReader {
         tokens_.is_any(range.begin, {"nullptr", "true", "false", "this"})) {
       return;
     }
-    out_.probes.push_back({tokens_.begin_of(range.begin),
-                           " ::orrery::probes::operand(" + as_string_literal(name) + ", "});
+    out_.probes.push_back({tokens_.begin_of(range.begin), " ::orrery::probes::operand(" +
+                                                              as_string_literal(name) + ", " +
+                                                              std::to_string(range.begin) + ", "});
     out_.probes.push_back({tokens_.end_of(range.end - 1), ")"});
   }
 

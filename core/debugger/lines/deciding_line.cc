@@ -61,4 +61,14 @@ std::optional<std::uint32_t> refusing_event(const probes::Recording& recording) 
   return test_before(recording, start).value_or(start);
 }
 
+std::uint32_t reason_of_early_return(const probes::Recording& recording, std::uint32_t event) {
+  const ProbeEvent& work = recording.events[event];
+  if (work.kind != ProbeEvent::Kind::Enter ||
+      !std::string_view(recording.calls[work.call].name).starts_with("on_"))
+    return event;
+  const auto end = static_cast<std::uint32_t>(recording.events.size() - 1);
+  const auto test = test_before(recording, line_start(recording, work.call, end));
+  return test && recording.events[*test].kind == ProbeEvent::Kind::Guard ? *test : event;
+}
+
 }  // namespace orrery::debugger

@@ -4,6 +4,7 @@
 #include <span>
 
 #include "base/strings/plural.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "debugger/source/source_lookup.h"
 
@@ -88,8 +89,11 @@ std::string statement_text(const LineDebugger& debugger) {
   if (place.file == nullptr) return {};
   const code_outline::StatementOutline* statement = place.file->statement_at(place.line);
   const unsigned last = std::max(place.line, statement == nullptr ? 0 : statement->head_line);
+  // A condition comes with its sentence.
+  unsigned first = place.line;
+  while (first > 1 && trimmed(place.file->line(first - 1)).starts_with("///")) --first;
   std::string out;
-  for (unsigned line = place.line; line <= last; ++line) {
+  for (unsigned line = first; line <= last; ++line) {
     out += text("{:>5} {}{}\n", line, place.file->line(line),
                 line == last ? notes_text(debugger, {*debugger.cursor()}) : "");
   }

@@ -176,7 +176,8 @@ std::optional<TracedLine> work_line(const StepTrace& trace) {
   }
   if (const auto refusal = refusing_event(trace.recording)) return line_of_event(trace, *refusal);
   const auto work = trace::work_line(trace.recording, trace.guards);
-  return work ? std::optional(line_of_event(trace, work->event))
+  return work ? std::optional(
+                    line_of_event(trace, reason_of_early_return(trace.recording, work->event)))
               : std::nullopt;
 }
 

@@ -92,7 +92,8 @@ void fold_tracing(FoldedTokens& tokens) {
   for (std::size_t at = 0; at < tokens.size(); ++at) {
     if (!tokens.is_word(at) || tokens.is_hidden(at) || !tokens.is_any(at + 1, {"("})) continue;
     if (tokens.is_any(at, {"by_rule"}) && tokens.is_any(at + 3, {"::"})) {
-      if (!tokens[at].stays_as_written) keep_only_condition(tokens, at);
+      if (!tokens[at].stays_as_written && tokens[at].replacement.empty())
+        keep_only_condition(tokens, at);
     } else if (tokens.is_any(at - 1, {"."})) {
       if (tokens.is_any(at, {"note"})) hide_statement(tokens, tokens.receiver_of(at));
       if (tokens.is_any(at, {"noting"})) hide_tracing_branch(tokens, at);

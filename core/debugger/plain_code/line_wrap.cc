@@ -16,11 +16,17 @@ std::size_t indent_in(std::string_view code) {
   return std::min(code.find_first_not_of(' '), code.size());
 }
 
+std::string_view slashes_of(const PlainLine& comment) {
+  return trimmed(comment.code).starts_with("///") ? "///" : "//";
+}
+
 // The text of a comment line, or nothing for code and for tables and diagrams, which have runs of blanks.
 std::string_view prose_of(const PlainLine& line) {
   const std::string_view code = trimmed(line.code);
-  const bool is_prose = code.starts_with("// ") && code.find("  ") == std::string_view::npos;
-  return is_prose && line.markers.empty() ? code.substr(3) : std::string_view();
+  const std::size_t slashes = slashes_of(line).size();
+  const bool is_prose = code.starts_with("//") && code.find(' ') == slashes &&
+                        code.find("  ") == std::string_view::npos;
+  return is_prose && line.markers.empty() ? code.substr(slashes + 1) : std::string_view();
 }
 
 bool continues_paragraph(const PlainLine& above, const PlainLine& line) {
@@ -28,7 +34,7 @@ bool continues_paragraph(const PlainLine& above, const PlainLine& line) {
   if (prose.empty() || prose.starts_with("- ") || prose.starts_with("* ") ||
       prose.starts_with("from:"))
     return false;
-  return indent_in(above.code) == indent_in(line.code) &&
+  return indent_in(above.code) == indent_in(line.code) && slashes_of(above) == slashes_of(line) &&
          above.code.size() + std::min(prose.find(' '), prose.size()) >= kFullCommentLine;
 }
 
@@ -36,7 +42,8 @@ bool continues_paragraph(const PlainLine& above, const PlainLine& line) {
 void fill_paragraph(std::span<const PlainLine> paragraph, std::size_t columns,
                     std::vector<PlainLine>& out) {
   const std::string start =
-      std::string(std::min(indent_in(paragraph.front().code), columns / 3), ' ') + "//";
+      std::string(std::min(indent_in(paragraph.front().code), columns / 3), ' ')
+          .append(slashes_of(paragraph.front()));
   bool has_line = false;
   for (const PlainLine& line : paragraph) {
     const std::vector<std::string_view> words = split_fields(prose_of(line));

@@ -88,7 +88,7 @@ void set_depths(Statements& all) {
 bool is_scaffolding(const Statement& one, const server::Behavior& behavior) {
   const std::string_view callee =
       std::string_view(one.code).substr(0, one.code.find_first_of("( "));
-  if (callee.ends_with("_without_rule")) return behavior.omitted_rules.empty();
+  if (callee.starts_with("unsafe_")) return behavior.omitted_rules.empty();
   return one.code.starts_with("say(") || one.code.starts_with("ORRERY_FIELDS(") ||
          (one.code.starts_with("if (") && one.code.find(") say(") != std::string::npos);
 }

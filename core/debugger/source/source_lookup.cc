@@ -139,7 +139,7 @@ Result<SourcePlace> find_definition(std::string_view name) {
     return std::pair(one.is_function == is_type, rank_of_file(one.place.file->path()));
   });
   if (found.size() == 1) return found.front().place;
-  if (current_name(name) != name) return find_definition(current_name(name));
+  if (current_name(name) != name) return find_place(current_name(name));
   if (found.empty()) {
     return fail(Errc::NotFound, text("Orrery's source code has no function {}; expected a name "
                                      "such as maybe_commit, or a file such as replication.cc",

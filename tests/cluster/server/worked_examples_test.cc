@@ -201,7 +201,7 @@ TEST(WorkedExamples, AWatch) {
   ASSERT_TRUE(store.watch(key.stream, request, revision));
   add("the watch is created");
   catch_up(), add("a catch-up round");
-  write(), add("put 4 finds the channel full, and is kept");
+  write(), add("put 4 does not fit, and is kept for a retry");
   write(), add("put 5 skips the victim");
   read_and_retry(), add("the client reads, and the victim is retried");
   store.receive(key.stream);

@@ -86,7 +86,7 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
   EXPECT_EQ(links_of(answer, LinkRole::Violation).at(0).panel, "revisions");
   const WhyLink faulty = links_of(answer, LinkRole::FaultyLine).at(0);
   EXPECT_EQ(faulty.file, "core/cluster/mvcc/restore_index.cc");
-  EXPECT_EQ(faulty.values, "key = k1, revision = 7, tombstone = true");
+  EXPECT_EQ(faulty.values, "kv.key = k1, row.revision.main = 7");
   EXPECT_EQ(answer.first_difference.value().path, "store.index.keys[k1]");
   EXPECT_EQ(answer.first_difference.value().here, "missing");
   EXPECT_THAT(faulty.sentence,

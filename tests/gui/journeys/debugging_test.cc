@@ -114,7 +114,7 @@ TEST_F(BugJourney, TheFaultyLineItsValuesTheHarmAndTheFixAreOnOneScreen) {
   EXPECT_THAT(words("source"), ContainsRegex("tombstone.* the bug [^=]+= "));
   choose(u"File"_s, u"Start page"_s);
   go_to_faulty_line("The corruption that hid", "k2");
-  EXPECT_THAT(words("source"), HasSubstr("the bug entry = 12"));
+  EXPECT_THAT(words("source"), HasSubstr("the bug entry.index = 12"));
 }
 
 TEST_F(BugJourney, ALongHeadlineMovesNoPanel) {

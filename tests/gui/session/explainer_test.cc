@@ -93,7 +93,7 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
   EXPECT_THAT(on_.headline_source().text, HasSubstr("restore_index.cc"));
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
   EXPECT_THAT(shown("source"),
-              ContainsRegex("tombstone\\) continue;[^\n]*; shown\n(.|\n)*restore_index.cc:[0-9]+ "
+              ContainsRegex("Tombstone\\)\\) return;[^\n]*; shown\n(.|\n)*restore_index.cc:[0-9]+ "
                             "is the bug: [^\n]*k1"));
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);
@@ -104,9 +104,10 @@ TEST_F(WhyInTheWindow, SwitchingToTheFixedRunStaysAtTheStepThatItsSideShowed) {
   ask();
   click("why", "Faulty line");
   const std::string sides = shown("compare");
-  ASSERT_THAT(shown("source"), HasSubstr("row 7"));
+  ASSERT_THAT(shown("source"), HasSubstr("row.revision.main 7"));
   click("compare", "Switch to this run");
-  EXPECT_THAT(shown("source"), HasSubstr("row 7")) << "the line also runs for other rows";
+  EXPECT_THAT(shown("source"), HasSubstr("row.revision.main 7"))
+      << "the line also runs for other rows";
   EXPECT_THAT(on_.branch().name, HasSubstr("fixed"));
   EXPECT_THAT(sides, HasSubstr(text("With the fix, step {}", on_.position())));
 }

@@ -49,7 +49,7 @@ TEST_F(CheckCoverage, ReplayChecksAnAlwaysFromTheStepAtWhichItWasAdded) {
 TEST_F(CheckCoverage, ReplayFindsAFailedAlwaysInAFileThatOmitsItsFirstStep) {
   std::string run =
       *platform::read_file(saved("cluster 1\nput a 1\nalways kept: n1.keys == 1\ndel a\n"));
-  const std::size_t from = run.find("from ", run.rfind("always kept"));
+  const std::size_t from = run.find("from ", run.find("\nalways kept"));
   ASSERT_NE(from, std::string::npos) << run;
   run.erase(from, run.find("n1.keys", from) - from);
 

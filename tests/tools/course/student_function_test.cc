@@ -201,7 +201,7 @@ class RecordingFromTheSandbox : public testing::Test {
 
   // The outer call is still open, as after a crash.
   probes::Recording sent_{
-      .calls = {{"vote.cc", "f\x1b[2J", 1}, {"core/cluster/raft/rules/commit.cc", "g", 20}},
+      .calls = {{"vote.cc", "f\x1b[2J", 1}, {"core/cluster/raft/replication.cc", "g", 20}},
       .events = {{Kind::Enter, 0, 1},
                  {Kind::Local, 0, 0},
                  {Kind::Round, 0, 2},

@@ -36,9 +36,7 @@ bool has_conf_change(const std::vector<raftpb::Entry>& entries) {
 // Only committed entries are applied. The next leader may discard one that is only appended, and applying it cannot be
 // undone (section 5.3).
 std::vector<raftpb::Entry> take_entries_to_apply(raft::Ready& ready) {
-  if (ready.entries.empty() || follows(SafetyRule::ApplyOnlyCommitted))
-    return std::exchange(ready.committed_entries, {});
-  unsafe_commit_all(ready);  // a user has switched the rule off
+  if (!ready.entries.empty() && !follows(SafetyRule::ApplyOnlyCommitted)) unsafe_commit_all(ready);
   return std::exchange(ready.committed_entries, {});
 }
 

@@ -1,3 +1,4 @@
+//   from: etcd server/storage/mvcc/watcher_group.go (newWatcherBatch), whose tests it repeats with their reasons
 #include "watch/support/explain_match.h"
 
 #include <algorithm>

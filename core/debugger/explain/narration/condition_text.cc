@@ -13,6 +13,14 @@ bool tests_lock(const GuardRecord& condition) {
          condition.facts.front().first.ends_with(".owner");
 }
 
+// Nearly everything in the server is reached through these two.
+std::string_view without_context(std::string_view name) {
+  for (const std::string_view prefix : {"context.", "memory."}) {
+    if (name.starts_with(prefix)) name.remove_prefix(prefix.size());
+  }
+  return name;
+}
+
 }  // namespace
 
 bool is_tested_in(const GuardRecord& condition, std::string_view function) {
@@ -31,7 +39,7 @@ std::string operands_text(const GuardRecord& condition, std::string_view separat
   std::vector<std::string> operands;
   operands.reserve(condition.facts.size());
   for (const auto& [name, value] : condition.facts)
-    operands.push_back(text("{}{}{}", name, separator, value));
+    operands.push_back(text("{}{}{}", without_context(name), separator, value));
   return joined(operands, ", ");
 }
 

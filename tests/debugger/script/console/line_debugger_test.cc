@@ -97,7 +97,7 @@ TEST_F(CatchingUp, ABranchThatWasNotTakenIsSkipped) {
 
 TEST_F(CatchingUp, TheConsolePrintsTheCallsTheNotesAndTheVariables) {
   const std::string printed = console_.run("source");
-  EXPECT_THAT(printed, HasSubstr("  WatchStore::send_one  watch/store.cc:"));
+  EXPECT_THAT(printed, HasSubstr("  WatchStore::send_one  store.cc:"));
   EXPECT_THAT(printed, HasSubstr("[min_revision 2 \u2192 5]"));
   EXPECT_THAT(printed, HasSubstr("watcher.place = Synced (was Unsynced)"));
 }
@@ -191,13 +191,13 @@ TEST(LineDebugger, ALineOfAFormerFileLeadsToItsCodeAndSaysSo) {
     const auto place = debugger::find_place(text("{}:{}", one.path, one.first_line));
     ASSERT_TRUE(place) << one.path << ": " << place.error().detail;
   }
-  TestConsole console;
-  EXPECT_THAT(console.run("cluster 3\nbreak commit.cc:27 false"),
+  TestConsole console = elected();
+  EXPECT_THAT(console.notes("break commit.cc:27 false"),
               HasSubstr("its code is now in maybe_commit"));
   ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
   EXPECT_EQ(console.interpreter.breakpoints().front().trigger.site,
             site_of(place_with("replication.cc", "SafetyRule::CommitOwnTerm")).value());
-  EXPECT_THAT(console.run("break function maybe_commit"),
+  EXPECT_THAT(console.notes("break function maybe_commit"),
               testing::Not(HasSubstr("earlier release")));
 }
 
@@ -238,7 +238,7 @@ TEST(LineDebugger, ABreakpointSavedInTheFunctionOfAPhaseMovesToItsCaseWithAWarni
     EXPECT_THAT(parsed->warnings, Contains(HasSubstr("it is now at")));
   };
   expect_moved("append+0#00000000 raft_lane.cc:123",
-               place_with("raft_lane.cc", "append_to_storage(context"));
+               place_with("raft_lane.cc", "append_to_storage(memory"));
   expect_moved("append+6#00000000 raft_lane.cc:129 true",
                place_with("raft_lane.cc", "if (!lane.leader)"));
   expect_moved("propose+0#00000000 handler_lane.cc:97",

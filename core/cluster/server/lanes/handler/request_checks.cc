@@ -185,9 +185,10 @@ bool older_release_skips_lease_keys(const Context& context, const rpc::Request& 
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
   const auto* ttl = lease_request<rpc::LeaseTimeToLiveRequest>(request);
   const auto* list = lease_request<rpc::LeaseLeasesRequest>(request);
-  if (renewal != nullptr) return !context.release_does(Change::RenewalNeedsWrite);
-  if (ttl != nullptr && ttl->keys) return !context.release_does(Change::LeaseKeysNeedRead);
-  return list != nullptr && !context.release_does(Change::AuthenticationRequired);
+  if (!context.release_does(Change::RenewalNeedsWrite) && renewal != nullptr) return true;
+  if (!context.release_does(Change::LeaseKeysNeedRead) && ttl != nullptr && ttl->keys) return true;
+  if (!context.release_does(Change::AuthenticationRequired) && list != nullptr) return true;
+  return false;
 }
 
 // An earlier Orrery identified the caller too soon, and its saved runs must still replay.

@@ -149,7 +149,7 @@ TEST(Listing, OfASolutionIsFoldedUntilTheReaderAsks) {
 constexpr const char* kChosenCommit =
     "  code maybe_commit at commit_to => committed {committed}\n"
     "    line const Term entry_term => {entry_term}\n"
-    "    line entry_term != .. return false\n";
+    "    line entry_term !=\n";
 
 TEST(Listing, HasOnlyTheChosenStatementsAndValuesEvenOfASolution) {
   const Figure figure = figure_with(kChosenCommit).value();

@@ -46,12 +46,17 @@ TEST(BugDrawings, ShowWhatIsMissing) {
   EXPECT_THAT(panes[1].picture.text_twin(), testing::Not(testing::HasSubstr("missing")));
 }
 
-// The problems of the story of #19179 after one replacement.
-std::string problems_after(std::string_view old_text, std::string_view new_text) {
+// The problems of the story of #19179 after one replacement, and without its listing if so asked.
+std::string problems_after(std::string_view old_text, std::string_view new_text,
+                           bool keeps_listing = true) {
   const bug_catalog::CatalogEntry entry =
       bug_catalog::entry_of(server::row_of(server::Bug::MvccRestoreIgnoresLoneTombstone));
   std::string contents = platform::read_file(bug_catalog::story_path(entry)).value();
   contents.replace(contents.find(old_text), old_text.size(), new_text);
+  if (!keeps_listing) {
+    const std::size_t listing = contents.find("\n  bug ");
+    contents.erase(listing, contents.find("\n  caption ", listing) - listing);
+  }
   const auto story = parse_figure("changed.figure", contents).and_then(Figure::open);
   return testing::PrintToString(story_problems(story.value(), entry));
 }
@@ -69,6 +74,8 @@ TEST(StoryCheck, RefusesAStoryThatAnotherBugCauses) {
 
 TEST(StoryCheck, RefusesAStoryInWhichTheBugNeverStrikes) {
   EXPECT_THAT(problems_after("compact 4 &", "compact 3 &"),
+              testing::HasSubstr("has not struck yet"));
+  EXPECT_THAT(problems_after("compact 4 &", "compact 3 &", /*keeps_listing=*/false),
               testing::HasSubstr("no invariant is violated"));
 }
 

@@ -28,7 +28,7 @@ MISTAKES = {
         ),
         Mistake(
             "a compaction drops the tombstone at its own revision (#18089)",
-            "mvcc/key_index.cc", "revisions.back().main < at;", "revisions.back().main <= at;",
+            "mvcc/key_index.cc", "return tombstone < at;", "return tombstone <= at;",
             5, "compacting [[2, 4, 6t][8, 10, 12t][14.1, 16]] at 6",
         ),
         Mistake(

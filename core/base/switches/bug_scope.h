@@ -1,5 +1,5 @@
-// Gives a member's bugs to a function that has no object to ask for them. Two labs have students fix such a function,
-// so the bug's line must be inside it, and disappear when a student's version takes its place.
+// Gives a member's bugs to a function that has no object to ask for them. A bug is then one line of the function
+// that had it in etcd, and disappears when a student's version takes that function's place.
 #pragma once
 
 #include <source_location>

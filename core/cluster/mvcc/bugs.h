@@ -1,4 +1,4 @@
-// The mistakes that etcd once made in compaction. The store calls these only if their bug is switched on.
+// A mistake that etcd once made in its hash of the store. The store calls this only if that bug is switched on.
 #pragma once
 
 #include <cstdint>
@@ -7,10 +7,7 @@
 
 namespace orrery::mvcc {
 
-// #18089. It runs before the correct compaction.
-void bug_drop_tombstones(TreeIndex& index, std::int64_t at);
-// #22376. They take the place of TreeIndex::compact and TreeIndex::keep.
-KeepSet bug_stop_at_first_survivor(TreeIndex& index, std::int64_t at);
+// #22376. It takes the place of TreeIndex::keep.
 KeepSet bug_overlook_recreated_keys(const Store& store, std::int64_t at);
 
 }  // namespace orrery::mvcc

@@ -2,8 +2,14 @@
 
 #include "base/assert.h"
 #include "base/containers/galloping_search.h"
+#include "base/safety_rules.h"
+#include "base/switches/bug_scope.h"
+#include "base/switches/bugs.h"
 
 namespace orrery::mvcc {
+
+using switches::Bug;
+
 namespace {
 
 // Returns the position of the newest revision at or before `at`, if there is one. This is a binary search that begins
@@ -72,7 +78,13 @@ std::optional<KeyIndex::Found> KeyIndex::find(std::int64_t at) const {
 // ---- Compacting
 
 bool KeyIndex::ended_before(std::size_t generation, std::int64_t at) const {
-  return !is_last(generation) && generations_[generation].revisions.back().main < at;
+  if (is_last(generation)) return false;
+  const std::int64_t tombstone = generations_[generation].revisions.back().main;
+  /// Bug #18089: a `tombstone` at exactly `at` is dropped with its generation.
+  if (has_bug(Bug::CompactDropsTombstoneAtRev) && tombstone == at) return true;
+  // A watch may start at the compaction revision, and would miss a deletion at exactly that revision.
+  if (tombstone == at && !follows(SafetyRule::KeepTombstone)) return true;
+  return tombstone < at;
 }
 
 // This is the whole rule of compaction. Of its revisions up to `at`, a generation keeps the newest, unless the
@@ -88,6 +100,8 @@ void KeyIndex::survivors(std::int64_t at, std::vector<Revision>& kept) const {
     if (!newest) break;  // this generation began after `at`, and so did the rest
     // This is the value that a read at `at` returns, or else a tombstone that a watch from `at` must report.
     kept.push_back(revisions[*newest]);
+    /// Bug #22376: the generations after `i` are overlooked, though the next may have begun at `at` too.
+    if (has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
 }
 
@@ -98,6 +112,8 @@ void KeyIndex::compact(std::int64_t at) {
     const std::optional<std::size_t> newest = newest_at(generations_[i].revisions, at);
     if (!newest) break;
     if (*newest > 0) generations_.edit(i).revisions.drop_front(*newest);
+    /// Bug #22376: the generations after `i` stay as they are, whatever `at` is.
+    if (has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
 }
 

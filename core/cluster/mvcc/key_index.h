@@ -102,8 +102,6 @@ class KeyIndex {
   friend bool operator==(const KeyIndex&, const KeyIndex&) = default;
 
  private:
-  friend struct IndexInternals;  // for bugs.cc
-
   bool is_last(std::size_t generation) const { return generation + 1 == generations_.size(); }
   bool ended_before(std::size_t generation, std::int64_t at) const;
 

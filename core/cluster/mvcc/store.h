@@ -110,7 +110,7 @@ using backend::Backend;
 using backend::Records;  // the records as one reader sees them
 using backend::View;
 
-// Tells whether a lease exists, which the store cannot know by itself.
+// Tells whether a lease exists, which the store cannot know by itself. It is only passed as a parameter.
 using LeaseKnown = std::function<bool(LeaseId)>;
 
 class Store {
@@ -245,7 +245,6 @@ class Store {
   Result<Step> step_delete(Backend& backend, TxnCursor& cursor, const rpc::DeleteRangeRequest& op);
   Result<DeleteCursor> begin_delete(const Backend& backend, const TxnCursor& cursor,
                                     const rpc::DeleteRangeRequest& op) const;
-  KeepSet compact_keys(std::int64_t at);
   Result<std::int64_t> rebuild_index(const Backend& backend, Restored& restored);
   void store_hash(const KeyValueHash& hash);
 

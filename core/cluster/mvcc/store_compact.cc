@@ -2,8 +2,8 @@
 //   from: etcd server/storage/mvcc/kvstore.go (Compact), kvstore_compaction.go (scheduleCompaction)
 #include "base/assert.h"
 #include "base/safety_rules.h"
+#include "base/switches/bug_scope.h"
 #include "base/switches/bugs.h"
-#include "mvcc/bugs.h"
 #include "mvcc/compaction_meta.h"
 #include "mvcc/store.h"
 
@@ -45,22 +45,10 @@ bool Store::is_compaction_finished(const Backend& backend) const {
 // ---- 2. Compact the index
 
 void Store::compact_index(CompactionJob& job) {
-  job.keep = compact_keys(job.revision);
+  const switches::BugScope bugs(rules_.bugs);
+  job.keep = index_.compact(job.revision);
   job.hasher = KeyValueHasher(job.prev_revision, job.revision, job.keep);
   job.index_done = true;
-}
-
-// The last line does the work, by the rule in KeyIndex::survivors. The others are ways to get that rule wrong.
-KeepSet Store::compact_keys(std::int64_t at) {
-  // A watch may start at the compaction revision, and would miss a deletion at exactly that revision.
-  if (!follows(SafetyRule::KeepTombstone)) bug_drop_tombstones(index_, at);
-  /// Bug #18089: a tombstone at exactly `at` is dropped with its generation.
-  if (rules_.has_bug(Bug::CompactDropsTombstoneAtRev)) bug_drop_tombstones(index_, at);
-  /// Bug #22376: a key that was deleted and created again in revision `at` loses its new value.
-  if (rules_.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) {
-    return bug_stop_at_first_survivor(index_, at);
-  }
-  return index_.compact(at);
 }
 
 // ---- 3. Delete the records

@@ -70,8 +70,6 @@ class TreeIndex {
   friend bool operator==(const TreeIndex&, const TreeIndex&) = default;
 
  private:
-  friend struct IndexInternals;  // for bugs.cc
-
   Map keys_;
 };
 

@@ -6,7 +6,8 @@
 #include <gtest/gtest.h>
 
 #include "base/condition_trace.h"
-#include "mvcc/bugs.h"
+#include "base/switches/bug_scope.h"
+#include "base/switches/bugs.h"
 #include "tests/cluster/mvcc/printers.h"
 
 namespace orrery::mvcc {
@@ -133,7 +134,8 @@ TEST(TreeIndex, ACompactionDoesNotCopyKeysThatWereWrittenOnce) {
 TEST(TreeIndex, Bug18089DropsTheTombstone) {
   TreeIndex index = three_keys();
 
-  bug_drop_tombstones(index, 5);
+  const switches::BugSet bugs{switches::Bug::CompactDropsTombstoneAtRev};
+  const switches::BugScope scope(bugs);
 
   EXPECT_EQ(index.compact(5).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}}));
   EXPECT_EQ(index.find_key("b"), nullptr);
@@ -145,7 +147,9 @@ TEST(TreeIndex, Bug22376NeitherKeepsNorCompactsTheLaterGenerations) {
   index.put(Blob("c"), {7, 1});
   index.put(Blob("c"), {7, 2});
 
-  EXPECT_EQ(bug_stop_at_first_survivor(index, 7).sorted(), (std::vector<Revision>{{2, 0}, {7, 0}}));
+  const switches::BugSet bugs{switches::Bug::CompactStopsAtGenerationEndingAtRev};
+  const switches::BugScope scope(bugs);
+  EXPECT_EQ(index.compact(7).sorted(), (std::vector<Revision>{{2, 0}, {7, 0}}));
   EXPECT_EQ(to_text(*index.find_key("c")), "[[7t][7.1, 7.2]]");
 }
 

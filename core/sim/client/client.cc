@@ -358,7 +358,7 @@ void Client::on(Effects& effects, std::uint32_t from, const server::ConnectionRe
     connection->taken = 0;
     --new_traffic_.connections;
   }
-  watches_lost(effects, from, reset.refused);
+  watches_lost(effects, from);
   poll_connection_lost(effects, from);
 }
 

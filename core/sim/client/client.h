@@ -193,12 +193,12 @@ class Client {
   void drop_stream(server::Effects& effects, std::uint64_t number);
   void send_cancel(server::Effects& effects, const Watch& watch);
   void leave(server::Effects& effects, Watch& watch, const rpc::WatchResponse& response);
-  void watches_lost(server::Effects& effects, std::uint32_t from, bool refused);
-  void resume_stream(server::Effects& effects, std::uint64_t stream, bool refused);
-  void resume_watches(server::Effects& effects, std::vector<std::uint64_t> lost, bool refused);
+  void watches_lost(server::Effects& effects, std::uint32_t from);
+  void resume_stream(server::Effects& effects, std::uint64_t stream);
+  void resume_watches(server::Effects& effects, std::vector<std::uint64_t> lost);
   void close_silent_connection(server::Effects& effects, std::uint64_t number);
   bool watches_again(server::Effects& effects, std::uint64_t number);
-  void try_elsewhere(server::Effects& effects, std::uint64_t number, bool refused);
+  void try_elsewhere(server::Effects& effects, std::uint64_t number);
   // Accounts for bytes received on a stream. They count toward the connection's flow-control credit at once, and toward
   // the stream's only when the program reads them.
   void take_bytes(server::Effects& effects, Watch& watch, std::uint64_t bytes);

@@ -354,7 +354,7 @@ void Client::on(Effects& effects, std::uint32_t from, const server::WatchAnswer&
     return;
   }
   if (has_status(answer.response, Errc::NotForLearner))
-    return resume_stream(effects, answer.stream, true);
+    return resume_stream(effects, answer.stream);
   const std::uint64_t number = watch_for(from, answer);
   if (number == 0) return on(effects, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = *watches_.edit(number);
@@ -437,13 +437,13 @@ void Client::read_response(Effects& effects, std::uint64_t number,
 }
 
 // Resumes a lost connection's watches at the next endpoint: at once if it is untried, and otherwise after a delay.
-void Client::watches_lost(Effects& effects, std::uint32_t from, bool refused) {
+void Client::watches_lost(Effects& effects, std::uint32_t from) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, watch] : watches_) {
     const bool live = watch.state != Watch::State::Canceled;
     if (live && watch.via == from) lost.push_back(number);
   }
-  resume_watches(effects, std::move(lost), refused);
+  resume_watches(effects, std::move(lost));
 }
 
 // Nothing tells a client that its member was paused or partitioned. gRPC finds out when a ping goes unanswered.
@@ -467,17 +467,17 @@ void Client::close_silent_connection(Effects& effects, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
                       Channel::Calls, server::CallReset{.number = watch.stream, .is_watch = true}});
-  resume_stream(effects, watch.stream, false);
+  resume_stream(effects, watch.stream);
 }
 
-void Client::resume_stream(Effects& effects, std::uint64_t stream, bool refused) {
+void Client::resume_stream(Effects& effects, std::uint64_t stream) {
   std::vector<std::uint64_t> lost = watches_on(stream);
   std::erase_if(
       lost, [&](std::uint64_t one) { return watches_.find(one)->state == Watch::State::Canceled; });
-  resume_watches(effects, std::move(lost), refused);
+  resume_watches(effects, std::move(lost));
 }
 
-void Client::resume_watches(Effects& effects, std::vector<std::uint64_t> lost, bool refused) {
+void Client::resume_watches(Effects& effects, std::vector<std::uint64_t> lost) {
   std::erase_if(lost, [&](std::uint64_t number) { return watches_again(effects, number); });
   // They move to new streams, because requests on the old ones may still be answered.
   OrderedMap<std::uint64_t, std::uint64_t> streams;
@@ -499,11 +499,11 @@ void Client::resume_watches(Effects& effects, std::vector<std::uint64_t> lost, b
       watch.state = Watch::State::Resuming;
     }
     watch.read_bytes = 0, watch.held_bytes = 0;
-    try_elsewhere(effects, number, refused);
+    try_elsewhere(effects, number);
   }
 }
 
-void Client::try_elsewhere(Effects& effects, std::uint64_t number, bool refused) {
+void Client::try_elsewhere(Effects& effects, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   const bool waits = watch.fixed_via || watch.attempts >= endpoint_count(watch.among);
   ++watch.attempts;

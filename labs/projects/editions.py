@@ -65,14 +65,14 @@ def grade_submission(project: Project, submission: Path, arguments: list[str]) -
     """Runs the right edition's `check` with the submitted files in place of its own, and returns its status."""
     copy = ROOT
     if is_of_first_edition(project, submission):
-        print(f"This submission is of the project's first edition, so it is checked in that edition ({FIRST_EDITION}).", flush=True)
+        print(f"This submission is of the project's first edition ({FIRST_EDITION}), and is checked in it.", flush=True)
         copy = working_copy_of_first_edition(project, ROOT)
     check = [sys.executable, "-B", str(copy / "labs/projects/check")]
     files = subprocess.run([*check, "--files"], stdout=subprocess.PIPE, text=True, check=False).stdout.split()
     if missing := [file for file in files if not (submission / file).is_file()]:
         raise ProjectError(f"{submission} lacks {', '.join(missing)}; expected a copy of the student's working copy")
     if copy == ROOT and git(copy, "status", "--porcelain", "--", *files).stdout:
-        raise ProjectError("this working copy has your own changes. Commit them, or check submissions in a working copy of their own")
+        raise ProjectError("this working copy has your own changes. Commit them, or check submissions in another one")
     try:
         for file in files:
             shutil.copyfile(submission / file, copy / file)

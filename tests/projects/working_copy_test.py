@@ -141,8 +141,8 @@ class WorkingCopy(unittest.TestCase):
             for place, submission in ((copy, new), (earlier, old)):
                 files = run(place / "labs/projects/check", "--files").stdout.split()
                 # In place of the compiler, this shows which edition was asked, and with which file.
-                script = f'cd "$(dirname "$0")/../.."; echo FAILED: a.o; echo "a.cc:1: error: $PWD $(tail -n 1 {files[0]})"; exit 1'
-                (place / "labs/projects/build").write_text(f"#!/bin/sh\n{script}\n")
+                script = f'cd "$(dirname "$0")/../.."; echo FAILED: a.o; echo "a.cc:1: error: $PWD $(tail -n 1 {files[0]})"'
+                (place / "labs/projects/build").write_text(f"#!/bin/sh\n{script}; exit 1\n")
                 for file in files:
                     (submission / file).parent.mkdir(parents=True, exist_ok=True)
                     (submission / file).write_text((place / file).read_text() + f"// {submission.name} work\n")

@@ -91,6 +91,11 @@ bool visit_entry(Visit& visit, const Entry& entry) {
 
 // ---- Comparing and hashing
 
+template <class Value>
+bool are_equal_values(const Value* a, const Value* b) {
+  return a != nullptr && b != nullptr && *a == *b;
+}
+
 // Calls differs(range, before, after) for each range whose value is not the same in both trees, until it returns false.
 // Returns whether it came to the end.
 template <class Node, class Differs>
@@ -103,8 +108,8 @@ bool walk_differences(const NodePtr<Node>& a, const NodePtr<Node>& b, const Diff
     const bool is_in_b = !j.at_end() && (i.at_end() || j->range <= i->range);
     const auto* before = is_in_a ? &i->value : nullptr;
     const auto* after = is_in_b ? &j->value : nullptr;
-    const bool is_same = is_in_a && is_in_b && *before == *after;
-    if (!is_same && !differs(is_in_a ? i->range : j->range, before, after)) return false;
+    const Interval& range = is_in_a ? i->range : j->range;
+    if (!are_equal_values(before, after) && !differs(range, before, after)) return false;
     if (is_in_a) ++i;
     if (is_in_b) ++j;
   }

@@ -171,9 +171,10 @@ class MarkReader {
     Expression test = tokens_[statement] == "if" ? expression_of(statement) : Expression();
     if (tokens_[test.begin] == "!") ++test.begin;
     const std::size_t open = tokens_.find(test.begin, test.end, {"("});
-    if (test.empty() || tokens_[open - 1] != "has_bug")
+    if (test.empty() || tokens_[open - 1] != "has_bug") {
       return complain(statement,
                       "the /// comment above this line is attached to no `if (has_bug(...))`");
+    }
     const std::string values = calls_with_values("bug_value", comment);
     if (values.empty()) return;
     out_.probes.push_back({tokens_.begin_of(test.begin), "("});

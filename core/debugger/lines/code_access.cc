@@ -56,9 +56,10 @@ std::vector<std::string_view> lines_without_solution(const SourceFile& file,
   for (const code_outline::FunctionOutline& one : file.outline().functions) {
     if (exercise == nullptr || one.is_lambda || !replaces(*exercise, file, one.first_line))
       continue;
-    for (unsigned line = one.brace_line + 1; line < one.last_line; ++line)
+    for (unsigned line = one.brace_line + 1; line < one.last_line; ++line) {
       lines[line - 1] =
           line == one.brace_line + 1 ? "  // You write this function in the lab's exercise." : "";
+    }
   }
   return lines;
 }

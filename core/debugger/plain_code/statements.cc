@@ -54,7 +54,8 @@ Statements joined_statements(const std::vector<PlainLine>& lines, unsigned first
     if (line.first_line < first_line) continue;
     Statement part = without_comment(line);
     if (part.code.empty()) {
-      explanation += " " + part.comment;
+      // A comment with three slashes is for the debugger.
+      if (!part.comment.starts_with('/')) explanation += " " + part.comment;
       continue;
     }
     part.explanation = trimmed(explanation);
@@ -84,7 +85,7 @@ void set_depths(Statements& all) {
   }
 }
 
-// A function named ..._without_rule does nothing while all rules are on.
+// A function named unsafe_... does nothing while all rules are on.
 bool is_scaffolding(const Statement& one, const server::Behavior& behavior) {
   const std::string_view callee =
       std::string_view(one.code).substr(0, one.code.find_first_of("( "));
@@ -158,6 +159,7 @@ Statements with_short_ifs(const Statements& all) {
     Statement& head = out.emplace_back(all[at]);
     if (at + 2 >= all.size() || !is_plain_if(head, all[at + 2])) continue;
     const Statement& body = all[at + 1];
+    if (body.code.starts_with("if (")) continue;
     if (body.first_line == 0 || body.edit != head.edit || all[at + 2].edit != head.edit) continue;
     head.code.replace(head.code.size() - 1, 1, body.code);
     at += 2;

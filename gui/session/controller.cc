@@ -83,11 +83,13 @@ bool Controller::execute_typed(std::string_view typed) {
   if (done) {
     *shell_ = std::move(shell);
     for (const script::PastedLine& line : paste.lines) {
-      if (done && !is_command(line)) {
+      if (!is_command(line)) {
         session().note_comment(line.text);
         scenario_panels_->follow_run();
+      } else if (!execute(line.text)) {
+        done = false;
+        break;
       }
-      done = done && (!is_command(line) || execute(line.text));
     }
     for (const std::string& one : paste.notes) say(LineKind::Note, one);
   } else {

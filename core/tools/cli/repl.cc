@@ -465,8 +465,10 @@ void Repl::run_listen_command(const script::Listen& command) {
 int Repl::converse(const std::string& greeting) {
   // Only a prompt resets the flag, so a Ctrl-C between Enter and the start of a command still stops that command.
   std::optional<platform::Interrupt> interrupt;
-  if (reader_.is_interactive()) interrupt.emplace();
-  if (reader_.is_interactive()) out(greeting);
+  if (reader_.is_interactive()) {
+    interrupt.emplace();
+    out(greeting);
+  }
   while (!is_left_) {
     // The last command may have started or stopped the API server.
     if (api_server_ == nullptr) {

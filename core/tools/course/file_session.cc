@@ -423,9 +423,7 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
           [&](const script::FuzzWithoutRule& one) {
             return fuzz_without(one, interpreter_, outcome);
           },
-          [&](const script::Guidance& guidance) {
-            return leave_to_lab(guidance, interpreter_, outcome);
-          },
+          [&](const script::Guidance& one) { return leave_to_lab(one, interpreter_, outcome); },
           [&](const auto& callers) -> Result<void> {
             outcome.demand = callers;
             return {};

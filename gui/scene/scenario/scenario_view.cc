@@ -255,9 +255,10 @@ Picture draw_scenario(const ScenarioModel& model, const Scene& scene) {
   canvas.rule(bottom);
   footer.place(canvas, bottom, canvas.height());
   if (model.is_editable) canvas.picture().gestures["paste"] = "scenario paste";
-  if (has_loose_selection(model))
+  if (has_loose_selection(model)) {
     canvas.picture().gestures["delete"] =
         line_action("scenario delete", model.rows[*model.selected]);
+  }
   return canvas.finish({});
 }
 

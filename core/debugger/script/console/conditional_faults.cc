@@ -76,6 +76,7 @@ bool Conditions::empty() const {
 
 std::vector<std::string> Conditions::waiting_lines(const sim::Timeline& timeline) const {
   std::vector<std::string> out;
+  out.reserve(waiting_.size() + awaited_.size());
   for (const Condition& one : waiting_) out.push_back(one.line);
   for (AwaitedEvent& one : awaited_) {
     if (!one.place.leads_to(timeline, timeline.branch(), timeline.position())) continue;

@@ -59,6 +59,10 @@ bool pauses_again(const PlainCommand& fault, const sim::World& world) {
   return program != nullptr ? program->paused : watch != nullptr && !watch->is_read();
 }
 
+void erase_parts(const std::vector<sim::Action>& parts, std::vector<sim::Action>& from) {
+  for (const sim::Action& part : parts) std::erase(from, part);
+}
+
 }  // namespace
 
 bool has_old_endings(const sim::World& world) {
@@ -109,10 +113,11 @@ void FaultEndings::note(const PlainCommand& written, const sim::World& before, N
   const std::optional<PlainCommand> undoing = undoing_of(fault);
   auto parts = parts_of(fault, before);
   Nanos at = now + lasting.value_or(Nanos(0)).value();
+  const bool has_end = lasting && undoing;
   if (auto layers = layers_of(without_duration(fault), before);
       !layers.empty() && !has_old_endings(before)) {
     return note_layers(std::move(layers),
-                       lasting && undoing ? std::optional(Ending{at, *undoing}) : std::nullopt);
+                       has_end ? std::optional(Ending{at, *undoing}) : std::nullopt);
   }
   // A client that is paused for good stays so.
   if (pauses_again(fault, before) && std::ranges::count(all_, undoing, &Ending::command) == 0)
@@ -120,14 +125,14 @@ void FaultEndings::note(const PlainCommand& written, const sim::World& before, N
   // The same fault again takes over the pending end, and a repair by hand leaves nothing to end.
   std::erase_if(all_, [&](const Ending& ending) {
     if (ending.parts || ending.layers || has_old_endings(before)) return false;
-    const bool is_same_fault = undoing && ending.command == *undoing;
+    const bool is_same_fault = ending.command == undoing;
     if (is_same_fault) at = std::max(at, ending.at);
     return is_same_fault || ending.command == fault;
   });
-  if (lasting && undoing) return all_.push_back({at, *undoing, std::move(parts)});
+  if (has_end) return all_.push_back({at, *undoing, std::move(parts)});
+  if (!parts) return;
   for (Ending& ending : all_) {
-    for (std::size_t i = 0; parts && ending.parts && i < parts->size(); ++i)
-      std::erase(*ending.parts, (*parts)[i]);
+    if (ending.parts) erase_parts(*parts, *ending.parts);
   }
 }
 

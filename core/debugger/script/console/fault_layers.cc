@@ -64,9 +64,10 @@ std::vector<sim::Action> values_set_by(const PlainCommand& fault, const sim::Wor
 std::string command_setting(const sim::Action& value) {
   if (const auto* clock = get_if<sim::SetClock>(&value))
     return text("clock n{} {}", clock->member, clock->pace);
-  if (const auto* rule = get_if<sim::SetRule>(&value))
+  if (const auto* rule = get_if<sim::SetRule>(&value)) {
     return text("rule {} {} n{}", server::row_of(rule->rule).name, rule->on ? "on" : "off",
                 rule->member);
+  }
   return fault_command_of(value);
 }
 

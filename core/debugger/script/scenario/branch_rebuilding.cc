@@ -36,9 +36,10 @@ Result<void> copy_steps(const script::Interpreter::BranchOrigin& origin, sim::Ti
   const std::size_t length = source.branches()[origin.branch].length();
   for (std::size_t at = first; at < length; ++at) {
     if (at % kStepsBetweenLooks == 0 && !progress.lasts(at, length)) return fail(Errc::Budget);
-    auto command = commands.upper_bound(at);
-    if (command != commands.begin() && ((--command)->first == at || at == first))
-      out.begin_command(command->second);
+    if (const auto next = commands.upper_bound(at); next != commands.begin()) {
+      const auto& [begin, command] = *std::prev(next);
+      if (begin == at || at == first) out.begin_command(command);
+    }
     if (auto done = out.perform(action_of(source, origin.branch, at)); !done) return done;
   }
   return {};

@@ -75,7 +75,7 @@ UserLines with_asides(UserLines lines, const UserLines& source) {
 
 UserLines with_newer_lines(UserLines lines, const UserLines& source, std::uint64_t first_id) {
   const auto is_newer = [&](const UserLine& line) { return line.id >= first_id; };
-  const auto tail = std::find_if_not(source.rbegin(), source.rend(), is_newer).base();
+  const auto tail = std::ranges::find_if_not(source.rbegin(), source.rend(), is_newer).base();
   UserLines out = with_lines_in_place(std::move(lines), UserLines(source.begin(), tail), is_newer);
   out.insert(out.end(), tail, source.end());
   return out;

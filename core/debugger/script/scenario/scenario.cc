@@ -131,7 +131,7 @@ void EditableScenario::record_cluster(const script::Interpreter& run, const User
   if (adoptions_ == run.adoptions() - 1) {
     const UserLines& old = this->lines();
     const auto is_comment = [](const UserLine& one) { return one.kind == UserLine::Kind::Comment; };
-    lines.assign(std::find_if_not(old.rbegin(), old.rend(), is_comment).base(), old.end());
+    lines.assign(std::ranges::find_if_not(old.rbegin(), old.rend(), is_comment).base(), old.end());
   }
   lines.push_back(line);
   for (UserLine& one : lines) one = {.text = one.text, .kind = one.kind};

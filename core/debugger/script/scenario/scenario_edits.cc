@@ -54,7 +54,7 @@ UserLines with_cluster(UserLines lines, const std::string& cluster) {
 }
 
 const UserLine* last_mark_line(const UserLines& lines, const std::string& name) {
-  const auto found = std::find_if(lines.rbegin(), lines.rend(), [&](const UserLine& line) {
+  const auto found = std::ranges::find_if(lines.rbegin(), lines.rend(), [&](const UserLine& line) {
     return line.kind == UserLine::Kind::Mark && name_in(line) == name;
   });
   return found == lines.rend() ? nullptr : &*found;
@@ -64,7 +64,7 @@ const UserLine* last_mark_line(const UserLines& lines, const std::string& name) 
 void move_marks(const std::string& branch, const UserLines& old_lines, const UserLines& lines,
                 std::size_t common, script::MarkSet& marks,
                 std::vector<script::TimelineMark>& lost) {
-  for (script::TimelineMark mark : std::exchange(marks, {}).all()) {
+  for (const script::TimelineMark& mark : std::exchange(marks, {}).all()) {
     const UserLine* line = last_mark_line(lines, mark.name);
     if (mark.branch != branch ||
         (line == nullptr && last_mark_line(old_lines, mark.name) == nullptr)) {

@@ -117,6 +117,16 @@ Result<UserLines> without_failures(const script::Interpreter& run, const UserLin
   return out;
 }
 
+std::vector<std::string> later_lines_saved_for(const std::string& branch,
+                                               const std::vector<script::RecordedProbe>& saved) {
+  std::vector<std::string> out;
+  for (const script::RecordedProbe& probe : saved) {
+    if (probe.kind != SavedKind::LaterLine || probe.label != branch) continue;
+    if (const auto line = stored_line(probe.text)) out.push_back(line->text);
+  }
+  return out;
+}
+
 }  // namespace
 
 Result<std::vector<std::string>> EditableScenario::script_lines(const script::Interpreter& run,
@@ -191,10 +201,7 @@ bool EditableScenario::restore(script::Interpreter& run,
     give_ids(*lines);
     const std::size_t count = lines->size();
     branches_[no] = {.lines = *std::move(lines), .gapless = count};
-    for (const script::RecordedProbe& probe : saved) {
-      if (probe.kind != SavedKind::LaterLine || probe.label != name) continue;
-      if (const auto line = stored_line(probe.text)) branches_[no].offered.push_back(line->text);
-    }
+    branches_[no].offered = later_lines_saved_for(name, saved);
   }
   has_own_spelling_ = !players.empty();
   run.revive_faults(origins);

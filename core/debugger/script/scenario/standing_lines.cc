@@ -101,7 +101,7 @@ void add_mark_lines(const script::Interpreter& run, UserLines& lines) {
     const auto is_its_line = [&](const UserLine& line) {
       return line.kind == UserLine::Kind::Mark && name_in(line) == mark.name;
     };
-    const auto last = std::find_if(lines.rbegin(), lines.rend(), is_its_line);
+    const auto last = std::ranges::find_if(lines.rbegin(), lines.rend(), is_its_line);
     if (last != lines.rend() && last->end == mark.position) continue;
     std::erase_if(lines, is_its_line);
     insert_aside(standing_line("mark " + mark.name, UserLine::Kind::Mark, mark.position), lines);

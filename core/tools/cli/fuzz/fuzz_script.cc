@@ -80,20 +80,21 @@ Result<outcomes::FaultSearch> search_for(const FuzzCommand& command) {
   if (!kinds) return fail(kinds.error());
   auto goal = outcomes::parse_goal(command.goal.empty() ? "broken-guarantee" : command.goal);
   if (!goal) return fail(Errc::InvalidArgument, "--goal: " + goal.error().detail);
-  auto lines = course::script_in(command.script).and_then(scenario::lines_of_script);
-  if (!lines) return fail(lines.error());
-  for (const scenario::UserLine& line : *lines) {
-    if (line.kind == scenario::UserLine::Kind::Invariant)
+  auto written = course::script_in(command.script).and_then(scenario::lines_of_script);
+  if (!written) return fail(written.error());
+  for (const scenario::UserLine& line : *written) {
+    if (line.kind == scenario::UserLine::Kind::Invariant) {
       err(text("Note: the search does not check `{}`; state what to find with --goal\n",
                line.text));
+    }
   }
-  *lines = scenario::without_asides(*std::move(lines));
-  const auto config = scenario::config_of(lines->front().text, server::kServerModel);
+  scenario::UserLines lines = scenario::without_asides(*std::move(written));
+  const auto config = scenario::config_of(lines.front().text, server::kServerModel);
   if (!config) return fail(config.error());
   // They describe the run without a fault.
-  std::erase_if(*lines,
+  std::erase_if(lines,
                 [](const auto& line) { return line.kind == scenario::UserLine::Kind::Check; });
-  auto search = outcomes::FaultSearch::plan(*config, *std::move(lines), *std::move(goal),
+  auto search = outcomes::FaultSearch::plan(*config, std::move(lines), *std::move(goal),
                                             command.faults, *kinds, kUntilInterrupted);
   if (!search) return search;
   for (const scenario::UserLine& line : search->baseline().lines()) {

@@ -160,10 +160,11 @@ class PasteReader {
     if (!items) return fail(items.error());
     may_have_failed_ = false;
     for (const ListItem& item : *items) {
-      if (is_shells && inner_command(item.line))
+      if (is_shells && inner_command(item.line)) {
         return fail(
             Errc::Syntax,
             text("a substitution {}; write its value, or L1 for the first lease", kNeedsResult));
+      }
       if (auto known = check_condition(item.runs_if, entry); !known) return known;
       // The status is unknown, which does no harm in the `echo $?` of a report.
       Scanner words(item.line);
@@ -258,6 +259,7 @@ Result<std::vector<std::string>> translate_scenario_text(Arguments& arguments, S
   if (const auto checked = paste.check(); !checked)
     return fail_at(arguments.place(), checked.error().detail);
   std::vector<std::string> lines;
+  lines.reserve(paste.lines.size());
   for (PastedLine& line : paste.lines) lines.push_back(std::move(line.text));
   const std::string meant = joined(lines, "\n");
   if (meant != typed) arguments.set("TEXT", quoted(meant));

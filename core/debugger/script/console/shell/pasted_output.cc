@@ -31,6 +31,12 @@ bool is_fixed_message(std::string_view line) {
          });
 }
 
+// Whether `line` is known as the last line of one of the texts.
+bool ends_a_text(const auto& text_lines, std::string_view line) {
+  const auto found = text_lines.find(line);
+  return found != text_lines.end() && found->second;
+}
+
 }  // namespace
 
 bool is_known_output(std::string_view line) {
@@ -124,26 +130,23 @@ PastedOutput::Chance PastedOutput::chance_of(std::string_view line) const {
 }
 
 void PastedOutput::take(std::string_view line) {
-  const auto printed = printed_.find(line);
   if (!has_prompt_) {
-    is_inside_text_ = printed != printed_.end() && !printed->second;
+    is_inside_text_ = printed_.contains(line) && !ends_a_text(printed_, line);
     return;
   }
   const bool is_value = lines_due_ > 0 || awaits_bare_value_;
   if (line.empty() && !is_value) return;
   awaits_bare_value_ = false;
-  const auto stored = stored_.find(line);
   if (lines_due_ > 0) {
     --lines_due_;
   } else if (line == "PUT" || line == "DELETE") {
     // A watch in the background prints its events after any command.
     lines_due_ = line == "PUT" ? 2 : 1;
   } else if (const PrintedKeys* keys = is_value ? nullptr : range_with(line)) {
-    const bool is_key = stored == stored_.end() || is_the_key(line);
+    const bool is_key = !stored_.contains(line) || is_the_key(line);
     lines_due_ = is_key && keys->has_values && !is_fixed_message(line) ? 1 : 0;
   }
-  const bool is_last =
-      (stored != stored_.end() && stored->second) || (printed != printed_.end() && printed->second);
+  const bool is_last = ends_a_text(stored_, line) || ends_a_text(printed_, line);
   const bool is_message = !is_value && (is_fixed_message(line) || whole_number(line));
   is_inside_text_ = !is_last && (!is_message || is_inside_text_);
 }

@@ -24,6 +24,14 @@ std::vector<std::string> names_in_initial_cluster(const std::string& list) {
   return out;
 }
 
+std::vector<std::string> machine_flags_in(const Variables& flags) {
+  std::vector<std::string> out;
+  for (const std::string_view flag : kMachineFlags) {
+    if (flags.contains(flag)) out.emplace_back(flag);
+  }
+  return out;
+}
+
 }  // namespace
 
 bool is_restore_flag(std::string_view name) {
@@ -35,10 +43,7 @@ Result<std::string> restore_arguments(const Variables& flags, std::vector<std::s
   const auto value = [&](std::string_view flag) {
     return flags.contains(flag) ? flags.find(flag)->second : std::string();
   };
-  std::vector<std::string> ignored;
-  for (const std::string_view flag : kMachineFlags) {
-    if (flags.contains(flag)) ignored.emplace_back(flag);
-  }
+  std::vector<std::string> ignored = machine_flags_in(flags);
   const std::string name = value("--name");
   const std::string list = value("--initial-cluster");
   const std::vector<std::string> names = names_in_initial_cluster(list);

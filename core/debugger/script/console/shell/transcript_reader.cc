@@ -67,6 +67,14 @@ TranscriptEntry doubted(TranscriptEntry entry, std::string_view doubt) {
   return entry;
 }
 
+// A web page may have a no-break space after the prompt.
+void normalize_prompt_space(std::string& line) {
+  if (const std::size_t at = line.find("\u00a0"); at != std::string::npos && at > 0) {
+    std::string plain = std::string(line).replace(at, 2, " ");
+    if (prompt_length(plain) == at + 1) line = std::move(plain);
+  }
+}
+
 }  // namespace
 
 bool TranscriptEntry::is_unfinished() const {
@@ -116,11 +124,7 @@ std::size_t TranscriptReader::length_of_prompt(std::string_view line) const {
 
 TranscriptEntry TranscriptReader::take(SourceLine line) {
   if (line.text.ends_with('\r')) line.text.pop_back();
-  // A web page may have a no-break space after the prompt.
-  if (const std::size_t at = line.text.find("\u00a0"); at != std::string::npos && at > 0) {
-    std::string plain = std::string(line.text).replace(at, 2, " ");
-    if (prompt_length(plain) == at + 1) line.text = std::move(plain);
-  }
+  normalize_prompt_space(line.text);
   const std::size_t prompt = length_of_prompt(line.text);
   const std::string typed = line.text;
   TranscriptEntry entry =

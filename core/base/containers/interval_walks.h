@@ -96,6 +96,12 @@ bool are_equal_values(const Value* a, const Value* b) {
   return a != nullptr && b != nullptr && *a == *b;
 }
 
+// Whether the lowest range that either walk has left is in this one.
+template <class Node>
+bool has_next_range(const InOrder<Node>& walk, const InOrder<Node>& other) {
+  return !walk.at_end() && (other.at_end() || walk->range <= other->range);
+}
+
 // Calls differs(range, before, after) for each range whose value is not the same in both trees, until it returns false.
 // Returns whether it came to the end.
 template <class Node, class Differs>
@@ -104,8 +110,8 @@ bool walk_differences(const NodePtr<Node>& a, const NodePtr<Node>& b, const Diff
   InOrder<Node> j(b.get());
   while (!i.at_end() || !j.at_end()) {
     if (skip_shared_subtree(i, j)) continue;
-    const bool is_in_a = !i.at_end() && (j.at_end() || i->range <= j->range);
-    const bool is_in_b = !j.at_end() && (i.at_end() || j->range <= i->range);
+    const bool is_in_a = has_next_range(i, j);
+    const bool is_in_b = has_next_range(j, i);
     const auto* before = is_in_a ? &i->value : nullptr;
     const auto* after = is_in_b ? &j->value : nullptr;
     const Interval& range = is_in_a ? i->range : j->range;

@@ -135,9 +135,10 @@ std::size_t add_copies(ListedFile file, const std::string& root, bool is_strict,
       file.is_probed ? outlines::outline_of(file.path, file.text) : outlines::Outline();
   outlines::MarkedConditions marks = outlines::marked_conditions_in(file.text);
   for (const auto& [exercise, functions] : file.exercises) {
-    for (const std::string& name : outlines::missing_functions({file.text, file.text, functions}))
+    for (const std::string& name : outlines::missing_functions({file.text, file.text, functions})) {
       marks.problems.push_back(
           {1, "core/cmake/exercises.cmake expects this file to define " + name});
+    }
   }
   std::string notices = outlines::probe_notices(file.path, outline);
   for (const outlines::MarkProblem& problem : marks.problems) {
@@ -167,14 +168,10 @@ std::string exercise_table(const std::vector<ListedFile>& files) {
   std::string rows;
   for (const ListedFile& file : files) {
     for (const auto& [exercise, functions] : file.exercises) {
-      for (const std::string& name : functions)
-        rows.append("{\"")
-            .append(file.path)
-            .append("\", \"")
-            .append(name)
-            .append("\", \"")
-            .append(exercise)
-            .append(".cc\"},\n");
+      for (const std::string& name : functions) {
+        rows.append("{\"").append(file.path).append("\", \"").append(name);
+        rows.append("\", \"").append(exercise).append(".cc\"},\n");
+      }
     }
   }
   return "std::span<const orrery::debugger::ExerciseFunction> "

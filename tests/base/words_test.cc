@@ -181,7 +181,8 @@ TEST(RuleScope, AConditionCountsAsMetOnlyWhileItsRuleIsOff) {
 }
 
 TEST(ConditionTrace, ARecordReadsAsItsOutcomeSentenceAndOperands) {
-  const GuardRecord record{"the log is up to date", false, {{"m.term", 2}, {"term", 3}}, "core/a.cc", "f", 7};
+  const GuardRecord record{
+      "the log is up to date", false, {{"m.term", 2}, {"term", 3}}, "core/a.cc", "f", 7};
   EXPECT_EQ(to_text(record), "no: the log is up to date (m.term 2, term 3)  [core/a.cc:7]");
 }
 

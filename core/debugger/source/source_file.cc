@@ -142,7 +142,8 @@ std::optional<SourceSite> SourceFile::site_at(unsigned line) const {
 }
 
 const code_outline::MarkedCondition& SourceFile::condition_at(const SourceSite& site) const {
-  const auto found = std::ranges::find(conditions_, site.first_line, &code_outline::MarkedCondition::first_line);
+  const auto found =
+      std::ranges::find(conditions_, site.first_line, &code_outline::MarkedCondition::first_line);
   check(found != conditions_.end(), "the site is a traced condition of this file");
   return *found;
 }

@@ -73,7 +73,8 @@ TEST(FuzzCampaign, TheCoverageReportListsConditionOutcomesThatWereNeverReached) 
   const ProcessResult result = orrery(text("{} --workers 1", kSmallCoverage));
 
   EXPECT_EQ(result.status, 0) << result.err;
-  EXPECT_THAT(result.out, ContainsRegex("users_and_roles.cc:[0-9]+: never ran: there is a user root\n"));
+  EXPECT_THAT(result.out,
+              ContainsRegex("users_and_roles.cc:[0-9]+: never ran: there is a user root\n"));
   EXPECT_THAT(result.out, HasSubstr(": never false: the network link is not cut\n"));
   EXPECT_THAT(result.out, HasSubstr(": never true: a watcher is a victim\n"));
   // The sentence of a safety rule is its third argument.

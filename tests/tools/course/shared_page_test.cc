@@ -44,7 +44,7 @@ TEST(SharedPage, NamesTheViolatedInvariantAndItsFaultyLine) {
   EXPECT_NE(page.find("<b>Faulty line</b>"), std::string::npos);
   const std::size_t links = page.rfind("<ol>", page.find("<b>Faulty line</b>"));
   EXPECT_GT(page.find('`', links), page.find("</ol>", links));
-  EXPECT_NE(page.find("store_compact.cc"), std::string::npos);
+  EXPECT_NE(page.find("key_index.cc"), std::string::npos);
 }
 
 // No invariant covers an external program's results, so the user who saved the run supplies the description.

@@ -115,7 +115,8 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
   const auto given = platform::read_file(options.given);
   const std::string code = source_text(source);
   const bool is_strict = options.edition == 0 || options.edition >= task.strict_edition;
-  if (given && is_untouched(code, source_text(*given))) return Executable(task, "", is_strict);
+  if (is_earlier_starter(code) || (given && is_untouched(code, source_text(*given))))
+    return Executable(task, "", is_strict);
   const std::string path = folder + "/judge";
   const auto done =
       compile({.file = file,

@@ -1,7 +1,11 @@
 #include "course/function_grader/unmodified_starter.h"
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <string>
+
+#include "base/hashes/crc32c.h"
 
 namespace orrery::course::function_grader {
 
@@ -44,6 +48,17 @@ std::string bare(std::string_view source) {
 
 bool is_untouched(std::string_view source, std::string_view handed_out) {
   return bare(source) == bare(handed_out);
+}
+
+bool is_earlier_starter(std::string_view source) {
+  static constexpr auto kChecksums = std::to_array<std::uint32_t>({
+      0xf2067d59,  // vote.cc
+      0xd82b6d29,  // catch_up.cc
+      0x421403dc,  // survivors.cc
+      0xe3d97af1,  // restore_index.cc
+      0xd4107958,  // save_index.cc
+  });
+  return std::ranges::find(kChecksums, crc32c(0, bare(source))) != kChecksums.end();
 }
 
 }  // namespace orrery::course::function_grader

@@ -466,5 +466,16 @@ TEST(UnmodifiedStarter, IgnoresCommentsAndWhitespaceButNotCode) {
       function_grader::is_untouched("const char* a = \"// x\";", "const char* a = \"// y\";"));
 }
 
+TEST(UnmodifiedStarter, OfAnEarlierReleaseIsStillRecognized) {
+  const auto with_test = [](const std::string& test) {
+    return "#include \"server/lanes/apply/save_index.h\"\n// Fix it.\nnamespace orrery::server {\n"
+           "bool must_save_index(const EndingEntry& entry, const switches::BugSet& /*bugs*/) {\n"
+           "  return " +
+           test + ";\n}\n}\n";
+  };
+  EXPECT_TRUE(function_grader::is_earlier_starter(with_test("entry.changed_keys > 0")));
+  EXPECT_FALSE(function_grader::is_earlier_starter(with_test("true")));
+}
+
 }  // namespace
 }  // namespace orrery::course

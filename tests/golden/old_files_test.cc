@@ -109,16 +109,16 @@ TEST_F(OldRuns, OfOrrery043ReplayAndKeepTheirServerModelWhenSavedAgain) {
 
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
-  ASSERT_NE(saved.find("\nset model 9\n"), std::string::npos) << saved;
+  ASSERT_NE(saved.find("\nset model 10\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
   ASSERT_TRUE(same) << same.error().detail;
   EXPECT_FALSE(same->world().config().settings.legacy);
 
-  const auto newer = replay_text(with_replaced(saved, "model 9", "model 10"));
+  const auto newer = replay_text(with_replaced(saved, "model 10", "model 11"));
   ASSERT_FALSE(newer);
   EXPECT_NE(newer.error().detail.find("version \"10\" of the simulated server"), std::string::npos)
       << newer.error().detail;
-  EXPECT_FALSE(replay_text(with_replaced(saved, "model 9\n", "model 9\nset stock-details 1\n")));
+  EXPECT_FALSE(replay_text(with_replaced(saved, "model 10\n", "model 10\nset stock-details 1\n")));
 }
 
 TEST(NewRuns, SayIfAChangedCoreMadeThemAndSoDoesAReplayThatDiverges) {

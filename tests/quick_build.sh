@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Chooses the settings that shorten a person's wait: merged units, and edited files that are compiled alone. They depend on
-# the machine and on the checkout's past, so no preset has them (docs/build.md). Sourced by labs/start, tests/run and the projects.
+# the machine and on the checkout's past, so no preset has them (docs/contributing/build.md). Sourced by labs/start, tests/run and the projects.
 : "${root:?}" "${jobs:?}"
 
 # Merged units leave few, long jobs, each of which can need 3 GB.

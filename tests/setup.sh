@@ -150,7 +150,7 @@ install_packages() {
 ensure_packages() {
   if has_packages "$@"; then return; fi
   has_apt || die $'this needs Debian\'s packages, and this system has no apt. Use the devcontainer, or a release\'s bundle, which
-includes the web app (docs/install.md). The packages are:\n'"  $*"
+includes the web app (docs/start/install.md). The packages are:\n'"  $*"
   install_packages "$@" || exit 2
 }
 

@@ -32,7 +32,7 @@ row clang nightly - "the tests, Qt's too, in a clang build with the same sanitiz
 row alone nightly - "each changed source file compiles alone, without merged units or precompiled headers" lint --alone --hours 25
 row projects full - "each stage of labs/projects fails while it is empty, passes with its solution, and notices planted mistakes" \
   "$root/tests/projects/solve.py"
-row tutorial full - "docs/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"
+row tutorial full - "docs/contributing/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"
 row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluster" "$root/tests/tools/cli/fuzz_recipes.py" "$orrery" slurm
 row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \
   sample --runs "$root/tests/debugger/explain/truth/check.py" "$orrery"
@@ -55,7 +55,7 @@ row tokens full Go "a real clientv3 program that keeps its token sees what a scr
 row remedies full Go "real etcd 3.4, 3.5 and 3.6 start with every flag that Why? prints as a remedy for them" test_remedy_flags
 row exported full Go "exported Go tests fail on the affected etcd release and pass on the fixed one" "$stock/exported_go_tests.py" "$orrery"
 row robustness full Go "reports that etcd's robustness tests produce open with the same verdict" "$stock/robustness_reports.py" "$orrery"
-row go full Go "the Go example of docs/testing.md" env ORRERY="$orrery" go -C "$root/docs/examples/testing/go" test -count=1 .
+row go full Go "the Go example of docs/guides/testing.md" env ORRERY="$orrery" go -C "$root/docs/examples/testing/go" test -count=1 .
 row consumer full - "a project outside the checkout uses the installed library, and builds it through FetchContent" test_consumers
 row page nightly - "every script gives the same digests in the web app's core" "$root/tests/page/run" --full
 row lint ci - "clang-tidy on the changed C++; ruff, mypy, ESLint, tsc and ShellCheck on new scripts" lint

@@ -47,7 +47,7 @@ def texts() -> dict[str, str]:
     kinds = ["labs/*/*.crank", "labs/museum/reports/*.crank", "labs/*/*.md", "labs/*/hand-out/*.*"]
     kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
     kinds += ["labs/*/hand-out/python/*", "labs/*/hand-out/javascript/*"]
-    kinds += ["docs/own-raft.md"]  # shown beside the editor
+    kinds += ["docs/reference/node-protocol.md"]  # shown beside the editor
     kinds += ["docs/figures/bugs/*.figure", "docs/bugs/*.md"]  # the bugs' stories
     found = sorted(path for kind in kinds for path in ROOT.glob(kind) if path.is_file())
     found = [path for path in found if not (path.parent.name == "museum" and path.stem.endswith("-fixed"))]

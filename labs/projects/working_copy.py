@@ -68,7 +68,7 @@ def checkout_files() -> list[str]:
     for arguments in (["--cached"], ["--others", "--exclude-standard", "*.cc", "*.h"]):
         listed = subprocess.run(["git", "ls-files", "-z", *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
         if listed.returncode != 0:
-            raise ProjectError("the projects need a git checkout of Orrery; docs/install.md shows how to clone it")
+            raise ProjectError("the projects need a git checkout of Orrery; see docs/start/install.md")
         names += listed.stdout.split("\0")
     return [name for name in names if (ROOT / name).is_file()]
 

@@ -2,7 +2,7 @@
 """Measures how the console's memory and CPU time grow with a run's puts and watchers.
 
 usage:  python3 tests/bench/growth.py build/bin/orrery [puts | watchers] [--scale 0.1]
-Prints one line per measurement, and exits with 1 if a limit of docs/benchmarks.md is exceeded.
+Prints one line per measurement, and exits with 1 if a limit of docs/reference/benchmarks.md is exceeded.
 """
 
 from __future__ import annotations

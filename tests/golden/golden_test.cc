@@ -93,9 +93,10 @@ TEST(Museum, EveryBugScriptHasACounterpartWithTheBugFixed) {
 TEST(Museum, ItsPageMatchesTheBugTableAndScripts) {
   const auto page = bug_catalog::museum_page(kFolder + "/museum");
   ASSERT_TRUE(page) << page.error().detail;
-  EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""),
+  EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/reference/museum.md")
+                .value_or(""),
             *page)
-      << "orrery bugs --page labs/museum > docs/museum.md";
+      << "orrery bugs --page labs/museum > docs/reference/museum.md";
 }
 
 }  // namespace

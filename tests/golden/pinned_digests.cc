@@ -49,7 +49,8 @@ TEST(PinnedDigests, AreThoseOfEarlierReleases) {
             "longer open.\n"
             "- To keep them opening, hash a new field only when it is set, and put new behavior "
             "behind a setting.\n"
-            "See docs/change-orrery.md, \"Saved runs and pinned digests\". `build/bin/orrery "
+            "See docs/contributing/change-orrery.md, \"Saved runs and pinned digests\". "
+            "`build/bin/orrery "
             "replay FILE` names the\n"
             "first step that differs.";
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows docs/change-orrery.md word for word, without a display, in a fresh clone of HEAD: follow_tutorial.py [FOLDER]
+"""Follows docs/contributing/change-orrery.md without a display, in a fresh clone of HEAD: follow_tutorial.py [FOLDER]
 
 A FOLDER keeps the clone. It must not exist yet.
 """

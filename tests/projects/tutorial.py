@@ -1,9 +1,9 @@
-"""Reads the steps of docs/change-orrery.md: edits (`diff`), commands (`sh`) and lines of their output (`text`)."""
+"""Reads the steps of docs/contributing/change-orrery.md: edits (`diff`), commands (`sh`) and their output (`text`)."""
 
 import re
 from pathlib import Path
 
-PAGE = Path(__file__).resolve().parents[2] / "docs/change-orrery.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs/contributing/change-orrery.md"
 
 
 def blocks():

@@ -1,4 +1,5 @@
-// Checks the opening comment of each header, and the comment tags from which docs/differences.md is generated.
+// Checks the opening comment of each header, and the comment tags from which docs/reference/differences.md is
+// generated.
 #include <algorithm>
 #include <array>
 #include <cstdlib>
@@ -195,7 +196,7 @@ std::string differences_page() {
       if (at == std::string::npos) continue;
       const std::string text = tagged_text(comments, i, at + tag.size());
       items.at(section_of(file.path, text)) +=
-          "- " + as_sentence(text) + " ([source](../" + file.path + "))\n";
+          "- " + as_sentence(text) + " ([source](../../" + file.path + "))\n";
     }
   }
   std::string out =
@@ -214,8 +215,8 @@ std::string differences_page() {
 }
 
 TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {
-  const std::string path = root() + "/docs/differences.md";
-  const File* page = find_file("docs/differences.md");
+  const std::string path = root() + "/docs/reference/differences.md";
+  const File* page = find_file("docs/reference/differences.md");
   std::string found;
   if (page != nullptr) {
     for (const std::string& line : page->lines) found += line + "\n";

@@ -61,7 +61,7 @@ TEST(Documents, FileAndSymbolPointersAreValid) {
   });
 }
 
-// Each layer has a page in docs/map, except for two small ones that share the page of their main user.
+// Each layer has a page in docs/contributing/map, except for two small ones that share the page of their main user.
 std::string map_page_of(const std::string& folder) {
   std::string top = folder.starts_with("core/") ? folder.substr(5) : folder;
   if (top.starts_with("tools/") || top.starts_with("debugger/explain") ||
@@ -72,7 +72,7 @@ std::string map_page_of(const std::string& folder) {
   if (top == "base") top = "cluster";
   if (top == "api") top = "script";
   if (top == "platform") top = "net";
-  return "docs/map/" + top + ".md";
+  return "docs/contributing/map/" + top + ".md";
 }
 
 TEST(Documents, EverySourceFolderIsListedInTheCodeMapDocs) {

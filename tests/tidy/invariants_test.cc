@@ -1,5 +1,5 @@
-// Checks that docs/invariants.md matches the catalog, that some test violates each invariant, and that no check reports
-// a name that the catalog lacks.
+// Checks that docs/reference/invariants.md matches the catalog, that some test violates each invariant, and that no
+// check reports a name that the catalog lacks.
 #include <array>
 #include <cstdlib>
 #include <fstream>
@@ -57,10 +57,10 @@ std::string invariants_page() {
 TEST(Invariants, PageInTheDocsMatchesTheCatalog) {
   const std::string expected = invariants_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(root() + "/docs/invariants.md") << expected;
+    std::ofstream(root() + "/docs/reference/invariants.md") << expected;
     return;
   }
-  const File* page = find_file("docs/invariants.md");
+  const File* page = find_file("docs/reference/invariants.md");
   EXPECT_EQ(page == nullptr ? "" : joined(*page), expected) << "rewrite with ORRERY_REWRITE=1";
 }
 

@@ -93,8 +93,9 @@ WhyQuestion question_of(sim::Timeline timeline, FoundViolation violation) {
 Result<WhyQuestion> ask_about_violation(const sim::Timeline& timeline, const std::string& name,
                                         const ProgressCallback& progress_callback) {
   if (!name.empty() && find_invariant(name) == nullptr) {
-    return fail(Errc::NotFound,
-                text("no invariant is named {}; docs/invariants.md lists them", excerpt(name)));
+    return fail(
+        Errc::NotFound,
+        text("no invariant is named {}; docs/reference/invariants.md lists them", excerpt(name)));
   }
   auto found =
       named(violations_until(timeline, branch_length(timeline), true, progress_callback), name);

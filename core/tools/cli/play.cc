@@ -66,10 +66,10 @@ void print_violations(const std::vector<course::ViolatedInvariant>& broken,
     err(one.ended_by == 0
             ? text("  To see it: orrery console {}, then type `why {}` to explain it, "
                    "or `jump {}` to go to that step. "
-                   "docs/invariants.md explains {}.\n",
+                   "docs/reference/invariants.md explains {}.\n",
                    shell_word(file), topic, one.step, one.what.invariant)
             : text("  To see more, write `show violations` above line {} of {}. "
-                   "docs/invariants.md explains {}.\n",
+                   "docs/reference/invariants.md explains {}.\n",
                    one.ended_by, file, one.what.invariant));
   }
 }

@@ -1,5 +1,5 @@
 // The cluster beside a text: who shows this page in a frame says which run it opens, and at which moment.
-//   used by: page.js    from: pages that embed a cluster (docs/web-app.md), and pages of feedback (core/school/lab/marks/feedback.cc)
+//   used by: page.js    from: pages that embed a cluster (docs/guides/web-app.md), and pages of feedback (core/school/lab/marks/feedback.cc)
 'use strict';
 
 class Beside {

@@ -18,7 +18,7 @@ class TaskText {
    */
   async load(folder, hasProtocol) {
     const task = this.link('Task', await this.sections(`${folder}/lab.md`, /^## Programming task/));
-    const protocol = hasProtocol ? [this.link('Node protocol', await this.sections('docs/own-raft.md', /^## (Events|Effects|Requirements|Errors)\n/))] : [];
+    const protocol = hasProtocol ? [this.link('Node protocol', await this.sections('docs/reference/node-protocol.md', /^## (Events|Effects|Requirements|Errors)\n/))] : [];
     this.links.replaceChildren(task, ...protocol);
     this.links.hidden = !hasProtocol;
     task.click();

@@ -19,8 +19,8 @@ from slides import deck
 from source_pages import line_anchor, shipped_runs, source_body, source_contents, source_places
 
 HERE = Path(__file__).resolve().parent
-# What has no reader outside: the teacher's pages, and those for who changes the program.
-LEFT_OUT = ("docs/teaching/", "docs/contributing.md", "docs/figures/")
+# What has no reader outside: the teacher's pages, and the sources of the figures.
+LEFT_OUT = ("docs/teaching/", "docs/figures/")
 # A live figure shows the listings that follow it directly (gui/session/figure/book.h: kStepListing).
 LISTINGS = re.compile(r"(?<=\.svg\)\n\n)(<!-- listing .*?\n```\n\n)+", re.DOTALL)
 SOURCE_FILES = source_places()
@@ -52,7 +52,7 @@ def images() -> dict[str, str]:
 # The navigation bar.
 PLACES = {
     "Book": "book/index.html",
-    "Bugs": "museum.html",
+    "Bugs": "reference/museum.html",
     "Labs": "labs/index.html",
     "Source": "source/index.html",
     "Manual": "manual.html",

@@ -12,7 +12,12 @@ import re
 from figures import ROOT
 from runs import debugger_button
 
-POINTING_PAGES = ("docs/book/*.md", "docs/bugs/*.md", "docs/safety-rules.md", "docs/simulation.md")
+POINTING_PAGES = (
+    "docs/book/*.md",
+    "docs/bugs/*.md",
+    "docs/reference/safety-rules.md",
+    "docs/explanation/simulation.md",
+)
 # With all that has probes (core/cmake/probes.cmake), so that each definition has a page.
 ALWAYS = (
     "core/cluster/**/*", "core/base/containers/*", "core/sim/*.cc", "core/sim/client/*.cc", "core/sim/external_node/node.cc"
@@ -61,7 +66,7 @@ def source_body(path: str) -> str:
 
 def source_contents(places: dict[str, str]) -> str:
     """The list of the member's files, by folder."""
-    link = '<a href="../map/cluster.html#reading-order">The code map</a>'
+    link = '<a href="../contributing/map/cluster.html#reading-order">The code map</a>'
     out = [f"<h1>Source</h1>\n<p>One etcd member. {link} says where to start.</p>\n"]
     paths = sorted((path for path in places if path.startswith("core/cluster/")), key=posixpath.split)
     for folder, files in itertools.groupby(paths, posixpath.dirname):

@@ -160,8 +160,8 @@ std::string worked_example() {
 }
 
 TEST(Format, TheBboltDocsPageShowsTheActualBytesOfItsWorkedExample) {
-  std::ifstream page(ORRERY_SOURCE_DIR "/docs/formats/bbolt.md");
-  ASSERT_TRUE(page) << "docs/formats/bbolt.md";
+  std::ifstream page(ORRERY_SOURCE_DIR "/docs/reference/formats/bbolt.md");
+  ASSERT_TRUE(page) << "docs/reference/formats/bbolt.md";
   std::stringstream content;
   content << page.rdbuf();
 

@@ -108,7 +108,7 @@ std::string cards_of(const char* name) {
   return out;
 }
 
-// The affected releases come from the etcd issues that docs/museum.md cites.
+// The affected releases come from the etcd issues that docs/reference/museum.md cites.
 TEST(Presets, TheListedEtcdReleasesEnableTheirHistoricalBugs) {
   EXPECT_EQ(cards_of("v3.4.3"),
             "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B26 B28 B31 B33 B34 "

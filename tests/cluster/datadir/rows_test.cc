@@ -1,5 +1,5 @@
-// Checks that docs/formats/rows.md shows the records of every bucket correctly. After a format change, regenerate the
-// page with ORRERY_REWRITE=1 and review the difference.
+// Checks that docs/reference/formats/rows.md shows the records of every bucket correctly. After a format change,
+// regenerate the page with ORRERY_REWRITE=1 and review the difference.
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -54,7 +54,7 @@ std::vector<RowCase> rows_of_every_bucket() {
 
 // Puts `block` into the page's worked example, or compares it with what stands there.
 void expect_in_page(const std::string& block) {
-  const std::string path = text("{}/docs/formats/rows.md", ORRERY_SOURCE_DIR);
+  const std::string path = text("{}/docs/reference/formats/rows.md", ORRERY_SOURCE_DIR);
   std::ostringstream read;
   read << std::ifstream(path).rdbuf();
   std::string page_text = read.str();

@@ -1,4 +1,5 @@
-// Tests release names and the behavior of each patch release, and generates that section of docs/differences.md.
+// Tests release names and the behavior of each patch release, and generates that section of
+// docs/reference/differences.md.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -304,7 +305,7 @@ std::string section() {
 }
 
 TEST(RulesPage, MatchesTheTables) {
-  const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/differences.md";
+  const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/reference/differences.md";
   std::stringstream page;
   page << std::ifstream(path).rdbuf();
   const std::string found = page.str();

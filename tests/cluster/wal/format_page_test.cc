@@ -1,5 +1,5 @@
-// Checks that the hex dumps in docs/formats match what the code writes. After a format change, regenerate them with
-// ORRERY_REWRITE=1 and review the difference.
+// Checks that the hex dumps in docs/reference/formats match what the code writes. After a format change, regenerate
+// them with ORRERY_REWRITE=1 and review the difference.
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -43,7 +43,7 @@ std::string record_lines(const Segment& segment) {
 
 // Puts `block` between the fences after the line `marker`, or compares it with what stands there.
 void expect_in_page(const std::string& page, const std::string& marker, const std::string& block) {
-  const std::string path = text("{}/docs/formats/{}", ORRERY_SOURCE_DIR, page);
+  const std::string path = text("{}/docs/reference/formats/{}", ORRERY_SOURCE_DIR, page);
   std::ostringstream read;
   read << std::ifstream(path).rdbuf();
   std::string page_text = read.str();

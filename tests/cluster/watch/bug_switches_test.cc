@@ -1,5 +1,5 @@
 // Tests each historical watch bug with the schedule that triggers it, with the bug on and off.
-// from: etcd issues 15271, 20221, 17529, 15220 and 20693 (B10 to B14 of docs/museum.md)
+// from: etcd issues 15271, 20221, 17529, 15220 and 20693 (B10 to B14 of docs/reference/museum.md)
 #include <set>
 
 #include <gtest/gtest.h>

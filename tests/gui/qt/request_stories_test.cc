@@ -1,5 +1,5 @@
-// Tests that each experiment of docs/requests.md takes at most ten actions in the real window, by mouse alone. Each
-// starts with a new cluster, and counts the click that opens the Requests layout.
+// Tests that each experiment of docs/guides/requests.md takes at most ten actions in the real window, by mouse alone.
+// Each starts with a new cluster, and counts the click that opens the Requests layout.
 #include <gmock/gmock.h>
 
 #include "tests/gui/qt/workspace_fixture.h"

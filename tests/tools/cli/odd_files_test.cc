@@ -113,7 +113,8 @@ TEST_F(OddFiles, AnOversizedOrEndlessFileIsRefusedWithTheSizeLimit) {
   const ProcessResult script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
   EXPECT_EQ(script.status, 2);
   EXPECT_THAT(script.err, EndsWith(": the script is larger than the limit of 10 MB\n"));
-  const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/diagnose.md");
+  const auto page =
+      platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/guides/diagnose.md");
   EXPECT_THAT(page.value_or(""),
               HasSubstr(text("histories | {} MB |", platform::kMaxReadBytes / 1'000'000)));
   EXPECT_THAT(orrery("check-history /dev/zero").err,

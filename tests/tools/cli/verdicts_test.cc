@@ -54,7 +54,8 @@ void set_word(std::string& bytes, std::size_t at, std::uint64_t value) {
   for (std::size_t i = 0; i < 8; ++i) bytes[at + i] = static_cast<char>(value >> (8 * i));
 }
 
-// Appends a freelist that names every page, and repairs both checksums. The offsets are in docs/formats/bbolt.md.
+// Appends a freelist that names every page, and repairs both checksums. The offsets are in
+// docs/reference/formats/bbolt.md.
 std::string with_every_page_free(std::string db) {
   constexpr std::size_t kPage = 4096;
   const std::size_t meta = word_at(db, 64) > word_at(db, kPage + 64) ? 16 : kPage + 16;

@@ -34,7 +34,7 @@ protect liveness, not safety. For real etcd bugs, see the [museum](museum.md).
 
 // Line numbers are left out, so that editing a source file does not outdate the page.
 std::string table_row(const server::SafetyRuleRow& row) {
-  return text("| [`{}`](../{}/{}.crank) | [{}](../{}) | {} | `{}` | {} |\n", row.name,
+  return text("| [`{}`](../../{}/{}.crank) | [{}](../../{}) | {} | `{}` | {} |\n", row.name,
               kCounterexampleFolder, row.name, row.title, source_lines_of(row.rule).front().file,
               row.consequence, row.invariant, row.reference);
 }

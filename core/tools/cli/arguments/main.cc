@@ -223,10 +223,10 @@ void add_bugs(ProgramCommands& all) {
       "NAME", options.name,
       "A bug's name or etcd issue number, to show only that bug; an etcd release, to show the bugs "
       "that affect it; or a symptom or log text in quotes, to search the bugs and questions");
-  command->add_option(
-      "--page", options.page,
-      "Print the documentation page that lists the bugs (docs/museum.md). The value is the "
-      "directory of the scripts that reproduce the bugs (labs/museum)");
+  command->add_option("--page", options.page,
+                      "Print the documentation page that lists the bugs "
+                      "(docs/reference/museum.md). The value is the "
+                      "directory of the scripts that reproduce the bugs (labs/museum)");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->footer("example: orrery bugs 19179");
 }
@@ -318,7 +318,7 @@ void add_go_raft_options(CLI::App* command, FuzzCommand& options) {
   CLI::Option* folder = command->add_option(
       "--go-raft", options.go_raft,
       "Fuzz the Raft in this folder of MIT 6.5840 labs. Orrery builds it with your Go, shrinks and "
-      "saves the first failure, and prints the command that opens it (see docs/go-raft.md)");
+      "saves the first failure, and prints the command that opens it (see docs/guides/go-raft.md)");
   command
       ->add_option("--part", options.part,
                    "With --go-raft, the last part of the lab that you have written: 3A, 3B, 3C or "
@@ -354,7 +354,7 @@ void add_campaign_options(CLI::App* command, FuzzCommand& options) {
       "--client", options.client,
       "Run your own client program repeatedly, with different faults, to find a history that is "
       "not linearizable. The program must connect to $ETCDCTL_ENDPOINTS and print a line when each "
-      "of its operations starts and ends (see docs/clients.md)");
+      "of its operations starts and ends (see docs/guides/clients.md)");
   command->add_option("--merge", options.merge,
                       "Merge the --json output of earlier fuzzing runs into one report, with "
                       "duplicate violations grouped");
@@ -386,7 +386,7 @@ void add_fuzz(ProgramCommands& all) {
       "An additional condition to check after every step, such as \"rev(n1) < 10\"");
   command->add_option("--violates,--breaks", world.invariants.alone,
                       "Look only for violations of the invariant with this name. "
-                      "docs/invariants.md lists the names");
+                      "docs/reference/invariants.md lists the names");
   command->add_option("--seeds", options.seeds, "Range of random seeds to try, such as 1..100");
   command->add_option(
       "--workers", options.workers,

@@ -390,7 +390,7 @@ Result<void> validate_options(FuzzCommand& command) {
   const std::string& alone = command.options.invariants.alone;
   if (!alone.empty() && find_invariant(alone) == nullptr) {
     return fail(Errc::InvalidArgument, text("--violates {}: expected the name of an invariant from "
-                                            "docs/invariants.md, such as StateEq",
+                                            "docs/reference/invariants.md, such as StateEq",
                                             alone));
   }
   const auto config = fuzz::config_of(command.options, 1);

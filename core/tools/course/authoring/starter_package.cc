@@ -248,7 +248,7 @@ Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
   if (!added) return fail(added.error());
   const std::array<std::pair<std::string, std::string>, 2> pages{
       {{"README.md", folder + "README.md"},
-       {"protocol.md", platform::share_folder() + "/docs/own-raft.md"}}};
+       {"protocol.md", platform::share_folder() + "/docs/reference/node-protocol.md"}}};
   for (const auto& [name, file] : pages) {
     auto bytes = platform::read_file(file);
     if (!bytes) return fail(bytes.error());

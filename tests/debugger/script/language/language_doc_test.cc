@@ -1,5 +1,5 @@
-// Generates docs/commands.md and docs/teaching/lab-commands.md from the tables of commands, placeholders and terms,
-// and checks that the examples in docs/language.md parse.
+// Generates docs/reference/commands.md and docs/teaching/lab-commands.md from the tables of commands, placeholders and
+// terms, and checks that the examples in docs/reference/language.md parse.
 #include <algorithm>
 #include <array>
 #include <cstdlib>
@@ -181,7 +181,7 @@ std::string reference_page() {
          "`[ ]` is optional,\n"
          "`( | )` is a choice and `...` repeats. [Old spellings](compatibility.md#old-spellings) "
          "still work.\n"
-         "The teacher's guide has the [commands for writing labs](teaching/lab-commands.md).\n\n"
+         "The teacher's guide has the [commands for writing labs](../teaching/lab-commands.md).\n\n"
          "This page is generated from the tables behind `help` by\n"
          "`ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='LanguageManual.*'`.\n" +
          command_index() + command_sections() + shared_flag_sections() + argument_section() +
@@ -199,8 +199,8 @@ std::string lab_commands_page() {
   return text(
       "# Commands for writing labs\n\n"
       "[Write a lab](own-lab.md) shows how these commands fit together. The [command "
-      "reference](../commands.md) has all\nothers, and explains the "
-      "[arguments](../commands.md#arguments) in UPPER CASE.\n\n"
+      "reference](../reference/commands.md) has all\nothers, and explains the "
+      "[arguments](../reference/commands.md#arguments) in UPPER CASE.\n\n"
       "This page is generated from the tables behind `help` by\n"
       "`ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='LanguageManual.*'`.\n\n"
       "{}\n\n## Commands\n{}",
@@ -213,7 +213,7 @@ void expect_page(const char* path, const std::string& generated) {
 }
 
 TEST(LanguageManual, TheReferenceMatchesTheCode) {
-  expect_page(ORRERY_SOURCE_DIR "/docs/commands.md", reference_page());
+  expect_page(ORRERY_SOURCE_DIR "/docs/reference/commands.md", reference_page());
 }
 
 TEST(LanguageManual, TheCommandsForWritingLabsMatchTheCode) {
@@ -221,7 +221,7 @@ TEST(LanguageManual, TheCommandsForWritingLabsMatchTheCode) {
 }
 
 TEST(LanguageManual, EveryExampleScriptInTheManualParses) {
-  const std::string text = read_page(ORRERY_SOURCE_DIR "/docs/language.md");
+  const std::string text = read_page(ORRERY_SOURCE_DIR "/docs/reference/language.md");
   constexpr std::string_view kOpen = "```orrery\n";
   std::size_t found = 0;
   for (std::size_t at = text.find(kOpen); at != std::string::npos; at = text.find(kOpen, at)) {

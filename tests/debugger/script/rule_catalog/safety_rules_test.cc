@@ -109,7 +109,7 @@ TEST(SafetyRules, RulesAndCounterexampleScriptsCorrespondOneToOne) {
 }
 
 TEST(SafetyRules, PageInTheDocsMatchesTheCatalog) {
-  const std::string page = in_source_tree("docs/safety-rules.md");
+  const std::string page = in_source_tree("docs/reference/safety-rules.md");
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
     ASSERT_TRUE(platform::write_file(page, rules_page()));
   }

@@ -202,7 +202,7 @@ Result<std::string> bug_page(const CatalogEntry& entry) {
       "script](../../labs/museum/{1}), and "
       "`--bug {2}` gives any cluster this bug.\n",
       short_name(entry), fs::path(entry.script).filename().string(), row.name);
-  return out + variants_of(entry) + "\n[All bugs](../museum.md)\n";
+  return out + variants_of(entry) + "\n[All bugs](../reference/museum.md)\n";
 }
 
 }  // namespace orrery::bug_catalog

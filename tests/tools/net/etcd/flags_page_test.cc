@@ -1,4 +1,4 @@
-// Checks that the lists of flags in docs/differences.md match the code. ORRERY_REWRITE=1 regenerates them.
+// Checks that the lists of flags in docs/reference/differences.md match the code. ORRERY_REWRITE=1 regenerates them.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -67,7 +67,7 @@ std::string section() {
 }
 
 TEST(FlagsPage, MatchesTheFlagTable) {
-  const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/differences.md";
+  const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/reference/differences.md";
   std::stringstream page;
   page << std::ifstream(path).rdbuf();
   const std::string found = page.str();

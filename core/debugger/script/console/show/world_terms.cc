@@ -277,8 +277,9 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
 // Rejects unknown names, because a misspelled invariant would never be reported as violated.
 Result<Value> violations_of(std::string_view invariant, const std::vector<std::string>& broken) {
   if (invariant != "always" && find_invariant(invariant) == nullptr) {
-    return fail(Errc::NotFound, text("no invariant is named {}; docs/invariants.md lists them",
-                                     excerpt(invariant)));
+    return fail(Errc::NotFound,
+                text("no invariant is named {}; docs/reference/invariants.md lists them",
+                     excerpt(invariant)));
   }
   return Value(std::int64_t{std::ranges::count(broken, invariant)});
 }

@@ -19,8 +19,8 @@ namespace {
 constexpr std::size_t kStepsSpelledUnasked = 20'000;  // units: steps
 
 // Empty if the result is the same as before the last edit.
-std::string replaced_result(const std::string* earlier, const std::string& now) {
-  if (earlier == nullptr || *earlier == now) return {};
+std::string replaced_result(const std::optional<std::string>& earlier) {
+  if (!earlier) return {};
   return earlier->empty() ? "no result" : *earlier;
 }
 
@@ -100,8 +100,8 @@ void ScenarioLinesPanel::list_lines() {
     model_.rows.push_back({.id = line.id,
                            .label = labels[model_.rows.size()],
                            .text = line.text,
-                           .result = result.text,
-                           .earlier = replaced_result(all.earlier_result(line), result.text),
+                           .result = shown_text(result),
+                           .earlier = replaced_result(all.earlier_result(line, result)),
                            .is_bad = result.is_bad,
                            .is_cluster = line.kind == Cluster,
                            .is_aside = line.is_aside(),

@@ -10,6 +10,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/request.h"
 #include "explain/trace/request_text.h"
+#include "explain/trace/store_changes.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -157,29 +158,12 @@ const client::Call* find_call(const sim::World& world, std::uint32_t client, std
 }
 
 std::int64_t acknowledged_revision(const client::Call& call) {
-  if (!call.answer || call.answer->error) return 0;
-  const rpc::Response& response = call.answer->response;
-  if (const auto* put = get_if<rpc::PutResponse>(&response)) return put->header.revision;
-  if (const auto* erased = get_if<rpc::DeleteRangeResponse>(&response))
-    return erased->deleted > 0 ? erased->header.revision : 0;
-  const auto* txn = get_if<rpc::TxnResponse>(&response);
-  const auto puts = [](const rpc::ResponseOp& op) {
-    return holds_alternative<rpc::PutResponse>(op.response);
-  };
-  return txn != nullptr && std::ranges::any_of(txn->responses, puts) ? txn->header.revision : 0;
+  if (!call.answer || call.answer->error || has_changed_nothing(call)) return 0;
+  return trace::written_revision(call.answer->response);
 }
 
 bool has_changed_nothing(const client::Call& call) {
-  if (!call.answer || call.answer->error) return false;
-  const auto deletes_none = [](const auto& response) {
-    const auto* erased = get_if<rpc::DeleteRangeResponse>(&response);
-    return erased != nullptr && erased->deleted == 0;
-  };
-  const auto* txn = get_if<rpc::TxnResponse>(&call.answer->response);
-  if (txn == nullptr) return deletes_none(call.answer->response);
-  return std::ranges::all_of(txn->responses, [&](const rpc::ResponseOp& op) {
-    return holds_alternative<rpc::RangeResponse>(op.response) || deletes_none(op.response);
-  });
+  return call.answer && !call.answer->error && !trace::has_changed_state(call.answer->response);
 }
 
 bool range_covers(const Blob& key, const Blob& range_end, const Blob& candidate) {
@@ -219,13 +203,10 @@ ResultSummary result_summary(const client::Call& call) {
 }
 
 FoundCall write_missed_by(const sim::World& world, const client::Call& read) {
-  const auto* get = get_if<rpc::RangeRequest>(&read.request);
-  if (get == nullptr || get->revision > 0 || !read.answer || read.answer->error) return {};
-  const rpc::ResponseHeader* header = rpc::header_of(read.answer->response);
-  return last_call(world, [&](const client::Call& write) {
-    return header != nullptr && acknowledged_revision(write) > header->revision &&
-           *write.returned <= read.invoked && writes_into(write.request, get->key, get->range_end);
-  });
+  const std::int64_t missed = trace::revision_missed_by(world, read);
+  if (missed == 0) return {};
+  return last_call(
+      world, [&](const client::Call& write) { return acknowledged_revision(write) == missed; });
 }
 
 FoundCall grant_of(const sim::World& world, LeaseId id) {

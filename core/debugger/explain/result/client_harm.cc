@@ -6,21 +6,11 @@
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/lock_holders.h"
-#include "sim/invariants/acknowledged_writes.h"
-#include "sim/invariants/watch_guarantees.h"
+#include "explain/trace/store_changes.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::result {
 namespace {
-
-bool writes_within(const client::Call& write, const rpc::RangeRequest& read) {
-  rpc::WatchCreateRequest keys;
-  keys.key = read.key;
-  keys.range_end = read.range_end;
-  return std::ranges::any_of(
-      invariants::events_implied_by(write.request, write.answer->response),
-      [&](const mvccpb::Event& event) { return invariants::wants(keys, event); });
-}
 
 // A linearizable read that is stale violates an invariant, which has a headline of its own.
 bool is_serializable(const client::Call& call) {
@@ -54,20 +44,7 @@ void add_canceled_watches(const client::Client& was, const client::Client& is,
 }  // namespace
 
 bool is_stale_read(const sim::World& world, const client::Call& call) {
-  const auto* read = get_if<rpc::RangeRequest>(&call.request);
-  if (read == nullptr || read->revision != 0 || !call.answer || call.answer->error) return false;
-  const auto* found = get_if<rpc::RangeResponse>(&call.answer->response);
-  if (found == nullptr) return false;
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, write] : client->calls()) {
-      if (write.invoked > call.invoked) break;
-      if (!write.answer || write.answer->error || *write.returned > call.invoked) continue;
-      const rpc::ResponseHeader* header = rpc::header_of(write.answer->response);
-      if (header == nullptr || header->revision <= found->header.revision) continue;
-      if (writes_within(write, *read)) return true;
-    }
-  }
-  return false;
+  return trace::revision_missed_by(world, call) != 0;
 }
 
 std::string cancel_reason(const client::Watch& watch) {

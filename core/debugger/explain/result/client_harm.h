@@ -9,7 +9,7 @@
 
 namespace orrery::result {
 
-// Whether the read lacks a write to its keys that was acknowledged before it began.
+// trace/store_changes.h has the definition.
 bool is_stale_read(const sim::World& world, const client::Call& call);
 
 // Why the member ended the watch; empty if it is open, or if its own client canceled it.

@@ -55,12 +55,53 @@ std::string read_text(const rpc::RangeResponse& response) {
   return joined(pairs, ", ");
 }
 
+// The key of a lock's contender ends with a slash and the ID of its lease, which is left out.
+Digest content_of_pair(const mvccpb::KeyValue& kv) {
+  constexpr std::size_t kShortestId = 14;
+  constexpr std::size_t kLongestId = 16;
+  std::string_view key = kv.key.view();
+  const std::size_t slash = key.find_last_not_of("0123456789abcdef");
+  const std::size_t digits = key.size() - slash - 1;
+  if (slash != std::string_view::npos && key[slash] == '/' && digits >= kShortestId &&
+      digits <= kLongestId)
+    key = key.substr(0, slash);
+  return combine(digest_of(std::string(key)), kv.value.digest());
+}
+
+// It takes a whole response, or that of a transaction's operation.
+template <class Response>
+Digest content_of(const Response& response) {
+  if (const auto* erased = get_if<rpc::DeleteRangeResponse>(&response))
+    return digest_of(erased->deleted);
+  Digest out = 0;
+  if (const auto* found = get_if<rpc::RangeResponse>(&response)) {
+    out = digest_of(found->count);
+    for (const mvccpb::KeyValue& kv : found->kvs) out = combine(out, content_of_pair(kv));
+  }
+  if (const auto* txn = get_if<rpc::TxnResponse>(&response)) {
+    out = digest_of(txn->succeeded);
+    for (const rpc::ResponseOp& op : txn->responses) out = combine(out, content_of(op.response));
+  }
+  return out;
+}
+
+bool is_negative(const rpc::Response& response) {
+  if (const auto* found = get_if<rpc::RangeResponse>(&response)) return found->count == 0;
+  if (const auto* txn = get_if<rpc::TxnResponse>(&response)) return !txn->succeeded;
+  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+  if (const auto* kept = get_if<rpc::LeaseKeepAliveResponse>(lease)) return kept->ttl <= 0;
+  const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(lease);
+  return left != nullptr && left->granted_ttl <= 0;
+}
+
 void add_answer(const client::Call& call, const sim::World& world, ClientResult& out) {
   const rpc::Response& response = call.answer->response;
   const auto* found = get_if<rpc::RangeResponse>(&response);
   const auto* lease = get_if<rpc::LeaseResponse>(&response);
   const auto* granted = get_if<rpc::LeaseGrantResponse>(lease);
   out.kind = ResultKind::Ok;
+  out.is_negative = is_negative(response);
+  out.content = combine(content_of(response), digest_of(out.is_negative));
   if (found != nullptr) {
     out.text = read_text(*found);
     if (is_stale_read(world, call)) out.kind = ResultKind::Stale;
@@ -69,6 +110,7 @@ void add_answer(const client::Call& call, const sim::World& world, ClientResult&
   out.text = trace::result_detail(
       call.request, response, lease == nullptr ? trace::LeaseNames() : trace::LeaseNames(world));
   if (out.text.empty()) out.text = "OK";
+  if (lease == nullptr) out.content = combine(out.content, digest_of(out.text));
   if (granted == nullptr || has_lease(world, granted->id)) return;
   if (!invariants::was_revoked_by_a_client(world, granted->id)) out.kind = ResultKind::LeaseLost;
 }
@@ -86,6 +128,7 @@ void add_call(const client::Call& call, const sim::World& world, ClientResult& o
   out.kind = ResultKind::Failed;
   out.text = narration::describe_error(*error);
   out.error = error->detail;
+  out.content = digest_of(out.text);
 }
 
 std::string event_name(const mvccpb::Event& event) {
@@ -137,6 +180,8 @@ void add_watch(const client::Watch& watch, const sim::World& world, const RunWit
         out.text = text("receives {} twice", event_name(event));
         return;
       }
+      out.content = combine(combine(out.content, content_of_pair(event.kv)),
+                            combine(digest_of(event.type), digest_of(event.prev_kv.has_value())));
       if (received.size() == 1) out.text = "receives " + event_name(event);
     }
   }
@@ -145,6 +190,7 @@ void add_watch(const client::Watch& watch, const sim::World& world, const RunWit
   if (!out.error.empty()) {
     out.kind = ResultKind::Canceled;
     out.text = "canceled: " + out.error;
+    out.content = digest_of(out.text);
   }
   if (const auto missed = first_missed(watch, received, world, witness)) {
     out.kind = ResultKind::MissedEvent;
@@ -185,6 +231,7 @@ void add_program(const client::Program& program, const sim::World& world, const 
     out.kind = ResultKind::TwoHolders;
     out.text = text("holds it at the same time as {}", *other);
   }
+  out.content = digest_of(out.text);
 }
 
 }  // namespace
@@ -217,6 +264,11 @@ std::string to_text(const ClientResult& result) {
     case trace::WriteEffect::Never: return result.text + "; no effect";
   }
   return result.text;
+}
+
+std::string delay_text(const ClientResult& result) {
+  const bool is_late = result.kind != ResultKind::Failed && result.latency >= kNotableDelay;
+  return is_late ? " after " + narration::time_text(result.latency) : "";
 }
 
 }  // namespace orrery::result

@@ -11,6 +11,9 @@
 
 namespace orrery::result {
 
+// A call that takes this much longer has waited for a timeout, and not for a retransmission.
+inline constexpr Nanos kNotableDelay = millis(300);
+
 struct ClientResult {
   // In ascending order of how much a user needs to hear of it.
   enum class Kind : std::uint8_t {
@@ -32,6 +35,9 @@ struct ClientResult {
   trace::WriteEffect effect = trace::WriteEffect::None;
   Nanos latency = {};     // of a call that has its answer
   StartedWork work = {};  // the call, watch or program that this is about
+  // -- for result_comparison.h
+  Digest content = 0;        // of all that the client got, without revisions, IDs and times
+  bool is_negative = false;  // it found no key or no lease, or its compare failed
 
   bool is_bad() const { return kind >= Kind::LeaseLost; }
 };
@@ -40,5 +46,7 @@ struct ClientResult {
 ClientResult result_of(const StartedWork& work, const sim::World& world, const RunWitness& witness);
 // "request timed out; takes effect"
 std::string to_text(const ClientResult& result);
+// " after 1.2 s" for a call that succeeded with a notable delay, and otherwise nothing.
+std::string delay_text(const ClientResult& result);
 
 }  // namespace orrery::result

@@ -6,23 +6,12 @@
 #include "explain/narration/lock_holders.h"
 #include "explain/trace/decision.h"
 #include "explain/trace/obstacles.h"
+#include "explain/trace/store_changes.h"
 #include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::result {
-namespace {
-
-// A transaction whose compare fails may still write in its other branch.
-bool has_written(const rpc::Response& response) {
-  const auto* txn = get_if<rpc::TxnResponse>(&response);
-  return txn == nullptr || txn->succeeded ||
-         std::ranges::any_of(txn->responses, [](const rpc::ResponseOp& op) {
-           return !holds_alternative<rpc::RangeResponse>(op.response);
-         });
-}
-
-}  // namespace
 
 void RunWitness::before_step(const sim::World& world, const sim::Action& action) {
   previous_.emplace(world, action);
@@ -90,13 +79,13 @@ void RunWitness::note_lane(const server::VolatileState& memory, const server::La
       proposals_.put(handler->request_id, {{handler->client.no, handler->call}, {}});
   }
   const server::ApplyLane& apply = memory.apply;
-  if (lane.kind != server::LaneKind::Apply || apply.phase != server::ApplyLane::Phase::Applied)
-    return;
+  if (lane.kind != server::LaneKind::Apply) return;
+  const bool has_changed = trace::has_changed_state(apply);
+  if (!has_changed && apply.phase != server::ApplyLane::Phase::Applied) return;
   const Proposal* applied = proposals_.find(apply.request_id);
   if (applied == nullptr) return;
   const bool* earlier = effects_.find(applied->first);
-  effects_.put(applied->first,
-               (earlier != nullptr && *earlier) || (!apply.error && has_written(apply.response)));
+  effects_.put(applied->first, (earlier != nullptr && *earlier) || has_changed);
   proposals_.erase(apply.request_id);
 }
 

@@ -86,6 +86,7 @@ struct RpcAttempt {
   Nanos when;
   std::string aside;  // set if the RPC only prepares the request: "log in as alice"
   std::vector<Milestone> milestones;
+  std::size_t effect_step = 0;  // at which it first changed the state of a member
 
   // The first one up to `position`, on any member if `on` is 0. Returns null if there is none.
   const Milestone* find(TraceStage stage, std::size_t position, std::uint32_t on = 0) const;

@@ -17,7 +17,10 @@ void drop_after(std::vector<Record>& records, std::size_t position) {
 
 void rewind_request(TracedRequest& request, std::size_t position) {
   drop_after(request.attempts, position);
-  for (RpcAttempt& attempt : request.attempts) drop_after(attempt.milestones, position);
+  for (RpcAttempt& attempt : request.attempts) {
+    drop_after(attempt.milestones, position);
+    if (attempt.effect_step > position) attempt.effect_step = 0;
+  }
   if (request.last_step <= position) return;
   request.last_step = 0;
   request.ended = {};

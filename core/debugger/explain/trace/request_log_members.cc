@@ -8,6 +8,7 @@
 #include "explain/trace/decision.h"
 #include "explain/trace/request_log.h"
 #include "explain/trace/request_text.h"
+#include "explain/trace/store_changes.h"
 
 namespace orrery::trace {
 namespace {
@@ -226,6 +227,8 @@ void RequestLog::observe_apply(const Scene& scene) {
   if (was.phase == Phase::Applied)
     mark(*link, TraceStage::Applied, scene.member, as_number(entry->index));
   if (!is_executed) return;
+  if (RpcAttempt& attempt = attempt_of(*link); attempt.effect_step == 0 && has_changed_state(is))
+    attempt.effect_step = step_;
   if (was.phase == Phase::Begin)
     mark(*link, TraceStage::Checked, scene.member, auth_revision_of(*scene.was));
   if (is.error && (was.phase == Phase::Begin || !was.error)) {

@@ -44,29 +44,16 @@ const Milestone* rejection_on(const RpcAttempt& attempt, const Milestone& checke
   return nullptr;
 }
 
-// A member that crashes in the middle of an entry checks it again, and may reject it then.
-bool is_applied_as_checked(const RpcAttempt& attempt, const Milestone& checked,
-                           std::size_t position) {
-  const auto next = std::ranges::find_if(attempt.milestones, [&](const Milestone& one) {
-    return one.member == checked.member && one.step > checked.step && one.step <= position &&
-           (one.stage == TraceStage::Applied || one.stage == TraceStage::Checked);
-  });
-  return next != attempt.milestones.end() && next->stage == TraceStage::Applied;
-}
-
 WriteEffect effect_of(const TracedRequest& request, const RpcAttempt& attempt,
                       const sim::World& world, std::size_t position) {
-  bool is_rejected = false;
-  for (const Milestone& one : attempt.milestones) {
-    if (one.stage != TraceStage::Checked || one.step > position) continue;
-    if (rejection_on(attempt, one, position) != nullptr) {
-      is_rejected = true;
-    } else if (is_applied_as_checked(attempt, one, position)) {
-      return WriteEffect::Taken;
-    }
-  }
-  return !is_rejected && may_still_apply(request, attempt, world, position) ? WriteEffect::Possible
-                                                                            : WriteEffect::Never;
+  if (attempt.effect_step != 0 && attempt.effect_step <= position) return WriteEffect::Taken;
+  const bool is_decided = std::ranges::any_of(attempt.milestones, [&](const Milestone& one) {
+    return one.step <= position &&
+           (one.stage == TraceStage::Applied ||
+            (one.stage == TraceStage::Checked && rejection_on(attempt, one, position) != nullptr));
+  });
+  return !is_decided && may_still_apply(request, attempt, world, position) ? WriteEffect::Possible
+                                                                           : WriteEffect::Never;
 }
 
 WriteEffect effect_of(const TracedRequest& request, const sim::World& world, std::size_t position) {
@@ -387,6 +374,10 @@ class TraceBuilder {
       return text("That is a preparatory RPC ({}), not the request itself.", attempt_->aside);
     }
     if (out_.outcome == RequestOutcome::Error || out_.effect == WriteEffect::None) return {};
+    const Milestone* applied = attempt_->find(TraceStage::Applied, position_);
+    if (applied != nullptr &&
+        attempt_->find(TraceStage::Refused, applied->step, applied->member) == nullptr)
+      return "It was applied, but had nothing to change.";
     return out_.effect == WriteEffect::Possible ? "It may still take effect."
                                                 : "It can no longer take effect.";
   }

@@ -55,9 +55,9 @@ struct Span {
 // Whether the request has changed the cluster's state, whatever its client was told.
 enum class WriteEffect : std::uint8_t {
   None,      // it only reads
-  Taken,     // a member has applied it
+  Taken,     // a member has applied it, and it changed something
   Possible,  // it may still take effect
-  Never,     // it was rejected, or every copy of it is lost
+  Never,     // it was rejected, it changed nothing, or every copy of it is lost
 };
 
 struct RequestTrace {

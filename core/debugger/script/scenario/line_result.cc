@@ -38,6 +38,7 @@ LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
     }
     ++all;
     result::ClientResult one = result::result_of(started[i], run.world, run.witness);
+    out.content = combine(combine(out.content, one.content), digest_of(one.kind));
     if (one.kind > out.client.kind) alike = 0;
     if (one.kind >= out.client.kind) ++alike;
     if (one.kind > out.client.kind) out.client = std::move(one);
@@ -89,7 +90,7 @@ LineResult result_of(const UserLine& line, const WitnessedRun& run) {
   if (!line.error.empty()) return {.text = line.error, .is_bad = true};
   if (line.kind == UserLine::Kind::Check) return {.text = "holds"};
   if (line.kind == UserLine::Kind::Invariant) return invariant_result(line, run);
-  if (line.is_aside()) return {.text = line.remark};
+  if (line.is_aside()) return {.text = line.remark, .content = digest_of(line.remark)};
   if (line.kind == UserLine::Kind::WaitingFault) return waiting_fault_result(line, run);
   LineResult out = line.kind == UserLine::Kind::Wait ? LineResult() : clients_result(line, run);
   const auto& elections = run.witness.elections();
@@ -105,6 +106,18 @@ LineResult result_of(const UserLine& line, const WitnessedRun& run) {
     out.is_bad = true;
   }
   return out;
+}
+
+std::string shown_text(const LineResult& result) {
+  std::string out = result.text;
+  const bool is_single = out.starts_with(to_text(result.client));
+  return is_single ? out.insert(result.client.text.size(), delay_text(result.client)) : out;
+}
+
+result::ResultChange compare(const LineResult& before, const LineResult& now) {
+  if (before.is_bad != now.is_bad || before.content != now.content)
+    return result::ResultChange::Different;
+  return compare(before.client, now.client);
 }
 
 }  // namespace orrery::scenario

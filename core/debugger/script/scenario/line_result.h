@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "explain/result/client_result.h"
+#include "explain/result/result_comparison.h"
 #include "script/scenario/line.h"
 
 namespace orrery::scenario {
@@ -13,6 +13,7 @@ struct LineResult {
   bool is_bad = false;
   // Of a line with several requests, the one that a user most needs to hear of.
   result::ClientResult client = {};
+  Digest content = 0;  // of its other requests, or of what `print` printed
 };
 
 // A run as far as its witness has seen it.
@@ -25,6 +26,10 @@ struct WitnessedRun {
 };
 
 LineResult result_of(const UserLine& line, const WitnessedRun& run);
+// The text as Scenario shows it, with a notable delay: "OK after 1.2 s".
+std::string shown_text(const LineResult& result);
+// How `now` differs from `before`. Who is elected during a line, and at which step a fault fires, are no difference.
+result::ResultChange compare(const LineResult& before, const LineResult& now);
 // Null if the line is no `when`, or its fault has not fired.
 const script::FiredFault* fault_of(const UserLine& line,
                                    const std::vector<script::FiredFault>& fired);

@@ -43,8 +43,8 @@ class EditableScenario {
   bool witness(const script::Interpreter& run, std::size_t max_steps);
   // requires: witness() has returned true
   WitnessedRun witnessed(const script::Interpreter& run) const;
-  // The line's result before the last edit, or null.
-  const std::string* earlier_result(const UserLine& line) const;
+  // The line's result before the last edit, if that has changed it.
+  std::optional<std::string> earlier_result(const UserLine& line, const LineResult& now) const;
 
   // -- Editing the current branch. A result is a remark for the user, or empty. Errors leave everything as it was.
   // Replaces the lines, and the branch with their run. Another cluster makes every branch play its lines again.

@@ -81,8 +81,7 @@ std::size_t changed_results(const EditableScenario& scenario, const script::Inte
   const WitnessedRun seen = scenario.witnessed(run);
   return static_cast<std::size_t>(
       std::ranges::count_if(scenario.lines(), [&](const UserLine& line) {
-        const std::string* earlier = scenario.earlier_result(line);
-        return earlier != nullptr && *earlier != result_of(line, seen).text;
+        return scenario.earlier_result(line, result_of(line, seen)).has_value();
       }));
 }
 
@@ -105,9 +104,9 @@ std::string listing(const EditableScenario& scenario, const script::Interpreter&
   const std::vector<std::string> labels = labels_of(scenario.lines());
   auto label = labels.begin();
   for (const UserLine& line : scenario.lines()) {
-    std::string result = result_of(line, seen).text;
-    const std::string* earlier = scenario.earlier_result(line);
-    if (earlier != nullptr && *earlier != result && !earlier->empty())
+    const LineResult now = result_of(line, seen);
+    std::string result = shown_text(now);
+    if (const auto earlier = scenario.earlier_result(line, now); earlier && !earlier->empty())
       result += text("{}(was: {})", result.empty() ? "" : " ", *earlier);
     out += result.empty() ? text("{:>3}  {}\n", *label++, line.text)
                           : text("{:>3}  {:<{}}  {}\n", *label++, line.text, width, result);

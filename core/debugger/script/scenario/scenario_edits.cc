@@ -12,7 +12,7 @@ namespace orrery::scenario {
 // A branch before a change.
 struct EditableScenario::Version {
   UserLines lines;
-  std::map<std::uint64_t, std::string> results = {};  // by the line's ID
+  std::map<std::uint64_t, LineResult> results = {};  // by the line's ID
   std::vector<std::string> offered = {};
   std::uint64_t edition = 0;
   // -- what the change did
@@ -114,7 +114,7 @@ Result<EditableScenario::Version> EditableScenario::current_version(
   if (!exact) return exact.error().code == Errc::Budget ? edit_stopped() : fail(exact.error());
   Version out{.lines = *std::move(exact), .offered = offered(), .edition = run.edition()};
   const WitnessedRun seen = witnessed(run);
-  for (const UserLine& line : lines()) out.results[line.id] = result_of(line, seen).text;
+  for (const UserLine& line : lines()) out.results[line.id] = result_of(line, seen);
   return out;
 }
 
@@ -231,11 +231,19 @@ void EditableScenario::join_last_edits() {
   undo.back() = std::make_shared<const Version>(std::move(both));
 }
 
-const std::string* EditableScenario::earlier_result(const UserLine& line) const {
-  if (!can_undo()) return nullptr;
+std::optional<std::string> EditableScenario::earlier_result(const UserLine& line,
+                                                            const LineResult& now) const {
+  if (!can_undo()) return std::nullopt;
   const auto& results = listed().undo.back()->results;
   const auto found = results.find(line.id);
-  return found == results.end() ? nullptr : &found->second;
+  if (found == results.end()) return std::nullopt;
+  const LineResult& before = found->second;
+  // The remarks of a line without a client, such as who was elected, are worth showing too.
+  const bool has_other_remark =
+      now.client.kind == result::ClientResult::Kind::None && before.text != now.text;
+  if (!has_other_remark && compare(before, now) == result::ResultChange::Same) return std::nullopt;
+  return shown_text(before) == shown_text(now) ? before.text + ", with other contents"
+                                               : shown_text(before);
 }
 
 bool EditableScenario::can_redo() const {

@@ -50,6 +50,29 @@ class ClientResult(unittest.TestCase):
         self.assertIn("stale", result_of(2, *lagging, "get a --consistency=s --endpoints=n1"))
         self.assertNotIn("stale", result_of(2, *lagging, "get b --consistency=s --endpoints=n1"))
 
+    def test_a_write_that_changes_nothing_has_no_effect(self):
+        for request in ["del missing", 'txn if mod("a") > "0" then get a else put a 2', 'txn if mod("a") > "9" then put a 5 else del missing']:
+            with self.subTest(request):
+                self.assertRegex(result_of(1, "when committed crash n1 for 1s", request, "run 3s"), "; no effect$")
+
+    def test_a_read_is_stale_however_its_key_was_changed(self):
+        setup = ["lease grant 600", "put /p/1 1 --lease=L1", "settle", "partition n2"]
+        for writes in [["del /p/ --prefix"], ["lease revoke L1"], ["put /p/1 --ignore-value"], ["del /p/ --prefix", "compact 4", "run 1s"]]:
+            with self.subTest(writes):
+                self.assertIn("stale", result_of(4 + len(writes), *setup, *writes, "get /p/1 --consistency=s --endpoints=n2"))
+        self.assertNotIn("stale", result_of(5, *setup, "del /p/2", "get /p/ --prefix --consistency=s --endpoints=n2"))
+
+    def test_an_edit_changes_a_result_only_by_its_content_or_a_notable_delay(self):
+        def after(edit):
+            typed = f"cluster 3\nsettle\nlease grant 60\nput a 1\nwatch a\nput a 2\nrun 2s\nlease timetolive L1\n{edit}\n"
+            return subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=True).stdout
+
+        self.assertIn("0 results changed", after("scenario insert 4 put b 1"))
+        self.assertIn("0 results changed", after("scenario edit 7 run 5s"))
+        self.assertIn("0 results changed", after("scenario insert 6 freeze n1 for 100ms"))
+        self.assertRegex(after("scenario insert 6 freeze n1 for 500ms"), r"OK after 5\d\d ms \(was: OK\)")
+        self.assertIn("(was: receives PUT a, with other contents)", after("scenario edit 6 put a 3"))
+
     def test_a_watch_says_why_it_ended(self):
         self.assertIn("compacted", result_of(2, "put a 2", "compact 3", "watch a --rev=2", "run 1s"))
 

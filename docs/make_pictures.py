@@ -50,36 +50,6 @@ settle
 put a 1 --endpoints n1
 """ + "follow\n" * 10
 
-REQUESTS = """
-cluster 3
-until leader != none within 10s
-user add root:secret
-role add root
-user grant-role root root
-role add reader
-role grant-permission reader read /config/ /locks0
-role add worker
-role grant-permission worker readwrite /jobs/ --prefix
-role grant-permission worker readwrite /locks/ --prefix
-role grant-permission worker readwrite /workers/ --prefix
-user add runner:secret
-user grant-role runner reader
-user grant-role runner worker
-auth enable
-lease grant 30 --user=runner:secret
-put /jobs/17 queued --lease=L1 --user=runner:secret
-lease grant 3 --user=runner:secret
-repeat 2 put /workers/% up --lease=L2 --user=runner:secret
-lease grant 10 --user=root:secret
-put /config/primary eu --lease=L3 --user=root:secret
-run 5s
-lease keep-alive --once L1 --user=runner:secret
-run 3s
-get /jobs/17 --user=runner:secret
-role revoke-permission worker /locks/ --prefix --user=root:secret
-txn --user=runner:secret if mod("/jobs/17") = "2" then put /jobs/17 running; put /locks/17 runner else get /jobs/17
-"""
-
 LOST_DELETE = """
 cluster 1 --bug mvcc_restore_ignores_lone_tombstone
 until leader != none within 10s
@@ -199,9 +169,6 @@ def main() -> None:
         if "--animation" in sys.argv:
             return
         render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900"])
-        lab = ["--scenario", "4", "--part", "1", "--size", "1440x900"]
-        subprocess.run([gui, "--render", str(DOCS / "overview.png"), *lab], check=True)
-        render(gui, folder, "requests", REQUESTS, ["--view", "requests", "--size", "1440x900"])
         render(gui, folder, "source", SOURCE, ["--view", "source", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
         render_outcomes(gui, folder)

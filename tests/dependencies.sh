@@ -36,7 +36,7 @@ ensure_environment() {
   if cmp -s "$root/tests/environment.yml" "$environment/environment.yml"; then return; fi
   program=$(find_conda) || die "the compiler and libraries can come from conda-forge, without root, but there is no package manager for it.
   Install micromamba (one file; see \"Installation\" at mamba.readthedocs.io), mamba, conda or pixi, and run this again.
-  Or skip the build: docs/start/install.md describes the ready-made Linux bundle and the web app."
+  Or skip the build: docs/reference/packages.md describes the ready-made Linux bundle and the web app."
   say "installing the compiler and libraries from conda-forge with ${program##*/}, into $environment (log: $log)"
   mkdir -p "$root/build"
   if ! create_environment "$program" >"$log" 2>&1 </dev/null; then

@@ -20,7 +20,8 @@ def script_of(kind: str, text: str) -> str | None:
     if script := SCRIPT.search(text):
         return (ROOT / script[1]).read_text("utf-8")
     typed = [line[2:] for line in text.split("\n") if line.startswith("> ")]
-    if kind != "console" or not typed:
+    # A block that begins with another command continues the session before it, and can't be played alone.
+    if kind != "console" or not typed or not typed[0].startswith(("cluster", "etcdctl")) or "--program" in typed[0]:
         return None
     return "\n".join(typed if typed[0].startswith("cluster") else ["cluster 3", *typed])
 

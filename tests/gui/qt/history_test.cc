@@ -190,7 +190,7 @@ TEST(ReportPage, OpensAtTheFirstViolationAndEnterGoesToTheNext) {
 
 TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
   if (!platform::file_exists(kPublic + "/expected.tsv")) {
-    GTEST_SKIP() << "no " << kPublic << ": see docs/contributing/README.md, External test data";
+    GTEST_SKIP() << "no " << kPublic << ": see docs/contributing/tests.md, External test data";
   }
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
   WindowDriver driver;

@@ -1,4 +1,4 @@
-// Tests that each experiment of docs/guides/requests.md takes at most ten actions in the real window, by mouse alone.
+// Tests that each of six common experiments takes at most ten actions in the real window, by mouse alone.
 // Each starts with a new cluster, and counts the click that opens the Requests layout.
 #include <gmock/gmock.h>
 

@@ -117,7 +117,7 @@ TEST(CheckHistory, AnInvalidHistoryIsRefusedWithItsPosition) {
 
 TEST(CheckHistory, PublicHistoriesGetTheirExpectedLinearizabilityVerdicts) {
   if (!platform::file_exists(kPublic + "/expected.tsv")) {
-    GTEST_SKIP() << "no " << kPublic << ": see docs/contributing/README.md, External test data";
+    GTEST_SKIP() << "no " << kPublic << ": see docs/contributing/tests.md, External test data";
   }
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
   for (std::string line; std::getline(expected, line);) {

@@ -114,7 +114,7 @@ TEST_F(OddFiles, AnOversizedOrEndlessFileIsRefusedWithTheSizeLimit) {
   EXPECT_EQ(script.status, 2);
   EXPECT_THAT(script.err, EndsWith(": the script is larger than the limit of 10 MB\n"));
   const auto page =
-      platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/guides/diagnose.md");
+      platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/reference/limits.md");
   EXPECT_THAT(page.value_or(""),
               HasSubstr(text("histories | {} MB |", platform::kMaxReadBytes / 1'000'000)));
   EXPECT_THAT(orrery("check-history /dev/zero").err,

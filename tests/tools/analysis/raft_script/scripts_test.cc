@@ -39,7 +39,7 @@ TEST_P(GivenScripts, EachRaftScriptProducesItsExpectedOutputByteForByte) {
   const auto scripts = scripts_in(kScripts / GetParam());
   if (scripts.empty()) {
     GTEST_SKIP() << "no scripts at " << kScripts / GetParam()
-                 << ": see docs/contributing/README.md, External test data";
+                 << ": see docs/contributing/tests.md, External test data";
   }
 
   for (const fs::path& path : scripts) {

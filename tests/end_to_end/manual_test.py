@@ -18,10 +18,13 @@ BLOCK = re.compile(r"^```console\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 CANDIDATES = [ROOT / "README.md", *sorted(ROOT.glob("docs/start/*.md")), *sorted(ROOT.glob("docs/guides/*.md"))]
 PAGES = [page for page in CANDIDATES if BLOCK.search(page.read_text("utf-8"))]
 SEPARATOR = "@@next@@"
-MOVABLE = re.compile(
-    r"\b[Ss]tep \d+( of \d+)?|\d+ steps|(\d+ +)?\d+\.\d{6}s|(?<=\.cc:)\d+|^>? +\d+ (\||  (?=\w))|^ +\d+(-\d*)? +[\d.]+ [mu]?s \|.*\|",
-    re.MULTILINE,
-)
+POSITIONS = [
+    r"\b[Ss]tep \d+( of \d+)?|\d+ steps",
+    r"(\d+ +)?\d+\.\d{6}s",  # a time, and the step before it
+    r"(?<=\.cc:)\d+|^>? +\d+ (\||  (?=\w))",  # a line number, after a file or before a line of code
+    r"^ +\d+(-\d*)? +[\d.]+ [mu]?s \|.*\|",  # the steps, duration and bar of a span in a trace
+]
+MOVABLE = re.compile("|".join(POSITIONS), re.MULTILINE)
 
 
 @dataclass

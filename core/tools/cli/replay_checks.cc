@@ -108,9 +108,10 @@ std::vector<StatedValues> values_of_stated(const sim::Timeline& timeline,
                                            const std::vector<script::WatchedInvariant>& stated) {
   std::vector<StatedValues> out(stated.size());
   sim::World world(timeline.config());
+  script::ServerLog log;
   for (std::size_t step = 0; step <= timeline.position() && !stated.empty(); ++step) {
     if (step > 0) sim::walk_on(timeline, step - 1, world);
-    const script::WorldTerms terms(world);
+    const script::WorldTerms terms(world, {}, nullptr, {&timeline, &log});
     for (std::size_t i = 0; i < stated.size(); ++i) observe_stated(stated[i], terms, step, out[i]);
   }
   return out;

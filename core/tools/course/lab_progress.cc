@@ -324,7 +324,8 @@ bool LabProgress::holds(const script::Expression& condition) {
   if (has_left_setup(*this)) return false;
   std::vector<std::string> names = violated(condition);
   const script::Interpreter& run = student_.interpreter();
-  return script::holds(condition, script::WorldTerms(run.world(), std::move(names), &run.tracer()))
+  return script::holds(condition, script::WorldTerms(run.world(), std::move(names), &run.tracer(),
+                                                     run.monitor().run_so_far(run.timeline())))
       .value_or(false);
 }
 

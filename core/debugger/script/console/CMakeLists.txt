@@ -36,7 +36,8 @@ orrery_library(console
     shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc
     shell/transcript_reader.cc
     syntax/forbidden_commands.cc
-  USES base auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
+    debugger/etcd_assertions.cc debugger/known_messages.cc show/history_terms.cc
+  USES base proto disk wal backend auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 
 # What only the command line uses, so that the window does not wait for it.

@@ -58,6 +58,11 @@ Result<Condition> condition_of(const Arguments& arguments) {
   out.line = to_text(PlainCommand{.row = find_command("when"), .arguments = arguments});
   if (out.event.empty()) {
     out.when = arguments.expression("EXPR");
+    if (asks_about_history(out.when)) {
+      return fail_at(arguments.find("EXPR")->place,
+                     "`when` sees only the present state; to wait for a log line or an assertion, "
+                     "put `until` with this condition before the fault");
+    }
   } else if (const auto event = parse_event(out.event); !event) {
     return fail_at(arguments.find("EVENT")->place, event.error().detail);
   }

@@ -13,6 +13,7 @@
 #include "script/console/member_references.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/describe.h"
+#include "script/console/show/history_terms.h"
 #include "script/console/show/program_tracer.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/step_printer.h"
@@ -153,6 +154,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
 }
 
 Result<void> Interpreter::add_invariant(std::string name, Expression invariant) {
+  if (auto checked = check_messages_in(invariant, world()); !checked) return checked;
   const auto added = monitor_.add({.name = std::move(name),
                                    .invariant = std::move(invariant),
                                    .after_breakpoint = breakpoints_.last_number(),

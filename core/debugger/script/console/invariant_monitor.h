@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "script/console/branch_place.h"
+#include "script/console/debugger/server_log.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/violation_log.h"
 #include "script/language/expression/expression.h"
@@ -51,8 +52,10 @@ class InvariantMonitor {
                                            sim::BranchId branch) const;
   // The earliest step of any branch that violated this one; UINT64_MAX if none did.
   std::uint64_t earliest_violation(std::string_view name) const;
-  // A cache, whose results depend only on the timeline.
+  // These are caches, whose results depend only on the timeline.
   ViolationLog& log() const { return log_; }
+  ServerLog& server_log() const { return server_log_; }
+  RunSoFar run_so_far(const sim::Timeline& timeline) const { return {&timeline, &server_log_}; }
 
   Result<void> add(WatchedInvariant invariant);
   Result<void> forget(const std::string& name);
@@ -72,7 +75,7 @@ class InvariantMonitor {
   // The context for evaluating `asking` at the cursor.
   WorldTerms terms(const sim::Timeline& timeline, const Expression& asking,
                    ProgramTracer& tracer) const {
-    return WorldTerms(timeline.world(), violated(timeline, asking), &tracer);
+    return WorldTerms(timeline.world(), violated(timeline, asking), &tracer, run_so_far(timeline));
   }
 
  private:
@@ -81,6 +84,7 @@ class InvariantMonitor {
   std::vector<WatchedInvariant> invariants_;
   std::vector<UserViolation> violations_;
   mutable ViolationLog log_;
+  mutable ServerLog server_log_;
 };
 
 // Formats both sides of a failed comparison, to show how far apart they are.

@@ -72,6 +72,7 @@ Result<void> Interpreter::reconfigure(const sim::WorldConfig& config) {
   timeline_ = std::move(replayed);
   edition_ = ++timelines_;
   monitor_.log() = {};
+  monitor_.server_log() = {};
   return {};
 }
 

@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "script/language/expression/evaluate.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::outcomes {
@@ -92,36 +90,6 @@ std::span<const GoalRow> symptom_rows() {
 bool fits(const GoalRow& symptom, const Baseline& baseline) {
   return symptom.needs.empty() ||
          requests_for(symptom.kind, baseline) >= (symptom.kind == GoalKind::TwoHolders ? 2U : 1U);
-}
-
-Result<Goal> parse_goal(const std::string& written) {
-  const std::string goal(trimmed(written));
-  const auto symptom = std::ranges::find(kSymptoms, goal, &GoalRow::name);
-  if (symptom != kSymptoms.end()) return Goal{symptom->kind, goal};
-  auto condition = script::parse_invariant(goal);
-  if (condition) return Goal{GoalKind::Condition, goal, *std::move(condition)};
-  constexpr std::array kOperators{"==", "!=", " < ", " > ", " <= ", " >= ", ") and ", ") or "};
-  const bool has_operator = std::ranges::any_of(
-      kOperators, [&](const char* one) { return goal.find(one) != std::string::npos; });
-  if (!has_operator && goal.find(' ') != std::string::npos) return Goal{GoalKind::Error, goal};
-  return fail(Errc::Syntax, text("expected a symptom such as stale-read, an error message or a "
-                                 "condition; as a condition: {}",
-                                 scenario::message_of(condition.error())));
-}
-
-Result<void> check_goal(const Goal& goal, const Baseline& baseline) {
-  if (baseline.player().witness().started().empty())
-    return fail(Errc::InvalidState, "the scenario has no request yet; add one, such as `put a 1`");
-  const auto symptom = std::ranges::find(kSymptoms, goal.kind, &GoalRow::kind);
-  if (symptom != kSymptoms.end() && !fits(*symptom, baseline)) {
-    return fail(Errc::InvalidState,
-                text("{} needs {} in the scenario", symptom->name, symptom->needs));
-  }
-  if (goal.kind != GoalKind::Condition) return {};
-  const auto value = script::holds(goal.condition, baseline.player().run().terms(goal.condition));
-  if (value || value.error().code == Errc::InvalidState) return {};
-  return fail(Errc::InvalidArgument, text("the goal has no value at the scenario's end: {}",
-                                          scenario::message_of(value.error())));
 }
 
 std::string evidence_of(const Goal& goal, const FaultTrial& trial,

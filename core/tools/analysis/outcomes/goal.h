@@ -1,4 +1,6 @@
 // Goal is the outcome that a search looks for: a symptom from a short list, an error message, or a condition.
+// A line of the server log, or one of etcd's assertions, is read as the condition that asks for it.
+//   also in: goal_reading.cc
 #pragma once
 
 #include <cstdint>
@@ -39,7 +41,7 @@ std::span<const GoalRow> symptom_rows();
 // Whether the scenario has the requests that this symptom needs.
 bool fits(const GoalRow& symptom, const Baseline& baseline);
 
-// Errors: it looks like a condition, but is none.
+// Errors: it is misspelled, or a message that nothing in the simulator prints.
 Result<Goal> parse_goal(const std::string& text);
 // Errors: the scenario cannot show the goal, whatever the fault.
 Result<void> check_goal(const Goal& goal, const Baseline& baseline);

@@ -332,7 +332,8 @@ void add_script_search_options(CLI::App* command, FuzzCommand& options) {
                       "its moments, and play its later lines");
   command->add_option("--goal", options.goal,
                       "With SCRIPT, what to find: a condition that holds at its end, an error "
-                      "message, or failed-write, stale-read, missed-event, canceled-watch, "
+                      "message, a line of the server log, one of etcd's assertions, or "
+                      "failed-write, stale-read, missed-event, canceled-watch, "
                       "lost-lease, two-holders or broken-guarantee (the default)");
   command
       ->add_option("--faults", options.faults,

@@ -29,6 +29,7 @@ bool replays_history(const script::PlainCommand& command) {
   return std::ranges::any_of(command.arguments.captures(), [&](const script::Capture& one) {
     const auto is = [&](std::string_view word) { return one.name == word || one.text == word; };
     return one.name == "--batch-limit" || script::has_term(one.expression, "violations") ||
+           script::asks_about_history(one.expression) ||
            (is_show && (is("story") || is("server-log") || is("violations")));
   });
 }

@@ -50,6 +50,10 @@ constexpr std::array kTermWordings{
     TermWording{"consistent_index", "The consistent index"},
     TermWording{"consistent", "The consistent index"},
     TermWording{"consistent_on_disk", "The consistent index on disk"},
+    TermWording{"commit_on_disk", "The commit index on disk"},
+    TermWording{"logged", "The text {k}", "in the log"},
+    TermWording{"fails_verify", "An assertion of etcd", "violated"},
+    TermWording{"verify_error", "The last failed assertion"},
     TermWording{"var", "The variable {k}"},
     TermWording{"var_number", "The variable {k}"},
     TermWording{"log_term", "The term of entry {k}"},
@@ -175,12 +179,13 @@ std::string error_sentence(std::string detail) {
 }
 
 // Members with the same value are named together, and those without one are left out.
-std::string on_every_member(TermReading reading, const sim::World& world) {
+std::string on_every_member(TermReading reading, const script::Interpreter& run) {
+  const sim::World& world = run.world();
   using Group = std::pair<std::string, std::vector<std::string>>;
   std::vector<Group> groups;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     reading.arguments.front() = Value(script::member_text(no));
-    const auto value = script::WorldTerms(world)(reading.row.name, reading.arguments);
+    const auto value = run.terms({})(reading.row.name, reading.arguments);
     if (!value) continue;
     const std::string predicate = reading.predicate(*value);
     const auto same = std::ranges::find(groups, predicate, &Group::first);
@@ -198,14 +203,13 @@ std::string on_every_member(TermReading reading, const sim::World& world) {
 
 // Empty for a term that is not reported.
 std::string fact_sentence(std::string_view name, const std::vector<Value>& arguments,
-                          const Result<Value>& value, const sim::World& world) {
+                          const Result<Value>& value, const script::Interpreter& run) {
   const auto wording = std::ranges::find(kTermWordings, name, &TermWording::term);
   if (wording == kTermWordings.end()) return {};
   if (!value) return error_sentence(value.error().detail);
   if (name == "leader" && get<std::string>(value->held).empty()) return "There is no leader now.";
   const TermReading reading{*wording, *script::find_term(name), arguments};
-  if (reading.row.parameters.front() == script::Kind::Member)
-    return on_every_member(reading, world);
+  if (reading.row.parameters.front() == script::Kind::Member) return on_every_member(reading, run);
   return text("{} is {}.", reading.subject(), reading.predicate(*value));
 }
 
@@ -258,14 +262,15 @@ script::Expression without_true_operands(script::Expression condition,
 std::string facts_behind(const script::Expression& condition, const script::Interpreter& run,
                          const std::vector<std::string>& violated) {
   constexpr std::size_t kMaxFacts = 3;
-  const script::WorldTerms terms(run.world(), violated, &run.tracer());
+  const script::WorldTerms terms(run.world(), violated, &run.tracer(),
+                                 run.monitor().run_so_far(run.timeline()));
   std::vector<std::string> out;
   for (const script::Expression& part : conditions_in(condition)) {
     std::vector<std::string> facts;
     const auto listen = [&](std::string_view name, const std::vector<Value>& arguments) {
       Result<Value> value = terms(name, arguments);
       std::string fact = name == "violations" ? violations_sentence(arguments, violated, run)
-                                              : fact_sentence(name, arguments, value, run.world());
+                                              : fact_sentence(name, arguments, value, run);
       std::erase(facts, fact);
       if (!fact.empty()) facts.push_back(std::move(fact));
       return value;

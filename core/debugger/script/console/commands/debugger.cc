@@ -15,6 +15,7 @@
 #include "script/console/debugger/program_source.h"
 #include "script/console/debugger/step_search.h"
 #include "script/console/interpreter.h"
+#include "script/console/show/history_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 
@@ -265,6 +266,10 @@ Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) 
 
 Result<Trigger> checked_trigger(Interpreter& on, const Arguments& arguments) {
   auto trigger = trigger_of(on.world(), arguments);
+  if (const auto known =
+          trigger ? check_messages_in(trigger->expression, on.world()) : Result<void>();
+      !known)
+    return fail(known.error());
   if (trigger && debugger::source_file(trigger->site.file) != nullptr)
     note_moved_code(on, arguments);
   const bool is_line = trigger && trigger->kind == Trigger::Kind::Line;

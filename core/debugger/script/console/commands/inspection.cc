@@ -36,7 +36,7 @@ Result<void> show_violations(Interpreter& on) {
 Result<void> show_server_log(Interpreter& on, const std::string& name) {
   const auto member = name.empty() ? Result<std::uint32_t>(0) : member_of(on.world(), name);
   if (!member) return fail(member.error());
-  ServerLog log;
+  ServerLog& log = on.monitor().server_log();
   if (!log.catch_up(on.timeline(), on.progress_callback())) return on.stopped();
   for (const ServerLogLine& line : log.lines(on.timeline(), *member)) {
     on.print(text("{:>6} {}  n{} {:<5} {}", line.position, clock_text(line.when), line.member,

@@ -8,6 +8,7 @@
 #include "script/console/commands/time_limit.h"
 #include "script/console/debugger/line_trigger.h"
 #include "script/console/interpreter.h"
+#include "script/console/show/history_terms.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::script {
@@ -42,6 +43,7 @@ Result<void> expect_eventually(Interpreter& on, const Expression& invariant, Nan
 Result<void> expect(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("output")) return expect_output(on, arguments);
   const Expression invariant = arguments.expression("ASSERTION");
+  if (auto checked = check_messages_in(invariant, on.world()); !checked) return checked;
   if (const auto within = eventually_within(invariant))
     return expect_eventually(on, invariant, *within);
   if (has_term(invariant, "violations") && !on.check_invariants()) return on.stopped();

@@ -12,6 +12,7 @@
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
+#include "script/console/show/history_terms.h"
 #include "script/console/show/show_story.h"
 #include "script/console/step_events.h"
 #include "script/console/syntax/parser.h"
@@ -293,6 +294,7 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   const bool has_duration = arguments.has("DURATION");
   const Nanos within = arguments.duration("DURATION").value_or(kUntilTime);
   const std::uint64_t before = on.world().steps();
+  if (auto checked = check_messages_in(goal, on.world()); !checked) return checked;
   const auto stop = on.advance(stop_when::Holds{goal}, time_limit_after(on.world().now(), within));
   if (!stop) return fail(stop.error());
   if (*stop == RunStop::Reached || *stop == RunStop::Break) {

@@ -69,14 +69,15 @@ bool needs_violations(const Trigger& trigger) {
 }
 
 TriggerSample sample(const Trigger& trigger, const sim::World& world,
-                     std::vector<std::string> violated, ProgramTracer& tracer) {
+                     std::vector<std::string> violated, ProgramTracer& tracer,
+                     const RunSoFar& run) {
   TriggerSample out;
   if (trigger.kind == Trigger::Kind::Key) out.key = key_states(trigger, world);
   if (trigger.kind == Trigger::Kind::Violation) {
     out.value = Value(static_cast<std::int64_t>(violated.size()));
   }
   if (trigger.expression.empty()) return out;
-  auto value = evaluate(trigger.expression, WorldTerms(world, std::move(violated), &tracer));
+  auto value = evaluate(trigger.expression, WorldTerms(world, std::move(violated), &tracer, run));
   if (value) out.value = std::move(*value);
   return out;
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "debugger/source/source_site.h"
+#include "script/console/show/world_terms.h"
 #include "script/language/expression/expression.h"
 #include "script/language/expression/value.h"
 #include "sim/world.h"
@@ -62,7 +63,7 @@ struct TriggerSample {
 bool needs_violations(const Trigger& trigger);
 // `violated` has the invariant's name for each violation up to this world.
 TriggerSample sample(const Trigger& trigger, const sim::World& world,
-                     std::vector<std::string> violated, ProgramTracer& tracer);
+                     std::vector<std::string> violated, ProgramTracer& tracer, const RunSoFar& run);
 // Must be called before `action` is performed, while its message is still in the network.
 bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action,
                       ProgramTracer& tracer);

@@ -30,16 +30,17 @@ struct TriggerHit {
 };
 
 TriggerSample sample_at_cursor(const Interpreter& on, const Trigger& trigger) {
+  const RunSoFar run = on.monitor().run_so_far(on.timeline());
   if (trigger.kind != Trigger::Kind::Violation) {
     return sample(trigger, on.world(), on.monitor().violated(on.timeline(), trigger.expression),
-                  on.tracer());
+                  on.tracer(), run);
   }
   const std::size_t position = on.timeline().position();
   return sample(
       trigger, on.world(),
       on.monitor().violated_at(on.world(), position,
                                on.monitor().log().findings(on.timeline(), position), on.tracer()),
-      on.tracer());
+      on.tracer(), run);
 }
 
 void report_stop(Interpreter& on, std::vector<std::uint64_t> numbers) {
@@ -60,10 +61,12 @@ std::vector<TriggerHit> scan_steps(Interpreter& on, const std::vector<Trigger>& 
   if (std::ranges::any_of(triggers, needs_violations))
     findings = on.monitor().log().findings(on.timeline(), to);
   sim::World replayed = on.world_at(from);
+  const RunSoFar run = on.monitor().run_so_far(on.timeline());
   const auto take = [&](const Trigger& trigger, std::size_t position) {
-    if (!needs_violations(trigger)) return sample(trigger, replayed, {}, on.tracer());
+    if (!needs_violations(trigger)) return sample(trigger, replayed, {}, on.tracer(), run);
     return sample(trigger, replayed,
-                  on.monitor().violated_at(replayed, position, findings, on.tracer()), on.tracer());
+                  on.monitor().violated_at(replayed, position, findings, on.tracer()), on.tracer(),
+                  run);
   };
   std::vector<TriggerSample> samples;
   samples.reserve(triggers.size());

@@ -51,7 +51,8 @@ std::vector<PinnedValue> pinned_values(const Interpreter& on, const sim::World& 
       violated = on.monitor().violated_at(
           at, at.steps(), on.monitor().log().findings(on.timeline(), position), on.tracer());
     }
-    const auto value = evaluate(expression, WorldTerms(at, std::move(violated), &on.tracer()));
+    const auto value = evaluate(expression, WorldTerms(at, std::move(violated), &on.tracer(),
+                                                       on.monitor().run_so_far(on.timeline())));
     // A variable's text is already formatted.
     const auto* string_value = value ? get_if<std::string>(&value->held) : nullptr;
     return string_value != nullptr && has_term(expression, "var") ? *string_value

@@ -81,7 +81,8 @@ Result<explain::WhyTopic> condition_topic(const Interpreter& run, const Expressi
                                   .parts = deciding_parts(expression, terms, run.timeline()),
                                   .value_in = {}};
   const auto reads = [&](std::string_view term) { return has_term(expression, term); };
-  if (!reads("violations") && !reads("steps") && !reads("var") && !reads("var_number")) {
+  if (!reads("violations") && !reads("steps") && !reads("var") && !reads("var_number") &&
+      !asks_about_history(expression)) {
     condition.value_in = [expression](const sim::World& world) {
       return holds(expression, WorldTerms(world));
     };

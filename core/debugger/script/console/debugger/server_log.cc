@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/debugger/known_messages.h"
 #include "script/console/debugger/program_log.h"
+#include "script/console/debugger/server_log_messages.h"
 #include "script/console/show/world_terms.h"
 #include "sim/branches.h"
 #include "sim/invariants/member_invariants.h"
@@ -20,6 +22,7 @@ constexpr Nanos kWarnSyncDuration = seconds(1);
 
 LoggedState logged_state(const server::Member& member) {
   LoggedState out{.status = member.status(), .starts = member.restarts()};
+  out.asserted = asserted_state(member);
   if (!member.up()) return out;
   const server::VolatileState& memory = member.running();
   out.role = memory.raft.role();
@@ -54,23 +57,15 @@ std::string logged_duration(Nanos duration) {
   return out + "s";
 }
 
-std::string_view logged_role(raft::RoleName role) {
-  switch (role) {
-    case raft::RoleName::Follower: return "follower";
-    case raft::RoleName::PreCandidate: return "pre-candidate";
-    case raft::RoleName::Candidate: return "candidate";
-    case raft::RoleName::Leader: return "leader";
-  }
-  return {};
-}
-
 // Writes what one member logs during one step.
 class StepLogger {
+  using enum LogMessage;
+
  public:
   StepLogger(const server::Member& member, ServerLogLine stamp, std::vector<ServerLogLine>& lines)
       : member_(member), stamp_(std::move(stamp)), lines_(lines) {}
 
-  void log(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
+  void changes(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
     if (is.status == server::Status::Panicked &&
         (was.status != is.status || was.starts != is.starts)) {
       add(invariants::was_removed(member_) ? LogLevel::Warn : LogLevel::Panic,
@@ -93,12 +88,8 @@ class StepLogger {
   void heartbeat(NodeId to, Nanos gap, Nanos interval) {
     const Nanos expected(2 * interval.value());
     if (gap <= expected) return;
-    add(LogLevel::Warn,
-        text(R"(leader failed to send out heartbeat on time; took too long, leader is overloaded )"
-             R"(likely from slow disk {{"to":"{}","heartbeat-interval":"{}",)"
-             R"("expected-duration":"{}","exceeded-duration":"{}"}})",
-             raft_id(to), logged_duration(interval), logged_duration(expected),
-             logged_duration(gap - expected.value())));
+    log<LateHeartbeat>(raft_id(to), logged_duration(interval), logged_duration(expected),
+                       logged_duration(gap - expected.value()));
   }
 
  private:
@@ -108,28 +99,29 @@ class StepLogger {
     lines_.back().text = std::move(message);
   }
 
-  void info(std::string message) { add(LogLevel::Info, std::move(message)); }
+  template <LogMessage kMessage, class... Values>
+  void log(const Values&... values) {
+    static constexpr LogMessageRow kRow = log_message_row(kMessage);
+    add(kRow.level, text(kRow.format, values...));
+  }
+
   std::string self() const { return raft_id(member_.id()); }
 
   void start(const LoggedState& is) {
     const server::VolatileState& memory = member_.running();
     if (is.starts <= 1) {
-      info(text(R"(starting local member {{"local-member-id":"{}"}})", self()));
+      log<Starting>(self());
     } else {
-      info(text(R"(restarting local member {{"local-member-id":"{}","commit-index":{}}})", self(),
-                memory.raft.log().committed().value()));
+      log<Restarting>(self(), memory.raft.log().committed().value());
     }
-    info(text("{} became follower at term {}", self(), is.term.value()));
-    info(text(R"(kvstore restored {{"current-rev":{}}})", memory.store.current_revision()));
-    if (memory.compact.jobs.empty()) return;
-    info(text(R"(resume scheduled compaction {{"scheduled-compact-revision":{}}})",
-              memory.compact.jobs.front().revision));
+    log<BecameFollower>(self(), is.term.value());
+    log<StoreRestored>(memory.store.current_revision());
+    if (!memory.compact.jobs.empty()) log<ResumeCompaction>(memory.compact.jobs.front().revision);
   }
 
   void fsync(const LoggedState& was, const LoggedState& is) {
     if (was.wal_fsync <= kWarnSyncDuration || is.wal_fsync != Nanos(0)) return;
-    add(LogLevel::Warn, text(R"(slow fdatasync {{"took":"{}","expected-duration":"{}"}})",
-                             logged_duration(was.wal_fsync), logged_duration(kWarnSyncDuration)));
+    log<SlowFsync>(logged_duration(was.wal_fsync), logged_duration(kWarnSyncDuration));
   }
 
   void role(const LoggedState& was, const LoggedState& is) {
@@ -138,63 +130,53 @@ class StepLogger {
         was.role == raft::RoleName::PreCandidate && is.role == raft::RoleName::Candidate;
     if (!won_pre_vote &&
         (is.role == raft::RoleName::PreCandidate || is.role == raft::RoleName::Candidate)) {
-      info(text("{} is starting a new election at term {}", self(), was.term.value()));
+      log<NewElection>(self(), was.term.value());
     }
-    info(text("{} became {} at term {}", self(), logged_role(is.role), is.term.value()));
+    switch (is.role) {
+      case raft::RoleName::Follower: return log<BecameFollower>(self(), is.term.value());
+      case raft::RoleName::PreCandidate: return log<BecamePreCandidate>(self(), is.term.value());
+      case raft::RoleName::Candidate: return log<BecameCandidate>(self(), is.term.value());
+      case raft::RoleName::Leader: return log<BecameLeader>(self(), is.term.value());
+    }
   }
 
   void leader(const LoggedState& was, const LoggedState& is) {
     if (was.leader == is.leader) return;
-    std::string change =
-        text("changed leader from {} to {}", raft_id(was.leader), raft_id(is.leader));
-    if (was.leader == NodeId(0)) change = "elected leader " + raft_id(is.leader);
-    if (is.leader == NodeId(0)) change = "lost leader " + raft_id(was.leader);
-    info(text("raft.node: {} {} at term {}", self(), change, is.term.value()));
+    const auto term = is.term.value();
+    if (is.leader == NodeId(0)) return log<LostLeader>(self(), raft_id(was.leader), term);
+    if (was.leader == NodeId(0)) return log<ElectedLeader>(self(), raft_id(is.leader), term);
+    log<ChangedLeader>(self(), raft_id(was.leader), raft_id(is.leader), term);
   }
 
   void peers(const LoggedState& was, const LoggedState& is) {
     if (was.active_peers.size() == is.active_peers.size()) return;
     for (const auto& [id, since] : is.active_peers) {
-      if (was.active_peers.contains(id)) continue;
-      info(text(R"(peer became active {{"peer-id":"{}"}})", raft_id(id)));
+      if (!was.active_peers.contains(id)) log<PeerActive>(raft_id(id));
     }
     for (const auto& [id, since] : was.active_peers) {
-      if (is.active_peers.contains(id)) continue;
-      add(LogLevel::Warn,
-          text(R"(peer became inactive (message send to peer failed) {{"peer-id":"{}"}})",
-               raft_id(id)));
+      if (!is.active_peers.contains(id)) log<PeerInactive>(raft_id(id));
     }
   }
 
   void store(const LoggedState& was, const LoggedState& is) {
-    if (was.compacting != is.compacting && was.compacting != 0) {
-      info(text(R"(finished scheduled compaction {{"compact-revision":{}}})", was.compacting));
-    }
-    if (was.compacting != is.compacting && is.compacting != 0) {
-      info(text(R"(compact tree index {{"revision":{}}})", is.compacting));
-    }
-    if (was.victims == is.victims) return;
-    add(is.victims > was.victims ? LogLevel::Warn : LogLevel::Info,
-        text(R"(slow watchers {{"etcd_debugging_mvcc_slow_watcher_total":{}}})",
-             is.victims + member_.running().watches.unsynced().size()));
+    if (was.compacting != is.compacting && was.compacting != 0)
+      log<FinishedCompaction>(was.compacting);
+    if (was.compacting != is.compacting && is.compacting != 0) log<CompactIndex>(is.compacting);
+    const std::size_t slow = is.victims + member_.running().watches.unsynced().size();
+    if (is.victims > was.victims) log<MoreSlowWatchers>(slow);
+    if (is.victims < was.victims) log<FewerSlowWatchers>(slow);
   }
 
   void snapshots(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
-    if (is.snapshot > was.snapshot) {
-      const bool says_disk = member_.plan().release().line >= server::Version::V3_6;
-      info(text(R"(saved snapshot{} {{"snapshot-index":{}}})", says_disk ? " to disk" : "",
-                is.snapshot.value()));
-    }
+    const bool says_disk = member_.plan().release().line >= server::Version::V3_6;
+    if (is.snapshot > was.snapshot && says_disk) log<SavedSnapshotToDisk>(is.snapshot.value());
+    if (is.snapshot > was.snapshot && !says_disk) log<SavedSnapshot>(is.snapshot.value());
     if (is.first_index <= was.first_index) return;
     const std::uint64_t index = is.first_index.value() - 1;
-    if (runs_snapshot_lane) {
-      info(text(R"(compacted Raft logs {{"compact-index":{}}})", index));
-      return;
-    }
+    if (runs_snapshot_lane) return log<CompactedRaftLog>(index);
     const raft::Raft& raft = member_.running().raft;
-    info(text("{} [commit: {}] restored snapshot [index: {}, term: {}]", self(),
-              raft.log().committed().value(), index,
-              raft.log().term_or_zero(Index(index)).value()));
+    log<RestoredSnapshot>(self(), raft.log().committed().value(), index,
+                          raft.log().term_or_zero(Index(index)).value());
   }
 
   const server::Member& member_;
@@ -243,22 +225,39 @@ void ServerLog::observe(const sim::Action* action) {
                         lines_);
       continue;
     }
+    for (std::string& message : failed_assertions(was.asserted, member)) {
+      failed_assertions_.push_back({.position = position_,
+                                    .when = world_->now(),
+                                    .member = no,
+                                    .level = LogLevel::Panic,
+                                    .text = std::move(message)});
+    }
     StepLogger logger(
         member, {.position = position_, .when = world_->now(), .member = no, .text = {}}, lines_);
-    logger.log(was, members_[no - 1], runs_snapshot_lane);
+    logger.changes(was, members_[no - 1], runs_snapshot_lane);
     if (!member.up() || !members_[no - 1].heartbeats_to.empty()) continue;
     for (const NodeId to : was.heartbeats_to) {
       logger.heartbeat(to, heartbeat_gap(no, to, was.term), world_->config().settings.raft.tick);
     }
   }
+  for (std::size_t i = words_.size(); i < lines_.size(); ++i)
+    words_.push_back(message_words(lines_[i].text));
 }
 
 bool ServerLog::catch_up(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
+  return replay_to(timeline, timeline.position(), progress_callback);
+}
+
+bool ServerLog::replay_to(const sim::Timeline& timeline, std::size_t end,
+                          const ProgressCallback& progress_callback) {
   const std::size_t shared = world_ ? sim::common_past(timeline, branch_, timeline.branch()) : 0;
   branch_ = timeline.branch();
   if (!world_ || shared < position_) {
     position_ = shared;
-    std::erase_if(lines_, [&](const ServerLogLine& line) { return line.position > shared; });
+    const auto is_later = [&](const ServerLogLine& line) { return line.position > shared; };
+    std::erase_if(lines_, is_later);
+    std::erase_if(failed_assertions_, is_later);
+    words_.resize(lines_.size());
     for (auto& [link, sent] : heartbeats_) {
       std::erase_if(sent, [&](const SentHeartbeat& one) { return one.position > shared; });
     }
@@ -270,8 +269,8 @@ bool ServerLog::catch_up(const sim::Timeline& timeline, const ProgressCallback& 
       members_.push_back(logged_state(world_->member(no + 1)));
     }
   }
-  while (position_ < timeline.position()) {
-    if (!progress_callback.lasts(position_, timeline.position())) return false;
+  while (position_ < end) {
+    if (!progress_callback.lasts(position_, end)) return false;
     sim::walk_on(timeline, position_++, *world_);
     const sim::Action action = timeline.action_before(position_);
     observe(&action);
@@ -285,6 +284,26 @@ std::vector<ServerLogLine> ServerLog::lines(const sim::Timeline& timeline, std::
   for (const ServerLogLine& line : lines_) {
     if (line.position > timeline.position()) break;
     if (member == 0 || line.member == member) out.push_back(line);
+  }
+  return out;
+}
+
+bool ServerLog::has_logged(const sim::Timeline& timeline, std::uint32_t member,
+                           std::size_t position, const MessagePattern& pattern) {
+  replay_to(timeline, position, {});
+  for (std::size_t i = 0; i < lines_.size() && lines_[i].position <= position; ++i) {
+    if (lines_[i].member == member && pattern.matches(words_[i])) return true;
+  }
+  return false;
+}
+
+std::vector<std::string> ServerLog::assertions_failed_by(const sim::Timeline& timeline,
+                                                         std::uint32_t member,
+                                                         std::size_t position) {
+  replay_to(timeline, position, {});
+  std::vector<std::string> out;
+  for (const ServerLogLine& line : failed_assertions_) {
+    if (line.member == member && line.position <= position) out.push_back(line.text);
   }
   return out;
 }

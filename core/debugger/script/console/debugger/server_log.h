@@ -1,7 +1,8 @@
 // Derives each member's server log, in etcd's words, from a timeline.
 //
 // The log is not part of the world, so it changes no digest. Its lines come from replaying the run and comparing each
-// member before and after every step. A crashed process logs nothing, as with kill -9.
+// member before and after every step. A crashed process logs nothing, as with kill -9. The same replay notes
+// which of etcd's own assertions fail. They are no lines of the log, because etcd checks them only on request.
 //   from: etcd-io/raft raft.go and node.go; etcd server/etcdserver/{bootstrap,server}.go, server/storage/mvcc,
 //         server/etcdserver/raft.go (processMessages), server/storage/wal/wal.go (sync)
 //   differs: etcd only counts slow watchers in a gauge. Orrery also logs each change of that gauge.
@@ -17,9 +18,12 @@
 #include <vector>
 
 #include "base/progress_callback.h"
+#include "script/console/debugger/etcd_assertions.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {
+
+class MessagePattern;
 
 struct ServerLogLine {
   enum class Level : std::uint8_t { Info, Warn, Panic };
@@ -42,6 +46,11 @@ class ServerLog {
  public:
   // Returns the lines up to the cursor, of one member or (for 0) of all.
   std::vector<ServerLogLine> lines(const sim::Timeline& timeline, std::uint32_t member);
+  // These two look at the steps of the current branch up to `position`.
+  bool has_logged(const sim::Timeline& timeline, std::uint32_t member, std::size_t position,
+                  const MessagePattern& pattern);
+  std::vector<std::string> assertions_failed_by(const sim::Timeline& timeline, std::uint32_t member,
+                                                std::size_t position);
   // Does the replay that lines() needs. Returns false if the callback has canceled it.
   bool catch_up(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 
@@ -50,6 +59,7 @@ class ServerLog {
     server::Status status = server::Status::Down;
     std::uint64_t starts = 0;
     raft::RoleName role = raft::RoleName::Follower;
+    AssertedState asserted = {};
     Term term = {};
     NodeId leader = {};
     Index snapshot = {};
@@ -71,6 +81,8 @@ class ServerLog {
 
   // Records a heartbeat, and returns the time since the previous one on that link in the same term (0 for the first).
   Nanos heartbeat_gap(std::uint32_t from, NodeId to, Term term);
+  bool replay_to(const sim::Timeline& timeline, std::size_t end,
+                 const ProgressCallback& progress_callback);
   void observe(const sim::Action* action);
 
   sim::BranchId branch_ = 0;
@@ -78,6 +90,8 @@ class ServerLog {
   std::optional<sim::World> world_;  // at position_
   std::vector<MemberState> members_;
   std::vector<ServerLogLine> lines_;
+  std::vector<std::string> words_;  // message_words() of each line
+  std::vector<ServerLogLine> failed_assertions_;
   // By sender and receiver. All are kept, because a rewind needs the last one before any position.
   std::map<std::pair<std::uint32_t, NodeId>, std::vector<SentHeartbeat>> heartbeats_;
 };

@@ -11,6 +11,8 @@
 #include "base/text.h"
 #include "explain/narration/lock_holders.h"
 #include "explain/trace/stored_log.h"
+#include "script/console/debugger/etcd_assertions.h"
+#include "script/console/show/history_terms.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/show_program.h"
 #include "script/console/show/watch_expressions.h"
@@ -196,6 +198,14 @@ Value bugs_of(const Member& member) {
   return Value(std::move(out));
 }
 
+Result<Value> stored_index_term(std::string_view name, const Member& member) {
+  const auto index = name == "commit_on_disk" ? stored_commit_index(member.disk())
+                                              : stored_consistent_index(member.disk());
+  if (index) return number_of(*index);
+  return fail(Errc::InvalidState,
+              text("the files of n{} cannot be read: {}", member.no(), index.error().detail));
+}
+
 Result<Value> member_term(const sim::World& world, std::string_view name, const Values& arguments) {
   const auto found = find_member(world, arguments.front());
   if (!found) return fail(found.error());
@@ -208,6 +218,8 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
     const auto log = trace::stored_log(member);
     return log ? Result<Value>(number_of(log->last_index())) : fail(log.error());
   }
+  if (name == "commit_on_disk" || (name == "consistent_on_disk" && !member.up()))
+    return stored_index_term(name, member);
   if (name == "bugs" || name == "quirks") return bugs_of(member);
   if (name == "fsync_latency") {
     const Nanos slow = member.faults().fsync_latency;
@@ -363,6 +375,11 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
     return violations_of(word(arguments.front()), broken_);
   }
   if (name == "var" || name == "var_number") return variable_term(world_, name, arguments, tracer_);
+  if (is_of_history(name)) {
+    const auto member = find_member(world_, arguments.front());
+    if (!member) return fail(member.error());
+    return history_term(world_, run_, (*member)->no(), name, arguments);
+  }
   if (auto value = cluster_term(world_, name, arguments)) return *value;
   const Kind subject = find_term(name)->parameters.front();
   if (subject != Kind::Client && subject != Kind::Watch)

@@ -13,17 +13,29 @@
 #include "script/language/expression/value.h"
 #include "sim/world.h"
 
+namespace orrery::sim {
+class Timeline;
+}  // namespace orrery::sim
+
 namespace orrery::script {
 
 class ProgramTracer;
+class ServerLog;
+
+// A timeline whose current branch passes through a world, and its server log.
+struct RunSoFar {
+  const sim::Timeline* timeline = nullptr;
+  ServerLog* log = nullptr;
+};
 
 class WorldTerms {
  public:
-  // `broken` holds the names of the violated invariants. Without a tracer, a program's variables have no value.
+  // `broken` holds the names of the violated invariants. Without a tracer, a program's variables have no value, and
+  // without the run, terms such as `logged` have none.
   // requires: the world outlives this object
   explicit WorldTerms(const sim::World& world, std::vector<std::string> broken = {},
-                      ProgramTracer* tracer = nullptr)
-      : world_(world), broken_(std::move(broken)), tracer_(tracer) {}
+                      ProgramTracer* tracer = nullptr, RunSoFar run = {})
+      : world_(world), broken_(std::move(broken)), tracer_(tracer), run_(run) {}
 
   // requires: a term from the table, with type-checked arguments
   Result<Value> operator()(std::string_view name, const std::vector<Value>& arguments) const;
@@ -32,6 +44,7 @@ class WorldTerms {
   const sim::World& world_;
   std::vector<std::string> broken_;
   ProgramTracer* tracer_;
+  RunSoFar run_;
 };
 
 // "n2" -> 2. Returns 0 if the world has no such member.

@@ -154,6 +154,8 @@ Result<ParsedExpression> parse_filling(std::string_view text);
 
 // Whether the expression uses the term with this name.
 bool has_term(const Expression& expression, std::string_view name);
+// Whether it uses a term such as `logged`, which needs the timeline as well as the world.
+bool asks_about_history(const Expression& expression);
 // The time limit of "eventually within 3s: ..."; none for other expressions.
 std::optional<Nanos> eventually_within(const Expression& expression);
 

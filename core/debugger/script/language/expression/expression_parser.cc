@@ -294,7 +294,19 @@ class ExpressionParser {
     if (first != nullptr && !first->is_word && is_of_key(token.text)) {
       more->insert(more->begin(), add(StateTerm{.name = "leader", .arguments = {}}, token.offset));
     }
+    const bool lacks_member = more->empty() || (first != nullptr && !first->is_word);
+    if (lacks_member && is_of_history(token.text) && find_term(token.text)->result == kBoolean)
+      return of_any_member(token, std::move(*more));
     return add(StateTerm{.name = token.text, .arguments = std::move(*more)}, token.offset);
+  }
+
+  // logged("text") is short for `any m: m.logged("text")`.
+  Result<NodeIndex> of_any_member(const Token& term, std::vector<NodeIndex> arguments) {
+    arguments.insert(arguments.begin(), add(StateTerm{.name = "m", .arguments = {}}, term.offset));
+    const NodeIndex body =
+        add(StateTerm{.name = term.text, .arguments = std::move(arguments)}, term.offset);
+    return add(Quantified{.quantity = Quantity::Any, .variable = "m", .over = {}, .body = body},
+               term.offset);
   }
 
   Result<NodeIndex> bracket() {
@@ -384,6 +396,13 @@ bool has_term(const Expression& expression, std::string_view name) {
   return std::ranges::any_of(expression.nodes, [&](const ExpressionNode& node) {
     const auto* term = get_if<StateTerm>(&node.what);
     return term != nullptr && term->name == name;
+  });
+}
+
+bool asks_about_history(const Expression& expression) {
+  return std::ranges::any_of(expression.nodes, [](const ExpressionNode& node) {
+    const auto* term = get_if<StateTerm>(&node.what);
+    return term != nullptr && is_of_history(term->name);
   });
 }
 

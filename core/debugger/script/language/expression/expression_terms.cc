@@ -118,6 +118,19 @@ constexpr std::array kTerms{
     TermRow{"consistent_on_disk", kOfMember, 1, kInteger,
             "the consistent index stored in a member's database file",
             "n2.consistent_on_disk <= n2.consistent"},
+    TermRow{"commit_on_disk", kOfMember, 1, kInteger, "the commit index stored in a member's WAL",
+            "n2.commit_on_disk <= n2.commit"},
+    TermRow{"logged", kOfVariable, 2, kBoolean,
+            "whether a member (default: any) has logged a line with these words so far; `...` "
+            "stands for any text",
+            R"(n1.logged("lost leader"))"},
+    TermRow{"fails_verify", kOfVariable, 1, kBoolean,
+            "whether a member (default: any) has failed one of the assertions that ETCD_VERIFY "
+            "enables, optionally one with these words",
+            R"(not n1.fails_verify("must be <= WAL.HardState.commit"))"},
+    TermRow{"verify_error", kOfMember, 1, kText,
+            "the message of the last such assertion that a member has failed, or \"\"",
+            R"(n1.verify_error == "")"},
     TermRow{"var", kOfVariable, 2, kText,
             "a variable of your own program, as text; a path such as \"next.n2\" leads into it",
             R"(n1.var("role") == "leader")"},
@@ -345,6 +358,10 @@ const TermRow* find_term(std::string_view name) {
 bool is_of_key(std::string_view name) {
   const TermRow* const row = find_term(name);
   return row != nullptr && row->parameters == kOfKey;
+}
+
+bool is_of_history(std::string_view name) {
+  return name == "logged" || name == "fails_verify" || name == "verify_error";
 }
 
 std::size_t parameter_count(const TermRow& row) {

@@ -53,6 +53,8 @@ std::span<const TermRow> term_table();
 const TermRow* find_term(std::string_view name);
 // Whether the term, like `value`, queries a key on a member.
 bool is_of_key(std::string_view name);
+// Whether the term, like `logged`, asks about a member's past and not about its state.
+bool is_of_history(std::string_view name);
 std::size_t parameter_count(const TermRow& row);
 
 // "a number", "a member (n1, none)", ...

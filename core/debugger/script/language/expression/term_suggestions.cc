@@ -26,6 +26,9 @@ constexpr auto kTermSynonyms = std::to_array<std::pair<std::string_view, std::st
     {"currentrevision", "rev"},
     {"hash", "hashkv"},
     {"group", "pool"},
+    {"log", "logged"},
+    {"verify", "fails_verify"},
+    {"etcdverify", "fails_verify"},
 });
 
 // Makes commitIndex, commit_index and CommitIndex the same word.

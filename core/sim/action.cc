@@ -118,6 +118,13 @@ Result<Action> read_link_action(const ActionLine& line) {
   return line.size() == 2 && link ? Action(A{link->first, link->second}) : line.bad();
 }
 
+Result<Action> read_cut(const ActionLine& line) {
+  const auto link = read_link(line[1]);
+  const bool is_silent = line[2] == "--silent";
+  if (!link || line.size() != (is_silent ? 3U : 2U)) return line.bad();
+  return Action(Cut{link->first, link->second, is_silent});
+}
+
 Result<Action> read_run(const ActionLine& line) {
   const auto lane = read_lane(line[1], line[2]);
   return line.size() == 3 && lane ? Action(*lane) : line.bad();
@@ -313,7 +320,7 @@ constexpr auto kVerbs = std::to_array<Verb>({
      "none"},
     {"join", read_join, "join MEMBER [as VERSION] [quirks NAMES] [--FLAG=VALUE...]"},
     {"install", read_install, "install MEMBER BASE64 [restored]"},
-    {"cut", read_link_action<Cut>, kOfLink},
+    {"cut", read_cut, "cut FROM->TO [--silent], e.g. cut n1->n2"},
     {"mend", read_link_action<HealLink>, kOfLink},
     {"hold", read_hold<Hold>, kOfHeld},
     {"release", read_hold<ReleaseHold>, kOfHeld},
@@ -410,7 +417,8 @@ std::string to_text(const Action& action) {
                         a.is_restored ? " restored" : "");
           },
           [](const Cut& a) {
-            return text("cut {}->{}", server::to_text(a.from), server::to_text(a.to));
+            return text("cut {}->{}{}", server::to_text(a.from), server::to_text(a.to),
+                        a.is_silent ? " --silent" : "");
           },
           [](const Hold& a) { return "hold " + subject_text(a.what); },
           [](const ReleaseHold& a) { return "release " + subject_text(a.what); },

@@ -173,11 +173,21 @@ struct Install {
 
 // Cuts one direction of a link. Messages in flight wait, and those sent meanwhile are lost, except on a
 // client's stream, where TCP retransmits them.
+// A silent cut drops packets without a word to either end. The sender notices nothing, and TCP retransmits everything
+// when the link heals, unless the connection has timed out by then.
+//   differs: TCP doubles its pause after each retransmission, so real messages can arrive seconds after a silent link
+//            has healed. Orrery's arrive at once. Its connections also have no limit on what they buffer, and never
+//            give up as the kernel's do after some minutes.
 struct Cut {
   server::Address from;
   server::Address to;
+  bool is_silent = false;
 
-  ORRERY_FIELDS(from, to);
+  template <class F>
+  void fields(F&& f) const {
+    f("from", from), f("to", to);
+    if (is_silent) f("is_silent", is_silent);
+  }
   friend bool operator==(const Cut&, const Cut&) = default;
 };
 

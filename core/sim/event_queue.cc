@@ -125,12 +125,19 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
     return fail(Errc::InvalidState, text("the network link {}->{} is already cut",
                                          server::to_text(action.from), server::to_text(action.to)));
   }
+  if (action.is_silent && (config_.settings.members.others_outside || !config_.worlds.empty())) {
+    return fail(Errc::Unsupported,
+                "--silent needs all members in one simulation, because only the simulated network "
+                "can hold their messages; leave it out to drop the messages");
+  }
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) unschedule_head(id);
   }
-  network_.cut(action.from, action.to);
-  // The network of the 6.5840 labs keeps nothing for a disconnected member.
-  if (external_node::is_go_raft(config_.program) && action.from.kind == action.to.kind) {
+  network_.cut(action.from, action.to, action.is_silent ? CutKind::Silent : CutKind::Drops);
+  if (action.is_silent) {
+    track_peer_streams();
+  } else if (external_node::is_go_raft(config_.program) && action.from.kind == action.to.kind) {
+    // The network of the 6.5840 labs keeps nothing for a disconnected member.
     fail_calls_on(action.from, action.to);
     network_.clear(action.from, action.to);
   }
@@ -144,7 +151,10 @@ Result<void> World::act(ActionContext& effects, const HealLink& action) {
                 text("the network link {}->{} is not cut, so there is nothing to heal",
                      server::to_text(action.from), server::to_text(action.to)));
   }
+  const bool was_silent = network_.is_silent(action.from, action.to);
+  if (was_silent) drop_timed_out_streams(action.from, action.to);
   network_.heal_link(action.from, action.to);
+  if (was_silent) track_peer_streams();
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) schedule_head(id);
   }

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "base/overloaded.h"
+#include "base/switches/corrections.h"
 #include "base/text.h"
 #include "server/crash_points.h"
 #include "sim/external_node/dispatch.h"
@@ -10,6 +11,22 @@
 
 namespace orrery::sim {
 namespace {
+
+// A proposal passes through one more goroutine on its way to Raft than a peer's other messages do. So a leader that
+// wakes from a pause usually learns of its successor first, and forwards the proposal instead of appending it in vain.
+// differs: after a pause, Go's scheduler decides whether a proposal or the news of a new leader reaches Raft first.
+//          In Orrery the news always does.
+// from: etcd server/etcdserver/api/rafthttp peer.go (startPeer)
+void put_proposals_last(const server::Member& reader, const ChannelId& id, Nanos now,
+                        Network& network) {
+  if (!reader.behavior().has_correction(switches::Correction::ProposalsComeLastAfterPause)) return;
+  for (const InFlight& waiting : network.channels().find(id)->queue) {
+    const auto* message = get_if<raftpb::Message>(&waiting.payload);
+    if (message == nullptr || message->type != raftpb::MessageType::Prop) continue;
+    const Nanos waited = now - std::min(waiting.due, now).value();
+    return network.delay({id.from, id.to, id.channel, waiting.number}, waited);
+  }
+}
 
 Result<void> check_fault_duration(Nanos duration, Nanos least = {}) {
   if (duration >= least && duration <= server::kLongestFault) return {};
@@ -164,9 +181,11 @@ bool World::is_paused(const server::Address& address) const {
 void World::set_paused(std::uint32_t no, bool paused) {
   server::Member& target = edit_member(no);
   target.edit_faults().paused = paused;
-  for (const auto& [id, channel] : network_.channels()) {
+  const auto channels = network_.channels();  // a copy, because the loop changes them
+  for (const auto& [id, channel] : channels) {
     if (id.to != server::member_address(no)) continue;
     unschedule_head(id);
+    if (!paused) put_proposals_last(target, id, now_, network_);
     schedule_head(id);
   }
   for (const server::LaneId& lane : member_lanes(target)) refresh_lane(no, target, lane);

@@ -25,8 +25,16 @@ bool Network::is_cut(const Address& from, const Address& to) const {
   return !cuts_.empty() && cuts_.contains(std::pair(from, to));
 }
 
-void Network::cut(const Address& from, const Address& to) {
-  cuts_.put({from, to}, true);
+bool Network::is_silent(const Address& from, const Address& to) const {
+  return is_cut(from, to) && *cuts_.find(std::pair(from, to)) == CutKind::Silent;
+}
+
+bool Network::drops(const Address& from, const Address& to) const {
+  return is_cut(from, to) && !is_silent(from, to);
+}
+
+void Network::cut(const Address& from, const Address& to, CutKind kind) {
+  cuts_.put({from, to}, kind);
 }
 
 void Network::heal_link(const Address& from, const Address& to) {

@@ -44,13 +44,21 @@ struct DegradedLink {
 };
 using DegradedLinks = OrderedMap<std::pair<server::Address, server::Address>, DegradedLink>;
 
+// What a cut link does with a new message. Digests depend on the numbers.
+enum class CutKind : std::uint8_t { Drops = 1, Silent = 2 };
+using CutLinks = OrderedMap<std::pair<server::Address, server::Address>, CutKind>;
+
 class Network {
  public:
   // Puts a message at the end of its channel. Its due time is at least `due` and never before its predecessor's.
   MessageId send(const server::Packet& packet, Nanos due);
 
+  // Whether nothing is delivered on this link, whichever kind the cut is.
   bool is_cut(const server::Address& from, const server::Address& to) const;
-  void cut(const server::Address& from, const server::Address& to);
+  bool is_silent(const server::Address& from, const server::Address& to) const;
+  // Whether the link is cut, and not silently.
+  bool drops(const server::Address& from, const server::Address& to) const;
+  void cut(const server::Address& from, const server::Address& to, CutKind kind = CutKind::Drops);
   void heal_link(const server::Address& from, const server::Address& to);
   // The default quality makes the link healthy again.
   void degrade(const server::Address& from, const server::Address& to, const LinkQuality& quality);
@@ -79,9 +87,7 @@ class Network {
   std::vector<ChannelId> clear(const server::Address& from, const server::Address& to);
 
   const OrderedMap<ChannelId, ChannelState>& channels() const { return channels_; }
-  const OrderedMap<std::pair<server::Address, server::Address>, bool>& cuts() const {
-    return cuts_;
-  }
+  const CutLinks& cuts() const { return cuts_; }
   std::uint64_t in_flight() const { return in_flight_; }
 
   template <class F>
@@ -93,8 +99,8 @@ class Network {
 
  private:
   OrderedMap<ChannelId, ChannelState> channels_;
-  OrderedMap<std::pair<server::Address, server::Address>, bool> cuts_;  // present = cut
-  std::uint64_t in_flight_ = 0;                                         // messages in all channels
+  CutLinks cuts_;
+  std::uint64_t in_flight_ = 0;  // messages in all channels
   DegradedLinks degraded_;
 };
 

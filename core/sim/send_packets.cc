@@ -43,13 +43,24 @@ bool is_retransmitted(const World& world, const Packet& packet) {
 // Only etcd 3.4 times out on a silent stream. Later releases still set the timeout on their HTTP transport's Dial,
 // which Go ignores now that the transport has a DialContext.
 // from: etcd client/pkg/transport (timeout_transport.go, transport.go)
-bool misses_heartbeats(const server::Member& reader, const server::Member& writer) {
-  const server::Behavior& behavior = reader.behavior();
-  if (!behavior.has_correction(switches::Correction::PausedPeersLoseStreams)) return false;
-  return writer.faults().paused && reader.plan().version == server::Version::V3_4;
+bool has_read_timeout(const server::Member& reader) {
+  return reader.program() == nullptr && reader.plan().version == server::Version::V3_4;
 }
 
-// Follows an open stream through a pause. One that has timed out is opened again when the pause ends.
+bool is_silent_link(const World& world, std::uint32_t from, std::uint32_t to) {
+  return world.network().is_silent(server::member_address(from), server::member_address(to));
+}
+
+// Whether the reader's read timeout is running, because not even the writer's link heartbeats arrive.
+bool misses_heartbeats(const World& world, std::uint32_t reader, std::uint32_t writer) {
+  if (!has_read_timeout(world.member(reader))) return false;
+  if (is_silent_link(world, writer, reader)) return true;
+  const server::Behavior& behavior = world.member(reader).behavior();
+  if (!behavior.has_correction(switches::Correction::PausedPeersLoseStreams)) return false;
+  return world.member(writer).faults().paused;
+}
+
+// Follows an open stream through a silence. One that has timed out is opened again when the silence ends.
 server::PeerStream with_silence(server::PeerStream stream, bool is_silent, Nanos now) {
   if (is_silent && !stream.silent_since) stream.silent_since = now;
   if (is_silent) return stream;
@@ -83,7 +94,7 @@ void World::transmit(Effects& effects, const Packet& packet) {
       packet.from.kind == Address::Kind::Member && packet.to.kind == Address::Kind::Member;
   const bool leaves = is_elsewhere(*this, packet.to);
   const bool is_letter = holds_alternative<server::ProgramMessage>(packet.payload);
-  const bool lost = (network_.is_cut(packet.from, packet.to) && !is_retransmitted(*this, packet)) ||
+  const bool lost = (network_.drops(packet.from, packet.to) && !is_retransmitted(*this, packet)) ||
                     (between_members && !leaves && !is_letter && !is_up(packet.to)) ||
                     network_.is_reset(packet);
   if (effects.noting()) {
@@ -171,7 +182,7 @@ Nanos World::latency(const Effects& effects, const Packet& packet) const {
          static_cast<std::int64_t>(below(random, jitter + 1));
 }
 
-// A cut link closes no stream at once: only the end of a process does, or a long pause.
+// A cut link closes no stream at once: only the end of a process does, or a long silence.
 void World::track_peer_streams(std::uint32_t dying) {
   for (std::uint32_t no = 1; no <= member_count(); ++no) {
     for (std::uint32_t other = no + 1; other <= member_count(); ++other) {
@@ -179,18 +190,34 @@ void World::track_peer_streams(std::uint32_t dying) {
       const Address peer = server::member_address(other);
       const bool is_open = no != dying && other != dying && is_up(one) && is_up(peer);
       const server::PeerStream was = peer_streams_.between(no, other);
-      const bool is_silent = misses_heartbeats(member(no), member(other)) ||
-                             misses_heartbeats(member(other), member(no));
+      const bool is_silent =
+          misses_heartbeats(*this, no, other) || misses_heartbeats(*this, other, no);
+      const bool is_cut = is_silent_link(*this, no, other) || is_silent_link(*this, other, no);
       server::PeerStream stream = was;
-      if (!is_open || (!was.open_since && is_silent)) {
+      if (!is_open || (!was.open_since && (is_silent || is_cut))) {
         stream = {.open_since = std::nullopt, .was_broken = true};
       } else if (!was.open_since) {
         stream = {.open_since = now_, .was_broken = true};
       } else {
         stream = with_silence(was, is_silent, now_);
       }
+      stream.hangs = is_cut || is_paused(one) || is_paused(peer);
       if (stream != was) peer_streams_.set(no, other, stream);
     }
+  }
+}
+
+// The writer cannot learn that the reader has closed its end, and so goes on writing into a dead connection until the
+// link heals. A snapshot or a forwarded call has a connection of its own, without a read timeout.
+// from: etcd server/etcdserver/api/rafthttp stream.go (streamReader.run), util.go (newStreamRoundTripper)
+void World::drop_timed_out_streams(const Address& from, const Address& to) {
+  if (from.kind != Address::Kind::Member || to.kind != Address::Kind::Member) return;
+  if (!is_up(to) || !has_read_timeout(member(to.no))) return;
+  if (!peer_streams_.between(from.no, to.no).has_timed_out(now_)) return;
+  for (const server::Channel channel :
+       {server::Channel::Append, server::Channel::General, server::Channel::Pipeline}) {
+    while (const InFlight* message = network_.front({from, to, channel}))
+      (void)network_.take({from, to, channel, message->number});
   }
 }
 

@@ -231,6 +231,8 @@ class World {
   void exit_process(server::Effects& effects, std::uint32_t no);
   // Opens, silences and breaks the streams between members. `dying` is a member that counts as down.
   void track_peer_streams(std::uint32_t dying = 0);
+  // Drops what a silent link between members has held, if its reader has closed the streams meanwhile.
+  void drop_timed_out_streams(const server::Address& from, const server::Address& to);
   void start_on_empty_disk(server::Effects& effects, std::uint32_t no);
   void set_paused(std::uint32_t no, bool paused);
   bool is_up(const server::Address& address) const;  // whether it is an existing, running member

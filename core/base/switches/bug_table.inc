@@ -593,3 +593,28 @@ ORRERY_BUG(DefragFailureLeavesNilTx,
     .lines = {{V3_4, 0, 35}, {V3_5, 0, 17}},
     .symptoms = {Stops},
     .log_text = "nil pointer dereference")
+
+ORRERY_BUG(WalKeepsOverwrittenEntries,
+    .name = "wal_keeps_overwritten_entries",
+    .card = "B38", .issue = "#22442", .fix = "PR #22443", .severity = Critical,
+    .affected = "all of 3.4, 3.5, 3.6 and 3.7",
+    .invariant = "AcknowledgedWriteSurvives",
+    .sentence = "A restart brings back entries that a later leader had overwritten, if a snapshot covers their "
+                "replacements. The log then ends in an old term, and the member votes for a candidate that lacks "
+                "committed entries.",
+    .lines = {{V3_4, 0, kOpen}, {V3_5, 0, kOpen}, {V3_6, 0, kOpen}, {V3_7, 0, kOpen}},
+    .symptoms = {Lost, Differ},
+    .preconditions = {SeveralMembers, Restart},
+    .damages_data = true)
+
+ORRERY_BUG(RevokeQueueOutlivesLeadership,
+    .name = "revoke_queue_outlives_leadership",
+    .card = "B39", .issue = "unknown", .fix = "none", .severity = Critical,
+    .affected = "all of 3.4, 3.5, 3.6 and 3.7",
+    .invariant = "LeaseNeverEarly",
+    .sentence = "A leader revokes at most 16 expired leases at a time, and the others wait. If it is deposed "
+                "meanwhile, it still revokes them, although their clients have renewed them with the new leader.",
+    .lines = {{V3_4, 0, kOpen}, {V3_5, 0, kOpen}, {V3_6, 0, kOpen}, {V3_7, 0, kOpen}},
+    .symptoms = {Lease, Lost},
+    .preconditions = {SeveralMembers},
+    .damages_data = true)

@@ -54,6 +54,13 @@ enum class Correction : std::uint16_t {
   LearnersRefuseWatches,
   MembershipIgnoresApplyGap,
   PeerUrlsAreParsed,
+  LoneMemberAdvancesTicks,
+  BackwardRangesAreSearchedAsInEtcd,
+  DowngradeTargetsAreParsed,
+  ForcedStartChecksLog,
+  ForwardedCallsAwaitAnswer,
+  ForwardedProposalsAwaitLeader,
+  ProposalsComeLastAfterPause,
 };
 
 }  // namespace orrery::switches

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "auth/backward_range.h"
 #include "auth/certificate_user.h"
 #include "auth/simulated_passwords.h"
 #include "base/safety_rules.h"
@@ -93,6 +94,8 @@ Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView
   if (!by_rule(SafetyRule::CheckPermission, allowed)) {
     return fail(Errc::PermissionDenied);
   }
+  if (allowed && rules_.misses_backward_ranges && is_missed(*permissions, type, key, range_end))
+    return fail(Errc::PermissionDenied);
   return {};
 }
 

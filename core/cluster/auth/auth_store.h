@@ -83,6 +83,8 @@ struct AuthRules {
   bool jwt = false;              // tokens are JWTs, and not simple ones
   std::int64_t token_ttl = 300;  // units: seconds
   std::string jwt_key;           // the secret with which all members sign JWTs
+  // Correction::BackwardRangesAreSearchedAsInEtcd, which follows from the server model.
+  bool misses_backward_ranges = true;  // not state
 
   ORRERY_FIELDS(checks_ranges, jwt, token_ttl, jwt_key);
   friend bool operator==(const AuthRules&, const AuthRules&) = default;

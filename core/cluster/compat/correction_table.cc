@@ -171,6 +171,29 @@ constexpr std::array kCorrectionRows{
                   "client/pkg/types/urls.go (NewURLs)",
                   "A peer URL has a numeric port, an IPv6 address only in brackets, and a scheme "
                   "in either case."},
+    CorrectionRow{Correction::LoneMemberAdvancesTicks, "LoneMemberAdvancesTicks", 10,
+                  "etcdserver/server.go (adjustTicks)",
+                  "The only member of a cluster restarts with most of its election timeout over."},
+    CorrectionRow{Correction::BackwardRangesAreSearchedAsInEtcd,
+                  "BackwardRangesAreSearchedAsInEtcd", 10, "pkg/adt/interval_tree.go (visit)",
+                  "A range that ends before it begins can be refused although its first key is "
+                  "permitted."},
+    CorrectionRow{Correction::DowngradeTargetsAreParsed, "DowngradeTargetsAreParsed", 10,
+                  "etcdserver/cluster_util.go (convertToClusterVersion)",
+                  "A downgrade's target is a semantic version, whose patch number may be missing."},
+    CorrectionRow{Correction::ForcedStartChecksLog, "ForcedStartChecksLog", 10,
+                  "etcdserver/bootstrap.go (bootstrapWALFromSnapshot)",
+                  "--force-new-cluster fails if the backend has applied more than the WAL has."},
+    CorrectionRow{Correction::ForwardedCallsAwaitAnswer, "ForwardedCallsAwaitAnswer", 10,
+                  "etcdserver/v3_server.go (LeaseRenew)",
+                  "A call that was forwarded to a silent leader is not sent to its successor."},
+    CorrectionRow{Correction::ForwardedProposalsAwaitLeader, "ForwardedProposalsAwaitLeader", 10,
+                  "etcdserver/api/rafthttp/peer.go (startPeer)",
+                  "A member without a leader keeps a peer's proposal until it has one."},
+    CorrectionRow{Correction::ProposalsComeLastAfterPause, "ProposalsComeLastAfterPause", 10,
+                  "etcdserver/api/rafthttp/peer.go (startPeer)",
+                  "A member that wakes from a pause reads its peers' other messages before their "
+                  "proposals."},
 };
 
 }  // namespace

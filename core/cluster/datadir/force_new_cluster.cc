@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/switches/bugs.h"
+#include "base/text.h"
 #include "datadir/member_identity.h"
 #include "datadir/paths.h"
 #include "proto/codec.h"
@@ -49,6 +50,21 @@ raftpb::Entry entry_of(raftpb::ConfChange change, Term term, Index index) {
           .data = Blob(raftpb::encode(change))};
 }
 
+// Whatever the store has applied was committed, even if the log does not say so yet, and it is not applied twice. If
+// the WAL has lost such entries, the removals would get their indexes, and the member would skip them.
+// differs: if the backend is ahead of the WAL's end, --force-new-cluster fails in Orrery and leaves the files alone.
+//          Before 3.5.36, 3.6.17 and 3.7.4, etcd first appends its removals beyond a gap, and then panics.
+Result<Index> commit_index_of(const wal::Opened& log, Index applied,
+                              const ForceNewClusterBugs& bugs) {
+  const Index commit = log.hard_state.commit;
+  /// Bug #20055: the log is cut at `commit`, although the backend may have `applied` more.
+  if (bugs.has_bug(Bug::ForceNewClusterIgnoresApplied)) return commit;
+  const Index last = log.entries.empty() ? commit : log.entries.back().index;
+  if (applied <= last || !bugs.checks_log) return std::max(commit, std::min(applied, last));
+  return fail(Errc::Corrupt, text("adjusted commit index {} exceeds the last WAL entry index {}",
+                                  applied.value(), last.value()));
+}
+
 }  // namespace
 
 Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewClusterBugs bugs) {
@@ -70,13 +86,10 @@ Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewCluster
   }
   auto opened = wal::open_repairing(disk, kWalDir, at);
   if (!opened) return fail(opened.error());
+  const auto commit = commit_index_of(*opened, applied, bugs);
+  if (!commit) return commit;
   raftpb::HardState state = opened->hard_state;
-  // Whatever the store has applied was committed, even if the log does not say so yet, and it is not applied twice
-  // (etcd #20055).
-  const Index last = opened->entries.empty() ? state.commit : opened->entries.back().index;
-  /// Bug #20055: the log is cut at `state.commit`, although the backend may have `applied` more.
-  if (!bugs.has_bug(Bug::ForceNewClusterIgnoresApplied))
-    state.commit = std::max(state.commit, std::min(applied, last));
+  state.commit = *commit;
   for (const raftpb::Entry& entry : opened->entries) {
     if (entry.index > state.commit || entry.type != raftpb::EntryType::ConfChange) continue;
     if (const auto followed = follow_change(members, entry); !followed)

@@ -16,6 +16,7 @@ using switches::Bug;
 // The historical bugs of the etcd that rewrites the directory, normally none.
 struct ForceNewClusterBugs {
   switches::BugSet set;
+  bool checks_log = true;  // false only in old runs (Correction::ForcedStartChecksLog)
 
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return set.has_bug(bug, where);
@@ -23,7 +24,8 @@ struct ForceNewClusterBugs {
 };
 
 // A single-member directory is left unchanged. `applied` is the last entry that its store has applied. Returns the
-// commit index, at which the member is alone. Fails like read_identity, or with a WAL error.
+// commit index, at which the member is alone. Fails like read_identity, with a WAL error, or if the WAL ends before
+// `applied`.
 Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewClusterBugs bugs = {});
 
 }  // namespace orrery::datadir

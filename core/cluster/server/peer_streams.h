@@ -1,7 +1,7 @@
 // PeerStreams records which connections between simulated members are open, and since when. etcd keeps a stream open
 // between every two members, even two followers that exchange no Raft messages, and decides from these streams whether
 // a membership change is safe and who takes over from a leader that shuts down.
-//   note: it follows from the starts, crashes and pauses so far, and is therefore not part of any digest.
+//   note: it follows from the starts, crashes, pauses and silent cuts so far, and so is not part of any digest.
 //   from: etcd server/etcdserver/api/rafthttp peer_status.go, transport.go (ActiveSince)
 #pragma once
 
@@ -19,14 +19,16 @@ namespace orrery::server {
 struct PeerStream {
   std::optional<Nanos> open_since = Nanos(0);  // in the world's time; absent while it is broken
   bool was_broken = false;
-  std::optional<Nanos> silent_since = {};  // since when one of its ends has been paused
+  std::optional<Nanos> silent_since = {};  // since when a reader with a timeout has heard nothing
+  // One end is paused, or the link is silent. A request between the two then neither fails nor gets an answer.
+  bool hangs = false;
 
   // Whether a reader has closed the stream for lack of link heartbeats (etcd's ConnReadTimeout).
   bool has_timed_out(Nanos now) const {
     return silent_since && now >= *silent_since + seconds(5).value();
   }
 
-  ORRERY_FIELDS(open_since, was_broken, silent_since);
+  ORRERY_FIELDS(open_since, was_broken, silent_since, hangs);
   friend bool operator==(const PeerStream&, const PeerStream&) = default;
 };
 

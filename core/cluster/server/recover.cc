@@ -123,6 +123,8 @@ auth::AuthRules auth_rules(const Context& context) {
                         .token_ttl = token_ttl_of(context),
                         .jwt_key = auth::world_jwt_key(context.member.plan().cluster_id)};
   if (!context.release_does(Change::EmptyPermissionRangeIsRejected)) rules.checks_ranges = false;
+  if (!context.has_correction(Correction::BackwardRangesAreSearchedAsInEtcd))
+    rules.misses_backward_ranges = false;
   return rules;
 }
 

@@ -126,7 +126,8 @@ void open_wal(Context& context, std::optional<raftpb::Snapshot> snapshot) {
   // A crash can tear the last record. It was never synced or acknowledged, so cutting it off is safe, and the member
   // could not start otherwise (etcd's wal.Repair).
   const auto read = follows(SafetyRule::RepairTornWal) ? wal::open_repairing : wal::Wal::open;
-  auto opened = must(effects, read(context.member.edit_disk(), kWalDir, at, {}), "open WAL",
+  const wal::ReaderBugs bugs{context.behavior().bugs};
+  auto opened = must(effects, read(context.member.edit_disk(), kWalDir, at, {}, bugs), "open WAL",
                      StopReason::UnreadableWal);
   memory.wal = std::move(opened.wal);
   memory.saved_hard_state = opened.hard_state;
@@ -168,6 +169,22 @@ void start_timers(const Context& context) {
   memory.victims.next = next_tick_after(now, settings.watches.victim_interval);
   memory.compactor.last = now;
   set_compactor_timer(context);
+}
+
+// An election timeout gives a leader the time to be heard. The only member of a cluster has none to wait for, so it
+// skips all but one tick of the shortest timeout. Where the member list comes from the v2 store, it is still empty
+// unless there is a snapshot.
+// differs: etcd also skips these ticks at a lone member's first start, and all but two once a member is connected to
+//          two peers. So a new or wholly restarted cluster has a leader up to 0.9 s sooner than in Orrery.
+// from: etcd server/etcdserver/server.go (adjustTicks)
+void advance_election_ticks(Context& context) {
+  if (!context.has_correction(Correction::LoneMemberAdvancesTicks)) return;
+  VolatileState& memory = context.memory;
+  const Membership* known = &memory.membership;
+  if (context.release_does(Change::MembersComeFromV2Store)) known = &memory.v2_members;
+  if (context.member.restarts() <= 1 || known->members().size() != 1) return;
+  for (int tick = 1; tick < context.settings().raft.election_ticks; ++tick)
+    memory.raft.tick(raft_io(context));
 }
 
 // The replayed entries carry request IDs from before the crash. If a new request had one of those, its handler would
@@ -222,6 +239,7 @@ void restart(Effects& effects, Member& member) {
   meet_members(context);
   start_monitors(context);
   start_timers(context);
+  advance_election_ticks(context);
   prepare_for_clients(context);
 }
 
@@ -255,7 +273,8 @@ Index force_new_cluster(Effects& effects, Member& member) {
   ClusterPlan plan = member.plan();
   plan.is_recovered = true;
   member.set_plan(std::move(plan));
-  const datadir::ForceNewClusterBugs bugs{member.behavior().bugs};
+  datadir::ForceNewClusterBugs bugs{member.behavior().bugs};
+  if (!member.behavior().has_correction(Correction::ForcedStartChecksLog)) bugs.checks_log = false;
   recreate_empty_backend(effects, member, cluster_version_of(member.plan().version));
   const Index applied = consistent_index_of(open_backend(effects, member.disk(), kDbPath));
   return must(effects, datadir::force_new_cluster(member.edit_disk(), applied, bugs),

@@ -37,6 +37,7 @@
 #include "base/containers/copy_on_write.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
+#include "base/switches/switch_sets.h"
 #include "disk/disk.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
@@ -51,6 +52,16 @@ struct Options {
 
   ORRERY_FIELDS(segment_bytes);
   friend bool operator==(const Options&, const Options&) = default;
+};
+
+// The historical bugs of the etcd that reads the log, normally none.
+struct ReaderBugs {
+  switches::BugSet set;
+
+  bool has_bug(switches::Bug bug,
+               const std::source_location& where = std::source_location::current()) const {
+    return set.has_bug(bug, where);
+  }
 };
 
 // What the caller must do after a write.
@@ -91,7 +102,7 @@ class Wal {
                             Options options = {});
   // Reads the log from the snapshot record `at` on and makes it ready for appending.
   static Result<Opened> open(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
-                             Options options = {});
+                             Options options = {}, const ReaderBugs& bugs = {});
 
   // Appends the entries and then the hard state, unless it is empty. In the other order, a crash could leave a commit
   // index that points beyond the log. `entries` is any range of raftpb::Entry.
@@ -185,7 +196,7 @@ struct Opened {
 Result<bool> repair(disk::Disk& disk, std::string_view dir);
 // Opens the log at member startup, repairing a torn end once if necessary.
 Result<Opened> open_repairing(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
-                              Options options = {});
+                              Options options = {}, const ReaderBugs& bugs = {});
 // Returns the snapshot records up to the last stored commit index. Only their .snap files may be loaded.
 Result<std::vector<walpb::Snapshot>> valid_snapshots(const disk::Disk& disk, std::string_view dir);
 

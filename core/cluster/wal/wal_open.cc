@@ -1,9 +1,8 @@
 // Opens a WAL: selects the segments, reads their records and repairs a torn final write.
-//   differs: when reading a WAL, etcd can bring back entries after the snapshot index that a later leader had
-//            overwritten, and Raft must overwrite them again. Orrery discards those entries.
 #include <algorithm>
 #include <utility>
 
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
@@ -13,6 +12,8 @@
 
 namespace orrery::wal {
 namespace {
+
+using switches::Bug;
 
 // The segments to read for a snapshot at `index`: from the last that begins at or before it.
 Result<std::vector<std::string>> names_from(const disk::Disk& disk, std::string_view dir,
@@ -54,7 +55,7 @@ Result<void> read_all(LogReader& log, Take take) {
 // Collects the state and entries of a log from a snapshot on.
 class Collector {
  public:
-  explicit Collector(walpb::Snapshot at) : at_(std::move(at)) {}
+  Collector(walpb::Snapshot at, const ReaderBugs& bugs) : at_(std::move(at)), bugs_(bugs) {}
 
   // Adds a record. Returns what is wrong with it, or an empty string.
   std::string take(const walpb::Record& record) {
@@ -90,7 +91,7 @@ class Collector {
     last_index_ = entry->index;
     if (entry->index <= at_.index) {
       has_own_ = entry->index == at_.index && entry->term == at_.term;
-      result.entries.clear();  // overwriting an entry discards all later entries
+      discard_overwritten();  // an entry replaces all later ones, even if the snapshot covers it
       return {};
     }
     const std::uint64_t place = entry->index - at_.index - 1;
@@ -121,11 +122,21 @@ class Collector {
     found_ = true;
     // A snapshot from the leader is ahead of the log and replaces all of it. A local snapshot may be recorded before
     // the commit index that allowed it, because a leader applies while it is still writing.
-    if (result.hard_state.commit < snapshot->index && !has_own_) result.entries.clear();
+    if (result.hard_state.commit < snapshot->index && !has_own_) discard_overwritten();
     return {};
   }
 
+  // Raft has discarded the entries that we have collected so far. They are of an older term than the snapshot, so with
+  // them the log would look less up to date than it is, and the member would grant votes that it must refuse.
+  void discard_overwritten() {
+    if (result.entries.empty()) return;
+    /// Bug #22442: the `result.entries.size()` overwritten entries stay in the log.
+    if (bugs_.has_bug(Bug::WalKeepsOverwrittenEntries)) return;
+    result.entries.clear();
+  }
+
   walpb::Snapshot at_;
+  ReaderBugs bugs_;
   Index last_index_;
   bool found_ = false;
   bool has_own_ = false;  // the log has the snapshot's last entry
@@ -150,10 +161,10 @@ bool exists(const disk::Disk& disk, std::string_view dir) {
 }
 
 Result<Opened> Wal::open(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
-                         Options options) {
+                         Options options, const ReaderBugs& bugs) {
   const auto names = names_from(disk, dir, at.index);
   if (!names) return fail(names.error());
-  Collector collector(at);
+  Collector collector(at, bugs);
   LogReader log(disk, dir, *names);
   auto done = read_all(log, [&](const walpb::Record& record) { return collector.take(record); });
   if (!done) return fail(done.error());
@@ -202,13 +213,13 @@ Result<bool> repair(disk::Disk& disk, std::string_view dir) {
 }
 
 Result<Opened> open_repairing(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
-                              Options options) {
-  auto opened = Wal::open(disk, dir, at, options);
+                              Options options, const ReaderBugs& bugs) {
+  auto opened = Wal::open(disk, dir, at, options, bugs);
   if (opened || opened.error().code != Errc::Torn) return opened;
   const auto repaired = repair(disk, dir);
   if (!repaired) return fail(repaired.error());
   if (!*repaired) return opened;
-  opened = Wal::open(disk, dir, at, options);
+  opened = Wal::open(disk, dir, at, options, bugs);
   if (opened) opened->repaired = true;
   return opened;
 }

@@ -50,7 +50,7 @@ bool is_down(const sim::World& world, const server::Address& at) {
 }
 
 LossReason why_not_sent(const sim::World& world, const server::Packet& packet) {
-  if (world.network().is_cut(packet.from, packet.to)) return LossReason::CutLink;
+  if (world.network().drops(packet.from, packet.to)) return LossReason::CutLink;
   if (is_down(world, packet.to)) {
     return world.config().settings.members.others_outside ? LossReason::OtherProcess
                                                           : LossReason::ReceiverDown;

@@ -122,7 +122,7 @@ std::uint32_t server_model_of(std::string_view orrery_release) {
 }
 
 BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model) {
-  if (model >= 3) return bugs;
+  if (model >= 10) return bugs;
   const Bug last = model == 1 ? Bug::AcceptMsgForOtherId : Bug::DefragFailureLeavesNilTx;
   BugSet out;
   for (const Bug one : bugs.list()) {

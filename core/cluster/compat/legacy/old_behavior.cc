@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace orrery::server {
 
 Result<void> old_may_apply(const auth::AuthStore& auth, const auth::AuthInfo& user,
@@ -50,6 +52,15 @@ std::optional<std::vector<std::string>> old_peer_urls(std::vector<std::string> u
   }
   std::ranges::sort(urls);
   return urls;
+}
+
+std::optional<std::string> old_cluster_version(const std::string& version,
+                                               std::pair<int, int> numbers) {
+  const auto dots = std::ranges::count(version, '.');
+  if (dots != 1 && dots != 2) return std::nullopt;
+  const std::string out = text("{}.{}.0", numbers.first, numbers.second);
+  const bool same = version == out || version + ".0" == out;
+  return numbers.first != 0 && (same || dots == 2) ? std::optional(out) : std::nullopt;
 }
 
 }  // namespace orrery::server

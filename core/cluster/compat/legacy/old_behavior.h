@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "auth/auth_store.h"
@@ -35,5 +36,9 @@ std::optional<Errc> old_refusal(const rpc::Member* promoted);
 
 // Before PeerUrlsAreParsed, any host with a colon was valid, and only a scheme in lower case.
 std::optional<std::vector<std::string>> old_peer_urls(std::vector<std::string> urls);
+
+// Before DowngradeTargetsAreParsed, anything could follow a version's second dot. `numbers` are its first two.
+std::optional<std::string> old_cluster_version(const std::string& version,
+                                               std::pair<int, int> numbers);
 
 }  // namespace orrery::server

@@ -1,5 +1,7 @@
 #include "server/lanes/node_lane.h"
 
+#include <utility>
+
 #include "base/text.h"
 #include "server/context.h"
 
@@ -52,6 +54,9 @@ void after_raft(Context& context) {
   if (raft.leader() == node.leader) return;
   node.leader = raft.leader();
   touch_handlers(context);
+  if (node.leader == NodeId(0)) return;
+  for (const raftpb::Message& proposal : std::exchange(node.proposals, {}))
+    (void)context.memory.raft.step(raft_io(context), proposal);
 }
 
 void see_leadership(Context& context, const raft::SoftState& soft) {
@@ -84,6 +89,16 @@ bool is_forwarded(raftpb::MessageType type) {
          type == raftpb::MessageType::TransferLeader;
 }
 
+// Raft would drop a proposal while it knows no leader, so etcd's Raft loop takes none until it does. A peer's proposal
+// can thus outlive the term in which it was sent, and its client's timeout.
+// from: etcd server/etcdserver/api/rafthttp peer.go (startPeer), raft node.go (run)
+bool must_await_leader(const Context& context, const raftpb::Message& message) {
+  if (!context.has_correction(Correction::ForwardedProposalsAwaitLeader)) return false;
+  if (message.type != raftpb::MessageType::Prop) return false;
+  /// True if this member knows no leader to take the proposal.
+  return context.memory.raft.leader() == NodeId(0);
+}
+
 }  // namespace
 
 // from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
@@ -102,6 +117,7 @@ void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message&
     memory.active_since.put(from, context.now());
   if (!is_forwarded(message.type) && number_of(context.member, from) == 0)
     memory.remotes.put(from, sender);
+  if (must_await_leader(context, message)) return memory.node.proposals.push_back(message);
 
   // A message that Raft refuses, such as a reply from an unknown peer, is dropped, as in etcd.
   (void)memory.raft.step(raft_io(context), message);

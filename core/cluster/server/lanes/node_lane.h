@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "base/containers/sequence.h"
 #include "proto/raftpb.h"
 #include "raft/ready.h"
 #include "server/lane.h"
@@ -30,12 +31,14 @@ struct NodeLane {
   raft::RoleName role = raft::RoleName::Follower;
   Term term;
   NodeId leader;
+  Sequence<raftpb::Message> proposals;  // from peers, waiting until this member has a leader
 
   template <class F>
   void fields(F&& f) const {
     f("next_tick", next_tick), f("publishing", publishing), f("stop_at", stop_at);
     f("role", role), f("term", term), f("leader", leader);
     if (republishes) f("republishes", republishes);
+    if (!proposals.empty()) f("proposals", proposals);
   }
   friend bool operator==(const NodeLane&, const NodeLane&) = default;
 };
@@ -45,7 +48,7 @@ void run_node(Context& context);
 
 // Returns what every call into Raft needs: a random number for its next election timeout.
 raft::Io raft_io(Context& context);
-// Must follow every call into Raft. If the leader has changed, it rechecks the handlers, which may be waiting for one.
+// Must follow every call into Raft. If the leader has changed, it resumes the proposals that wait for one.
 void after_raft(Context& context);
 // Updates the server's view of the leader from a Ready.
 void see_leadership(Context& context, const raft::SoftState& soft);

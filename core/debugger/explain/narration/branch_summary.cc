@@ -261,7 +261,7 @@ std::vector<server::Packet> sent_into_cuts(const sim::World& before, const sim::
   sim::World world = before;
   if (!world.perform_guarded(action, nullptr, nullptr, &sent)) return {};
   std::erase_if(sent, [&](const server::Packet& one) {
-    return one.from.kind != one.to.kind || !before.network().is_cut(one.from, one.to) ||
+    return one.from.kind != one.to.kind || !before.network().drops(one.from, one.to) ||
            sim::is_heartbeat(one.payload);
   });
   return sent;

@@ -51,6 +51,7 @@ bool is_proposal_in_message(const sim::World& world, std::uint64_t id, bool only
   for (const server::VolatileState* memory : sim::all_running(world)) {
     const bool has_ready = memory->raft_lane.phase != server::RaftLane::Phase::TakeReady;
     if (std::ranges::any_of(memory->raft.state().messages, carries) ||
+        std::ranges::any_of(memory->node.proposals, carries) ||
         (has_ready && std::ranges::any_of(memory->raft_lane.ready->messages, carries))) {
       return true;
     }
@@ -136,6 +137,14 @@ Obstacle forwarded_text(const RpcAttempt& attempt, const sim::World& world, std:
   }
   // Once the message has left, the sender's Raft loop no longer matters.
   Obstacle obstacle = memory == nullptr ? process_obstacle(world, attempt.member) : Obstacle();
+  const server::VolatileState* receiver = sim::find_running(world, leader);
+  if (receiver != nullptr &&
+      std::ranges::any_of(receiver->node.proposals, carrier_of(proposed.detail, true))) {
+    return with_obstacle(
+        text("n{} forwarded the proposal to n{}, which keeps it until it has a leader",
+             attempt.member, leader),
+        leader_obstacle(world, leader));
+  }
   if (obstacle.empty()) obstacle = peer_obstacle(world, attempt.member, leader);
   if (obstacle.empty() && is_proposal_in_message(world, proposed.detail, true)) {
     obstacle.text = "it is still in flight";

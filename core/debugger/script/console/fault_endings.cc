@@ -102,7 +102,12 @@ std::optional<std::vector<sim::Action>> FaultEndings::parts_of(const PlainComman
   }
   PlainCommand at_once = fault;
   at_once.arguments.leave_out("POINT");
-  return due_fault(at_once, world).actions.value_or(Actions()).all;
+  std::vector<sim::Action> parts = due_fault(at_once, world).actions.value_or(Actions()).all;
+  // Two cuts of one link overlap, whichever kinds they are.
+  for (sim::Action& part : parts) {
+    if (const auto* cut = get_if<sim::Cut>(&part)) part = sim::Cut{cut->from, cut->to};
+  }
+  return parts;
 }
 
 void FaultEndings::note(const PlainCommand& written, const sim::World& before, Nanos now) {

@@ -279,6 +279,18 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
      {"B35-failed-defrag", "A member panics after a failed defragmentation",
       "A defragmentation failed on a full disk. The member panicked at its next request.",
       "no space left on device, SIGSEGV"}},
+    {Bug::WalKeepsOverwrittenEntries,
+     {"B38-overwritten-entries-return", "A restart brings back overwritten entries",
+      "Two of three members restarted and elected a leader. A write that had been acknowledged was "
+      "gone, although one of them had it on its disk.",
+      "data loss, WAL, ReadAll, truncation, resurrected entries"},
+     "PR #22443 is proposed"},
+    {Bug::RevokeQueueOutlivesLeadership,
+     {"B39-revocations-wait", "A former leader revokes renewed leases",
+      "A leader was partitioned just as many leases expired. Seconds after the network had healed, "
+      "leases that clients had renewed with the new leader were revoked.",
+      "lease expired, keep-alive, failed to revoke lease"},
+     "we know of no report"},
 });
 
 constexpr auto kDescribedReports = std::to_array<BugDescription>({

@@ -1,6 +1,8 @@
 // Forwards the calls that only the leader can serve and that do not go through Raft: lease renewals, a lease's time to
 // live, and a learner's promotion. Raft forwards proposals itself.
 //   from: etcd server/etcdserver/v3_server.go (LeaseRenew, LeaseTimeToLive), server.go (PromoteMember)
+#include <algorithm>
+
 #include "server/lanes/handler/handler_parts.h"
 
 namespace orrery::server {
@@ -45,10 +47,23 @@ HandlerPhase serve_as_new_leader(Context& context, std::uint64_t no, HandlerLane
   return HandlerPhase::WaitPeer;
 }
 
+// etcd waits for its one HTTP request until that fails, or until the call's deadline. A leader that is paused or
+// silently partitioned makes it do neither, so the call does not reach the successor, and a lease can expire meanwhile.
+bool is_request_open(const Context& context, const HandlerLane& handler) {
+  if (!context.has_correction(Correction::ForwardedCallsAwaitAnswer)) return false;
+  const std::uint32_t asked = handler.forwarded_to.no;
+  /// True if the call was forwarded to a member that is paused or silently partitioned.
+  return asked != 0 && context.effects.stream_between(context.member.no(), asked).hangs;
+}
+
 }  // namespace
 
 HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   if (context.now() >= handler.deadline) return refuse(handler, why_not_forwarded(context));
+  if (is_request_open(context, handler)) {
+    handler.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
+    return HandlerPhase::WaitPeer;
+  }
   if (is_leader(context.memory)) return serve_as_new_leader(context, no, handler);
   handler.forwarded_to = member_address(number_of(context.member, context.memory.seen_leader));
   handler.retry_at = context.now() + kAskAgain.value();

@@ -134,7 +134,7 @@ Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revisio
 // time.
 Result<std::string> downgrade_target(const Context& context, const std::string& version) {
   const Membership& members = context.memory.membership;
-  const auto target = as_cluster_version(version);
+  const auto target = as_cluster_version(context, version);
   /// Go on only if the downgrade target is a valid version number.
   if (!target.has_value()) {
     return fail(Errc::DowngradeTargetFormat);

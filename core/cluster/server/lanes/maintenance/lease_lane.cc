@@ -74,11 +74,13 @@ bool is_sure_of_leadership(const Context& context) {
 
 // A lease may wait here for long, and a promotion restarts even the countdowns that have ended. A lease that is gone
 // passes too, which is harmless: its revocation is refused when it is applied.
-// differs: if a leader change extends an expired lease, etcd still proposes to revoke it; Orrery does not.
 bool is_still_expired(const Context& context, LeaseId id) {
   const lease::Lessor& lessor = context.memory.lessor;
   /// True if no leader change has extended the lease since it expired.
-  return lessor.find(id) == nullptr || lessor.is_expired(id, context.now());
+  if (lessor.find(id) == nullptr || lessor.is_expired(id, context.now())) return true;
+  /// Bug: the lease is revoked all the same, although its client may have renewed it with the new leader.
+  if (context.has_bug(Bug::RevokeQueueOutlivesLeadership)) return true;
+  return false;
 }
 
 void propose_due_checkpoints(Context& context) {

@@ -4,7 +4,9 @@
 #include <charconv>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/legacy/old_behavior.h"
 #include "server/context.h"
 
 namespace orrery::server {
@@ -118,14 +120,41 @@ std::pair<int, int> version_numbers(std::string_view version) {
   return {major, minor};
 }
 
-// from: etcd server/etcdserver/v3_server.go (convertToClusterVersion)
-std::optional<std::string> as_cluster_version(const std::string& version) {
-  const auto dots = std::ranges::count(version, '.');
-  if (dots != 1 && dots != 2) return std::nullopt;
-  const auto [major, minor] = version_numbers(version);
-  const std::string out = text("{}.{}.0", major, minor);
-  const bool same = version == out || version + ".0" == out;
-  return major != 0 && (same || dots == 2) ? std::optional(out) : std::nullopt;
+namespace {
+
+// Removes "-rc.1" or "+build.5" from a version. Returns false unless it has only words between its dots.
+bool remove_suffix(std::string_view& version, char sign) {
+  const std::size_t at = version.find(sign);
+  if (at == std::string_view::npos) return true;
+  const std::string_view suffix = version.substr(at + 1);
+  version = version.substr(0, at);
+  const auto is_allowed = [](char c) {
+    return c == '-' || c == '.' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
+           (c >= 'A' && c <= 'Z');
+  };
+  return std::ranges::all_of(suffix, is_allowed) && !suffix.starts_with('.') &&
+         !suffix.ends_with('.') && suffix.find("..") == std::string_view::npos;
+}
+
+// from: github.com/coreos/go-semver (Version.Set)
+std::optional<std::string> cluster_version_in(std::string_view semantic) {
+  if (!remove_suffix(semantic, '+') || !remove_suffix(semantic, '-')) return std::nullopt;
+  const std::vector<std::string_view> parts = split_fields(semantic, ".");
+  if (std::ranges::count(semantic, '.') != 2 || parts.size() != 3) return std::nullopt;
+  const auto major = whole_number<std::int64_t>(parts[0]);
+  const auto minor = whole_number<std::int64_t>(parts[1]);
+  if (!major || !minor || !whole_number<std::int64_t>(parts[2])) return std::nullopt;
+  return text("{}.{}.0", *major, *minor);
+}
+
+}  // namespace
+
+// from: etcd server/etcdserver/cluster_util.go (convertToClusterVersion)
+std::optional<std::string> as_cluster_version(const Context& context, const std::string& version) {
+  if (!context.has_correction(Correction::DowngradeTargetsAreParsed))
+    return old_cluster_version(version, version_numbers(version));
+  const auto whole = cluster_version_in(version);
+  return whole ? whole : cluster_version_in(version + ".0");
 }
 
 bool is_older(std::string_view a, std::string_view b) {

@@ -49,8 +49,8 @@ void run_versions(Context& context);
 // Returns {3, 6} for "3.6.4", and {0, 0} if the text is not a version.
 std::pair<int, int> version_numbers(std::string_view version);
 bool is_older(std::string_view a, std::string_view b);
-// Returns "3.5.0" for "3.5" or "3.5.x", and nothing for any other form.
-std::optional<std::string> as_cluster_version(const std::string& version);
+// Returns "3.5.0" for "3.5", "3.5.21" or "3.5.0-rc.1", and nothing if the text is not a version.
+std::optional<std::string> as_cluster_version(const Context& context, const std::string& version);
 // Sends the request to every other member. Their answers carry the same call number.
 void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request);
 NodeId id_of_peer(const Context& context, const Address& from);

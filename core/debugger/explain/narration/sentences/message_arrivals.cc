@@ -45,6 +45,11 @@ bool passes_on(const StepScene& s, SentenceValues& v) {
   return s.is->raft.state().messages.size() > s.was->raft.state().messages.size();
 }
 
+bool keeps_proposal(const StepScene& s, SentenceValues& v) {
+  return has_come<MessageType::Prop>(s, v) &&
+         s.is->node.proposals.size() > s.was->node.proposals.size();
+}
+
 bool hears_heartbeat(const StepScene& s, SentenceValues& v) {
   return has_come<MessageType::Heartbeat>(s, v) && s.is->raft.leader() == s.raft_message->from;
 }
@@ -114,9 +119,13 @@ constexpr auto kMemberArrivalRows = std::to_array<SentenceTemplate>({
     {"passes-on", kStory, kNeutral, passes_on,
      "{n} forwards {m}'s proposal to the leader, {leader}.",
      "Only the leader appends new entries, and {n} is not the leader."},
+    {"keeps-proposal", kStory, kNeutral, keeps_proposal,
+     "{n} keeps the proposal that {m} forwarded until it has a leader.",
+     "Only the leader appends new entries, and {n} knows of no leader.",
+     "A proposal is a request to append an entry. Only a leader can accept it."},
     {"cannot-take", kStory, kLost, has_come<MessageType::Prop>,
      "{n} drops the proposal that {m} forwarded.",
-     "Only the leader appends new entries, and {n} knows of no leader.",
+     "Only the leader appends new entries, and {n} can neither append this one nor pass it on.",
      "A proposal is a request to append an entry. Only a leader can accept it."},
     {"heartbeat", kQuiet, kNeutral, hears_heartbeat,
      "{n} receives a heartbeat from {m} and resets its election timeout.",

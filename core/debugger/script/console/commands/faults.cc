@@ -321,7 +321,8 @@ Result<Actions> partition(const sim::World& world, const Arguments& arguments) {
         "nothing is cut, because all members are on one side; put bars between the sides, as in "
         "`partition n1 | n2 | n3`";
   }
-  for (const sim::Cut& one : cuts_between(world, sides, arguments.is_on("--one-way"))) {
+  for (sim::Cut one : cuts_between(world, sides, arguments.is_on("--one-way"))) {
+    one.is_silent = arguments.is_on("--silent");
     out.all.emplace_back(one);
   }
   return out;
@@ -333,7 +334,8 @@ Result<Actions> cut(const sim::World& world, const Arguments& arguments) {
   if (!ends) return fail(ends.error());
   Actions out{.all = {}, .already = arguments.text("LINK") + " is already cut"};
   const auto add = [&](const Address& from, const Address& to) {
-    if (!world.network().is_cut(from, to)) out.all.emplace_back(sim::Cut{from, to});
+    if (world.network().is_cut(from, to)) return;
+    out.all.emplace_back(sim::Cut{from, to, arguments.is_on("--silent")});
   };
   add(ends->from, ends->to);
   if (link.both_ways) add(ends->to, ends->from);
@@ -381,9 +383,17 @@ constexpr std::array kRestartFlags = with_member_flags(std::array{
 
 constexpr std::array kJoinFlags = with_member_flags(std::array<FlagRow, 0>{});
 
+constexpr std::array kCutFlags{
+    FlagRow{"silent", '\0', "", "",
+            "drop the packets but keep the connections open, so that TCP delivers the messages "
+            "when the link heals. Only etcd 3.4 closes a peer's connection, after 5 s of silence",
+            "", "", -1},
+};
+
 constexpr std::array kPartitionFlags{
     FlagRow{"one-way", '\0', "", "",
             "drop only the messages that the first group sends to the others", "", "", -1},
+    kCutFlags[0],
 };
 
 constexpr std::array kCampaignFlags{
@@ -470,6 +480,7 @@ constexpr std::array kFaultCommands{
                .check = has_each_once},
     CommandRow{.name = "cut",
                .usage = "LINK [for PERIOD]",
+               .flags = kCutFlags,
                .help = "cuts a network link in one direction (`n1->n2`) or both (`n1<->n2`)",
                .example = "cut n1->n2",
                .actions = cut},

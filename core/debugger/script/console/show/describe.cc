@@ -83,7 +83,7 @@ void add_network(const sim::World& world, std::vector<StateLine>& out) {
   }
   for (const auto& [link, cut] : world.network().cuts()) {
     out.emplace_back(text("cut {}->{}", server::to_text(link.first), server::to_text(link.second)),
-                     "yes");
+                     cut == sim::CutKind::Silent ? "silent" : "yes");
   }
   for (const auto& [link, degraded] : world.network().degraded()) {
     const sim::SetLink fault{link.first, link.second, degraded.quality};

@@ -82,7 +82,7 @@ Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView
     return fail(Errc::AuthOldRevision);
   }
 
-  // A certificate, for one, can name somebody who has no record.
+  // A certificate, for one, can name a user who has no record.
   /// Go on only if the user exists.
   if (!users_.contains(user.username)) return fail(Errc::PermissionDenied);
   if (has_role(user.username, kRoot)) return {};

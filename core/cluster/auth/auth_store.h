@@ -1,7 +1,7 @@
 // Auth: who may read and write which keys.
 //
 // A user has a password and some roles, and a role permits reading or writing some key ranges. The role root may do
-// everything, and only it may change users and roles. On one machine, that would be a lookup at the door. Here the
+// everything, and only it may change users and roles. On one machine, that would be one lookup per request. Here the
 // users and roles are replicated state, which entries change while other requests are on their way. So the question is
 // not only who may do what, but as of when.
 //
@@ -42,7 +42,7 @@
 // backend, the member's database on disk. The callers are in server/lanes: handler/auth_calls.cc logs in,
 // handler/request_checks.cc authenticates, and apply/apply_auth.cc authorizes. You can skip the other files here, which
 // have standard algorithms and what the simulator needs, and ORRERY_FIELDS, which lists a type's state for it.
-// Encryption is not our subject, and neither is trust between members: whoever can speak to a member as its peer gets
+// Encryption is not our subject, and neither is trust between members: a caller that poses as a peer of a member gets
 // all the data.
 //
 // Some marks in the code are for the debugger. It shows a comment with three slashes to explain the condition below it.

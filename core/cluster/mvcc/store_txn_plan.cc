@@ -173,11 +173,11 @@ class Planner {
 
   // Store::range checks this too, but that is too late: the transaction may have made changes that it cannot undo.
   // `is_current` means that the request names no revision and reads the newest, which is always in the window.
-  Result<void> check_range(std::int64_t asked, bool is_current) const {
+  Result<void> check_range(std::int64_t revision, bool is_current) const {
     /// Go on only if the store has reached the requested revision.
-    if (!is_current && asked > now_) return fail(Errc::FutureRev);
+    if (!is_current && revision > now_) return fail(Errc::FutureRev);
     /// Go on only if the revision is not compacted.
-    if (!is_current && asked < store_.compact_revision()) return fail(Errc::Compacted);
+    if (!is_current && revision < store_.compact_revision()) return fail(Errc::Compacted);
     return {};
   }
 

@@ -2,7 +2,7 @@
 //
 // One member, the leader, decides the order of the entries and copies them to the others, its followers. An entry is
 // committed once nothing can take it back, and every member then applies it to its store. When the leader falls silent,
-// the others elect a new one, for a new term. Four claims make this safe, and each rests on those before it (Figure 3):
+// the others elect a new one, for a new term. Four facts make this safe, and each rests on those before it (Figure 3):
 // 1. Election Safety: a term has at most one leader, because a member votes once per term and any two majorities
 //    overlap (election.h).
 // 2. Log Matching: logs that share an entry are identical up to it, because a follower appends only after an entry that

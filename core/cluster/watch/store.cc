@@ -169,7 +169,7 @@ SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Event
 //     if it is owed nothing now, make it synced
 //   unlock the watch mutex
 //
-// The history is sorted by revision and not by key, so a scan reads every change, whoever wants it. That is why
+// The history is sorted by revision and not by key, so a scan reads every change, wanted or not. That is why
 // watchers share one.
 //   from: etcd server/storage/mvcc/watchable_store.go (syncWatchers)
 

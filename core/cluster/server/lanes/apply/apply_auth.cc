@@ -55,7 +55,7 @@ Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
 
 // ---- Keys
 
-// A lease's keys live and die together, so whoever has a hand in the lease has a hand in all of them. If bob could
+// A lease's keys live and die together, so a user who controls the lease controls all of them. If bob could
 // revoke the lease of alice's lock, he would delete a key that he may not write.
 Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
   for (const Blob& key : context.memory.lessor.keys_of(id)) {
@@ -173,7 +173,7 @@ Result<void> may_do_other(const Context& context, const auth::AuthInfo& user,
 //
 // handler/request_checks.cc uses these two when a call arrives.
 
-// A certificate can name somebody who has no record. Unlike is_authenticated, this accepts such a name.
+// A certificate can name a user who has no record. Unlike is_authenticated, this accepts such a name.
 Result<void> require_user(const Context& context, const auth::AuthInfo& user) {
   const auth::AuthStore& auth = context.memory.auth;
   if (!context.has_correction(Correction::OnlyRootCallsLookUpUsers))

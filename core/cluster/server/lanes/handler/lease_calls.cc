@@ -15,10 +15,10 @@ namespace orrery::server {
 // Most clients leave the lease's ID to the server. It is chosen before the proposal, so that all members agree on it.
 // A request ID serves well, because no member ever repeats one. Only its sign bit has to go.
 rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request) {
-  const auto* asked = get_if<rpc::LeaseGrantRequest>(&request);
-  if (asked == nullptr || asked->id != LeaseId(0)) return request;
+  const auto* original = get_if<rpc::LeaseGrantRequest>(&request);
+  if (original == nullptr || original->id != LeaseId(0)) return request;
   const std::uint64_t unique = ++context.memory.next_request_id;
-  rpc::LeaseGrantRequest grant = *asked;
+  rpc::LeaseGrantRequest grant = *original;
   grant.id = LeaseId(static_cast<std::int64_t>(unique & 0x7fff'ffff'ffff'ffffU));
   return rpc::LeaseRequest(grant);
 }

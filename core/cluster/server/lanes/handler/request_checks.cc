@@ -160,7 +160,7 @@ Result<void> may_reach_lease_keys(const Context& context, const auth::AuthInfo& 
 
 // ---- Is it valid? This has nothing to do with auth.
 
-// A learner is still catching up, so it serves only calls that do not claim to be current.
+// A learner is still catching up, so it serves only calls that may return stale data.
 bool is_served_by_learners(const Context& context, const rpc::Request& request) {
   if (const auto* range = get_if<rpc::RangeRequest>(&request)) return range->serializable;
   const bool is_backup = maintenance_request<rpc::SnapshotRequest>(request) != nullptr;

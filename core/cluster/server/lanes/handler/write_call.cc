@@ -24,7 +24,7 @@
 //     |<--- OK ----|<--- wake ID 7 ----|                |                     |
 //
 // The leader never answers the handler. The ID travels inside the entry, all three members apply that entry, and n1 is
-// the one that finds somebody waiting for it. (A real ID has 64 bits, and includes the member and its start time.)
+// the one that finds a handler waiting for it. (A real ID has 64 bits, and includes the member and its start time.)
 //
 // It follows that nobody reports a proposal that is lost on the way, or overwritten by a new leader. The handler can
 // only give up at its deadline, and it cannot withdraw the entry. So a timeout means "unknown", and not "failed". Nor

@@ -1,19 +1,15 @@
-"""Runs three real etcd members on a loopback address of their own, and kills, pauses and partitions them."""
+"""Runs real etcd members on a loopback address of their own, and kills, pauses and partitions them."""
 
 import hashlib
 import itertools
 import os
-import re
-import select
 import shutil
 import signal
-import socket
 import subprocess
-import threading
 import time
-from contextlib import suppress
 from pathlib import Path
 
+from proxy import Proxy
 from sessions import LEADER, MEMBERS
 
 # Below the range from which the kernel gives out ports, so that a killed member finds its own free again.
@@ -23,60 +19,24 @@ ENVIRONMENT = {"GOMAXPROCS": "1", "GOGC": "400", "PATH": os.environ["PATH"]}
 ADDRESSES = itertools.count(1)
 
 
-class PeerProxy:
-    """Forwards the members' peer connections, except those from or to a partitioned member."""
-
-    def __init__(self, host: str, names: dict[bytes, str]) -> None:
-        self.host = host
-        self.names = names  # by the ID that etcd sends in X-Server-From
-        self.partitioned: set[str] = set()
-        self.is_open = True
-        self.listeners = {socket.create_server((host, PROXY_PORT + int(member[1]))): member for member in MEMBERS}
-        self.thread = threading.Thread(target=self.accept)
-        self.thread.start()
-
-    def accept(self) -> None:
-        """Gives each connection a thread."""
-        while self.is_open:
-            for listener in select.select(list(self.listeners), [], [], 0.5)[0]:
-                threading.Thread(target=self.forward, args=(listener.accept()[0], self.listeners[listener])).start()
-
-    def forward(self, caller: socket.socket, member: str) -> None:
-        """Copies bytes in both directions, until an end closes or is partitioned."""
-        ends = {member}
-        with caller, suppress(OSError), socket.create_connection((self.host, PEER_PORT + int(member[1]))) as callee:
-            while self.is_open:
-                for source in select.select([caller, callee], [], [], 1)[0]:
-                    data = source.recv(65536)
-                    if source is caller and (sender := re.search(rb"X-Server-From: (\w+)", data)):
-                        ends.add(self.names.get(sender[1], member))
-                    if not data or ends & self.partitioned:
-                        return
-                    (callee if source is caller else caller).sendall(data)
-
-    def close(self) -> None:
-        """Stops listening and forwarding."""
-        self.is_open = False
-        self.thread.join()
-        for listener in self.listeners:
-            listener.close()
-
-
 class RealCluster:
     """A context manager that starts the members, makes LEADER lead, and kills them at its end."""
 
-    def __init__(self, programs: Path, folder: Path, has_proxy: bool = False, flags: tuple[str, ...] = ()) -> None:
+    def __init__(self, programs: Path, folder: Path, has_proxy: bool = False, flags: tuple[str, ...] = (), size: int = 3) -> None:
         self.programs, self.folder, self.flags = programs, folder, flags
+        self.members = MEMBERS[:size]
         number = next(ADDRESSES)
         self.host = f"127.{10 + os.getpid() % 240}.{number // 250 % 250}.{number % 250 + 1}"
         port = PROXY_PORT if has_proxy else PEER_PORT
-        self.peer_urls = {member: f"http://{self.host}:{port + int(member[1])}" for member in MEMBERS}
-        self.endpoints = {member: f"{self.host}:{CLIENT_PORT + int(member[1])}" for member in MEMBERS}
+        self.peer_urls = {member: f"http://{self.host}:{port + int(member[1])}" for member in self.members}
+        self.endpoints = {member: f"{self.host}:{CLIENT_PORT + int(member[1])}" for member in self.members}
         # etcd lists members by ID, and the simulator's IDs are in the order n3, n2, n1.
         self.token = next(token for token in map(str, itertools.count()) if self.is_in_order(token))
-        self.ids = {member: self.id_of(member, self.token) for member in MEMBERS}
-        self.proxy = PeerProxy(self.host, {b"%x" % id: member for member, id in self.ids.items()}) if has_proxy else None
+        self.ids = {member: self.id_of(member, self.token) for member in self.members}
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.proxy = Proxy(self.ids, lambda: {member: process.pid for member, process in self.processes.copy().items()})
+        for member in self.members if has_proxy else []:
+            self.proxy.serve_peers((self.host, PROXY_PORT + int(member[1])), member, (self.host, PEER_PORT + int(member[1])))
 
     def id_of(self, member: str, token: str) -> int:
         """Returns the ID that etcd computes for an initial member."""
@@ -84,16 +44,18 @@ class RealCluster:
 
     def is_in_order(self, token: str) -> bool:
         """Returns whether the members' IDs descend with this cluster token."""
-        return self.id_of("n1", token) > self.id_of("n2", token) > self.id_of("n3", token)
+        ids = [self.id_of(member, token) for member in self.members]
+        return ids == sorted(ids, reverse=True)
 
     def __enter__(self) -> "RealCluster":
         try:
-            for member in MEMBERS:
+            for member in self.members:
                 self.start(member)
             time.sleep(2)
             everyone = ",".join(self.endpoints.values())
             self.insist(f"--endpoints={everyone}", "endpoint", "health")
-            self.insist(f"--endpoints={everyone}", "move-leader", f"{self.ids[LEADER]:x}")
+            if LEADER in self.members:
+                self.insist(f"--endpoints={everyone}", "move-leader", f"{self.ids[LEADER]:x}")
         except BaseException:
             self.__exit__()
             raise
@@ -102,19 +64,19 @@ class RealCluster:
     def __exit__(self, *_: object) -> None:
         for member in list(self.processes):
             self.kill(member)
-        if self.proxy:
-            self.proxy.close()
+        self.proxy.close()
 
     def start(self, member: str, *flags: str) -> None:
         """Starts or restarts a member. It is only ever killed, so it loses no write without fsync."""
         client_url = f"http://{self.endpoints[member]}"
         command = [str(self.programs / "etcd"), f"--name={member}", f"--data-dir={self.folder / member}", "--unsafe-no-fsync"]
         command += [f"--listen-client-urls={client_url}", f"--advertise-client-urls={client_url}", "--bcrypt-cost=4"]
-        command += [f"--listen-peer-urls=http://{self.host}:{PEER_PORT + int(member[1])}", "--logger=zap", "--log-level=fatal"]
+        command += [f"--listen-peer-urls=http://{self.host}:{PEER_PORT + int(member[1])}", "--logger=zap"]
         command += [f"--initial-advertise-peer-urls={self.peer_urls[member]}", f"--initial-cluster-token={self.token}"]
         command += ["--initial-cluster=" + ",".join(f"{name}={url}" for name, url in self.peer_urls.items()), *self.flags]
         command += flags
-        self.processes[member] = subprocess.Popen(command, env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        with (self.folder / f"{member}.log").open("a") as log:
+            self.processes[member] = subprocess.Popen(command, env=ENVIRONMENT, stdout=log, stderr=log)
 
     def kill(self, member: str) -> None:
         """Ends a member with SIGKILL."""
@@ -133,16 +95,21 @@ class RealCluster:
         self.insist(f"--endpoints={self.endpoints[member]}", "get", "a", "--consistency=s")
 
     def inject(self, kind: str, member: str) -> None:
-        """Injects or repairs a fault."""
+        """Injects or repairs a fault: kill, restart, pause, resume, partition, silence or heal."""
         if kind == "kill":
             self.kill(member)
         elif kind == "restart":
             self.start(member)
         elif kind in ("pause", "resume"):
             self.processes[member].send_signal(signal.SIGSTOP if kind == "pause" else signal.SIGCONT)
+        elif kind == "heal":
+            self.proxy.heal(member)
         else:
-            assert self.proxy
-            self.proxy.partitioned = self.proxy.partitioned ^ {member}
+            self.proxy.partition(member, is_silent=kind == "silence")
+
+    def elections(self) -> int:
+        """Returns how many elections the members have won, according to their logs."""
+        return sum((self.folder / f"{member}.log").read_text().count(" became leader at term ") for member in self.members)
 
     def insist(self, *arguments: str) -> str:
         """Returns what etcdctl prints, and tries again while it fails."""

@@ -1,0 +1,227 @@
+"""A proxy between real etcd members, and between them and their clients. It partitions members, and stops at a message.
+
+A plain partition closes a member's peer connections and refuses new ones. A silent one holds their bytes until it
+heals. Clients reach every member in both.
+"""
+
+import os
+import re
+import socket
+import threading
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from io import BufferedReader
+from pathlib import Path
+
+import wire
+
+Address = tuple[str, int]
+
+# etcd's limit for connecting to a peer, in seconds. The proxy has to accept a connection to learn who calls, so after this
+# time it closes one that a silent network would not have established.
+DIAL_TIMEOUT = 2
+# Seconds for the members to finish what they can do without the messages that a gate holds.
+QUIET = 0.03
+
+
+def message_name(sender: str, receiver: str, kind: str, number: int) -> str:
+    """Returns "c4->n1 request#2" or "MsgApp#1". Messages are counted per link, so both followers get a "MsgApp#1"."""
+    return f"{sender}->{receiver} {kind}#{number}" if kind in ("request", "response") else f"{kind}#{number}"
+
+
+@dataclass
+class Gate:
+    """Lets the messages before `moment` pass, and holds that one and everything after it."""
+
+    order: list[str]  # the names of the expected messages
+    moment: str
+    counts: Counter[tuple[str, str, str]] = field(default_factory=Counter)
+    passed: set[str] = field(default_factory=set)
+    is_reached: bool = False
+
+    def earlier(self) -> set[str]:
+        return set(self.order[: self.order.index(self.moment)])
+
+    def holds(self, sender: str, receiver: str, kind: str) -> bool:
+        """Counts a message, and returns whether it has to wait."""
+        self.counts[sender, receiver, kind] += 1
+        name = message_name(sender, receiver, kind, self.counts[sender, receiver, kind])
+        if name in self.earlier():
+            self.passed.add(name)
+            return False
+        self.is_reached |= name == self.moment
+        return self.is_reached or name in self.order
+
+
+@dataclass(eq=False)
+class Connection:
+    ends: dict[str, socket.socket]  # by the name of the member or client
+    is_between_peers: bool
+    is_closed: bool = False
+
+    def close(self) -> None:
+        self.is_closed = True
+        for end in self.ends.values():
+            with suppress(OSError):
+                end.shutdown(socket.SHUT_RDWR)
+
+
+def owns_port(pid: int, port: int) -> bool:
+    """Returns whether this process has a TCP connection from this local port."""
+    rows = [line.split() for line in Path("/proc/net/tcp").read_text().splitlines() if f":{port:04X} " in line]
+    sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
+    for descriptor in Path(f"/proc/{pid}/fd").iterdir():
+        with suppress(OSError):
+            if os.readlink(descriptor) in sockets:
+                return True
+    return False
+
+
+class Proxy:
+    """Each connection has a thread for each direction."""
+
+    def __init__(self, ids: dict[str, int], pids: Callable[[], dict[str, int]]) -> None:
+        self.names = {b"%x" % id: member for member, id in ids.items()}
+        self.pids = pids
+        self.changed = threading.Condition()  # guards the fields below
+        self.partitioned: dict[str, bool] = {}  # whether the member's partition is silent
+        self.gate: Gate | None = None
+        self.connections: set[Connection] = set()
+        self.listeners: list[socket.socket] = []
+
+    def serve_peers(self, address: Address, member: str, target: Address) -> None:
+        """Forwards the other members' connections to this one."""
+        self.listen(address, lambda caller: self.connect_peer(caller, member, target))
+
+    def serve_client(self, client: str, member: str, target: Address, delay: float) -> int:
+        """Returns a new port at which this client reaches the member, after a delay for each new connection."""
+        return self.listen((target[0], 0), lambda caller: self.connect_client(caller, client, member, target, delay))
+
+    def partition(self, member: str, is_silent: bool) -> None:
+        with self.changed:
+            self.partitioned[member] = is_silent
+            for connection in self.connections:
+                if connection.is_between_peers and member in connection.ends and not is_silent:
+                    connection.close()
+            self.changed.notify_all()
+
+    def heal(self, member: str) -> None:
+        with self.changed:
+            del self.partitioned[member]
+            self.changed.notify_all()
+
+    def arm(self, gate: Gate | None) -> None:
+        """Replaces the gate, which releases the messages that the old one holds."""
+        with self.changed:
+            self.gate = gate
+            self.changed.notify_all()
+
+    def wait_for_moment(self, time_limit: float) -> bool:
+        """Returns whether the gate's message has come, after all that should precede it."""
+        assert (gate := self.gate)
+        with self.changed:
+            self.changed.wait_for(lambda: gate.is_reached, time_limit)
+        time.sleep(QUIET)
+        return gate.is_reached and gate.passed == gate.earlier()
+
+    def close(self) -> None:
+        with self.changed:
+            for listener in self.listeners:
+                listener.shutdown(socket.SHUT_RDWR)
+            for connection in self.connections:
+                connection.close()
+            self.changed.notify_all()
+
+    def listen(self, address: Address, serve: Callable[[socket.socket], None]) -> int:
+        """Returns the port."""
+        listener = socket.create_server(address)
+        self.listeners.append(listener)
+
+        def serve_until_closed(caller: socket.socket) -> None:
+            with caller, suppress(OSError, EOFError):
+                serve(caller)
+
+        def accept() -> None:
+            with listener, suppress(OSError):
+                while True:
+                    threading.Thread(target=serve_until_closed, args=(listener.accept()[0],), daemon=True).start()
+
+        threading.Thread(target=accept, daemon=True).start()
+        return int(listener.getsockname()[1])
+
+    def connect_client(self, caller: socket.socket, client: str, member: str, target: Address, delay: float) -> None:
+        time.sleep(delay)
+        with socket.create_connection(target) as callee, reader(caller) as requests, reader(callee) as responses:
+            messages = {client: wire.grpc_frames(requests, "request"), member: wire.grpc_frames(responses, "response")}
+            self.forward(Connection({client: caller, member: callee}, is_between_peers=False), messages)
+
+    def connect_peer(self, caller: socket.socket, member: str, target: Address) -> None:
+        head = caller.recv(4096, socket.MSG_PEEK)
+        peer = self.caller_of(caller, head)
+        with self.changed:
+            self.changed.wait_for(lambda: not any(map(self.partitioned.get, (peer, member))), DIAL_TIMEOUT)
+            if peer in self.partitioned or member in self.partitioned:
+                return
+        with socket.create_connection(target) as callee, reader(caller) as requests, reader(callee) as responses:
+            if head.startswith(b"GET /raft/stream/"):
+                answers = iter(wire.RaftStream(responses, is_msgappv2=head.startswith(b"GET /raft/stream/msgapp")))
+            else:
+                answers = wire.opaque(responses, b"HTTP/", "RenewalResp" if head.startswith(b"POST /leases") else "")
+            messages = {peer: wire.opaque(requests, b"POST /leases", "Renewal"), member: answers}
+            self.forward(Connection({peer: caller, member: callee}, is_between_peers=True), messages)
+
+    def caller_of(self, caller: socket.socket, head: bytes) -> str:
+        """Returns the member that has connected. Raft's requests name it, but a forwarded lease renewal does not."""
+        if sender := re.search(rb"X-Server-From: (\w+)", head):
+            return self.names.get(sender[1], "a new member")
+        owners = (member for member, pid in self.pids().items() if owns_port(pid, caller.getpeername()[1]))
+        return next(owners, "unknown") if head.startswith(b"POST /leases") else "unknown"
+
+    def forward(self, connection: Connection, messages: dict[str, wire.Messages]) -> None:
+        """Returns when the connection has ended."""
+        first, second = connection.ends
+        with self.changed:
+            self.connections.add(connection)
+            if connection.is_between_peers and False in map(self.partitioned.get, connection.ends):
+                connection.close()
+        back = threading.Thread(target=self.copy, args=(connection, second, first, messages[second]), daemon=True)
+        back.start()
+        self.copy(connection, first, second, messages[first])
+        back.join()
+        with self.changed:
+            self.connections.remove(connection)
+
+    def copy(self, connection: Connection, sender: str, receiver: str, messages: wire.Messages) -> None:
+        """What has left a member arrives even if that member is killed, and the connection's end arrives after it."""
+        with suppress(OSError, EOFError):
+            for data, kind in messages:
+                self.wait_for_passage(connection, sender, receiver, kind)
+                with suppress(OSError):
+                    connection.ends[receiver].sendall(data)
+        self.wait_for_passage(connection, sender, receiver, "")
+        connection.close()
+
+    def wait_for_passage(self, connection: Connection, sender: str, receiver: str, kind: str) -> None:
+        """Returns when neither the gate nor a silent partition holds this message."""
+
+        def is_silent() -> bool:
+            return connection.is_between_peers and any(map(self.partitioned.get, connection.ends))
+
+        # A heartbeat could tell a follower what the gate holds back. HTTP/2's headers and pings tell nothing.
+        is_message = connection.is_between_peers or kind
+        with self.changed:
+            if is_message and (gate := self.gate) and gate.holds(sender, receiver, kind):
+                self.changed.notify_all()
+                self.changed.wait_for(lambda: connection.is_closed or self.gate is not gate)
+            self.changed.wait_for(lambda: connection.is_closed or not is_silent())
+
+
+@contextmanager
+def reader(end: socket.socket) -> Iterator[BufferedReader]:
+    """Also turns off Nagle's algorithm, as Go does, which would delay small messages by 40 ms."""
+    end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    with end.makefile("rb") as source:
+        yield source

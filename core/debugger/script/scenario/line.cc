@@ -48,6 +48,7 @@ std::optional<UserLine::Kind> kind_of(const script::CommandBody& body) {
   if (name == "pause" || name == "resume") return UserLine::Kind::Fault;
   if (name == "expect" && arguments.has("ASSERTION")) return UserLine::Kind::Check;
   if (name == "perform" && !arguments.has("N")) return UserLine::Kind::Fault;
+  if (name == "snapshot" && arguments.has("restore")) return UserLine::Kind::Fault;
   if (name == "snapshot" && !arguments.has("save")) return std::nullopt;
   if (plain->row->group == script::Group::Fault) return UserLine::Kind::Fault;
   if (plain->row->group == script::Group::Client) return UserLine::Kind::Request;

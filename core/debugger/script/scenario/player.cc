@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "script/console/password_hashing.h"
 #include "script/console/syntax/parser.h"
+#include "script/scenario/own_snapshots.h"
 
 namespace orrery::scenario {
 namespace {
@@ -141,7 +142,8 @@ PlayedCommand play_command(script::Interpreter& run, const script::Command& comm
   const bool looks_around = out.line && out.line->kind == UserLine::Kind::Look &&
                             !out.is_of_script &&
                             script::arguments_of(command.body, "print") == nullptr;
-  if (looks_around) out.line.reset();
+  // The session restores from a file. follow() makes that a line if the run's own snapshot gives the same.
+  if (looks_around || !snapshot_file_in(command.body, "restore").empty()) out.line.reset();
   const std::size_t branches = run.timeline().branches().size();
   out.outcome = out.line ? play_line(run, *out.line, command, std::move(recorded))
                          : run.execute(command, std::move(recorded));
@@ -208,7 +210,12 @@ bool LinePlayer::play(UserLine& line, const ProgressCallback& progress) {
   if (line.kind == UserLine::Kind::Look && script::arguments_of(command->body, "print") == nullptr)
     return true;
   attach(progress);
-  play_line(run_, line, *command, script::to_text(command->body));
+  script::Outcome outcome = play_line(run_, line, *command, script::to_text(command->body));
+  if (holds_alternative<script::RestoreSnapshot>(outcome.demand)) {
+    outcome = with_own_snapshot(run_, std::move(outcome));
+    line.end = position();
+    line.error = outcome.error ? message_of(*outcome.error) : "";
+  }
   return !is_stopped_;
 }
 

@@ -7,6 +7,7 @@
 #include "script/console/release_options.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
+#include "script/scenario/own_snapshots.h"
 #include "script/scenario/standing_lines.h"
 #include "script/scenario/step_spelling.h"
 #include "sim/branches.h"
@@ -20,9 +21,14 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
-std::string refusal_for(const sim::Action& action) {
-  if (holds_alternative<sim::Install>(action))
-    return "This run began with data from files, so its lines cannot be played again.";
+std::string refusal_for(const sim::Timeline& timeline, std::size_t position) {
+  const sim::Action action = timeline.action_before(position);
+  if (const auto* install = get_if<sim::Install>(&action)) {
+    if (!install->is_restored)
+      return "This run began with data from files, so its lines cannot be played again.";
+    if (!restores_own_snapshot(timeline, position))
+      return "This run restored a snapshot that it did not save, so it cannot be played again.";
+  }
   if (holds_alternative<sim::Arrive>(action) ||
       sim::submitted<client::ExternalClientCommand>(action) != nullptr) {
     return "Real clients took part in this run, and Orrery cannot make them act again.";
@@ -190,7 +196,7 @@ bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end,
   const sim::Timeline& timeline = run.timeline();
   const std::size_t begin = lines.back().end;
   for (std::size_t at = begin + 1; at <= end && refusal_.empty(); ++at)
-    refusal_ = refusal_for(timeline.action_before(at));
+    refusal_ = refusal_for(timeline, at);
   if (refusal_.empty()) {
     return spell_steps(timeline, {begin, end, run.conditions().fired(timeline, SIZE_MAX)}, lines,
                        progress);

@@ -8,6 +8,7 @@
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
 #include "script/scenario/expected_output.h"
+#include "script/scenario/own_snapshots.h"
 
 namespace orrery::scenario {
 namespace {
@@ -31,10 +32,20 @@ void add_comment_lines(const std::vector<std::string>& comments, UserLines& out)
     out.push_back({.text = std::string(trimmed(comment)), .kind = UserLine::Kind::Comment});
 }
 
+bool restores_foreign_snapshot(const script::Command& command, const UserLines& above) {
+  const std::string file = snapshot_file_in(command.body, "restore");
+  return !file.empty() && std::ranges::none_of(above, [&](const UserLine& line) {
+    const auto earlier = command_of(line);
+    return earlier && snapshot_file_in(earlier->body, "save") == file;
+  });
+}
+
 // A script without `cluster` runs on the default one.
 Result<void> add_script_command(const script::ScriptBlock& block, std::size_t index,
                                 UserLines& out) {
   const script::Command& command = block.commands[index];
+  if (restores_foreign_snapshot(command, out))
+    return script::fail_at(command.place, "expected a snapshot that an earlier line has saved");
   std::optional<UserLine> line = wait_of_continue(command.body);
   if (const auto kind = kind_of(command.body))
     line = {.text = as_written(block, index), .kind = *kind};

@@ -8,6 +8,7 @@
 #include "script/console/step_events.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
+#include "script/scenario/own_snapshots.h"
 #include "sim/replay.h"
 
 namespace orrery::scenario {
@@ -77,7 +78,8 @@ class StepSpeller {
           return self.run.timeline().position() <= self.steps && self.progress.lasts(0, 0);
         },
         &limit);
-    const bool has_failed = run.execute({.place = {}, .body = plain}).error.has_value();
+    const bool has_failed =
+        with_own_snapshot(run, run.execute({.place = {}, .body = plain})).error.has_value();
     if (has_failed || run.timeline().position() != limit.steps) return false;
     for (std::size_t i = 1; i <= limit.steps; ++i) {
       if (run.timeline().action_before(i) != timeline_.action_before(at_ + i)) return false;

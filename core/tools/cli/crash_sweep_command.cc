@@ -50,6 +50,7 @@ int sweep(const SweepCommand& options) {
              runs));
   }
   const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
+  const platform::DeferredHangup hangup(platform::DeferredHangup::SecondSignal::IsIgnored);
   const platform::Interrupt interrupt;
   const auto progress = [&](std::size_t step, std::size_t steps) {
     if (is_watched) err(text("\r{} of {}", step, steps));

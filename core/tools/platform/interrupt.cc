@@ -45,14 +45,14 @@ void note_hangup(int signal) {
   errno = before;
 }
 
-// `nohup` ignores the signal, and that must stay so. A second SIGTERM ends the program at once.
-void defer_signal(int signal, struct sigaction& before) {
+// `nohup` ignores the signal, and that must stay so.
+void defer_signal(int signal, DeferredHangup::SecondSignal second, struct sigaction& before) {
   ::sigaction(signal, nullptr, &before);
   if (before.sa_handler == SIG_IGN) return;
   struct sigaction noted = {};
   noted.sa_handler = note_hangup;
-  // A closing terminal sends SIGHUP twice, through the shell and from the kernel.
-  noted.sa_flags = signal == SIGHUP ? SA_RESTART : static_cast<int>(SA_RESTART | SA_RESETHAND);
+  const bool is_reset = second == DeferredHangup::SecondSignal::Ends;
+  noted.sa_flags = is_reset ? static_cast<int>(SA_RESTART | SA_RESETHAND) : SA_RESTART;
   ::sigaction(signal, &noted, nullptr);
 }
 
@@ -88,9 +88,10 @@ bool DeferredHangup::came() {
   return deferred_signal != 0;
 }
 
-DeferredHangup::DeferredHangup() {
-  defer_signal(SIGHUP, hangup_before_);
-  defer_signal(SIGTERM, terminate_before_);
+DeferredHangup::DeferredHangup(SecondSignal second) {
+  // A closing terminal sends SIGHUP twice, through the shell and from the kernel.
+  defer_signal(SIGHUP, SecondSignal::IsIgnored, hangup_before_);
+  defer_signal(SIGTERM, second, terminate_before_);
 }
 
 DeferredHangup::~DeferredHangup() {

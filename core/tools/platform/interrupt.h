@@ -32,7 +32,9 @@ class Interrupt {
 // signal take its usual effect.
 class DeferredHangup {
  public:
-  DeferredHangup();
+  // timeout(1) sends its SIGTERM twice, so work that always stops promptly should ignore the second.
+  enum class SecondSignal : std::uint8_t { Ends, IsIgnored };
+  explicit DeferredHangup(SecondSignal second = SecondSignal::Ends);
   DeferredHangup(const DeferredHangup&) = delete;
   DeferredHangup& operator=(const DeferredHangup&) = delete;
   ~DeferredHangup();

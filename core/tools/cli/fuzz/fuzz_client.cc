@@ -236,6 +236,7 @@ int fuzz_with_client(const FuzzCommand& requested) {
   if (const auto writable = platform::check_output_folder(command.save.empty() ? "." : "");
       !writable)
     return stopped(writable.error());
+  const platform::DeferredHangup hangup(platform::DeferredHangup::SecondSignal::IsIgnored);
   const platform::Interrupt interrupt;
   const auto first = try_client(command.client, config, {});
   if (!first) return stopped(first.error());

@@ -26,6 +26,7 @@ constexpr std::array kActionForms{
     ActionForm{"scenario paste", "", true},
     ActionForm{"outcomes try", "row column"},
     ActionForm{"outcomes drag", "phase row first last across"},
+    ActionForm{"outcomes preview", "find"},
     ActionForm{"outcomes menu", "", true},
     ActionForm{"outcomes fault", "", true},
     ActionForm{"outcomes find", "", true},

@@ -3,15 +3,14 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "analysis/outcomes/goal.h"
-#include "analysis/outcomes/outcomes_command.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
-#include "gui/scene/why/why_model.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "script/language/text/duration.h"
@@ -22,8 +21,6 @@ namespace {
 // units: steps
 constexpr std::size_t kStepsMappedAtOnce = 4'000;
 constexpr std::size_t kStepsMappedUnasked = 3'000'000;  // for the lines that are not shown
-
-constexpr const char* kPlayedAgain = "Played again with a fault. Scenario has the new results.";
 
 bool are_same_lines(const scenario::UserLines& a, const scenario::UserLines& b) {
   return std::ranges::equal(a, b, [](const scenario::UserLine& x, const scenario::UserLine& y) {
@@ -44,22 +41,36 @@ constexpr std::array kSubjectViews{SubjectView{"compact", "revisions"},
                                    SubjectView{"watch", "watchers"}, SubjectView{"lease", "leases"},
                                    SubjectView{"lock", "leases"}};
 
+std::string toggling_action(const outcomes::FaultChoice& choice) {
+  return "outcomes fault " + outcomes::to_text(std::vector{choice});
+}
+
+// A switch for each kind, and then a line of durations for each kind that is on.
 void add_fault_entries(const std::vector<outcomes::FaultChoice>& chosen,
                        std::vector<scene::MapMenuEntry>& out) {
-  for (const outcomes::FaultKindRow& kind : outcomes::fault_kinds()) {
-    out.push_back({.label = std::string(kind.title), .action = {}});
-    std::vector<Nanos> durations{kind.duration, seconds(1), seconds(3), seconds(8), seconds(20)};
-    if (kind.kind == outcomes::FaultKind::Compact) durations.resize(1);
-    std::ranges::sort(durations);
-    durations.erase(std::ranges::unique(durations).begin(), durations.end());
-    for (const Nanos duration : durations) {
-      const outcomes::FaultChoice choice{kind.kind, duration};
-      out.push_back(
-          {.label = durations.size() == 1 ? "Try it" : "for " + script::duration_text(duration),
-           .action = "outcomes fault " + outcomes::to_text(std::vector{choice}),
-           .is_on = std::ranges::count(chosen, choice) > 0});
+  for (const script::FaultRow& row : script::offered_faults()) {
+    const auto on = std::ranges::find(chosen, row.kind, &outcomes::FaultChoice::kind);
+    const bool is_on = on != chosen.end();
+    out.push_back({std::string(row.title),
+                   toggling_action(is_on ? *on : outcomes::FaultChoice{row.kind, row.duration}),
+                   is_on});
+  }
+  for (const outcomes::FaultChoice& on : chosen) {
+    const script::FaultRow& row = row_of(on.kind);
+    if (row.duration == Nanos(0)) continue;
+    out.push_back({.label = std::string(row.title), .action = {}});
+    for (const Nanos duration :
+         std::set{row.duration, seconds(1), seconds(3), seconds(8), seconds(20)}) {
+      out.push_back({"for " + script::duration_text(duration), toggling_action({on.kind, duration}),
+                     on.duration == duration});
     }
   }
+}
+
+bool has_failed_expect(const scenario::UserLines& lines) {
+  return std::ranges::any_of(lines, [](const scenario::UserLine& line) {
+    return line.kind == scenario::UserLine::Kind::Check && !line.error.empty();
+  });
 }
 
 }  // namespace
@@ -84,6 +95,7 @@ void OutcomeMapPanel::reset() {
   map_.reset();
   tried_.reset();
   added_.reset();
+  finds_.clear();
   subject_id_ = during_id_ = 0;
 }
 
@@ -110,18 +122,20 @@ bool OutcomeMapPanel::follow_lines() {
       (added_->stamp != lines_.stamp() || (tried_ && !are_same_lines(tried_->lines, lines)))) {
     added_.reset();
     tried_.reset();
+    outcomes_.previewed.reset();
   }
   if (map_ && !tried_ && !are_same_lines(mapped_lines(), lines)) map_.reset();
   if (!map_ && is_shown_) start_map(lines);
   const auto row = added_ ? lines_.row_with(added_->id) : std::nullopt;
   lines_.model().tried = tried_ ? row : std::nullopt;
-  if (row && !added_->window.empty()) lines_.model().rows[*row].result = added_->window;
+  if (row && !added_->result.empty()) lines_.model().rows[*row].result = added_->result;
   describe_map();
   return true;
 }
 
 void OutcomeMapPanel::start_map(const scenario::UserLines& lines) {
   outcomes_ = {.problem = scenario().refusal()};
+  finds_.clear();
   subject_ = outcomes::request_near(
       lines, scenario::index_of(lines, subject_id_).value_or(index_near(lines, lines_.selected())));
   during_ = scenario::index_of(lines, during_id_).value_or(0);
@@ -164,7 +178,7 @@ void OutcomeMapPanel::describe_map() {
   outcomes_.moments.clear();
   for (const outcomes::FaultMoment& moment : baseline.moments(during_))
     outcomes_.moments.push_back(moment.label);
-  outcomes_.judgment = outcomes::judgment_of(outcomes_.rows, baseline, subject_);
+  outcomes_.judgment = outcomes::verdict_of(*map_, subject_, during_).sentence;
   outcomes_.coverage = outcomes::tried_text(*map_, during_);
   if (map_->tried(during_) == map_->cells(during_) && unmapped_ > 0) {
     outcomes_.coverage +=
@@ -178,13 +192,13 @@ void OutcomeMapPanel::describe_map() {
   mark_rows();
   outcomes_.tried.reset();
   outcomes_.story.reset();
+  const std::optional<TriedCell> cell = tried_ ? tried_->cell : std::nullopt;
   const auto row = std::ranges::find_if(outcomes_.rows, [&](const outcomes::MapRow& one) {
-    return tried_ && !one.is_fixed && std::ranges::count(one.faults, tried_->fault) > 0;
+    return cell && !one.is_fixed && std::ranges::count(one.faults, cell->fault) > 0;
   });
-  if (row != outcomes_.rows.end() && tried_->during == during_) {
-    outcomes_.tried = {static_cast<std::size_t>(row - outcomes_.rows.begin()), tried_->column};
-    const auto band =
-        std::ranges::lower_bound(row->bands, tried_->column, {}, &outcomes::Band::last);
+  if (row != outcomes_.rows.end() && cell->during == during_) {
+    outcomes_.tried = {static_cast<std::size_t>(row - outcomes_.rows.begin()), cell->column};
+    const auto band = std::ranges::lower_bound(row->bands, cell->column, {}, &outcomes::Band::last);
     outcomes_.story = outcomes::story_of(*band, baseline, during_);
   }
   list_menu();
@@ -212,8 +226,11 @@ void OutcomeMapPanel::list_menu() {
       if (fits(symptom, map_->baseline()))
         out.push_back({std::string(symptom.title), text("outcomes find {}", symptom.name)});
     }
+    if (has_failed_expect(mapped_lines()))
+      out.push_back({"What the expect lines say", "outcomes expected"});
     return;
   }
+  if (outcomes_.menu == "finds") return;
   const bool is_during = outcomes_.menu == "during";
   const scenario::UserLines& lines = map_->baseline().lines();
   for (std::size_t i = 0; !outcomes_.menu.empty() && i < lines.size(); ++i) {
@@ -250,7 +267,9 @@ void OutcomeMapPanel::apply(const PanelAction& action) {
     choose_sheet(verb, row ? lines_.model().rows[*row].id : 0);
   }
   if (verb == "fault") toggle_fault(action.text);
-  if (verb == "find") find(action.text);
+  if (verb == "find") find({.goal = std::string(trimmed(action.text))});
+  if (verb == "expected") find({.uses_expects = true});
+  if (verb == "preview") preview_find(action.number("find").value_or(0) - 1);
   point_at_cell(action);
   describe_map();
 }
@@ -263,9 +282,9 @@ void OutcomeMapPanel::point_at_cell(const PanelAction& action) {
   const auto last = action.number("last");
   if (const auto across = action.number("across"); row && first && last && across && first <= last)
     try_cell(*row, *first + (*last - *first + 1) * std::min<std::size_t>(*across, 999) / 1000);
-  if (outcomes_.tried && (verb == "earlier" || verb == "later")) {
-    try_fault(outcomes::AddedFault(tried_->fault),
-              verb == "later" ? tried_->column + 1 : tried_->column - 1);
+  if (outcomes_.tried && tried_ && tried_->cell && (verb == "earlier" || verb == "later")) {
+    const TriedCell cell = *tried_->cell;
+    try_fault(cell.fault, verb == "later" ? cell.column + 1 : cell.column - 1);
   }
 }
 
@@ -290,7 +309,7 @@ void OutcomeMapPanel::choose_sheet(std::string_view verb, std::uint64_t id) {
 
 // A kind has one duration at a time, and the last fault stays.
 void OutcomeMapPanel::toggle_fault(std::string_view choice) {
-  const auto parsed = outcomes::parse_fault_choices(choice);
+  const auto parsed = outcomes::parse_fault_choices(choice).map(outcomes::with_usual_durations);
   if (!parsed || *parsed == choices_) return;
   const outcomes::FaultChoice one = parsed->front();
   const bool was_on = std::ranges::count(choices_, one) > 0;
@@ -302,94 +321,6 @@ void OutcomeMapPanel::toggle_fault(std::string_view choice) {
   unmapped_ = map_->baseline().lines().size();
   outcomes_.is_working = true;
   outcomes_.is_stopped = false;
-}
-
-void OutcomeMapPanel::try_cell(std::size_t row, std::size_t column) {
-  if (row >= outcomes_.rows.size() || outcomes_.rows[row].is_fixed) return;
-  const bool is_tried =
-      outcomes_.tried && outcomes_.tried->row == row && outcomes_.tried->column == column;
-  is_tried ? host_.scrub(added_->position) : try_fault(outcomes_.rows[row].faults.front(), column);
-}
-
-// All tries are one edit, which Discard undoes.
-void OutcomeMapPanel::try_fault(const outcomes::AddedFault& fault, std::size_t column) {
-  const outcomes::Baseline& baseline = map_->baseline();
-  if (column >= baseline.moments(during_).size()) return;
-  const outcomes::FaultMoment& moment = baseline.moments(during_)[column];
-  const std::string command = outcomes::command_of(fault, moment.revision);
-  const bool is_done = host_.change_run([&](const ProgressCallback& progress) {
-    const outcomes::FaultTrial trial = baseline.try_at(moment, command, progress);
-    if (trial.state == outcomes::FaultTrial::State::Stopped) return false;
-    scenario::UserLines lines =
-        baseline.with_line(moment.line, outcomes::anchored(moment, command));
-    for (const std::string& wait : trial.tail) lines.push_back(*scenario::parse_line(wait));
-    lines = with_asides(std::move(lines), scenario().lines());
-    return scenario().edit(host_.session().interpreter(), std::move(lines), progress).has_value();
-  });
-  if (!is_done) return;
-  tried_ ? scenario().join_last_edits() : host_.note(kPlayedAgain);
-  scenario::UserLines lines = without_asides(scenario().lines());
-  const scenario::WitnessedRun seen = scenario().witnessed(host_.interpreter());
-  const scenario::UserLine& subject =
-      lines[*scenario::index_of(lines, mapped_lines()[subject_].id)];
-  added_ = {.id = lines[moment.line].id,
-            .stamp = lines_.stamp(),
-            .position = lines_.moment_of(lines[moment.line]),
-            .sentence = text("With \"{}\" here, {} ends: {}.", command, excerpt(subject.text),
-                             result_of(subject, seen).text)};
-  lines_.select(subject.id);
-  tried_ = {.fault = fault, .during = during_, .column = column, .lines = std::move(lines)};
-  host_.scrub(added_->position);
-  host_.narrate_again();
-}
-
-void OutcomeMapPanel::discard_fault() {
-  if (tried_ && lines_.run_edit("scenario undo")) follow_lines();
-}
-
-// The line keeps its band's edges, as that of a find does.
-void OutcomeMapPanel::keep_fault() {
-  if (tried_ && outcomes_.tried) {
-    const auto& bands = outcomes_.rows[outcomes_.tried->row].bands;
-    const auto band = std::ranges::lower_bound(bands, tried_->column, {}, &outcomes::Band::last);
-    const std::vector<std::string>& moments = outcomes_.moments;
-    const std::string begin =
-        band->first == 0 ? "before " + outcomes_.during : text("\"{}\"", moments[band->first]);
-    const std::string end = band->last + 1 < moments.size()
-                                ? text(" until just before \"{}\"", moments[band->last + 1])
-                                : "";
-    added_->window = text("It works from {}{}.", begin, end);
-  }
-  tried_.reset();
-  lines_.follow_run();
-}
-
-void OutcomeMapPanel::find(std::string_view goal) {
-  if (trimmed(goal).empty()) return;
-  discard_fault();
-  Result<outcomes::Find> found;
-  host_.change_run([&](const ProgressCallback& progress) {
-    found = outcomes::find_outcome(scenario(), host_.session().interpreter(),
-                                   std::string(trimmed(goal)), subject_id_ == 0 ? 0 : subject_, {},
-                                   progress);
-    return found && !found->faults.empty();
-  });
-  outcomes_.notice = found ? outcomes::summary_of(*found) : found.error().detail;
-  if (!found || found->faults.empty()) return;
-  host_.note(kPlayedAgain);
-  const scenario::UserLines& lines = scenario().lines();
-  const auto line = std::ranges::find(lines, found->faults.back(), &scenario::UserLine::text);
-  added_ = {.id = line->id,
-            .stamp = lines_.stamp(),
-            .position = lines_.moment_of(*line),
-            .sentence = scene::with_quotes(std::exchange(outcomes_.notice, {})),
-            .window = scene::with_quotes(found->window)};
-  outcomes_.menu.clear();
-  is_shown_ = outcomes_.is_working = false;
-  host_.document().shows_scenario = true;
-  lines_.follow_run();
-  host_.scrub(added_->position);
-  host_.narrate_again();
 }
 
 }  // namespace orrery::gui

@@ -2,8 +2,10 @@
 // points at, which change the run without a command. Its view actions (panel_action.h) are:
 //   outcomes open, close, stop, resume  outcomes subject, during LINE
 //   outcomes menu NAME, breach          outcomes fault KIND=TIME   switch it on or off
-//   outcomes try ROW COLUMN, drag       outcomes earlier, later, find TEXT
-//   scenario keep, discard              the fault that is being tried
+//   outcomes try ROW COLUMN, drag       outcomes earlier, later
+//   outcomes find TEXT, expected        outcomes preview FIND
+//   scenario keep, discard              the fault or the find that is being tried
+//   in: scenario_map.cc, scenario_previews.cc
 #pragma once
 
 #include <cstddef>
@@ -13,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/outcomes/outcomes_command.h"
 #include "gui/session/scenario_lines.h"
 
 namespace orrery::gui {
@@ -45,13 +48,16 @@ class OutcomeMapPanel {
     EditStamp stamp;
     std::size_t position = 0;  // right after it struck
     std::string sentence;
-    std::string window = {};  // between which events it works, once it is kept
+    std::string result = {};  // for its row: what it is, and between which events it works
   };
-  struct TriedFault {
+  struct TriedCell {
     outcomes::AddedFault fault;
     std::size_t during = 0;
     std::size_t column = 0;
-    scenario::UserLines lines;  // the numbered ones, with it
+  };
+  struct Preview {
+    scenario::UserLines lines;           // the numbered ones, with the added faults
+    std::optional<TriedCell> cell = {};  // none for a find
   };
 
   scenario::EditableScenario& scenario() const { return lines_.scenario(); }
@@ -66,11 +72,16 @@ class OutcomeMapPanel {
   void point_at_cell(const PanelAction& action);
   void choose_sheet(std::string_view verb, std::uint64_t id);
   void toggle_fault(std::string_view choice);
+
+  // -- scenario_previews.cc
+  // Returns false if the user has stopped it. `fault` is the index of the line to show.
+  bool preview(scenario::UserLines lines, std::size_t fault);
   void try_cell(std::size_t row, std::size_t column);
   void try_fault(const outcomes::AddedFault& fault, std::size_t column);
   void keep_fault();
   void discard_fault();
-  void find(std::string_view goal);
+  void find(outcomes::OutcomeQuery query);
+  void preview_find(std::size_t index);
 
   Controller& host_;
   ScenarioLinesPanel& lines_;
@@ -85,7 +96,8 @@ class OutcomeMapPanel {
   std::size_t during_ = 0;
   std::size_t unmapped_ = 0;  // the lines before this index have cells left to try
   std::optional<AddedLine> added_;
-  std::optional<TriedFault> tried_;  // set while `added_` waits for Keep or Discard
+  std::optional<Preview> tried_;  // set while `added_` waits for Keep or Discard
+  std::vector<outcomes::FoundOutcome::Choice> finds_;  // for the map's lines
 };
 
 }  // namespace orrery::gui

@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
+#include "cli/progress_line.h"
 #include "cli/trust.h"
 #include "course/raft_grader/grade.h"
 #include "platform/interrupt.h"
@@ -123,6 +124,13 @@ script::Outcome redirected(script::Outcome outcome, const script::ShellCommand& 
   }
   if (command.output != script::Destination::Nowhere) outcome.add(Kind::Output, printed);
   return outcome;
+}
+
+bool goes_on_trying(void* whose) {
+  auto& line = *static_cast<ProgressLine*>(whose);
+  if (line.is_due())
+    line.show(text("Trying faults, {:.0f} s so far. Ctrl-C stops.", line.seconds()));
+  return goes_on(nullptr);
 }
 
 std::string history_file() {
@@ -405,8 +413,12 @@ script::Outcome Repl::execute(const script::Command& command) {
   session_.set_progress_callback({.go_on = [](void*, std::uint64_t, std::uint64_t) {
     return !platform::Interrupt::came() || platform::DeferredHangup::came();
   }});
+  std::optional<ProgressLine> progress;
+  if (script::arguments_of(command.body, "outcomes") != nullptr)
+    session_.interpreter().set_look_up(goes_on_trying, &progress.emplace());
   script::Outcome outcome = session_.execute(command, script::to_text(command.body),
                                              course::raft_grader::check_requirement);
+  if (progress) session_.interpreter().set_look_up(goes_on, nullptr);
   session_.set_progress_callback({});
   for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
     const auto again = script::once_more(session_.interpreter(), command.body);

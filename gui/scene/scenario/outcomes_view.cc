@@ -1,4 +1,5 @@
-// Draws the map of outcomes: a row of bands for each fault, under the events at the bands' edges.
+// Draws the map of outcomes: a row of bands for each fault, under the events at the bands' edges. The finds
+// of a search take the rows' place.
 #include <algorithm>
 #include <array>
 #include <ranges>
@@ -9,6 +10,7 @@
 #include "gui/scene/base/scroll_list.h"
 #include "gui/scene/scenario/scenario_views.h"
 #include "gui/scene/scenario/text_flow.h"
+#include "gui/scene/why/why_model.h"
 
 namespace orrery::scene {
 namespace {
@@ -28,15 +30,15 @@ struct VerdictLook {
   std::string_view meaning;
 };
 
-// In the order of CellVerdict.
+// In the order of CellVerdict. Only an outcome without harm is green.
 constexpr std::array kVerdictLooks{
     VerdictLook{Color::Card, Color::Line, Color::Muted, "not tried"},
     VerdictLook{Color::Faint, Color::None, Color::Muted, "not possible"},
     VerdictLook{Color::Term7, Color::Frame, Color::Text, "does not settle"},
     VerdictLook{Color::Card, Color::Frame, Color::Text, "still open"},
-    VerdictLook{Color::AddedTint, Color::None, Color::Text, "as without the fault"},
+    VerdictLook{Color::AddedTint, Color::None, Color::Text, "as without any fault"},
     VerdictLook{Color::AddedTint, Color::Good, Color::Text, "the same, but late"},
-    VerdictLook{Color::Term3, Color::None, Color::Text, "another answer"},
+    VerdictLook{Color::RemovedTint, Color::None, Color::Text, "another answer"},
     VerdictLook{Color::ChangedTint, Color::Warn, Color::Text, "fails"},
     VerdictLook{Color::SelectedTint, Color::Accent, Color::Text, "fails, but takes effect"},
     VerdictLook{Color::RemovedTint, Color::Bad, Color::Text, "allowed, but surprising"},
@@ -204,11 +206,8 @@ class MapGrid {
                  ? from_x(room, std::min(room.right(), centre.x() + px(13)))
                  : Rect(room.left(), room.top(), centre.x() - px(11) - room.left(), room.height());
     }
-    const std::string label = outcomes::band_label(band);
     const std::string shown = canvas_.fitting(
-        {label, label.substr(0, label.find_first_of(",;:")), label.substr(0, label.find(" after")),
-         label.substr(0, label.find(" \"")), ""},
-        room.width() - 2);
+        {outcomes::band_label(band), outcomes::short_band_label(band), ""}, room.width() - 2);
     if (!shown.empty()) canvas_.picture().text(room, shown, look.ink, Face::Dense);
   }
 
@@ -229,13 +228,37 @@ void add_map_heading(TextFlow& flow, const OutcomesModel& model) {
               "outcomes menu during", model.menu == "during", true);
   flow.button("Faults", "outcomes menu faults", model.menu == "faults", true);
   flow.button("Find an outcome", "outcomes menu find", model.menu == "find", true);
+  if (!model.finds.empty())
+    flow.button(counted(model.finds.size(), "find"), "outcomes menu finds", model.menu == "finds");
   flow.new_line(4);
 }
 
+// The details come below the whole list, so that no find moves when another is previewed.
+void add_finds(TextFlow& flow, const OutcomesModel& model) {
+  flow.say(model.overview, Color::Text, Face::DenseStrong);
+  flow.say("Click one to preview it.", Color::Muted);
+  for (std::size_t i = 0; i < model.finds.size(); ++i) {
+    const bool is_previewed = model.previewed == i;
+    flow.new_line(2);
+    flow.button(model.finds[i].title, text("outcomes preview {}", i + 1), is_previewed);
+    flow.say(model.finds[i].description, is_previewed ? Color::Text : Color::Muted);
+  }
+  if (!model.previewed) return;
+  const outcomes::FindWords& find = model.finds[*model.previewed];
+  flow.new_line(6);
+  flow.button("Keep", "scenario keep", true);
+  flow.button("Discard", "scenario discard", false);
+  flow.say(with_quotes(find.changes), Color::Bad);
+  flow.say(find.window, Color::Text);
+  flow.new_line(2);
+  flow.say(find.sign, Color::Text);
+}
+
 void add_map_menu(TextFlow& flow, const OutcomesModel& model) {
+  if (model.menu == "finds") return add_finds(flow, model);
   if (model.menu == "find") {
     flow.field({.verb = "outcomes find",
-                .placeholder = "Paste an error, or write a condition such as: not exists(\"k\")"},
+                .placeholder = "Paste an error or a log line, or write a condition"},
                false);
     flow.new_line(4);
   }

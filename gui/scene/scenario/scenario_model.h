@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/outcomes/find_report.h"
 #include "analysis/outcomes/map_report.h"
 #include "script/console/shell/paste.h"
 
@@ -82,8 +83,13 @@ struct OutcomesModel {
   std::string notice = {};
   bool is_working = false;
   bool is_stopped = false;
-  std::string menu = {};  // "subject", "during", "faults" or "find"; it takes the rows' place
+  // "subject", "during", "faults", "find" or "finds". It takes the rows' place.
+  std::string menu = {};
   std::vector<MapMenuEntry> entries = {};
+  // -- of the last search
+  std::string overview = {};
+  std::vector<outcomes::FindWords> finds = {};
+  std::optional<std::size_t> previewed = {};  // the find that waits for Keep or Discard
 };
 
 }  // namespace orrery::scene

@@ -204,10 +204,11 @@ class LegibleShare : public LegibleScreens, public ::testing::WithParamInterface
 TEST_F(LegibleScreens, WhileAScenarioIsEditedAndMapped) {
   on_.type(
       "cluster 3|settle|watch /registry/pods/ --prefix|put /registry/pods/default/web-1 Running");
-  for (const char* action : {"outcomes open", "outcomes try 0 3", "outcomes menu faults",
-                             "outcomes menu during", "outcomes subject 3", "scenario discard",
-                             "outcomes menu find", "outcomes find failed-write", "scenario edit 1",
-                             "scenario fix 1 clutser 5", "scenario fix 1 cluster 5"})
+  for (const char* action :
+       {"outcomes open", "outcomes try 0 3", "outcomes menu faults", "outcomes menu during",
+        "outcomes subject 3", "scenario discard", "outcomes menu find",
+        "outcomes find failed-write", "outcomes preview 2", "scenario edit 1",
+        "scenario fix 1 clutser 5", "scenario fix 1 cluster 5"})
     look_at_scenario_after(action);
 }
 

@@ -53,7 +53,7 @@ TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth)
   apply("outcomes open");
   apply("outcomes find two-holders");
   ASSERT_THAT(rows()[1].result, HasSubstr("at the same time"));
-  EXPECT_THAT(rows()[2].result, HasSubstr("the scenario's last event"));
+  EXPECT_THAT(rows()[*panels().lines_model().tried].result, HasSubstr("the end of the scenario"));
   apply("scenario why 2");
   EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("both believe"));
 }
@@ -245,6 +245,39 @@ TEST_F(ScenarioPanelsTest, AKeptFaultKeepsItsBandsEdges) {
   try_band(outcomes::CellVerdict::TakesEffect);
   apply("scenario keep");
   EXPECT_THAT(rows()[2].result, HasSubstr("until just before"));
+}
+
+TEST_F(ScenarioPanelsTest, AFindIsPreviewedAndThenKeptOrDiscarded) {
+  on.type("cluster 3|settle|put a 1");
+  const std::vector<std::string> before = texts();
+  apply("outcomes open");
+  apply("outcomes find failed-write");
+  const scene::OutcomesModel& model = panels().map_model();
+  ASSERT_GT(model.finds.size(), 1U);
+  EXPECT_EQ(model.previewed, 0U);
+  const std::vector<std::string> first = texts();
+  apply("outcomes preview 2");
+  const std::vector<std::string> second = texts();
+  EXPECT_NE(second, first);
+  EXPECT_THAT(rows()[2].result, HasSubstr(model.finds[1].description));
+  EXPECT_THAT(rows()[3].result, HasSubstr("takes effect"));
+  apply("scenario discard");
+  EXPECT_EQ(texts(), before);
+  EXPECT_FALSE(model.previewed);
+  apply("outcomes preview 9");
+  apply("outcomes preview 2");
+  apply("scenario keep");
+  EXPECT_EQ(texts(), second);
+  EXPECT_FALSE(panels().shows_map());
+  apply("scenario undo");
+  EXPECT_EQ(texts(), before);
+}
+
+TEST_F(ScenarioPanelsTest, TheHeadlineNamesATriedFaultInPlainWords) {
+  on.type("cluster 3|settle|put a 1|run 3s");
+  apply("outcomes open");
+  try_band(outcomes::CellVerdict::TakesEffect);
+  EXPECT_THAT(panels().headline(), HasSubstr("n1 crashes for 2 s, after n1 forwards the request"));
 }
 
 TEST_F(ScenarioPanelsTest, ManyTriesAreOneEditWhichDiscardTakesBack) {

@@ -1,11 +1,11 @@
 // Works out what undoes a fault, and ends the faults that have a duration.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "base/strings/split.h"
 #include "script/console/conditional_faults.h"
 #include "script/console/fault_layers.h"
+#include "script/console/fault_table.h"
 #include "script/console/member_references.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
@@ -14,32 +14,6 @@
 
 namespace orrery::script {
 namespace {
-
-// In `undone_by`, a word in capitals stands for the fault's argument of that name.
-struct Undoing {
-  std::string_view fault;
-  std::string_view undone_by;
-  std::string_view only_with = {};  // a keyword of the fault
-};
-
-constexpr std::array kUndoings{
-    Undoing{"hold", "release LINK TYPE MEMBER LANE"},
-    Undoing{"cut", "heal LINK"},
-    Undoing{"partition", "heal"},
-    Undoing{"crash", "restart MEMBER"},
-    Undoing{"stop", "restart MEMBER"},
-    Undoing{"freeze", "thaw MEMBER"},
-    Undoing{"pause", "resume WATCH"},
-    Undoing{"clock", "clock MEMBER 100"},
-    Undoing{"rule", "rule RULE on MEMBER", "off"},
-    Undoing{"failpoint", "failpoint MEMBER POINT off"},
-    Undoing{"disk", "disk MEMBER ok space", "full"},
-    Undoing{"disk", "disk MEMBER ok errors", "errors"},
-    Undoing{"disk", "disk MEMBER ok speed", "slow"},
-    Undoing{"link", "link all ok", "all"},
-    Undoing{"link", "link LINK PARTY ok"},
-    Undoing{"wallclock", "wallclock MEMBER ok"},
-};
 
 bool is_in_force(const sim::Action& part, const sim::World& world) {
   if (const auto* cut = get_if<sim::Cut>(&part)) return world.network().is_cut(cut->from, cut->to);
@@ -70,11 +44,8 @@ bool has_old_endings(const sim::World& world) {
 }
 
 std::optional<PlainCommand> undoing_of(const PlainCommand& fault) {
-  const auto found = std::ranges::find_if(kUndoings, [&](const Undoing& one) {
-    return one.fault == fault.row->name &&
-           (one.only_with.empty() || fault.arguments.has(one.only_with));
-  });
-  if (found == kUndoings.end()) return std::nullopt;
+  const FaultRow* found = find_fault_row(fault);
+  if (found == nullptr) return std::nullopt;
   std::string line;
   for (const std::string_view word : split_fields(found->undone_by)) {
     const bool is_argument = word.front() >= 'A' && word.front() <= 'Z';

@@ -11,12 +11,38 @@
 namespace orrery::outcomes {
 namespace {
 
+using scenario::UserLine;
+using TrialState = FaultTrial::State;
+
 // Beyond twice the baseline's length. That is several minutes of an idle cluster.
 constexpr std::size_t kSpareSteps = 40'000;
+// For the waits at the end, which must outlast the longest fault in a cluster of five.
+constexpr std::size_t kStepsOfWaits = 150'000;
 // After a fault's end, for the next heartbeat and the next commit of the backend.
-constexpr std::int64_t kAfterFault = 200;  // units: milliseconds
+constexpr Nanos kAfterFault = millis(200);
+
+std::vector<script::FiredFault> fired_in(const scenario::LinePlayer& player) {
+  return player.run().conditions().fired(player.run().timeline(), SIZE_MAX);
+}
+
+bool has_struck(const UserLine& fault, const std::vector<script::FiredFault>& fired) {
+  if (fault.kind != UserLine::Kind::WaitingFault) return fault.end > fault.begin;
+  const script::FiredFault* struck = fault_of(fault, fired);
+  return struck != nullptr && struck->actions > 0;
+}
+
+UserLine fault_line(const AddedCommand& added) {
+  return {.text = added.text,
+          .kind = added.text.starts_with("when ") ? UserLine::Kind::WaitingFault
+                                                  : UserLine::Kind::Fault};
+}
 
 }  // namespace
+
+std::string wait_for(Nanos time) {
+  const std::int64_t tenth = millis(100).value();
+  return "run " + script::duration_text(Nanos((time.value() / tenth + 1) * tenth));
+}
 
 Result<Baseline> Baseline::play(const sim::WorldConfig& config, scenario::UserLines lines,
                                 script::Expression condition, const ProgressCallback& progress) {
@@ -26,10 +52,14 @@ Result<Baseline> Baseline::play(const sim::WorldConfig& config, scenario::UserLi
   out.condition_ = std::move(condition);
   scenario::LinePlayer player(config, scenario::LinePlayer::Use::Trial);
   player.stop_after(kLongestScenario);
+  out.checkpoints_.reserve(out.lines_.size());
   out.checkpoints_.push_back(player);
   const auto stopped = [] { return fail(Errc::Budget, "stopped before any fault was tried"); };
   for (std::size_t i = 1; i < out.lines_.size(); ++i) {
-    if (player.play(out.lines_[i], progress)) {
+    if (progress.lasts(0, 0) && player.play(out.lines_[i], progress)) {
+      // Some terms replay the run so far. A checkpoint keeps that work for the trials that start from it.
+      if (!out.condition_.empty())
+        (void)script::holds(out.condition_, player.run().terms(out.condition_));
       out.checkpoints_.push_back(player);
       continue;
     }
@@ -39,105 +69,129 @@ Result<Baseline> Baseline::play(const sim::WorldConfig& config, scenario::UserLi
                      "in; shorten its waits or repetitions",
                      kLongestScenario, i + 1));
   }
-  player.stop_after(player.position() + kSpareSteps);
-  FaultTrial unchanged = out.conclude(player, out.lines_, progress);
-  if (unchanged.state == FaultTrial::State::Stopped) return stopped();
-  out.settles_ = unchanged.state == FaultTrial::State::Done;
+  FaultTrial unchanged = out.conclude(player, out.lines_, {}, progress);
+  out.settles_ = unchanged.state == TrialState::Done;
   out.is_judged_ = result::RunWitness::can_judge_run(player.world());
-  if (!out.settles_) {
+  if (unchanged.state == TrialState::Stuck) {
     player = out.player();
-    unchanged = out.conclude(player, out.lines_, progress);
+    unchanged = out.conclude(player, out.lines_, {}, progress);
   }
+  if (unchanged.state == TrialState::Stopped) return stopped();
   out.unchanged_ = std::move(unchanged);
   return out;
 }
 
-const std::vector<FaultMoment>& Baseline::moments(std::size_t line) const {
+const std::vector<FaultMoment>& Baseline::moments(std::size_t line,
+                                                  const ProgressCallback& progress) const {
+  static const std::vector<FaultMoment> unknown;
   const auto known = moments_.find(line);
   if (known != moments_.end()) return known->second;
-  return moments_[line] = moments_of(lines_, line, player().run());
+  auto found = moments_of(lines_, line, player().run(), progress);
+  if (!found) return unknown;
+  return moments_[line] = *std::move(found);
 }
 
-FaultTrial Baseline::conclude(scenario::LinePlayer& player, const scenario::UserLines& lines,
-                              const ProgressCallback& progress) const {
+bool Baseline::play_waits(scenario::LinePlayer& player, const TrialEnd& end, FaultTrial& out,
+                          const ProgressCallback& progress) const {
+  player.stop_after(player.position() + kStepsOfWaits);
+  const auto play = [&](const std::string& wait) {
+    UserLine line{.text = wait, .kind = UserLine::Kind::Wait};
+    const Nanos began = player.world().now();
+    const bool has_ended = player.play(line, progress) && line.error.empty();
+    // A script would stop at a `settle` that fails, so it waits as long in its place.
+    if (line.end > line.begin)
+      out.tail.push_back(has_ended ? wait : wait_for(player.world().now() - began.value()));
+    return has_ended;
+  };
+  if (end.waits) return out.is_playable = out.is_playable && std::ranges::all_of(*end.waits, play);
+  const script::FaultEndings& endings = player.run().conditions().endings();
+  if (!endings.empty() &&
+      !play(wait_for(endings.last() + kAfterFault.value() - player.world().now().value())))
+    return false;
+  return (!settles_ || play("settle")) &&
+         (!is_judged_ || result::RunWitness::can_judge_run(player.world()));
+}
+
+FaultTrial Baseline::conclude(scenario::LinePlayer& player, scenario::UserLines lines,
+                              const TrialEnd& end, const ProgressCallback& progress) const {
   FaultTrial out;
+  bool has_sent_all = true;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].error.empty() || !lines_[i].error.empty()) continue;
+    if (lines[i].kind == UserLine::Kind::Request) has_sent_all = false;
+    if (lines[i].end > lines[i].begin) out.is_playable = false;
+  }
   // A fault that keeps a request from being sent, such as a put whose lease was never granted, makes another scenario.
-  const bool has_sent_all = std::ranges::equal(
-      lines, lines_, [](const scenario::UserLine& now, const scenario::UserLine& was) {
-        return now.kind != scenario::UserLine::Kind::Request || now.error.empty() ||
-               !was.error.empty();
-      });
   out.meets_condition = has_sent_all && !condition_.empty() &&
                         script::holds(condition_, player.run().terms(condition_)).value_or(false);
-  const auto play_on = [&](std::string text) {
-    scenario::UserLine line{.text = std::move(text), .kind = scenario::UserLine::Kind::Wait};
-    const bool has_ended = player.play(line, progress) && line.error.empty();
-    if (!has_ended) out.state = FaultTrial::State::Stuck;
-    if (has_ended && line.end > line.begin) out.tail.push_back(line.text);
-  };
-  if (const script::FaultEndings& endings = player.run().conditions().endings(); !endings.empty()) {
-    const std::int64_t left = (endings.last().value() - player.world().now().value()) / 1'000'000;
-    play_on("run " + script::duration_text(millis(left / 100 * 100 + 100 + kAfterFault)));
-  }
-  if (settles_ && out.state == FaultTrial::State::Done) play_on("settle");
-  if (!progress.lasts(0, 0)) return {.state = FaultTrial::State::Stopped};
-  if (is_judged_ && !result::RunWitness::can_judge_run(player.world()))
-    out.state = FaultTrial::State::Stuck;
-  const scenario::WitnessedRun seen{
-      player.world(), player.witness(),
-      player.run().conditions().fired(player.run().timeline(), SIZE_MAX)};
+  if (!play_waits(player, end, out, progress)) out.state = TrialState::Stuck;
+  const scenario::WitnessedRun seen{player.world(), player.witness(), fired_in(player)};
   out.results.reserve(lines.size());
-  for (const scenario::UserLine& line : lines) out.results.push_back(result_of(line, seen));
+  for (const UserLine& line : lines) {
+    if (!progress.lasts(0, 0)) return {.state = TrialState::Stopped};
+    out.results.push_back(result_of(line, seen));
+  }
   for (Violation& one : player.witness().violations(player.world())) {
     if (std::ranges::count(unchanged_.broken, one.invariant, &Violation::invariant) == 0)
       out.broken.push_back(std::move(one));
   }
+  out.elections = player.witness().elections().size();
+  out.lines = std::move(lines);
+  out.world = player.world();
   return out;
 }
 
-FaultTrial Baseline::try_at(const FaultMoment& moment, const std::string& fault,
+FaultTrial Baseline::try_at(const FaultMoment& moment, const AddedFault& fault, const TrialEnd& end,
                             const ProgressCallback& progress) const {
-  if (!moment.event) return try_line(moment.line, fault, progress);
+  AddedCommand added{moment.line, command_of(fault, moment.revision)};
   // The step is the same as the event's, and needs no counting.
-  std::size_t line = moment.line;
-  while (lines_[line].end < moment.position) ++line;
-  return try_line(line, text("when steps >= {} {}", moment.position, fault), progress);
-}
-
-FaultTrial Baseline::try_line(std::size_t line, const std::string& added,
-                              const ProgressCallback& progress) const {
-  scenario::LinePlayer player = checkpoints_.at(line - 1);
-  const std::size_t began = player.position();
-  player.stop_after(2 * this->player().position() + kSpareSteps);
-  scenario::UserLine fault{.text = added,
-                           .kind = added.starts_with("when ")
-                                       ? scenario::UserLine::Kind::WaitingFault
-                                       : scenario::UserLine::Kind::Fault};
-  scenario::UserLines lines = lines_;
-  bool goes_on = player.play(fault, progress);
-  const bool is_waiting = fault.kind == scenario::UserLine::Kind::WaitingFault;
-  if (!is_waiting && fault.end == fault.begin) return {.state = FaultTrial::State::NotPossible};
-  for (std::size_t i = line; i < lines.size(); ++i) {
-    if (goes_on) {
-      goes_on = player.play(lines[i], progress);
-    } else {
-      lines[i].error = "was not reached";
-    }
+  if (moment.event) {
+    while (lines_[added.line].end < moment.position) ++added.line;
+    added.text = text("when steps >= {} {}", moment.position, added.text);
   }
-  const auto fired = player.run().conditions().fired(player.run().timeline(), SIZE_MAX);
-  const script::FiredFault* struck = fault_of(fault, fired);
-  const bool has_struck = !is_waiting || (struck != nullptr && struck->actions > 0);
-  FaultTrial out =
-      has_struck ? conclude(player, lines, progress) : FaultTrial{FaultTrial::State::NotPossible};
-  if (!goes_on && out.state == FaultTrial::State::Done) out.state = FaultTrial::State::Stuck;
-  if (!goes_on && !progress.lasts(0, 0)) out.state = FaultTrial::State::Stopped;
-  out.steps = player.position() - began;
-  return out;
+  return try_with({&added, 1}, end, progress);
 }
 
-scenario::UserLines Baseline::with_line(std::size_t line, const std::string& added) const {
+FaultTrial Baseline::try_with(std::span<const AddedCommand> added, const TrialEnd& end,
+                              const ProgressCallback& progress) const {
+  const std::size_t first = added.empty() ? lines_.size() : added.front().line;
+  scenario::LinePlayer player = checkpoints_.at(first - 1);
+  const std::size_t began = player.position();
+  const auto ended = [&](FaultTrial trial) {
+    if (!progress.lasts(0, 0)) trial = {.state = TrialState::Stopped};
+    trial.steps = player.position() - began;
+    return trial;
+  };
+  player.stop_after(2 * this->player().position() + kSpareSteps);
+  scenario::UserLines lines = lines_;
+  scenario::UserLines faults;
+  for (std::size_t i = first; i <= lines.size(); ++i) {
+    while (faults.size() < added.size() && added[faults.size()].line == i) {
+      UserLine& fault = faults.emplace_back(fault_line(added[faults.size()]));
+      player.play(fault, progress);
+      if (fault.kind == UserLine::Kind::Fault && !has_struck(fault, {}))
+        return ended({.state = TrialState::NotPossible});
+    }
+    if (i == lines.size()) break;
+    if (!player.play(lines[i], progress)) return ended({.state = TrialState::Stuck});
+    if (end.is_at_failed_expect && lines[i].kind == UserLine::Kind::Check &&
+        !lines[i].error.empty())
+      return ended({.state = TrialState::Contradicted});
+  }
+  const std::vector<script::FiredFault> fired = fired_in(player);
+  if (!std::ranges::all_of(faults, [&](const UserLine& one) { return has_struck(one, fired); }))
+    return ended({.state = TrialState::NotPossible});
+  return ended(conclude(player, std::move(lines), end, progress));
+}
+
+scenario::UserLines Baseline::lines_with(std::span<const AddedCommand> added,
+                                         const AddedWaits& waits) const {
   scenario::UserLines out = lines_;
-  out.insert(out.begin() + static_cast<std::ptrdiff_t>(line), *scenario::parse_line(added));
+  for (std::size_t i = 0; i < added.size(); ++i) {
+    out.insert(out.begin() + static_cast<std::ptrdiff_t>(added[i].line + i),
+               scenario::parse_line(added[i].text).value_or(fault_line(added[i])));
+  }
+  for (const std::string& wait : waits) out.push_back({.text = wait, .kind = UserLine::Kind::Wait});
   return out;
 }
 

@@ -1,11 +1,12 @@
 // Baseline is a scenario played without an added fault, with a checkpoint before each line. A trial starts from one of
-// them, injects one fault, plays the later lines, and then lets the fault end and the cluster settle. The map and the
+// them, injects its faults, plays the later lines, and then lets the faults end and the cluster settle. The map and the
 // search both consist of such trials.
 #pragma once
 
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,19 +19,40 @@ namespace orrery::outcomes {
 // Each trial plays the rest of the scenario, so the work grows with the square of its length.
 inline constexpr std::size_t kLongestScenario = 300'000;  // units: steps
 
+// Lines such as `run 2s` and `settle`, which a trial adds after the scenario's own.
+using AddedWaits = std::vector<std::string>;
+
+// A fault, or a `when` for one. It stands before the baseline's line with this index.
+struct AddedCommand {
+  std::size_t line = 0;
+  std::string text;
+};
+
+struct TrialEnd {
+  std::optional<AddedWaits> waits =
+      {};  // none = until the faults have ended and the cluster is idle
+  bool is_at_failed_expect = false;
+};
+
 struct FaultTrial {
   enum class State : std::uint8_t {
     Done,
-    Stuck,        // the cluster did not become idle, although it does without the fault
-    NotPossible,  // the fault did not fire, or its target was down
-    Stopped,      // by the user
+    Stuck,         // the cluster did not become idle, although it does without the fault
+    NotPossible,   // the fault did not fire, or its target was down
+    Contradicted,  // it ended early, at an `expect` that failed
+    Stopped,       // by the user
   };
   State state = State::Done;
   std::vector<scenario::LineResult> results = {};  // of the baseline's lines
   Violations broken = {};                          // what the baseline does not violate too
   bool meets_condition = false;                    // at the last line's end
-  std::vector<std::string> tail = {};              // the lines that let it settle
+  AddedWaits tail = {};
   std::size_t steps = 0;
+  // False if a script would stop on the way, because the fault has made a wait fail.
+  bool is_playable = true;
+  std::size_t elections = 0;
+  scenario::UserLines lines = {};        // the baseline's, with what happened in them
+  std::optional<sim::World> world = {};  // at the end
 };
 
 class Baseline {
@@ -45,24 +67,31 @@ class Baseline {
   const script::Expression& condition() const { return condition_; }
   // At the end of the last line.
   const scenario::LinePlayer& player() const { return checkpoints_.back(); }
+  const sim::World& world_before(std::size_t line) const { return checkpoints_[line - 1].world(); }
   // The run itself, in which `broken` has everything that it violates.
   const FaultTrial& unchanged() const { return unchanged_; }
   // Whether it ends with all members up and idle, so that the guarantees about a whole run can be checked.
   bool is_judged() const { return is_judged_; }
-  const std::vector<FaultMoment>& moments(std::size_t line) const;
+  // Empty if the user stops it before they are known.
+  const std::vector<FaultMoment>& moments(std::size_t line,
+                                          const ProgressCallback& progress = {}) const;
 
-  FaultTrial try_at(const FaultMoment& moment, const std::string& fault,
+  FaultTrial try_at(const FaultMoment& moment, const AddedFault& fault, const TrialEnd& end,
                     const ProgressCallback& progress) const;
-  // `added` is a fault, or a `when` for one. It stands before the line with this index.
-  FaultTrial try_line(std::size_t line, const std::string& added,
+  // Without any command, it is a control. requires: `added` is ordered by line
+  FaultTrial try_with(std::span<const AddedCommand> added, const TrialEnd& end,
                       const ProgressCallback& progress) const;
-  // The scenario with that line.
-  scenario::UserLines with_line(std::size_t line, const std::string& added) const;
+  // The scenario with those lines.
+  scenario::UserLines lines_with(std::span<const AddedCommand> added,
+                                 const AddedWaits& waits) const;
 
  private:
   Baseline() = default;
+  // Returns false if one did not end.
+  bool play_waits(scenario::LinePlayer& player, const TrialEnd& end, FaultTrial& out,
+                  const ProgressCallback& progress) const;
   // Ends a trial whose lines have run.
-  FaultTrial conclude(scenario::LinePlayer& player, const scenario::UserLines& lines,
+  FaultTrial conclude(scenario::LinePlayer& player, scenario::UserLines lines, const TrialEnd& end,
                       const ProgressCallback& progress) const;
 
   sim::WorldConfig config_;
@@ -74,5 +103,8 @@ class Baseline {
   bool is_judged_ = false;
   mutable std::map<std::size_t, std::vector<FaultMoment>> moments_;
 };
+
+// `run` for at least this long, in tenths of a second.
+std::string wait_for(Nanos time);
 
 }  // namespace orrery::outcomes

@@ -1,54 +1,74 @@
-// Lists the kinds of fault that "What could go wrong?" adds to a scenario. Each ends by itself, so that the later
-// lines meet a cluster that can recover.
+// AddedFault is a fault that the map or the search adds to a scenario: a row of the fault table, a duration and a
+// target. It ends by itself, so that the later lines meet a cluster that can recover.
 #pragma once
 
+#include <compare>
 #include <cstdint>
-#include <span>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "script/console/fault_table.h"
 #include "sim/world.h"
 
 namespace orrery::outcomes {
 
-enum class FaultKind : std::uint8_t { Crash, Isolate, Kill, Delay, Freeze, Hold, Pause, Compact };
+using script::FaultAim;
+using script::FaultKind;
 
-struct FaultKindRow {
-  FaultKind kind;
-  std::string_view name;   // in `outcomes --faults`
-  std::string_view title;  // in the Faults menu
-  std::string_view verb;   // in a row of the map, after its target
-  Nanos duration;
-};
-
-std::span<const FaultKindRow> fault_kinds();
-const FaultKindRow& row_of(FaultKind kind);
+// An idle cluster takes about 200 steps a second, so a longer fault would use up a search's budget.
+inline constexpr Nanos kLongestFault = seconds(303);
 
 struct FaultChoice {
   FaultKind kind = FaultKind::Crash;
-  Nanos duration;
+  Nanos duration = {};  // 0 = the user has left it open
 
-  friend bool operator==(const FaultChoice&, const FaultChoice&) = default;
+  friend auto operator<=>(const FaultChoice&, const FaultChoice&) = default;
 };
 
 // "crash=5s,isolate"
 Result<std::vector<FaultChoice>> parse_fault_choices(std::string_view list);
+// "crashes,disks", or "all", which gives none.
+Result<std::vector<FaultChoice>> parse_fault_families(std::string_view list);
 std::string to_text(const std::vector<FaultChoice>& choices);
+// An open duration becomes the usual one of its kind.
+std::vector<FaultChoice> with_usual_durations(std::vector<FaultChoice> choices);
 std::vector<FaultChoice> default_fault_choices();
+
+// It has the fields that its kind's FaultAim needs.
+struct FaultTarget {
+  server::Address party = {};     // a member, a client, or the sender on a link
+  server::Address receiver = {};  // on a link
+  std::optional<server::LaneId> lane = {};
+  std::string program = {};
+
+  // 0 unless it is a member, one of its lanes, or a link from it.
+  std::uint32_t member() const {
+    return party.kind == server::Address::Kind::Member ? party.no : 0;
+  }
+  friend auto operator<=>(const FaultTarget&, const FaultTarget&) = default;
+};
 
 struct AddedFault {
   FaultChoice choice;
-  std::string target;  // "n1", "n1->n2", "n1 apply", "w1"; empty for a compaction
+  FaultTarget target;
 
-  friend bool operator==(const AddedFault&, const AddedFault&) = default;
+  friend auto operator<=>(const AddedFault&, const AddedFault&) = default;
 };
 
 // Everything in this world at which a fault of this kind can aim.
-std::vector<std::string> targets_of(FaultKind kind, const sim::World& world);
+std::vector<FaultTarget> targets_of(FaultKind kind, const sim::World& world);
 // The command. A compaction discards the history before `revision`.
 std::string command_of(const AddedFault& fault, std::int64_t revision);
+
+// "n1", "n1's apply loop", "the link n1->n2"
+std::string words_of(const FaultTarget& target);
+// "n1 crashes for 2 s"
+std::string words_of(const AddedFault& fault);
+// What would show it on a real cluster: `n1 logs "restarting local member"`.
+std::string sign_of(const AddedFault& fault);
 
 }  // namespace orrery::outcomes

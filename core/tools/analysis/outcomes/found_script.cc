@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "analysis/outcomes/fault_search.h"
+#include "analysis/outcomes/find_report.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/shell/shell_operators.h"
@@ -41,6 +41,7 @@ std::vector<std::string> visible_terms(const sim::World& world) {
     out.push_back(text("c{}.error", no));
   }
   for (const std::string& key : keys) out.push_back(text("value({})", quoted(key)));
+  out.emplace_back("count(leader.leases)");
   for (std::uint32_t no = 1; no <= world.member_count(); ++no)
     out.insert(out.end(), {text("n{}.status", no), text("rev(n{})", no)});
   return out;
@@ -58,42 +59,86 @@ std::optional<std::string> fact_about(const std::string& term, const sim::World&
   return text("{} == {}", term, is_text ? quoted(*words) : script::to_text(*value));
 }
 
-std::string expectation_of(const Find& find, const FaultSearch& search) {
-  if (search.goal().kind == Goal::Kind::Condition) return search.goal().text;
-  scenario::UserLines lines = find.lines;
-  scenario::LinePlayer player(search.baseline().config(), scenario::LinePlayer::Use::Trial);
-  player.play_all(lines, {});
-  std::vector<std::string> facts;
-  for (const std::string& term : visible_terms(player.world())) {
-    const auto fact = fact_about(term, player.world());
-    const bool is_news = fact && fact != fact_about(term, search.baseline().player().world());
-    if (is_news && facts.size() < kMaxExpectedFacts) facts.push_back(*fact);
+// Whether a script with the find's faults gets past this fact, when it stands before the baseline's line with this
+// index. SIZE_MAX is after the added waits.
+bool holds_in_script(const std::string& fact, std::size_t line, const Find& find,
+                     const Baseline& baseline, const ProgressCallback& progress) {
+  const std::vector<AddedCommand> faults = find.commands();
+  scenario::UserLines lines = baseline.lines_with(faults, find.waits);
+  const auto is_above = [&](const AddedCommand& one) { return one.line < line; };
+  if (line != SIZE_MAX)
+    lines.resize(line + static_cast<std::size_t>(std::ranges::count_if(faults, is_above)));
+  lines.push_back({.text = "expect " + fact, .kind = scenario::UserLine::Kind::Check});
+  scenario::LinePlayer player(baseline.config(), scenario::LinePlayer::Use::Trial);
+  return progress.lasts(0, 0) && player.play_all(lines, progress) && lines.back().error.empty();
+}
+
+// A client remembers only its last error, so one that a later request hides is expected right below its line.
+std::optional<AddedCommand> passing_error(const Find& find, const FaultSearch& search,
+                                          const ProgressCallback& progress) {
+  const std::optional<Goal>& goal = search.report().goal;
+  for (std::size_t i = 0; goal && i < find.trial.results.size(); ++i) {
+    const result::ClientResult& got = find.trial.results[i].client;
+    if (got.error.empty() || !shows_goal(*goal, find.trial.lines[i], got)) continue;
+    const std::string fact = text("c{}.error == {}", got.work.client, quoted(got.error));
+    if (fact_about(text("c{}.error", got.work.client), *find.trial.world) != fact &&
+        holds_in_script(fact, i + 1, find, search.baseline(), progress))
+      return AddedCommand{i + 1, "expect " + fact};
+    break;
   }
-  if (search.goal().kind == Goal::Kind::BrokenGuarantee) {
-    const std::string fact = text("violations({}) > 0", quoted(find.invariant));
-    scenario::UserLine check{.text = "expect " + fact, .kind = scenario::UserLine::Kind::Check};
-    if (player.play(check) && check.error.empty()) facts.push_back(fact);
+  return std::nullopt;
+}
+
+// What holds with the faults, and not in the control.
+std::string expectation_of(const Find& find, const FaultSearch& search,
+                           const ProgressCallback& progress) {
+  const std::optional<Goal>& goal = search.report().goal;
+  if (!goal) return {};
+  if (goal->kind == Goal::Kind::Condition) return goal->text;
+  std::vector<std::string> facts;
+  const sim::World& world = *find.trial.world;
+  for (const std::string& term : visible_terms(world)) {
+    if (facts.size() == kMaxExpectedFacts) break;
+    const auto fact = fact_about(term, world);
+    if (fact && find.control && fact != fact_about(term, *find.control)) facts.push_back(*fact);
+  }
+  if (goal->kind == Goal::Kind::BrokenGuarantee) {
+    const std::string fact =
+        text("violations({}) > 0", quoted(find.trial.broken.front().invariant));
+    if (holds_in_script(fact, SIZE_MAX, find, search.baseline(), progress)) facts.push_back(fact);
   }
   return joined(facts, " and ");
 }
 
+std::string comment_of(const std::string& words) {
+  return words.empty() ? "" : text("# {}\n", words.substr(0, words.find('\n')));
+}
+
 }  // namespace
 
-std::string script_of(const Find& find, const FaultSearch& search) {
-  std::string out = text("# {}\n", find.evidence.substr(0, find.evidence.find('\n')));
-  if (!find.window.empty()) out += text("# The fault: {}. {}\n", find.faults.back(), find.window);
-  scenario::UserLines lines = find.lines;
-  scenario::LinePlayer(search.baseline().config(), scenario::LinePlayer::Use::Trial)
-      .play_all(lines, {});
-  for (const scenario::UserLine& line : lines) {
-    // A script ends at a line that fails.
-    if (!line.error.empty() && line.begin == line.end) {
-      out += text("# {}: {}\n", line.text, line.error.substr(0, line.error.find('\n')));
-    } else {
-      out += script::with_shell_syntax_quoted(line.text) + "\n";
-    }
+std::string script_of(const Find& find, const FaultSearch& search,
+                      const ProgressCallback& progress) {
+  std::string out = comment_of(find.evidence);
+  if (!find.faults.empty()) {
+    const FindWords words = words_of(find);
+    out += comment_of(words.title + ": " + words.description) + comment_of(words.window) +
+           comment_of(words.changes) + comment_of(words.sign);
   }
-  const std::string expectation = expectation_of(find, search);
+  std::vector<AddedCommand> added = find.commands();
+  if (const auto error = passing_error(find, search, progress)) added.insert(added.begin(), *error);
+  const scenario::UserLines& lines = find.trial.lines;
+  for (std::size_t i = 0; i <= lines.size(); ++i) {
+    for (const AddedCommand& one : added) {
+      if (one.line == i) out += one.text + "\n";
+    }
+    if (i == lines.size()) break;
+    // A script ends at a line that fails.
+    const bool is_skipped = !lines[i].error.empty() && lines[i].begin == lines[i].end;
+    out += is_skipped ? comment_of(lines[i].text + ": " + lines[i].error)
+                      : script::with_shell_syntax_quoted(lines[i].text) + "\n";
+  }
+  for (const std::string& wait : find.waits) out += wait + "\n";
+  const std::string expectation = expectation_of(find, search, progress);
   return expectation.empty() ? out : text("{}expect {}\n", out, expectation);
 }
 

@@ -64,7 +64,9 @@ bool has_pasted_effect(const std::string& pasted, const result::ClientResult& go
          result::to_text(got).ends_with(pasted.substr(at));
 }
 
-bool shows_goal(const Goal& goal, const result::ClientResult& got) {
+}  // namespace
+
+bool shows_goal(const Goal& goal, const scenario::UserLine& line, const result::ClientResult& got) {
   switch (goal.kind) {
     case GoalKind::FailedWrite:
       return got.kind == GotKind::Failed && got.effect == trace::WriteEffect::Taken;
@@ -74,14 +76,13 @@ bool shows_goal(const Goal& goal, const result::ClientResult& got) {
     case GoalKind::LostLease: return got.kind == GotKind::LeaseLost;
     case GoalKind::TwoHolders: return got.kind == GotKind::TwoHolders;
     case GoalKind::Error:
-      return is_same_error(goal.text, got.error) && has_pasted_effect(goal.text, got);
+      return (goal.line.empty() || line.text == goal.line) && is_same_error(goal.text, got.error) &&
+             has_pasted_effect(goal.text, got);
     case GoalKind::BrokenGuarantee:
     case GoalKind::Condition: return false;
   }
   return false;
 }
-
-}  // namespace
 
 std::span<const GoalRow> symptom_rows() {
   return kSymptoms;
@@ -101,8 +102,7 @@ std::string evidence_of(const Goal& goal, const FaultTrial& trial,
                 trial.broken.front().sentence);
   }
   for (std::size_t i = 0; i < trial.results.size(); ++i) {
-    if (goal.kind == GoalKind::Error && !goal.line.empty() && lines[i].text != goal.line) continue;
-    if (shows_goal(goal, trial.results[i].client))
+    if (shows_goal(goal, lines[i], trial.results[i].client))
       return text("`{}`: {}", lines[i].text, trial.results[i].text);
   }
   return {};

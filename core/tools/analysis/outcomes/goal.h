@@ -46,6 +46,8 @@ Result<Goal> parse_goal(const std::string& text);
 // Errors: the scenario cannot show the goal, whatever the fault.
 Result<void> check_goal(const Goal& goal, const Baseline& baseline);
 
+// Whether this result of a line is the goal. Never true for a condition or a broken guarantee.
+bool shows_goal(const Goal& goal, const scenario::UserLine& line, const result::ClientResult& got);
 // What in the trial meets the goal, as a clause: "`get a` gets a = 1; stale". Empty if nothing does.
 std::string evidence_of(const Goal& goal, const FaultTrial& trial,
                         const scenario::UserLines& lines);

@@ -47,7 +47,7 @@ std::string band_json(const Band& band, const MapRow& row, const Baseline& basel
   std::vector<std::string> lines;
   for (std::size_t column = band.first; column <= band.last; ++column) {
     const FaultMoment& moment = baseline.moments(during)[column];
-    lines.push_back(json_string(anchored(moment, command_of(row.faults.front(), moment.revision))));
+    lines.push_back(json_string(anchored(moment, row.faults.front())));
   }
   return text(
       R"({{"verdict":"{}","outcome":{},"begins":{},"ends":{},"nanoseconds":{},"lines":[{}]}})",
@@ -66,6 +66,23 @@ std::string band_label(const Band& band) {
               fastest == slowest ? fastest : text("{} to {}", fastest, slowest));
 }
 
+std::string short_band_label(const Band& band) {
+  switch (band.outcome.verdict) {
+    case CellVerdict::Untried:
+    case CellVerdict::Usual: return {};
+    case CellVerdict::NotPossible: return "not possible";
+    case CellVerdict::Stuck: return "stuck";
+    case CellVerdict::Open: return "open";
+    case CellVerdict::Late: return "late";
+    case CellVerdict::Different: return "differs";
+    case CellVerdict::Fails: return "fails";
+    case CellVerdict::TakesEffect: return "takes effect";
+    case CellVerdict::Surprising: return "harm";
+    case CellVerdict::Broken: return "breaks";
+  }
+  return {};
+}
+
 BandStory story_of(const Band& band, const Baseline& baseline, std::size_t during) {
   const std::vector<FaultMoment>& moments = baseline.moments(during);
   const FaultMoment& end = moments[std::min(band.last + 1, moments.size() - 1)];
@@ -76,23 +93,30 @@ BandStory story_of(const Band& band, const Baseline& baseline, std::size_t durin
   return out;
 }
 
-std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline,
-                        std::size_t subject) {
-  if (has_verdict(rows, CellVerdict::Broken)) return "A fault here breaks a guarantee of etcd.";
+ClosingVerdict verdict_of(OutcomeMap& map, std::size_t subject, std::size_t during) {
+  const Baseline& baseline = map.baseline();
+  const std::vector<MapRow> rows = map.rows(subject, during);
+  ClosingVerdict out = closing_verdict({.purpose = TriedRuns::Purpose::Map,
+                                        .extent = map.tried(during) == map.cells(during)
+                                                      ? TriedRuns::Extent::Whole
+                                                      : TriedRuns::Extent::Unfinished,
+                                        .runs = map.runs(during),
+                                        .has_find = has_verdict(rows, CellVerdict::Broken),
+                                        .has_unsettled_run = has_verdict(rows, CellVerdict::Stuck),
+                                        .ends_unsettled = !baseline.is_judged()});
+  if (out.status != ClosingVerdict::Status::Clear) return out;
+  // What the scenario does by itself matters more than what these faults add.
+  const scenario::LineResult& usual = baseline.unchanged().results[subject];
   if (!baseline.unchanged().broken.empty()) {
-    return text("Even without a fault, the scenario breaks {}.",
-                narration::invariant_text(baseline.unchanged().broken.front().invariant));
+    out.sentence = text("Even without a fault, the scenario breaks {}.",
+                        narration::invariant_text(baseline.unchanged().broken.front().invariant));
+  } else if (usual.is_bad) {
+    out.sentence = text("Without these faults, it already ends so: {}.", usual.text);
+  } else if (out.is_complete && has_verdict(rows, CellVerdict::Fails) &&
+             has_verdict(rows, CellVerdict::TakesEffect)) {
+    out.sentence += " The client cannot tell the two failures apart.";
   }
-  if (const scenario::LineResult& usual = baseline.unchanged().results[subject]; usual.is_bad)
-    return text("Without these faults, it already ends so: {}.", usual.text);
-  if (!baseline.is_judged())
-    return "The scenario does not end idle with all members up, so some guarantees are unchecked.";
-  if (has_verdict(rows, CellVerdict::Stuck))
-    return "Where the cluster does not settle, nothing is judged.";
-  const bool has_both =
-      has_verdict(rows, CellVerdict::Fails) && has_verdict(rows, CellVerdict::TakesEffect);
-  return has_both ? "etcd allows these. The client cannot tell the two failures apart."
-                  : "etcd allows these.";
+  return out;
 }
 
 std::string tried_text(OutcomeMap& map, std::size_t during) {
@@ -132,7 +156,8 @@ std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {
                   narration::time_text(story.lasts), band_label(band));
     }
   }
-  return text("{}{}\n{}\n", out, judgment_of(rows, baseline, subject), tried_text(map, during));
+  return text("{}{}\n{}\n", out, verdict_of(map, subject, during).sentence,
+              tried_text(map, during));
 }
 
 std::string map_json(OutcomeMap& map, std::size_t subject, std::size_t during) {
@@ -146,10 +171,11 @@ std::string map_json(OutcomeMap& map, std::size_t subject, std::size_t during) {
                         row.is_fixed, joined(bands, ",")));
   }
   return text(
-      R"({{"line":{},"during":{},"faults":"{}","tried":{},"cells":{},"steps":{},"rows":[{}]}})"
+      R"({{"line":{},"during":{},"faults":"{}","tried":{},"cells":{},"steps":{},"rows":[{}],)"
+      R"("verdict":"{}"}})"
       "\n",
       subject + 1, during + 1, to_text(map.choices()), map.tried(during), map.cells(during),
-      map.steps(), joined(rows, ","));
+      map.steps(), joined(rows, ","), to_text(verdict_of(map, subject, during).status));
 }
 
 }  // namespace orrery::outcomes

@@ -5,12 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "analysis/outcomes/closing_verdict.h"
 #include "analysis/outcomes/outcome_map.h"
 
 namespace orrery::outcomes {
 
 // "OK after 3.1 s"
 std::string band_label(const Band& band);
+// For a narrow band. It never reads like the label of another verdict.
+std::string short_band_label(const Band& band);
 
 struct BandEdge {
   std::string label;
@@ -27,9 +30,8 @@ struct BandStory {
 
 BandStory story_of(const Band& band, const Baseline& baseline, std::size_t during);
 
-// Whether etcd allows these outcomes, as a sentence.
-std::string judgment_of(const std::vector<MapRow>& rows, const Baseline& baseline,
-                        std::size_t subject);
+// Whether etcd allows these outcomes.
+ClosingVerdict verdict_of(OutcomeMap& map, std::size_t subject, std::size_t during);
 // "Tried 366 of 366 runs with one fault: crash for 2s, isolate for 3s."
 std::string tried_text(OutcomeMap& map, std::size_t during);
 

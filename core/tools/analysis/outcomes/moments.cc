@@ -1,10 +1,11 @@
 #include "analysis/outcomes/moments.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <utility>
 
+#include "analysis/outcomes/moment_words.h"
+#include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "debugger/lines/step_trace.h"
 #include "explain/narration/narration.h"
@@ -20,18 +21,6 @@ using LineKind = scenario::UserLine::Kind;
 
 // Heartbeats carry a read's confirmation, so they count this soon after other work.
 constexpr Nanos kAfterWork = millis(3);
-
-constexpr auto kStageLabels = std::to_array<std::pair<std::string_view, std::string_view>>({
-    {"received", "receives it"},
-    {"proposed", "proposes it"},
-    {"appended", "has it"},
-    {"synced", "has it on disk"},
-    {"committed", "hears of the commit"},
-    {"applied", "applies it"},
-    {"confirmed", "has the read index"},
-    {"responded", "answers"},
-    {"elected", "is elected"},
-});
 
 bool sets_off_work(const scenario::UserLine& line) {
   return line.kind == LineKind::Request || line.kind == LineKind::Fault;
@@ -85,55 +74,17 @@ void add_targets(const sim::World& world, FaultMoment& moment) {
   moment.revision = furthest == nullptr ? 1 : furthest->store.current_revision();
   const auto next = world.next();
   if (const auto* run = next ? get_if<sim::RunLane>(&*next) : nullptr) {
-    const bool is_of_one_call = run->lane.kind == server::LaneKind::Handler;
     moment.next_member = run->member;
-    moment.next_part =
-        text("n{} {}", run->member,
-             is_of_one_call ? to_text(run->lane) : std::string(to_text(run->lane.kind)));
+    // `hold` tells only handlers apart by their number.
+    const bool is_of_one_call = run->lane.kind == server::LaneKind::Handler;
+    moment.next_part = {
+        .party = server::member_address(run->member),
+        .lane = is_of_one_call ? run->lane : server::LaneId{.kind = run->lane.kind}};
   } else if (const auto* deliver = next ? get_if<sim::Deliver>(&*next) : nullptr) {
     const sim::MessageId& id = deliver->message;
     moment.next_member = id.to.kind == server::Address::Kind::Member ? id.to.no : 0;
-    moment.next_part = text("{}->{}", server::to_text(id.from), server::to_text(id.to));
+    moment.next_part = {.party = id.from, .receiver = id.to};
   }
-}
-
-// "n1 has it", from the event that names a member.
-std::string stage_label(const std::vector<script::StepEvent>& events) {
-  for (const script::StepEvent& event : events) {
-    if (event.kind > script::StepEvent::Kind::Election) break;
-    if (event.name == "committed" || event.name == "answered") return event.name;
-    const std::size_t colon = event.name.find(':');
-    if (colon == std::string::npos) continue;
-    for (const auto& [stage, label] : kStageLabels) {
-      if (event.name.substr(colon + 1) == stage)
-        return text("{} {}", event.name.substr(0, colon), label);
-    }
-  }
-  return {};
-}
-
-// A Raft message goes by its type alone.
-std::string message_label(const server::Payload& payload) {
-  const std::string all = server::describe(payload);
-  return holds_alternative<raftpb::Message>(payload) ? all.substr(0, all.find(' ')) : all;
-}
-
-// "n1 sends MsgProp": a message that has left survives its sender.
-std::string sending_label(const sim::World& before, const sim::World& after, std::uint32_t actor) {
-  for (const auto& [id, channel] : after.network().channels()) {
-    if (id.from != server::member_address(actor) || channel.queue.empty()) continue;
-    const sim::ChannelState* was = before.network().channels().find(id);
-    if (was != nullptr && was->sent == channel.sent) continue;
-    const auto* message = get_if<raftpb::Message>(&channel.queue.back().payload);
-    if (message == nullptr) continue;
-    if (message->type == raftpb::MessageType::Prop) return text("n{} forwards it", actor);
-    if (message->type != raftpb::MessageType::App)
-      return text("n{} sends {}", actor, message_label(channel.queue.back().payload));
-    if (message->entries.empty()) return text("n{} announces the commit", actor);
-    return text("n{} sends {}", actor,
-                message->entries.back().data.empty() ? "its no-op" : "the entry");
-  }
-  return {};
 }
 
 FaultMoment moment_after(const sim::World& before, const sim::Action& action,
@@ -148,44 +99,36 @@ FaultMoment moment_after(const sim::World& before, const sim::Action& action,
   const server::Address place = trace::place_of_action(action);
   out.actor = place.kind == server::Address::Kind::Member ? place.no : 0;
   out.commits_backend = commits_backend(before, action);
-  out.label = stage_label(events);
-  if (out.label.empty()) out.label = sending_label(before, after, out.actor);
-  if (const auto* run = get_if<sim::RunLane>(&action); run != nullptr && out.label.empty()) {
-    const std::string phase(server::position_of(before.member(run->member), run->lane));
-    out.has_raw_label = !phase.ends_with("sync-meta");
-    out.label = !out.has_raw_label
-                    ? text("n{}'s batch is on disk", run->member)
-                    : text("n{} runs {} ({})", run->member, to_text(run->lane.kind), phase);
-  }
-  if (const auto* arrival = get_if<sim::Deliver>(&action);
-      arrival != nullptr && out.label.empty()) {
-    out.has_raw_label = true;
-    out.label = text("{} gets {}", server::to_text(place),
-                     message_label(before.network().find(arrival->message)->payload));
-  }
-  if (out.label.empty())
-    out.label = holds_alternative<sim::Submit>(action) ? "sent" : "a timer fires";
+  out.label = step_label(before, action, after, events);
   add_targets(after, out);
+  return out;
+}
+
+FaultMoment moment_between_lines(std::size_t line, const sim::World& world) {
+  FaultMoment out{.line = line,
+                  .position = static_cast<std::size_t>(world.steps()),
+                  .label = "before it",
+                  .sentence = "The line is about to start."};
+  add_targets(world, out);
   return out;
 }
 
 }  // namespace
 
-std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_t line,
-                                    const script::Interpreter& run) {
+std::optional<std::vector<FaultMoment>> moments_of(const scenario::UserLines& lines,
+                                                   std::size_t line, const script::Interpreter& run,
+                                                   const ProgressCallback& progress) {
   const sim::Timeline& timeline = run.timeline();
-  if (lines[line].begin == lines[line].end) return {};
+  if (line == lines.size()) return std::vector{moment_between_lines(line, run.world())};
+  if (lines[line].begin == lines[line].end) return std::vector<FaultMoment>();
   const auto [first, last] = window_of(lines, line, timeline);
   const auto fired = run.conditions().fired(timeline, SIZE_MAX);
   script::EventCounter counter(timeline, lines[line].begin);
-  std::vector<FaultMoment> out{{.line = line,
-                                .position = counter.position(),
-                                .label = "before it",
-                                .sentence = "The line is about to start."}};
-  add_targets(counter.world(), out.front());
+  std::vector out{moment_between_lines(line, counter.world())};
   Nanos busy_until;
   std::map<std::string, std::size_t> label_counts;
   while (counter.position() < last) {
+    if (!progress.lasts(0, 0)) return std::nullopt;
     const sim::World before = counter.world();
     const std::vector<script::StepEvent> events = counter.step(timeline);
     const std::size_t at = counter.position();
@@ -202,16 +145,23 @@ std::vector<FaultMoment> moments_of(const scenario::UserLines& lines, std::size_
     if (!is_quiet) busy_until = counter.world().now() + kAfterWork.value();
     if (is_quiet && counter.world().now() > busy_until) continue;
     out.push_back(moment_after(before, action, counter.world(), events, std::move(sentence.text)));
-    const std::size_t times = ++label_counts[out.back().label];
-    if (times > 1) out.back().label += text(" (#{})", times);
+    out.back().label = repeated_label(out.back().label, ++label_counts[out.back().label]);
     out.back().line = line;
     out.back().position = at;
   }
   return out;
 }
 
-std::string anchored(const FaultMoment& moment, const std::string& fault) {
-  return moment.event ? text("when {} {}", to_text(*moment.event), fault) : fault;
+std::string anchored(const FaultMoment& moment, const AddedFault& fault) {
+  const std::string command = command_of(fault, moment.revision);
+  return moment.event ? text("when {} {}", to_text(*moment.event), command) : command;
+}
+
+std::string describe(const AddedFault& fault, const FaultMoment& moment,
+                     const scenario::UserLines& lines) {
+  if (moment.event) return text("{}, after {}", words_of(fault), moment.label);
+  if (moment.line == lines.size()) return words_of(fault) + ", after the last line";
+  return text("{}, before {}", words_of(fault), excerpt(lines[moment.line].text));
 }
 
 std::string source_of_step(const sim::Timeline& timeline, std::size_t position) {

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/outcomes/map_report.h"
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
+#include "explain/result/result_comparison.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::outcomes {
@@ -12,8 +14,6 @@ namespace {
 
 using ClientKind = result::ClientResult::Kind;
 
-// An answer that takes this much longer has waited for a timeout, and not for a retransmission.
-constexpr Nanos kLate = millis(300);
 // A wider sheet is filled in several passes, so that its whole width shows early.
 constexpr std::size_t kColumnsInOnePass = 200;
 
@@ -34,10 +34,35 @@ LineOutcome client_outcome(const scenario::LineResult& now, const scenario::Line
   if (client.kind == ClientKind::Failed) return failure_outcome(client);
   if (client.kind == ClientKind::Waiting) return {CellVerdict::Open, client.text};
   if (client.is_bad()) return {CellVerdict::Surprising, to_text(client)};
-  if (now.text != usual.text) return {CellVerdict::Different, now.text};
-  const bool is_late = client.latency > usual.client.latency + kLate.value();
-  return is_late ? LineOutcome{CellVerdict::Late, now.text + ", but late"}
-                 : LineOutcome{CellVerdict::Usual, now.text};
+  const result::ResultChange change = compare(usual, now);
+  if (change == result::ResultChange::Different) return {CellVerdict::Different, now.text};
+  return change == result::ResultChange::Later
+             ? LineOutcome{CellVerdict::Late, now.text + ", but late"}
+             : LineOutcome{CellVerdict::Usual, now.text};
+}
+
+// A fault that can end, as opposed to a repair or a change of the cluster such as `join`.
+bool is_harmful(const scenario::UserLine& line) {
+  if (line.kind == scenario::UserLine::Kind::WaitingFault) return true;
+  if (line.kind != scenario::UserLine::Kind::Fault) return false;
+  const auto command = command_of(line);
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  return plain != nullptr && script::find_fault_row(*plain) != nullptr;
+}
+
+std::vector<scenario::LineResult> results_without_faults(const Baseline& baseline) {
+  std::vector<scenario::LineResult> out = baseline.unchanged().results;
+  scenario::UserLines lines = baseline.lines();
+  if (std::ranges::none_of(lines, is_harmful)) return out;
+  for (scenario::UserLine& line : lines) {
+    if (is_harmful(line)) line.kind = scenario::UserLine::Kind::Comment;
+  }
+  const auto faultless = Baseline::play(baseline.config(), std::move(lines), {}, {});
+  for (std::size_t i = 0; faultless && i < out.size(); ++i) {
+    // A line may depend on a fault, as `move-leader` to the old leader does.
+    if (!faultless->unchanged().results[i].is_bad) out[i] = faultless->unchanged().results[i];
+  }
+  return out;
 }
 
 // What applies to every line of the trial, if anything does.
@@ -71,7 +96,8 @@ struct FoldedRow {
 
 bool agree(const MapRow& a, const MapRow& b) {
   const auto is_same = [](const Band& x, const Band& y) {
-    return x.last == y.last && x.outcome == y.outcome && x.outcome.verdict != CellVerdict::Untried;
+    return x.last == y.last && x.outcome == y.outcome && band_label(x) == band_label(y) &&
+           x.outcome.verdict != CellVerdict::Untried;
   };
   return !a.is_fixed && !b.is_fixed && std::ranges::equal(a.bands, b.bands, is_same);
 }
@@ -100,10 +126,11 @@ std::string either_of(const std::vector<std::string>& parts) {
 
 }  // namespace
 
-LineOutcome outcome_in(const FaultTrial& trial, std::size_t line, const Baseline& baseline) {
+LineOutcome outcome_in(const FaultTrial& trial, std::size_t line,
+                       const scenario::LineResult& usual) {
   const std::optional<LineOutcome> whole = trial_outcome(trial);
   if (trial.results.empty()) return whole.value_or(LineOutcome());
-  LineOutcome own = client_outcome(trial.results[line], baseline.unchanged().results[line]);
+  LineOutcome own = client_outcome(trial.results[line], usual);
   if (!whole) return own;
   const ClientKind kind = trial.results[line].client.kind;
   const bool shows_breach = kind == ClientKind::MissedEvent || kind == ClientKind::RepeatedEvent ||
@@ -129,24 +156,24 @@ std::size_t request_near(const scenario::UserLines& lines, std::size_t line) {
 OutcomeMap::OutcomeMap(Baseline baseline, std::vector<FaultChoice> choices)
     : baseline_(std::move(baseline)),
       choices_(std::move(choices)),
+      usual_(results_without_faults(baseline_)),
       changed_during_(baseline_.lines().size()) {}
 
 OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
   if (const auto known = sheets_.find(during); known != sheets_.end()) return known->second;
   Sheet& out = sheets_[during];
   const std::size_t columns = baseline_.moments(during).size();
-  const sim::World world =
-      sim::Timeline(baseline_.player().run().timeline()).world_at(baseline_.lines()[during].end);
+  const sim::World& world = baseline_.world_before(during + 1);
   for (const FaultChoice& choice : choices_) {
-    for (std::string& target : targets_of(choice.kind, world)) {
+    for (FaultTarget& target : targets_of(choice.kind, world)) {
       out.rows.push_back(
           {.fault = {choice, std::move(target)}, .cells = std::vector<Cell>(columns)});
     }
   }
   // A member's rows stand together.
   std::ranges::stable_sort(out.rows, {}, [](const Row& row) {
-    const bool is_of_member = row.fault.choice.kind < FaultKind::Pause;
-    return is_of_member ? row.fault.target.substr(0, 2) : "z";
+    const std::uint32_t member = row.fault.target.member();
+    return member == 0 ? UINT32_MAX : member;
   });
   return out;
 }
@@ -161,18 +188,17 @@ std::uint32_t OutcomeMap::interned(const LineOutcome& outcome) {
   return known->second;
 }
 
-OutcomeMap::Cell OutcomeMap::cell_of(const FaultTrial& trial, const Baseline& of,
-                                     std::size_t during) {
+OutcomeMap::Cell OutcomeMap::cell_of(const FaultTrial& trial, bool is_fixed, std::size_t during) {
   const std::optional<LineOutcome> whole = trial_outcome(trial);
   Cell out{.verdict = whole ? whole->verdict : CellVerdict::Usual,
            .outcome = whole ? interned(*whole) : 0};
   for (std::size_t line = 0; line < trial.results.size(); ++line) {
-    if (of.lines()[line].kind != scenario::UserLine::Kind::Request) continue;
-    const LineOutcome outcome = outcome_in(trial, line, of);
-    const scenario::LineResult& usual = baseline_.unchanged().results[line];
-    if (&of == &baseline_ && trial.results[line].text != usual.text)
+    if (baseline_.lines()[line].kind != scenario::UserLine::Kind::Request) continue;
+    const LineOutcome outcome = outcome_in(trial, line, usual_[line]);
+    if (!is_fixed && compare(baseline_.unchanged().results[line], trial.results[line]) ==
+                         result::ResultChange::Different)
       changed_during_[line] = std::max(changed_during_[line], during);
-    if (outcome == whole.value_or(client_outcome(usual, usual))) continue;
+    if (outcome == whole.value_or(client_outcome(usual_[line], usual_[line]))) continue;
     out.changes.push_back(
         {static_cast<std::uint32_t>(line), interned(outcome), trial.results[line].client.latency});
   }
@@ -183,7 +209,7 @@ void OutcomeMap::note_breach(const FaultTrial& trial, std::size_t during) {
   if (breach_) return;
   breach_ = {during, request_near(baseline_.lines(), during), trial.broken.front()};
   for (std::size_t line = 0; line < trial.results.size(); ++line) {
-    const LineOutcome outcome = outcome_in(trial, line, baseline_);
+    const LineOutcome outcome = outcome_in(trial, line, usual_[line]);
     if (outcome.verdict == CellVerdict::Broken && outcome != trial_outcome(trial))
       breach_->subject = line;
   }
@@ -207,16 +233,16 @@ bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
   if (row == own.rows.end() || row->tried == moments.size()) return false;
   const std::size_t column = column_at(row->tried, moments.size());
   const FaultMoment& moment = moments[column];
-  const std::string fault = command_of(row->fault, moment.revision);
   // With the fix, the same event may fall on another step.
-  const FaultTrial trial = row->is_fixed
-                               ? fixed_->try_line(during, anchored(moment, fault), progress)
-                               : baseline_.try_at(moment, fault, progress);
+  const AddedCommand by_event{during, anchored(moment, row->fault)};
+  const FaultTrial trial = row->is_fixed ? fixed_->try_with({&by_event, 1}, {}, progress)
+                                         : baseline_.try_at(moment, row->fault, {}, progress);
   if (trial.state == FaultTrial::State::Stopped) return false;
   steps_ += trial.steps;
-  row->cells[column] = cell_of(trial, row->is_fixed ? *fixed_ : baseline_, during);
+  row->cells[column] = cell_of(trial, row->is_fixed, during);
   ++row->tried;
   ++own.tried;
+  if (trial.state != FaultTrial::State::NotPossible) ++own.runs;
   if (trial.broken.empty() || row->is_fixed) return true;
   note_breach(trial, during);
   if (std::exchange(row->has_fixed_twin, true) || !has_fix(progress)) return true;
@@ -226,8 +252,7 @@ bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
 }
 
 std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) const {
-  const scenario::LineResult& unchanged = baseline_.unchanged().results[subject];
-  const LineOutcome usual = client_outcome(unchanged, unchanged);
+  const LineOutcome usual = client_outcome(usual_[subject], usual_[subject]);
   std::vector<Band> out;
   for (std::size_t column = 0; column < row.cells.size(); ++column) {
     const Cell& cell = row.cells[column];
@@ -248,12 +273,13 @@ std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) cons
 std::vector<MapRow> OutcomeMap::rows(std::size_t subject, std::size_t during) {
   const std::vector<FaultMoment>& moments = baseline_.moments(during);
   if (moments.empty()) return {};
-  const std::string leader = text("n{}", moments.front().leader);
+  const FaultTarget leader{server::member_address(moments.front().leader)};
   std::vector<FoldedRow> folded;
   for (const Row& row : sheet(during).rows) {
     const FaultChoice& choice = row.fault.choice;
-    std::string target = row.fault.target.empty() ? "the history" : row.fault.target;
-    if (target == leader && baseline_.config().members > 1) target += " (leader)";
+    std::string target = words_of(row.fault.target);
+    if (row.fault.target == leader && leader.member() != 0 && baseline_.config().members > 1)
+      target += " (leader)";
     std::string verb(row_of(choice.kind).verb);
     if (std::ranges::count(choices_, choice.kind, &FaultChoice::kind) > 1)
       verb += " for " + script::duration_text(choice.duration);

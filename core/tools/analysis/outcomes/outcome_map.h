@@ -19,8 +19,8 @@ enum class CellVerdict : std::uint8_t {
   Untried,
   NotPossible,
   Stuck,
-  Open,  // the client still waits, or its write may still take effect
-  Usual,
+  Open,   // the client still waits, or its write may still take effect
+  Usual,  // as without any fault, including those that the scenario already has
   Late,
   Different,
   Fails,
@@ -36,8 +36,9 @@ struct LineOutcome {
   friend auto operator<=>(const LineOutcome&, const LineOutcome&) = default;
 };
 
-// The outcome of one line in a trial of the baseline.
-LineOutcome outcome_in(const FaultTrial& trial, std::size_t line, const Baseline& baseline);
+// The outcome of one line in a trial. `usual` is its result without any fault.
+LineOutcome outcome_in(const FaultTrial& trial, std::size_t line,
+                       const scenario::LineResult& usual);
 
 struct Band {
   std::size_t first = 0;  // columns
@@ -66,6 +67,8 @@ class OutcomeMap {
   // What becomes of the line `subject` if a fault strikes during another.
   std::vector<MapRow> rows(std::size_t subject, std::size_t during);
   std::size_t tried(std::size_t during) { return sheet(during).tried; }
+  // Those in which the fault struck.
+  std::size_t runs(std::size_t during) { return sheet(during).runs; }
   std::size_t cells(std::size_t during);
   std::size_t steps() const { return steps_; }
 
@@ -104,17 +107,20 @@ class OutcomeMap {
   struct Sheet {
     std::vector<Row> rows;
     std::size_t tried = 0;
+    std::size_t runs = 0;
   };
 
   Sheet& sheet(std::size_t during);
   std::uint32_t interned(const LineOutcome& outcome);
-  Cell cell_of(const FaultTrial& trial, const Baseline& of, std::size_t during);
+  Cell cell_of(const FaultTrial& trial, bool is_fixed, std::size_t during);
   void note_breach(const FaultTrial& trial, std::size_t during);
   bool has_fix(const ProgressCallback& progress);
   std::vector<Band> bands_of(const Row& row, std::size_t subject) const;
 
   Baseline baseline_;
   std::vector<FaultChoice> choices_;
+  // Each line's result without any fault. A kept fault must not make its own harm look normal.
+  std::vector<scenario::LineResult> usual_;
   std::optional<Baseline> fixed_;  // the same lines without bugs, and with all safety rules
   std::map<std::size_t, Sheet> sheets_;
   std::vector<LineOutcome> outcomes_{LineOutcome()};

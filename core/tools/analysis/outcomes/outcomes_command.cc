@@ -1,7 +1,9 @@
 #include "analysis/outcomes/outcomes_command.h"
 
+#include "analysis/outcomes/find_report.h"
 #include "analysis/outcomes/map_report.h"
-#include "base/strings/excerpt.h"
+#include "base/json_string.h"
+#include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/scenario/scenario_command.h"
@@ -36,85 +38,113 @@ Result<void> print_map(const scenario::EditableScenario& scenario,
   }
   auto baseline = Baseline::play(scenario.config(), lines, {}, progress);
   if (!baseline) return fail(baseline.error());
-  OutcomeMap map(*std::move(baseline), *choices);
+  OutcomeMap map(*std::move(baseline), with_usual_durations(*choices));
   // What was tried is printed even after Ctrl-C.
   while (map.steps() < kSearchBudget && map.advance(during, progress)) {
   }
   print_freely(outcome, arguments.is_on("--json") ? map_json(map, subject, during)
                                                   : map_text(map, subject, during));
-  return {};
+  if (verdict_of(map, subject, during).status != ClosingVerdict::Status::Open) return {};
+  return fail(Errc::Budget, map.cells(during) == 0
+                                ? "the map is empty; choose other faults with --faults"
+                                : "the map has no verdict");
 }
 
-Result<void> print_find(scenario::EditableScenario& scenario, script::Interpreter& run,
-                        const script::Arguments& arguments, script::Outcome& outcome) {
-  std::vector<FaultKind> kinds;
-  if (arguments.has("--faults")) {
-    const auto choices = parse_fault_choices(arguments.text("--faults"));
-    if (!choices) return fail(choices.error());
-    for (const FaultChoice& one : *choices) kinds.push_back(one.kind);
-  }
-  const std::uint64_t line = arguments.count("N", 1) - 1;
-  if (line >= without_asides(scenario.lines()).size())
+Result<OutcomeQuery> query_in(const script::Arguments& arguments, std::size_t lines) {
+  OutcomeQuery out{.goal = arguments.text("--find"),
+                   .line = static_cast<std::size_t>(arguments.count("N", 1) - 1),
+                   .uses_expects = arguments.is_on("--expected")};
+  if (out.line >= lines)
     return fail(Errc::InvalidArgument, "expected the number of a line; `scenario` lists the lines");
-  const auto find =
-      find_outcome(scenario, run, arguments.text("--find"), line, kinds, run.progress_callback());
-  if (!find) return fail(find.error());
-  if (auto done = catch_up(scenario, run); !done) return done;
-  if (!find->faults.empty()) print_freely(outcome, listing(scenario, run));
-  print_freely(outcome, summary_of(*find) + "\n");
-  if (!find->window.empty()) print_freely(outcome, find->window + "\n");
+  if (const std::uint64_t pick = arguments.count("--pick", 1); pick == 0 || pick > kMaxFinds)
+    return fail(Errc::InvalidArgument, text("--pick: expected a number from 1 to {}", kMaxFinds));
+  if (!arguments.has("--faults")) return out;
+  const auto limits = parse_fault_choices(arguments.text("--faults"));
+  if (!limits) return fail(limits.error());
+  out.limits = *limits;
+  return out;
+}
+
+std::string finds_json(const FoundOutcome& found, std::size_t pick) {
+  std::vector<std::string> finds;
+  finds.reserve(found.choices.size());
+  for (const FoundOutcome::Choice& one : found.choices)
+    finds.push_back(find_json(one.find, {}, {}));
+  return text("{{\"overview\":{},\"picked\":{},\"finds\":[{}]}}\n", json_string(found.overview),
+              pick, joined(finds, ","));
+}
+
+Result<void> print_finds(scenario::EditableScenario& scenario, script::Interpreter& run,
+                         const script::Arguments& arguments, script::Outcome& outcome) {
+  if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
+  const auto found = query_in(arguments, without_asides(scenario.lines()).size())
+                         .and_then([&](const OutcomeQuery& query) {
+                           return find_outcome(scenario, query, run.progress_callback());
+                         });
+  if (!found) return fail(found.error());
+  const auto pick = static_cast<std::size_t>(arguments.count("--pick", 1));
+  const bool is_json = arguments.is_on("--json");
+  if (is_json) print_freely(outcome, finds_json(*found, pick));
+  if (const Find& best = found->choices.front().find; best.faults.empty()) {
+    if (!is_json) print_freely(outcome, summary_of(best) + "\n");
+    return {};
+  }
+  if (!is_json) print_freely(outcome, found->text);
+  if (pick > found->choices.size()) {
+    return fail(Errc::OutOfRange, text("--pick {}: the search has only {}", pick,
+                                       count_text(found->choices.size(), "find")));
+  }
+  const FoundOutcome::Choice& picked = found->choices[pick - 1];
+  const auto edited =
+      scenario.edit(run, with_asides(picked.lines, scenario.lines()), run.progress_callback());
+  if (!edited) return fail(edited.error());
+  if (auto done = catch_up(scenario, run); !done || is_json) return done;
+  print_freely(outcome, text("\n{}{}\n", listing(scenario, run), summary_of(picked.find)));
+  if (found->choices.size() > 1) {
+    outcome.add(script::Piece::Kind::Note,
+                text("the scenario now has find {}; to try another, type `scenario undo` and "
+                     "search again with `--pick {}`\n",
+                     pick, pick % found->choices.size() + 1));
+  }
   return {};
 }
 
 }  // namespace
 
-std::string summary_of(const Find& find) {
-  if (find.faults.empty()) return "This happens without another fault: " + find.evidence;
-  return text("Found with `{}`. {}", joined(find.faults, "` and `"), find.evidence);
-}
-
-Result<Find> find_outcome(scenario::EditableScenario& scenario, script::Interpreter& run,
-                          const std::string& written_goal, std::size_t line,
-                          const std::vector<FaultKind>& kinds, const ProgressCallback& progress) {
-  if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
-  auto goal = parse_goal(written_goal);
-  if (!goal) return fail(goal.error());
+Result<FoundOutcome> find_outcome(const scenario::EditableScenario& scenario,
+                                  const OutcomeQuery& query, const ProgressCallback& progress) {
   const scenario::UserLines lines = without_asides(scenario.lines());
-  if (line > 0) goal->line = lines.at(line).text;
-  const auto search = FaultSearch::plan(scenario.config(), lines, *goal, 2, kinds, progress);
-  if (!search) return fail(search.error());
-  SearchTally tally;
-  std::size_t job = 0;
-  for (; job < search->job_count() && tally.steps < kSearchBudget; ++job) {
-    const JobResult result = search->run_job(job, progress);
-    tally += result.tally;
-    if (result.is_stopped) break;
-    if (!result.find) continue;
-    if (result.find->faults.empty()) return *result.find;
-    const auto remark =
-        scenario.edit(run, with_asides(result.find->lines, scenario.lines()), progress);
-    if (!remark) return fail(remark.error());
-    return *result.find;
+  UserReport report{.uses_expects = query.uses_expects};
+  if (!query.goal.empty() || !query.uses_expects) {
+    auto goal = parse_goal(query.goal);
+    if (!goal) return fail(goal.error());
+    if (query.line > 0) goal->line = lines.at(query.line).text;
+    report.goal = *std::move(goal);
   }
-  const bool is_whole = job == search->job_count();
-  return fail(
-      is_whole ? Errc::Expectation : Errc::Budget,
-      text(
-          "not found{}, which does not prove that it cannot happen. {}{}",
-          is_whole ? "" : " before the search was stopped", search->tried_text(job, tally),
-          goal->kind == Goal::Kind::Error
-              ? text(
-                    R"( {} was read as an error message; a condition looks like `not exists("k")`.)",
-                    excerpt(goal->text))
-              : ""));
+  const auto search =
+      FaultSearch::plan(scenario.config(), lines, std::move(report), 2, query.limits, progress);
+  if (!search) return fail(search.error());
+  SearchRun run(*search, {}, progress);
+  run.finish();
+  if (const ClosingVerdict verdict = run.verdict(); run.finds().empty()) {
+    return fail(verdict.status == ClosingVerdict::Status::Clear ? Errc::Expectation : Errc::Budget,
+                text("{} {}", verdict.sentence, run.tried_text()));
+  }
+  FoundOutcome out{.choices = {}, .overview = overview_of(run), .text = finds_text(run)};
+  for (const Find& one : run.finds())
+    out.choices.push_back({one, search->baseline().lines_with(one.commands(), one.waits)});
+  return out;
 }
 
 Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
                                   const script::Arguments& arguments, script::Outcome& outcome) {
   if (!scenario.follow(run, run.progress_callback())) return run.stopped();
   if (!scenario.refusal().empty()) return fail(Errc::Unsupported, scenario.refusal());
-  return arguments.has("--find") ? print_find(scenario, run, arguments, outcome)
-                                 : print_map(scenario, arguments, run.progress_callback(), outcome);
+  if (arguments.has("--find") || arguments.is_on("--expected"))
+    return print_finds(scenario, run, arguments, outcome);
+  if (arguments.has("--pick"))
+    return fail(Errc::InvalidArgument, "--pick chooses among the finds of --find or --expected");
+  return print_map(scenario, arguments, run.progress_callback(), outcome);
 }
 
 }  // namespace orrery::outcomes

@@ -1,11 +1,11 @@
-// Carries out the console's `outcomes` command: it prints a line's map, or searches for a goal and adds the find to the
-// scenario.
+// Carries out the console's `outcomes` command: it prints a line's map, or searches for explanations and adds one of
+// them to the scenario.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "analysis/outcomes/fault_search.h"
+#include "analysis/outcomes/search_run.h"
 #include "script/scenario/scenario.h"
 
 namespace orrery::outcomes {
@@ -13,12 +13,26 @@ namespace orrery::outcomes {
 Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
                                   const script::Arguments& arguments, script::Outcome& outcome);
 
-// Searches, and adds the find's faults to the scenario. `kinds` limits them; empty = all. An error must be that of the
-// line with this index; 0 = any.
+struct OutcomeQuery {
+  std::string goal = {};  // as the user wrote it; may be empty if `uses_expects`
+  std::size_t line = 0;   // an error must be that of the line with this index; 0 = any
+  bool uses_expects = false;
+  FaultLimits limits = {};
+};
+
+struct FoundOutcome {
+  struct Choice {
+    Find find;
+    scenario::UserLines lines;  // the numbered ones, with its faults and waits
+  };
+  std::vector<Choice> choices;  // at least one
+  std::string overview;
+  std::string text;
+};
+
+// Errors: Expectation if the whole search has found nothing, and Budget if it ended without a verdict.
 // requires: follow() has succeeded, and the scenario can be edited
-Result<Find> find_outcome(scenario::EditableScenario& scenario, script::Interpreter& run,
-                          const std::string& written_goal, std::size_t line,
-                          const std::vector<FaultKind>& kinds, const ProgressCallback& progress);
-std::string summary_of(const Find& find);
+Result<FoundOutcome> find_outcome(const scenario::EditableScenario& scenario,
+                                  const OutcomeQuery& query, const ProgressCallback& progress);
 
 }  // namespace orrery::outcomes

@@ -339,6 +339,14 @@ void add_script_search_options(CLI::App* command, FuzzCommand& options) {
       ->add_option("--faults", options.faults,
                    "With SCRIPT, how many faults to add at most (default: 2)")
       ->check(CLI::Range(1, 2));
+  command->add_flag("--expected", options.uses_expects,
+                    "With SCRIPT, find faults with which its `expect` lines hold. By default, a "
+                    "find should leave the other results as they are without a fault");
+  command
+      ->add_option("--finds", options.finds,
+                   "With SCRIPT, how many explanations to show at most (default: 4). With 1, the "
+                   "search stops at the first that leaves the other results alone")
+      ->check(CLI::Range(1, 4));
   command->final_callback([command, &options] {
     for (const CLI::Option* one : command->parse_order()) options.given.push_back(one->get_name());
   });
@@ -381,7 +389,9 @@ void add_fuzz(ProgramCommands& all) {
       "compactions, watches, roles, passwords, leases, members (membership changes), leaders "
       "(leadership transfers), defrags, recoveries (restarts with --force-new-cluster), alarms "
       "(the quota runs out, and NOSPACE is disarmed) and overlaps (writes go on while a read or a "
-      "watcher's catch-up is held)");
+      "watcher's catch-up is held). With SCRIPT, the kinds are crashes, partitions, delays, "
+      "pauses, "
+      "disks, clients and compactions, or those of `outcomes --faults`, such as crash=20s");
   command->add_option(
       "--invariant,--claim", options.invariants,
       "An additional condition to check after every step, such as \"rev(n1) < 10\"");

@@ -403,10 +403,11 @@ int fuzz_seeds(const FuzzCommand& requested) {
   FuzzCommand command = requested;
   if (!command.merge.empty()) return merge(command);
   if (!command.script.empty()) return fuzz_script(command);
-  if (!command.goal.empty() || std::ranges::count(command.given, "--faults") > 0) {
+  for (const char* name : {"--goal", "--faults", "--expected", "--finds"}) {
+    if (std::ranges::count(command.given, name) == 0) continue;
     return stopped(
         {Errc::InvalidArgument,
-         "--goal and --faults need a script, as in `orrery fuzz my.crank --goal stale-read`"});
+         text("{} needs a script, as in `orrery fuzz my.crank --goal stale-read`", name)});
   }
   notice_if_unoptimized();
   if (const auto chosen = choose_go_raft(command); !chosen) return stopped(chosen.error());
@@ -434,7 +435,8 @@ int fuzz_seeds(const FuzzCommand& requested) {
   seeds->stride = shard->of;
   if (const auto built = build_go_raft(command); !built) return stopped(built.error());
   course::remember_own_program(command.options.program);
-  // Ctrl+C ends the campaign, and the findings so far are reported.
+  // Ctrl+C or SIGTERM ends the campaign, and the findings so far are reported.
+  const platform::DeferredHangup hangup(platform::DeferredHangup::SecondSignal::IsIgnored);
   const platform::Interrupt interrupt;
   Fuzz fuzz(command, *seeds);
   fuzz.run();

@@ -34,6 +34,8 @@ struct FuzzCommand {
   std::string script;  // empty = random schedules
   std::string goal;    // empty = any broken guarantee
   std::uint32_t faults = 2;
+  std::uint32_t finds = 4;
+  bool uses_expects = false;
   std::vector<std::string> given;  // the options on the command line, by their long names
   node_runner::NodeProcessPool nodes;
 };

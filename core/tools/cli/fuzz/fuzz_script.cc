@@ -2,16 +2,16 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <map>
 
-#include "analysis/outcomes/fault_search.h"
+#include "analysis/outcomes/find_report.h"
 #include "base/orrery_version.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
+#include "cli/progress_line.h"
 #include "cli/unoptimized_notice.h"
 #include "course/file_session.h"
 #include "platform/destination.h"
@@ -25,8 +25,6 @@
 
 namespace orrery::cli {
 namespace {
-
-using outcomes::FaultKind;
 
 constexpr ProgressCallback kUntilInterrupted{
     .go_on = [](void*, std::uint64_t, std::uint64_t) { return !platform::Interrupt::came(); }};
@@ -54,32 +52,23 @@ Result<void> refuse_seed_options(const FuzzCommand& command) {
   return platform::check_output_folder(command.save);
 }
 
-Result<std::vector<FaultKind>> kinds_in_only(const std::string& only) {
-  const std::multimap<std::string, FaultKind> known{
-      {"crashes", FaultKind::Crash},      {"crashes", FaultKind::Kill},
-      {"partitions", FaultKind::Isolate}, {"delays", FaultKind::Delay},
-      {"pauses", FaultKind::Freeze},      {"pauses", FaultKind::Hold},
-      {"pauses", FaultKind::Pause},       {"compactions", FaultKind::Compact}};
-  std::vector<FaultKind> kinds;
-  for (const std::string& word : split_list(only == "all" ? "" : only)) {
-    const auto [first, last] = known.equal_range(word);
-    if (first == last) {
-      return fail(Errc::InvalidArgument,
-                  text("--only {}: with a script, expected all, or some of crashes, partitions, "
-                       "delays, pauses, compactions",
-                       quoted(word)));
-    }
-    for (auto one = first; one != last; ++one) kinds.push_back(one->second);
-  }
-  return kinds;
-}
-
-Result<outcomes::FaultSearch> search_for(const FuzzCommand& command) {
-  if (const auto checked = refuse_seed_options(command); !checked) return fail(checked.error());
-  const auto kinds = kinds_in_only(command.only);
-  if (!kinds) return fail(kinds.error());
+Result<outcomes::UserReport> report_in(const FuzzCommand& command) {
+  outcomes::UserReport out{.uses_expects = command.uses_expects};
+  if (command.goal.empty() && command.uses_expects) return out;
   auto goal = outcomes::parse_goal(command.goal.empty() ? "broken-guarantee" : command.goal);
   if (!goal) return fail(Errc::InvalidArgument, "--goal: " + goal.error().detail);
+  out.goal = *std::move(goal);
+  return out;
+}
+
+Result<outcomes::FaultSearch> search_for(const FuzzCommand& command,
+                                         const ProgressCallback& progress) {
+  if (const auto checked = refuse_seed_options(command); !checked) return fail(checked.error());
+  const auto limits = outcomes::parse_fault_families(command.only);
+  if (!limits)
+    return fail(Errc::InvalidArgument, "--only: with a script, " + limits.error().detail);
+  auto report = report_in(command);
+  if (!report) return fail(report.error());
   auto written = course::script_in(command.script).and_then(scenario::lines_of_script);
   if (!written) return fail(written.error());
   for (const scenario::UserLine& line : *written) {
@@ -91,163 +80,215 @@ Result<outcomes::FaultSearch> search_for(const FuzzCommand& command) {
   scenario::UserLines lines = scenario::without_asides(*std::move(written));
   const auto config = scenario::config_of(lines.front().text, server::kServerModel);
   if (!config) return fail(config.error());
-  // They describe the run without a fault.
-  std::erase_if(lines,
-                [](const auto& line) { return line.kind == scenario::UserLine::Kind::Check; });
-  auto search = outcomes::FaultSearch::plan(*config, std::move(lines), *std::move(goal),
-                                            command.faults, *kinds, kUntilInterrupted);
-  if (!search) return search;
-  for (const scenario::UserLine& line : search->baseline().lines()) {
-    if (!line.error.empty())
-      err(text("Note: without a fault, `{}` fails: {}\n", line.text, line.error));
-  }
-  return search;
+  // Without --expected, they describe the run without a fault.
+  std::erase_if(lines, [&](const scenario::UserLine& line) {
+    return line.kind == scenario::UserLine::Kind::Check && !command.uses_expects;
+  });
+  return outcomes::FaultSearch::plan(*config, std::move(lines), *std::move(report), command.faults,
+                                     *limits, progress);
 }
 
-// Runs a shard's jobs and takes their results in order, so the report does not depend on the number of workers.
-class ScriptCampaign {
- public:
-  ScriptCampaign(const FuzzCommand& command, const outcomes::FaultSearch& search, Shard shard)
-      : command_(command), search_(search), shard_(shard), taken_(shard.no - 1) {
-    if (std::ranges::count(command.given, "--budget") > 0) budget_ = command.options.budget;
-  }
+// What a search has reached, for its line of progress.
+struct SearchWatcher {
+  ProgressLine line;
+  const outcomes::SearchRun* run = nullptr;
 
-  void run() {
-    const std::uint32_t workers =
-        command_.workers.value_or(std::min(platform::usable_cores(), kMaxWorkers));
-    platform::WorkerPool pool;
-    std::map<std::size_t, std::string> finished;
-    std::size_t next = taken_;
-    while (goes_on()) {
-      const auto work = [&] { return summary_of(search_.run_job(next, kUntilInterrupted)); };
-      while (workers > 1 && next < search_.job_count() && pool.size() < workers &&
-             pool.begin(next, work))
-        next += shard_.of;
-      if (const auto done = pool.size() == 0 ? std::nullopt : pool.wait(kPollMillis))
-        finished[done->job] = done->error.empty() ? done->bytes : "";
-      if (taken_ == next && pool.size() == 0) finished[std::exchange(next, next + shard_.of)] = "";
-      while (goes_on() && finished.contains(taken_)) take(finished.extract(taken_).mapped());
+  bool goes_on() {
+    if (line.is_due()) {
+      line.show(run == nullptr ? "Planning the faults to try."
+                               : text("{} runs in {:.0f} s, {}.", run->tally().runs, line.seconds(),
+                                      run->best_so_far() == nullptr ? "no find yet"
+                                                                    : "looking for more finds"));
     }
+    return !platform::Interrupt::came();
   }
-
-  int report(double seconds) const {
-    const bool is_whole = taken_ >= search_.job_count();
-    const std::string tried = search_.tried_text(taken_, tally_);
-    if (find_) {
-      if (const auto printed = print_find(); !printed) return stopped(printed.error());
-    } else if (!command_.json) {
-      out(is_whole ? "Not found, which does not prove that it cannot happen.\n"
-                   : "Not found before the search ended. --budget sets its limit of steps.\n");
-    }
-    if (command_.json) {
-      print_json({{"seeds", jobs_},
-                  {"violations", find_ ? 1 : 0},
-                  {"trials", tally_.trials},
-                  {"unsettled", tally_.stuck},
-                  {"steps", tally_.steps},
-                  {"seconds", seconds_json(seconds)},
-                  {"release", release()},
-                  {"world", campaign_name()},
-                  {"range", text("1..{}", search_.job_count())},
-                  {"shard", text("{}/{}", shard_.no, shard_.of)},
-                  {"interrupted", platform::Interrupt::came()}});
-    } else {
-      err(tried + "\n");
-    }
-    if (find_) return kDoesNotHold;
-    return is_whole ? kHolds : kInconclusive;
+  ProgressCallback callback() {
+    return {.go_on = [](void* self, std::uint64_t,
+                        std::uint64_t) { return static_cast<SearchWatcher*>(self)->goes_on(); },
+            .whose = this};
   }
-
- private:
-  static constexpr int kPollMillis = 200;
-
-  bool goes_on() const {
-    return !find_ && taken_ < search_.job_count() && tally_.steps < budget_ &&
-           !platform::Interrupt::came();
-  }
-
-  // Empty for a find, whose job the main process runs again, as it does that of a worker which has failed.
-  static std::string summary_of(const outcomes::JobResult& result) {
-    if (result.find || result.is_stopped) return {};
-    return text("{} {} {}", result.tally.trials, result.tally.steps, result.tally.stuck);
-  }
-
-  void take(const std::string& summary) {
-    const std::vector<std::string_view> numbers = split_fields(summary);
-    outcomes::JobResult result;
-    if (numbers.size() == 3) {
-      result.tally = {leading_number<std::size_t>(numbers[0]),
-                      leading_number<std::size_t>(numbers[1]),
-                      leading_number<std::size_t>(numbers[2])};
-    } else {
-      result = search_.run_job(taken_, kUntilInterrupted);
-    }
-    tally_ += result.tally;
-    find_ = std::move(result.find);
-    if (result.is_stopped) return;
-    ++jobs_;
-    if (!find_) taken_ += shard_.of;
-  }
-
-  std::string campaign_name() const {
-    std::string all = text("{} {} {}", command_.goal, command_.faults, command_.only);
-    for (const scenario::UserLine& line : search_.baseline().lines()) all += "\n" + line.text;
-    return text("the script and goal {:08x}", digest_bytes(all) >> 32U);
-  }
-
-  Result<void> print_find() const {
-    const std::string script = outcomes::script_of(*find_, search_);
-    std::string file;
-    if (!command_.save.empty()) {
-      const std::string name = command_.script.substr(platform::folder_of(command_.script).size());
-      file = text("{}/{}-found{}.crank", command_.save, name.substr(0, name.rfind('.')),
-                  shard_.of == 1 ? "" : text("-{}", shard_.no));
-      auto written = platform::make_folder(command_.save).and_then([&] {
-        return platform::write_file(file, script);
-      });
-      if (!written) return written;
-    }
-    const bool is_of_invariant = search_.goal().kind == outcomes::Goal::Kind::BrokenGuarantee;
-    if (command_.json) {
-      print_json({{"seed", taken_ + 1},
-                  {"claim", is_of_invariant ? find_->invariant : search_.goal().text},
-                  {"evidence", find_->evidence},
-                  {"faults", find_->faults},
-                  {"script", script},
-                  {"file", file}});
-      return {};
-    }
-    out(script);
-    if (find_->faults.empty()) err("The script does this without another fault.\n");
-    if (!file.empty()) err(text("Saved as {}.\n", file));
-    return {};
-  }
-
-  const FuzzCommand& command_;
-  const outcomes::FaultSearch& search_;
-  Shard shard_;
-  std::uint64_t budget_ = outcomes::kSearchBudget;
-  std::size_t taken_;  // the job whose result is next
-  std::size_t jobs_ = 0;
-  outcomes::SearchTally tally_;
-  std::optional<outcomes::Find> find_;
 };
+
+// Empty for a find, whose job the main process runs again, as it does that of a worker which has failed.
+std::string summary_of_job(const outcomes::FaultSearch& search, std::size_t job) {
+  outcomes::FindList finds;
+  const outcomes::SearchTally tally = search.run_job(job, finds, kUntilInterrupted);
+  if (!finds.empty() || platform::Interrupt::came()) return {};
+  return text("{} {} {} {}", tally.trials, tally.runs, tally.steps, tally.stuck);
+}
+
+void take_summary(const std::string& summary, outcomes::SearchRun& run) {
+  const std::vector<std::string_view> numbers = split_fields(summary);
+  if (numbers.size() != 4) return run.run_next_job();
+  const auto at = [&](std::size_t i) { return leading_number<std::size_t>(numbers[i]); };
+  run.skip_next_job({.trials = at(0), .runs = at(1), .steps = at(2), .stuck = at(3)});
+}
+
+// Takes the workers' results in the order of their jobs, so the finds do not depend on the number of workers.
+void seek_first_find(outcomes::SearchRun& run, std::uint32_t workers, std::size_t stride) {
+  constexpr int kPollMillis = 200;
+  platform::WorkerPool pool;
+  std::map<std::size_t, std::string> finished;
+  std::size_t next = run.next_job();
+  while (run.seeks_first_find()) {
+    const auto work = [&] { return summary_of_job(run.search(), next); };
+    while (workers > 1 && next < run.search().job_count() && pool.size() < workers &&
+           pool.begin(next, work))
+      next += stride;
+    if (const auto done = pool.size() == 0 ? std::nullopt : pool.wait(kPollMillis))
+      finished[done->job] = done->error.empty() ? done->bytes : "";
+    if (run.next_job() == next && pool.size() == 0)
+      finished[std::exchange(next, next + stride)] = "";
+    while (run.seeks_first_find() && finished.contains(run.next_job()))
+      take_summary(finished.extract(run.next_job()).mapped(), run);
+  }
+}
+
+struct FoundScript {
+  std::string text;
+  std::string file;  // empty without --save
+};
+
+// The first is NAME-found.crank, and the next NAME-found-b.crank. A shard adds its number.
+Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
+                                               const outcomes::SearchRun& run, Shard shard) {
+  const std::string name = command.script.substr(platform::folder_of(command.script).size());
+  const std::string stem = text("{}/{}-found{}", command.save, name.substr(0, name.rfind('.')),
+                                shard.of == 1 ? "" : text("-{}", shard.no));
+  std::vector<FoundScript> scripts;
+  for (const outcomes::Find& find : run.finds()) {
+    const std::string letter =
+        scripts.empty() ? "" : text("-{}", static_cast<char>('a' + scripts.size()));
+    FoundScript& one = scripts.emplace_back();
+    one.text = outcomes::script_of(find, run.search(), kUntilInterrupted);
+    if (command.save.empty()) continue;
+    one.file = stem + letter + ".crank";
+    const auto written = platform::make_folder(command.save).and_then([&] {
+      return platform::write_file(one.file, one.text);
+    });
+    if (!written) return fail(written.error());
+  }
+  return scripts;
+}
+
+// The keys before "finds" describe the first, as they did when it was the only one.
+void print_finds_json(const outcomes::SearchRun& run, const std::vector<FoundScript>& scripts) {
+  const outcomes::Find& first = run.finds().front();
+  const std::optional<outcomes::Goal>& goal = run.search().report().goal;
+  std::string sought = goal ? goal->text : "expected";
+  if (goal && goal->kind == outcomes::Goal::Kind::BrokenGuarantee)
+    sought = first.trial.broken.front().invariant;
+  std::vector<std::string> faults;
+  faults.reserve(first.faults.size());
+  for (const outcomes::PlacedFault& one : first.faults) faults.push_back(one.command.text);
+  OrderedJson finds = OrderedJson::array();
+  for (std::size_t i = 0; i < scripts.size(); ++i) {
+    finds.push_back(
+        OrderedJson::parse(outcomes::find_json(run.finds()[i], scripts[i].text, scripts[i].file)));
+  }
+  print_json({{"seed", run.first_find_job() + 1},
+              {"claim", sought},
+              {"evidence", first.evidence},
+              {"faults", faults},
+              {"script", scripts.front().text},
+              {"file", scripts.front().file},
+              {"finds", finds},
+              {"unlisted", run.unlisted()}});
+}
+
+// Standard output is one script, which can be played as it is.
+void print_finds(const outcomes::SearchRun& run, const std::vector<FoundScript>& scripts) {
+  if (run.finds().front().faults.empty()) {
+    err("The script does this without another fault.\n");
+  } else {
+    err(outcomes::finds_text(run) + "\n");
+  }
+  out(scripts.front().text);
+  for (const FoundScript& one : scripts) {
+    if (!one.file.empty()) err(text("Saved as {}.\n", one.file));
+  }
+  if (scripts.size() > 1 && scripts.front().file.empty())
+    err("That is the script of the first find. --save FOLDER writes one for each.\n");
+}
+
+OrderedJson summary_json(const FuzzCommand& command, const outcomes::SearchRun& run, Shard shard) {
+  std::string campaign = text("{} {} {}{}", command.goal, command.faults, command.only,
+                              command.uses_expects ? " expected" : "");
+  for (const scenario::UserLine& line : run.search().baseline().lines())
+    campaign += "\n" + line.text;
+  return {{"seeds", run.jobs_done()},
+          {"violations", run.finds().empty() ? 0 : 1},
+          {"trials", run.tally().trials},
+          {"unsettled", run.tally().stuck},
+          {"steps", run.tally().steps},
+          {"release", release()},
+          {"world", text("the script and goal {:08x}", digest_bytes(campaign) >> 32U)},
+          {"range", text("1..{}", run.search().job_count())},
+          {"shard", text("{}/{}", shard.no, shard.of)},
+          {"interrupted", platform::Interrupt::came()},
+          {"runs", run.tally().runs},
+          {"verdict", std::string(to_text(run.verdict().status))}};
+}
+
+int carry_out_search(const FuzzCommand& command, const outcomes::FaultSearch& search, Shard shard,
+                     SearchWatcher& watcher) {
+  outcomes::SearchLimits limits{
+      .finds = command.finds, .first_job = shard.no - 1, .job_stride = shard.of};
+  if (std::ranges::count(command.given, "--budget") > 0) limits.budget = command.options.budget;
+  outcomes::SearchRun run(search, limits, watcher.callback());
+  watcher.run = &run;
+  seek_first_find(run, command.workers.value_or(std::min(platform::usable_cores(), kMaxWorkers)),
+                  shard.of);
+  const double until_first = watcher.line.seconds();
+  watcher.line.clear();
+  if (const outcomes::Find* first = run.best_so_far();
+      first != nullptr && !first->faults.empty() && !command.json) {
+    err(text("First find, after {:.1f} s: {}\n", until_first, words_of(*first).description));
+  }
+  run.finish();
+  watcher.line.clear();
+  watcher.run = nullptr;
+  const auto scripts = saved_scripts(command, run, shard);
+  if (!scripts) return stopped(scripts.error());
+  if (!scripts->empty())
+    command.json ? print_finds_json(run, *scripts) : print_finds(run, *scripts);
+  const outcomes::ClosingVerdict verdict = run.verdict();
+  if (command.json) {
+    OrderedJson summary = summary_json(command, run, shard);
+    summary["seconds"] = seconds_json(watcher.line.seconds());
+    if (!scripts->empty()) summary["first_find_seconds"] = seconds_json(until_first);
+    print_json(summary);
+  } else {
+    if (scripts->empty()) out(verdict.sentence + "\n");
+    err(run.tried_text() + "\n");
+    if (scripts->empty() && run.tally().steps >= limits.budget) err("--budget sets the limit.\n");
+  }
+  return static_cast<int>(verdict.status);
+}
 
 }  // namespace
 
 int fuzz_script(const FuzzCommand& command) {
-  const auto began = std::chrono::steady_clock::now();
   const auto shard = parse_shard(command.shard.empty() ? "1/1" : command.shard);
   if (!shard) return stopped(shard.error());
+  const platform::DeferredHangup hangup(platform::DeferredHangup::SecondSignal::IsIgnored);
   const platform::Interrupt interrupt;
-  const auto search = search_for(command);
-  if (!search && platform::Interrupt::came()) return kInconclusive;
+  SearchWatcher watcher;
+  const auto search = search_for(command, watcher.callback());
+  watcher.line.clear();
+  if (!search && platform::Interrupt::came()) {
+    const outcomes::ClosingVerdict verdict =
+        outcomes::closing_verdict({.extent = outcomes::TriedRuns::Extent::Interrupted});
+    err(verdict.sentence + "\n");
+    return static_cast<int>(verdict.status);
+  }
   if (!search) return stopped({Errc::InvalidArgument, search.error().detail});
+  for (const scenario::UserLine& line : search->baseline().lines()) {
+    if (!line.error.empty() && line.kind != scenario::UserLine::Kind::Check)
+      err(text("Note: without a fault, `{}` fails: {}\n", line.text, line.error));
+  }
   notice_if_unoptimized();
-  ScriptCampaign campaign(command, *search, *shard);
-  campaign.run();
-  return campaign.report(
-      std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count());
+  return carry_out_search(command, *search, *shard, watcher);
 }
 
 }  // namespace orrery::cli

@@ -18,8 +18,8 @@ std::vector<std::string> single_faults_in(const sim::World& world) {
   const server::VolatileState* furthest = sim::find_furthest(world);
   const std::int64_t revision = furthest == nullptr ? 1 : furthest->store.current_revision();
   std::vector<std::string> out;
-  for (const outcomes::FaultKindRow& kind : outcomes::fault_kinds()) {
-    for (std::string& target : outcomes::targets_of(kind.kind, world)) {
+  for (const script::FaultRow& kind : script::offered_faults()) {
+    for (outcomes::FaultTarget& target : outcomes::targets_of(kind.kind, world)) {
       out.push_back(
           outcomes::command_of({{kind.kind, kind.duration}, std::move(target)}, revision));
     }

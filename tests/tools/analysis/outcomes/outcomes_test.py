@@ -108,6 +108,31 @@ class Search(unittest.TestCase):
         self.assertIn("crash", one.stdout)
         self.assertEqual(one.stdout, three.stdout)
 
+    def test_each_mechanism_gets_a_script_and_the_old_keys_describe_the_first(self):
+        found = json.loads(fuzz(PUT, "--goal", "failed-write", "--json", "--save", FOLDER.name).stdout.splitlines()[0])
+        names = [Path(one["file"]).name for one in found["finds"]]
+        self.assertEqual(names, [f"report-found{suffix}.crank" for suffix in ("", "-b", "-c", "-d")])
+        self.assertEqual((found["script"], found["file"]), (found["finds"][0]["script"], found["finds"][0]["file"]))
+
+    def test_a_search_without_a_run_is_open(self):
+        self.assertEqual(fuzz(["cluster 1", "settle", "put a 1"], "--only", "partitions").returncode, 3)
+
+    def test_the_console_adds_the_find_that_is_picked(self):
+        typed = ["cluster 1", "settle", "put a 1", "outcomes --find failed-write --faults crash=20s,freeze=9s --json"]
+        finds = json.loads(orrery("console", typed=typed).stdout.splitlines()[-1])["finds"]
+        commands = [one["faults"][0]["command"] for one in finds]
+        self.assertEqual(sorted(one.split()[-1] for one in commands), ["20s", "9s"])
+        listing = orrery("console", typed=[*typed[:3], typed[3] + " --pick 2", "scenario"]).stdout
+        self.assertIn(f"  3  {commands[1]}", listing)
+
+    def test_a_restored_snapshot_follows_an_edit_above_its_save(self):
+        file = Path(FOLDER.name) / "b.db"
+        typed = ["cluster 1", "settle", "put a 1", f"snapshot save {file}", "put a 2", "stop n1",
+                 f"snapshot restore {file} n1", "restart n1", "settle election", "get a"]  # fmt: skip
+        self.assertRegex(orrery("console", typed=[*typed, "scenario edit 3 put a 7"]).stdout, r"get a +a = 7")
+        foreign = orrery("console", typed=[*typed[:2], *typed[5:], "scenario edit 2 settle"])
+        self.assertIn("did not save", foreign.stderr)
+
     def test_a_find_names_the_edges_of_its_band(self):
         row = next(row for row in map_of(LOST_DELETE, "7 --during 5")["rows"] if row["title"] == "n1 crashes")
         band = next(band for band in row["bands"] if band["verdict"] == "broken")

@@ -23,12 +23,18 @@ constexpr std::array kOutcomesFlags{
             "inject the faults during this line (default: the line itself)"},
     FlagRow{"faults", '\0', "TEXT", "",
             "the kinds to try, each with an optional duration, such as crash=5s,isolate. The "
-            "others are kill, delay, freeze, hold, pause and compact"},
+            "others are silent-isolate, kill, delay, freeze, disk, hold, pause, cut-off, "
+            "silent-cut-off and compact"},
     FlagRow{"find", '\0', "TEXT", "",
-            "search for one or two faults that lead to a symptom, an error message or a condition, "
-            "and add them to the scenario. The symptoms are failed-write, stale-read, "
-            "missed-event, canceled-watch, lost-lease, two-holders and broken-guarantee"},
-    FlagRow{"json", '\0', "", "", "print the map as JSON"},
+            "search for faults that lead to a symptom, an error message, a log line or a "
+            "condition. It lists up to four explanations, and adds the first to the scenario. The "
+            "symptoms are failed-write, stale-read, missed-event, canceled-watch, lost-lease, "
+            "two-holders and broken-guarantee"},
+    FlagRow{"expected", '\0', "", "",
+            "search for faults with which every `expect` line holds. Without it, a find should "
+            "leave the other lines' results as they are now"},
+    FlagRow{"pick", '\0', "N", "", "add this find to the scenario, instead of the first"},
+    FlagRow{"json", '\0', "", "", "print the map or the finds as JSON"},
 };
 
 constexpr std::array kScenarioCommands{

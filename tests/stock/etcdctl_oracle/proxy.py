@@ -7,6 +7,7 @@ heals. Clients reach every member in both.
 import os
 import re
 import socket
+import struct
 import threading
 import time
 from collections import Counter
@@ -14,7 +15,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from io import BufferedReader
-from pathlib import Path
 
 import wire
 
@@ -25,6 +25,7 @@ Address = tuple[str, int]
 DIAL_TIMEOUT = 2
 # Seconds for the members to finish what they can do without the messages that a gate holds.
 QUIET = 0.03
+NETLINK_SOCK_DIAG, SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST, INODE_OFFSET = 4, 20, 1, 84
 
 
 def message_name(sender: str, receiver: str, kind: str, number: int) -> str:
@@ -69,15 +70,28 @@ class Connection:
                 end.shutdown(socket.SHUT_RDWR)
 
 
-def owns_port(pid: int, port: int) -> bool:
-    """Returns whether this process has a TCP connection from this local port."""
-    rows = [line.split() for line in Path("/proc/net/tcp").read_text().splitlines() if f":{port:04X} " in line]
-    sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
-    for descriptor in Path(f"/proc/{pid}/fd").iterdir():
-        with suppress(OSError):
-            if os.readlink(descriptor) in sockets:
-                return True
-    return False
+def far_inode(caller: socket.socket) -> int:
+    """Returns the inode of this connection's other end, from Linux's sock_diag. Reading /proc/net/tcp stalls the proxy."""
+    (far_host, far_port), (host, port) = caller.getpeername(), caller.getsockname()
+    ends = struct.pack("!HH16s16s", far_port, port, socket.inet_aton(far_host), socket.inet_aton(host))
+    # struct inet_diag_req_v2, for any state and interface, and without a cookie
+    request = struct.pack("=BB2xi36sIq", socket.AF_INET, socket.IPPROTO_TCP, -1, ends, 0, -1)
+    with socket.socket(socket.AF_NETLINK, socket.SOCK_DGRAM, NETLINK_SOCK_DIAG) as kernel:
+        kernel.send(struct.pack("=IHH8x", 16 + len(request), SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST) + request)
+        response = kernel.recv(4096)
+    is_found = struct.unpack_from("=H", response, 4)[0] == SOCK_DIAG_BY_FAMILY
+    return int(struct.unpack_from("=I", response, INODE_OFFSET)[0]) if is_found else 0
+
+
+def owner_of(caller: socket.socket, pids: dict[str, int]) -> str:
+    """Returns the member whose process has the other end of this connection."""
+    link = f"socket:[{far_inode(caller)}]"
+    for member, pid in pids.items():
+        for descriptor in os.listdir(f"/proc/{pid}/fd"):
+            with suppress(OSError):
+                if os.readlink(f"/proc/{pid}/fd/{descriptor}") == link:
+                    return member
+    return "unknown"
 
 
 class Proxy:
@@ -160,25 +174,20 @@ class Proxy:
 
     def connect_peer(self, caller: socket.socket, member: str, target: Address) -> None:
         head = caller.recv(4096, socket.MSG_PEEK)
-        peer = self.caller_of(caller, head)
+        # Raft's requests name their sender. Probes and lease renewals do not, and Raft may reuse a probe's connection.
+        sender = re.search(rb"X-Server-From: (\w+)", head)
+        others = {name: pid for name, pid in self.pids().items() if name != member}
+        peer = self.names.get(sender[1], "unknown") if sender else owner_of(caller, others)
         with self.changed:
             self.changed.wait_for(lambda: not any(map(self.partitioned.get, (peer, member))), DIAL_TIMEOUT)
             if peer in self.partitioned or member in self.partitioned:
                 return
         with socket.create_connection(target) as callee, reader(caller) as requests, reader(callee) as responses:
+            exchange = wire.PeerExchange()
+            messages = {peer: exchange.requests(requests), member: exchange.responses(responses)}
             if head.startswith(b"GET /raft/stream/"):
-                answers = iter(wire.RaftStream(responses, is_msgappv2=head.startswith(b"GET /raft/stream/msgapp")))
-            else:
-                answers = wire.opaque(responses, b"HTTP/", "RenewalResp" if head.startswith(b"POST /leases") else "")
-            messages = {peer: wire.opaque(requests, b"POST /leases", "Renewal"), member: answers}
+                messages[member] = iter(wire.RaftStream(responses, is_msgappv2=head.startswith(b"GET /raft/stream/msgapp")))
             self.forward(Connection({peer: caller, member: callee}, is_between_peers=True), messages)
-
-    def caller_of(self, caller: socket.socket, head: bytes) -> str:
-        """Returns the member that has connected. Raft's requests name it, but a forwarded lease renewal does not."""
-        if sender := re.search(rb"X-Server-From: (\w+)", head):
-            return self.names.get(sender[1], "a new member")
-        owners = (member for member, pid in self.pids().items() if owns_port(pid, caller.getpeername()[1]))
-        return next(owners, "unknown") if head.startswith(b"POST /leases") else "unknown"
 
     def forward(self, connection: Connection, messages: dict[str, wire.Messages]) -> None:
         """Returns when the connection has ended."""

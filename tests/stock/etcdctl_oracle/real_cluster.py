@@ -14,8 +14,8 @@ from sessions import LEADER, MEMBERS
 
 # Below the range from which the kernel gives out ports, so that a killed member finds its own free again.
 CLIENT_PORT, PEER_PORT, PROXY_PORT = 23700, 23800, 23900
-# These settings save CPU.
-ENVIRONMENT = {"GOMAXPROCS": "1", "GOGC": "400", "PATH": os.environ["PATH"]}
+# These settings save CPU. With a single thread, Go would decide some races the same way in every run.
+ENVIRONMENT = {"GOMAXPROCS": "2", "GOGC": "400", "PATH": os.environ["PATH"]}
 ADDRESSES = itertools.count(1)
 
 
@@ -100,8 +100,12 @@ class RealCluster:
             self.kill(member)
         elif kind == "restart":
             self.start(member)
-        elif kind in ("pause", "resume"):
-            self.processes[member].send_signal(signal.SIGSTOP if kind == "pause" else signal.SIGCONT)
+        elif kind == "pause":
+            self.processes[member].send_signal(signal.SIGSTOP)
+            # Until all of its threads have stopped, the member could still serve a request.
+            os.waitid(os.P_PID, self.processes[member].pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        elif kind == "resume":
+            self.processes[member].send_signal(signal.SIGCONT)
         elif kind == "heal":
             self.proxy.heal(member)
         else:

@@ -32,12 +32,6 @@ def http_head(source: BufferedReader) -> bytes:
     return head
 
 
-def opaque(source: BufferedReader, prefix: bytes = b"", kind: str = "") -> Messages:
-    """Yields bytes as they come. Those that begin with the prefix are a message of this kind."""
-    while data := source.read1():
-        yield data, kind if data.startswith(prefix) else ""
-
-
 def grpc_frames(source: BufferedReader, kind: str) -> Messages:
     """Yields HTTP/2 frames. The scenarios' requests and responses each fit into one DATA frame."""
     if kind == "request":
@@ -46,6 +40,24 @@ def grpc_frames(source: BufferedReader, kind: str) -> Messages:
         header = exactly(source, HTTP2_HEADER_SIZE)
         payload = exactly(source, int.from_bytes(header[:3], "big"))
         yield header + payload, kind if header[3] == HTTP2_DATA and payload else ""
+
+
+class PeerExchange:
+    """Reads the two directions of an HTTP/1 connection between members, and recognizes forwarded lease renewals."""
+
+    def __init__(self) -> None:
+        self.is_renewing = False
+
+    def requests(self, source: BufferedReader) -> Messages:
+        while data := source.read1():
+            is_renewal = data.startswith(b"POST /leases ")
+            self.is_renewing |= is_renewal
+            yield data, "Renewal" if is_renewal else ""
+
+    def responses(self, source: BufferedReader) -> Messages:
+        while data := source.read1():
+            kind, self.is_renewing = "RenewalResp" if self.is_renewing else "", False
+            yield data, kind
 
 
 class RaftStream:
@@ -87,7 +99,7 @@ class RaftStream:
         head = http_head(self.source)
         yield head, ""
         if b"Transfer-Encoding: chunked" not in head:
-            yield from opaque(self.source)
+            yield from PeerExchange().responses(self.source)
             return
         while True:
             self.message = b""

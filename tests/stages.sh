@@ -53,6 +53,8 @@ row confirm full Go "the museum's bugs reproduce on real etcd releases, which it
 row open full Go "what \`orrery open\` says about damaged clusters is what real etcd does" "$stock/open_oracle/run.py" "$orrery"
 row model nightly Go "generated scripts get the same responses from the simulator and from real etcd" \
   sample --count "$stock/model_oracle.py" "$orrery"
+row bands nightly Go "faults end as real etcdctl and etcd were recorded to end them, and twenty of those runs are played again" \
+  "$stock/etcdctl_oracle/bands.py" "$orrery" --sample 20
 row etcdctl full Go "generated sessions with faults print the same in the console and with real etcdctl" \
   "$stock/etcdctl_oracle/run.py" "$orrery"
 row tokens full Go "a real clientv3 program that keeps its token sees what a script expects" "$stock/etcdctl_oracle/kept_token.py"

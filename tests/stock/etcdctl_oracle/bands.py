@@ -14,6 +14,7 @@ import random
 import shutil
 import sys
 import tempfile
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from dataclasses import dataclass
 from pathlib import Path
@@ -25,12 +26,16 @@ from run import fetched
 RECORDING = Path(__file__).resolve().parent / "bands.jsonl"
 RELEASE = "3.6.4"
 MAX_REAL_RUNS, MAX_SETUPS = 4, 3
+TARGET = 0.95
 
 
 @dataclass
 class Record:
     run: Run
     real: list[Ending]
+
+
+Case = tuple[Record, Ending]  # with the simulator's ending
 
 
 def load(path: Path) -> list[Record]:
@@ -76,11 +81,11 @@ def add_real_ending(record: Record, programs: Path, logs: Path | None) -> bool:
     return False
 
 
-def play_missing(options: argparse.Namespace, cases: list[tuple[Record, Ending]], records: list[Record]) -> None:
+def play_missing(options: argparse.Namespace, cases: list[Case], after_each: Callable[[], None]) -> None:
     """Plays each run on real etcd until it matches the simulated ending, or has had all its repetitions."""
     programs = options.etcd or fetched(RELEASE)
 
-    def play(case: tuple[Record, Ending]) -> None:
+    def play(case: Case) -> None:
         record, simulated = case
         while simulated not in record.real and len(record.real) < MAX_REAL_RUNS:
             if not add_real_ending(record, programs, options.logs):
@@ -89,8 +94,7 @@ def play_missing(options: argparse.Namespace, cases: list[tuple[Record, Ending]]
     with ThreadPoolExecutor(options.jobs) as pool:
         for done in as_completed([pool.submit(play, case) for case in cases]):
             done.result()
-            if not options.sample:
-                save(options.recording, records)
+            after_each()
 
 
 def report(orrery: str, record: Record, simulated: Ending, is_verbose: bool) -> None:
@@ -104,16 +108,29 @@ def report(orrery: str, record: Record, simulated: Ending, is_verbose: bool) -> 
         print(simulated.transcript)
 
 
+def judge(options: argparse.Namespace, cases: list[Case]) -> bool:
+    """Prints the disagreements and the score. Returns whether enough runs agree."""
+    for record, simulated in cases:
+        if options.names or simulated not in record.real:
+            report(options.orrery, record, simulated, is_verbose=bool(options.names))
+    agreeing = sum(simulated in record.real for record, simulated in cases)
+    at_once = sum(simulated in record.real[:1] for record, simulated in cases)
+    unrepeated = sum(simulated not in record.real and len(record.real) < MAX_REAL_RUNS for record, simulated in cases)
+    print(f"{agreeing} of {len(cases)} runs agree ({agreeing / len(cases):.1%}), {at_once} with the first real run.")
+    if unrepeated:
+        print(f"{unrepeated} of the others lack repetitions, which --play adds.")
+    return agreeing >= TARGET * len(cases)
+
+
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", help="the orrery program")
     parser.add_argument("names", nargs="*", metavar="RUN", help="compare only these runs, such as 4.2, and print them in full")
     parser.add_argument("--play", action="store_true", help="play on real etcd what the recording lacks, and add it")
-    parser.add_argument("--sample", type=int, metavar="N", help="play N random runs on real etcd again, and record nothing")
+    parser.add_argument("--sample", type=int, metavar="N", help="also play N agreeing runs on real etcd again, unrecorded")
     parser.add_argument("--choose", type=int, metavar="SEED", help="start a new recording, from this program's maps of SEED, ...")
     parser.add_argument("--count", type=int, default=150, help="the number of runs that --choose takes")
     parser.add_argument("--recording", type=Path, default=RECORDING, metavar="FILE")
-    parser.add_argument("--at-least", type=int, default=95, metavar="PERCENT", help="of the runs have to agree")
     parser.add_argument("--etcd", type=Path, metavar="FOLDER", help=f"with etcd and etcdctl {RELEASE}; by default they are built")
     parser.add_argument("--jobs", type=int, default=8, help="real clusters at a time; each needs 400 MB of disk")
     parser.add_argument("--logs", type=Path, metavar="FOLDER", help="keep the logs of the real members and clients there")
@@ -134,21 +151,18 @@ def main() -> int:
     if unknown := set(options.names) - {record.run.name for record in records}:
         sys.exit(f"{options.recording} has no run {min(unknown)}")
     chosen = [record for record in records if record.run.name in options.names or not options.names]
-    if options.sample:
-        chosen = [Record(record.run, []) for record in random.sample(chosen, min(options.sample, len(chosen)))]
     cases = [(record, play_simulated(options.orrery, record.run)) for record in chosen]
-    if options.play or options.sample:
-        play_missing(options, cases, records)
-    for record, simulated in cases:
-        if options.names or simulated not in record.real:
-            report(options.orrery, record, simulated, is_verbose=bool(options.names))
-    agreeing = sum(simulated in record.real for record, simulated in cases)
-    at_once = sum(simulated in record.real[:1] for record, simulated in cases)
-    unrepeated = sum(simulated not in record.real and len(record.real) < MAX_REAL_RUNS for record, simulated in cases)
-    print(f"{agreeing} of {len(cases)} runs agree ({agreeing / len(cases):.1%}), {at_once} with the first real run.")
-    if unrepeated:
-        print(f"{unrepeated} of the others lack repetitions, which --play adds.")
-    return 0 if 100 * agreeing >= options.at_least * len(cases) else 1
+    if options.play:
+        play_missing(options, cases, lambda: save(options.recording, records))
+    if not judge(options, cases):
+        return 1
+    if not options.sample:
+        return 0
+    agreeing = [(Record(record.run, []), simulated) for record, simulated in cases if simulated in record.real]
+    cases = random.sample(agreeing, min(options.sample, len(agreeing)))
+    print("On real etcd again:", *(record.run.name for record, _ in cases), flush=True)
+    play_missing(options, cases, lambda: None)
+    return 0 if judge(options, cases) else 1
 
 
 if __name__ == "__main__":

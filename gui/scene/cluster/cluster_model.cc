@@ -188,7 +188,9 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
   // A promoted member acts as a learner until it has applied its promotion.
   out.is_learner = out.is_learner || std::ranges::count(raft.cluster().learners, member.id()) > 0;
   out.role = shown_role(raft, out.is_learner);
-  out.text = member.faults().paused ? "paused" : role_says(world, raft, out.role);
+  out.text = role_says(world, raft, out.role);
+  // A paused leader still takes itself for one, which is the point of pausing it.
+  if (member.faults().paused) out.text = raft.is_leader() ? "paused leader" : "paused";
   out.names_leader =
       out.role == Role::Follower && !member.faults().paused && world.number_of(raft.leader()) != 0;
   out.term = raft.term().value();

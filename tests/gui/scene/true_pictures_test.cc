@@ -44,6 +44,15 @@ TEST(TruePictures, TheDotsFromTheRootOfAFoldedTreeToANodeAreThoseOfItsRealAncest
   EXPECT_GT(folded, 5);
 }
 
+TEST(TruePictures, APausedLeaderIsStillCalledALeader) {
+  ShownRun run(5);
+  run.run("freeze leader\nrun 5s\nfreeze leader\nrun 5s");
+  const Picture cluster = run.draw("cluster", {600, 490});
+  EXPECT_EQ(std::ranges::count_if(cluster.shapes,
+                                  [](const Shape& one) { return script::has(one.text, "leader"); }),
+            3);
+}
+
 TEST(TruePictures, TheCompactionLineIsDrawnOnlyAtItsRevision) {
   ShownRun run(1);
   run.run("repeat 40 put k% v\ncompact 39\nsettle");

@@ -19,9 +19,9 @@ namespace {
 using ItemKind = NamedItem::Kind;
 
 // These hold only names of Orrery's own, and never a user's text.
-constexpr auto kNamingPlaceholders =
-    std::to_array<std::string_view>({"{n}", "{m}", "{c}", "{a}", "{b}", "{who}", "{whom}",
-                                     "{whose}", "{voted}", "{leader}", "{fault}", "{reason}"});
+constexpr auto kNamingPlaceholders = std::to_array<std::string_view>(
+    {"{n}", "{m}", "{c}", "{a}", "{b}", "{who}", "{whom}", "{whose}", "{voted}", "{leader}",
+     "{leadership}", "{fault}", "{reason}"});
 constexpr auto kIndexPlaceholders =
     std::to_array<std::string_view>({"{last}", "{before}", "{own}"});
 

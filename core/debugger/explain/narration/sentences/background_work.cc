@@ -75,7 +75,9 @@ bool compacts_last_batch(const StepScene& s, SentenceValues& v) {
 
 bool commits_batch(const StepScene& s, SentenceValues& v) {
   if (!s.on_lane(LaneKind::Compact)) return false;
-  v.set("count", count_text(s.was->compact.jobs.front().job.rows_deleted, "record"));
+  // A job that follows an interrupted one does not count what that one deleted.
+  const mvcc::CompactionJob& job = s.was->compact.jobs.front().job;
+  v.set("count", count_text(job.rows_deleted, job.stores_hash ? "record" : "more record"));
   return true;
 }
 

@@ -51,12 +51,12 @@ void MainWindow::show_speeds() {
 // Moving through time by hand pauses Play, which would otherwise leave the step that the user went to.
 void MainWindow::step() {
   player_->stop();
-  session_->step();
+  if (!shell().step_in_view("step")) session_->step();
 }
 
 void MainWindow::step_back() {
   player_->stop();
-  session_->back();
+  if (!shell().step_in_view("back")) session_->back();
 }
 
 void MainWindow::run_by_hand(const QString& line) {

@@ -116,6 +116,10 @@ bool Controller::perform(const std::string& line) {
   if (const auto taken = lab_player_.take_input(*command)) return *taken;
   lab_player_.before_command();
   scenario_panels_->follow_run();
+  HeldMembers held;
+  if (is_stepping_)
+    held =
+        std::array{member_for(scene::MemberTopic::Store), member_for(scene::MemberTopic::Watchers)};
   script::Outcome outcome = run(*command, line);
   if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);
   const bool is_new_run = separate_replaced(*command);
@@ -128,7 +132,7 @@ bool Controller::perform(const std::string& line) {
     return !outcome.error.has_value();
   }
   const bool is_refused = outcome.error && position() == before.position;
-  moved(before, is_refused ? Route::Steps : route_of(*command));
+  moved(before, is_refused ? Route::Steps : route_of(*command), held);
   announce_runs();
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
@@ -281,7 +285,7 @@ Controller::Route Controller::route_of(const script::Command& command) const {
   return skips ? Route::Skip : Route::Steps;
 }
 
-void Controller::moved(const Place& before, Route route) {
+void Controller::moved(const Place& before, Route route, HeldMembers held) {
   lab_player_.check_task_later();
   scenario_panels_->follow_run();
   // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
@@ -301,6 +305,8 @@ void Controller::moved(const Place& before, Route route) {
   const bool is_line_step = interpreter().lines().has_stepped();
   narrates_exact_step_ = interpreter().break_met() || is_line_step;
   is_stepping_ = is_stepping_ || is_line_step;
+  // The user asked to see a breakpoint's or a line's step, wherever it runs.
+  held_members_ = narrates_exact_step_ ? std::nullopt : held;
   if (route == Route::Travel || is_line_step || is_another_run || position() <= before.position) {
     show_step_alone();
   } else {
@@ -346,6 +352,7 @@ bool Controller::forget_old_timeline() {
 
 void Controller::forget_timeline() {
   ++run_changes_;
+  held_members_.reset();
   timelines_ = interpreter().timelines();
   index_.reset();
   earlier_subject_ = {0, 0};
@@ -369,6 +376,12 @@ void Controller::announce_branch() {
 
 void Controller::select(const scene::Ref& ref) {
   if (selection_.select(ref)) announce_selection();
+}
+
+void Controller::follow_headline() {
+  held_members_.reset();
+  selection_.select({});
+  announce_selection();
 }
 
 void Controller::announce_selection() {
@@ -426,8 +439,37 @@ std::uint32_t Controller::shown_member() const {
 std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
                                      std::uint32_t pinned) const {
   scene::MemberChoice choice{pinned, selected};
+  if (pinned == 0 && held_members_)
+    choice.pinned = held_members_->at(static_cast<std::size_t>(topic));
   if (explainer_->overrides_selection()) choice = {};
   return scene::member_for(topic, cursor_narration().evidence, world(), choice);
+}
+
+std::uint32_t Controller::offered_member(scene::MemberTopic topic, std::uint32_t shown) const {
+  const CursorNarration& headline = cursor_narration();
+  const narration::Evidence& evidence = headline.evidence;
+  if (headline.telling.sentence.rank == narration::Rank::Quiet || shown == evidence.compared_with)
+    return 0;
+  const std::uint32_t wanted = scene::member_for(topic, evidence, world());
+  // A view that the headline says nothing about has a default member, which is no better than the shown one.
+  const bool is_subject =
+      wanted == evidence.subject || (topic == scene::MemberTopic::Watchers &&
+                                     evidence.names(narration::NamedItem::Kind::Watcher));
+  return is_subject && wanted != shown ? wanted : 0;
+}
+
+void Controller::offer_member(scene::Scene& scene, std::string_view view) const {
+  const scene::PictureRow* row = scene::find_picture_row(view);
+  if (row == nullptr || !row->of_one || view == kSideBySidePanel ||
+      !world().config().program.empty())
+    return;
+  scene.offered_member = offered_member(row->topic, scene.member);
+  if (scene.offered_member == 0) return;
+  scene.evidence.compared_with = 0;
+  // A permission check belongs to the request, and is the same on every member.
+  std::erase_if(scene.evidence.items, [](const narration::NamedItem& one) {
+    return one.kind != narration::NamedItem::Kind::Permission;
+  });
 }
 
 }  // namespace orrery::gui

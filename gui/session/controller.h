@@ -14,6 +14,7 @@
 // timeline_strip.cc.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -92,6 +93,8 @@ class Controller : public scene::RunFacts {
   // Returns to where the cursor was before the last action, even on another branch or in the previous run.
   bool undo();
   void select(const scene::Ref& ref);
+  // Clears the selection, and turns the views to the member that the headline is about.
+  void follow_headline();
   // Moves through the selection history: -1 is the previous selection and 1 the next.
   bool look_again(int by);
   // Goes to the step that created the selected item, or the given one.
@@ -208,6 +211,8 @@ class Controller : public scene::RunFacts {
   bool has_just_branched() const { return branched_; }
   // Whether the last action was Step, Back, Play or a drag, during which no panel may move.
   bool is_stepping() const { return is_stepping_; }
+  // Whether a step led here, so that each view keeps its member and its framing (gui/scene/base/framing.h).
+  bool holds_views() const { return held_members_.has_value(); }
   // The timeline gives most room to the events around this step. It is the cursor's, except while the pointer holds
   // the timeline: a mark must not move away from a click or a drag. A run that grows ends that.
   std::size_t timeline_center() const;
@@ -240,12 +245,17 @@ class Controller : public scene::RunFacts {
   std::uint32_t shown_member() const;
   // The member that was itself selected, as opposed to one of its items; 0 if none. select({}) unpins it.
   std::uint32_t pinned_member() const { return selection_.pinned_member(world()); }
-  // The member that a view shows: the chosen one, else the headline's. The web app passes its own selection.
+  // The member that a view shows: the chosen one, else the one that it showed before a step, else the headline's. The
+  // web app passes its own selection.
   std::uint32_t member_for(scene::MemberTopic topic) const {
     return member_for(topic, selected(), pinned_member());
   }
   std::uint32_t member_for(scene::MemberTopic topic, const scene::Ref& selected,
                            std::uint32_t pinned) const;
+  // The member that the headline is about, if a view that shows `shown` misses that; otherwise 0.
+  std::uint32_t offered_member(scene::MemberTopic topic, std::uint32_t shown) const;
+  // If the headline is about another member than this view shows, the view offers that member and marks nothing.
+  void offer_member(scene::Scene& scene, std::string_view view) const;
   // Four hex digits of the hash of a member's keys; empty if it is down or hashing would be slow.
   std::string hash_badge(std::uint32_t member) const { return index_.hash_badge(member); }
   // The members' metrics over time, up to the cursor.
@@ -329,6 +339,8 @@ class Controller : public scene::RunFacts {
     Travel,  // the screen must not depend on where the cursor was before
   };
 
+  using HeldMembers = std::optional<std::array<std::uint32_t, 2>>;  // by MemberTopic
+
   RunDocument& document() const { return runs_.current(); }
   course::FileSession& session() const { return document().session(); }
 
@@ -341,7 +353,7 @@ class Controller : public scene::RunFacts {
   void complain(const Error& error);
   bool refuse(std::string description);
   Place place() const;
-  void moved(const Place& before, Route route = Route::Steps);
+  void moved(const Place& before, Route route = Route::Steps, HeldMembers held = {});
   void move_quietly(std::size_t position, Route route);
   void show_step_alone();
   void show_steps_since(const Place& before, Route route);
@@ -427,6 +439,7 @@ class Controller : public scene::RunFacts {
   std::string error_message_;
   bool branched_ = false;
   bool is_stepping_ = false;
+  HeldMembers held_members_;
   bool is_attempting_ = false;       // the running command comes from a button or a form
   bool has_other_requests_ = false;  // the last move sent a request, or left the branch
   bool starts_over_ = false;  // a part was restarted, so the next new branch is not announced

@@ -69,22 +69,23 @@ std::vector<std::string> visible_panels(std::vector<std::string> front,
   return front;
 }
 
-std::string framed_panel(const std::vector<std::string>& front, const CursorNarration& headline) {
-  if (front.size() < 2 || headline.telling.sentence.rank == narration::Rank::Quiet) return {};
-  return std::string(scene::subject_view(headline.evidence, front));
+// The member that the headline is about, if the panel shows another one; otherwise 0.
+std::uint32_t missed_member(const Controller& controller, const ShownPanels& shown,
+                            const std::string& panel) {
+  const scene::PictureRow* row = scene::find_picture_row(panel);
+  if (row == nullptr || !row->of_one) return 0;
+  const bool is_store = row->topic == scene::MemberTopic::Store;
+  return controller.offered_member(row->topic,
+                                   is_store ? shown.member : controller.member_for(row->topic));
 }
 
-// Whether the user's choice keeps a view on another member than the headline is about.
-bool hides_subject(const ShownPanels& shown, const PanelPlacement& placement,
-                   const CursorNarration& headline) {
-  const narration::Evidence& evidence = headline.evidence;
-  if (evidence.subject == 0 || headline.telling.sentence.rank == narration::Rank::Quiet)
-    return false;
-  if (shown.member == evidence.subject || shown.member == evidence.compared_with) return false;
-  return std::ranges::any_of(shown.front, [&](const std::string& panel) {
-    const scene::PictureRow* row = scene::find_picture_row(panel);
-    return row != nullptr && row->of_one && !is_listed(placement.absent, panel);
-  });
+std::string framed_panel(const Controller& controller, const ShownPanels& shown,
+                         std::vector<std::string> visible) {
+  const CursorNarration& headline = controller.cursor_narration();
+  if (visible.size() < 2 || headline.telling.sentence.rank == narration::Rank::Quiet) return {};
+  std::erase_if(visible,
+                [&](const std::string& one) { return missed_member(controller, shown, one) != 0; });
+  return std::string(scene::subject_view(headline.evidence, visible));
 }
 
 }  // namespace
@@ -110,9 +111,12 @@ PanelPlacement place_panels(const Controller& controller, const ShownPanels& sho
       out.offered_panel = view.name;
     }
   }
-  if (out.offer.empty() && hides_subject(shown, out, headline))
-    out.offer = text("Show n{}", headline.evidence.subject);
-  out.framed = framed_panel(visible_panels(shown.front, out), headline);
+  const std::vector<std::string> visible = visible_panels(shown.front, out);
+  for (const std::string& panel : visible) {
+    const std::uint32_t missed = missed_member(controller, shown, panel);
+    if (out.offer.empty() && missed != 0) out.offer = text("Show n{}", missed);
+  }
+  out.framed = framed_panel(controller, shown, visible);
   return out;
 }
 

@@ -95,6 +95,11 @@ Json placement(PageSession& session, const Json& question) {
           {"framed", placed.framed}};
 }
 
+Json follow_headline(PageSession& session, const Json& /*question*/) {
+  session.follow_headline();
+  return Json::object();
+}
+
 Json server_log(PageSession& session, const Json& question) {
   constexpr std::size_t kMaxLines = 300;
   // The log replays only the steps that it has not seen, so it is kept until another run begins.
@@ -206,12 +211,17 @@ Json panel_menu(PageSession& session, const Json& question) {
   return {{"groups", std::move(groups)}};
 }
 
-constexpr std::array kDebuggerFacts{
-    FactRow{"check", check_slice},       FactRow{"outdated", outdated_selection},
-    FactRow{"panel_menu", panel_menu},   FactRow{"source_action", source_action},
-    FactRow{"source_link", source_link}, FactRow{"panels", panels},
-    FactRow{"placement", placement},     FactRow{"server_log", server_log},
-    FactRow{"search", search},           FactRow{"form", form}};
+constexpr std::array kDebuggerFacts{FactRow{"check", check_slice},
+                                    FactRow{"outdated", outdated_selection},
+                                    FactRow{"panel_menu", panel_menu},
+                                    FactRow{"source_action", source_action},
+                                    FactRow{"source_link", source_link},
+                                    FactRow{"panels", panels},
+                                    FactRow{"placement", placement},
+                                    FactRow{"server_log", server_log},
+                                    FactRow{"search", search},
+                                    FactRow{"form", form},
+                                    FactRow{"follow_headline", follow_headline}};
 
 }  // namespace
 

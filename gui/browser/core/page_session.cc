@@ -44,10 +44,11 @@ void PageSession::print(gui::LineKind kind, const std::string& text) {
 void PageSession::notify(Change change) {
   if (change != Change::Cursor) return;
   const bool is_new_run = std::exchange(viewed_run_, runs()) != runs();
+  const char* const in_same_run = holds_views() ? "hold" : "follow";
   for (auto& [panel, state] : view_states_) {
     // A click in the map moves the cursor, and its rows must stay under the pointer.
     if (is_new_run || panel != gui::kOutcomesPanel)
-      scene::apply_view_action(state, is_new_run ? "reset" : "follow");
+      scene::apply_view_action(state, is_new_run ? "reset" : in_same_run);
   }
 }
 

@@ -84,6 +84,7 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.hides_commit = session.lab_player().hides_commit();
   scene.hidden_faults = session.lab_player().hidden_faults();
   session.explainer().complete(scene, view);
+  if (question.contains("pinned")) session.offer_member(scene, view);
   scene.metrics = measurer.metrics();
   scene.viewport_size = viewport_size;
   scene.visible = scene::Rect({}, viewport_size);
@@ -126,6 +127,7 @@ std::string picture_answer(PageSession& session, const Json& question) {
   const Scene scene = scene_of(session, question, measurer);
   const auto picture = draw_view(session, name, scene);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});
+  session.view_state(name).drawn = picture->framing;
   const bool moves = question.value("moves", false) && take_next(name, *picture, session.stand());
   return json_of(*picture, moves);
 }

@@ -16,8 +16,8 @@ class Crank {
     // In a lab a bare `continue` means "next part", so the time limit is always given.
     at('resume').onclick = () => this.turn('execute', { line: 'continue within 10s' });
     at('reverse').onclick = () => this.turn('execute', { line: 'reverse-continue' });
-    at('back').onclick = () => this.turn('back', { planned: true });
-    at('step').onclick = () => this.turn('step', { planned: true });
+    at('back').onclick = () => this.move('back');
+    at('step').onclick = () => this.move('step');
     at('play').onclick = () => this.toggle();
     at('run-to').onclick = () => this.showGoals();
   }
@@ -25,6 +25,15 @@ class Crank {
   turn(act, more = {}) {
     this.pause();
     return this.run.act(act, more);
+  }
+
+  // While the interval tree plays an edit, Step and Back go through its moves.
+  move(how) {
+    const tree = this.host.panels.get('interval-tree');
+    const action = tree?.isVisible && tree.picture?.gestures?.[how];
+    if (!action) return this.turn(how, { planned: true });
+    this.pause();
+    return tree.draw(action);
   }
 
   // Step goes as far as suits the layout, until the user chooses.

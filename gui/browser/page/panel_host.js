@@ -193,7 +193,8 @@ class PanelHost {
     await this.run.act('stand');
   }
 
-  followHeadline() {
+  async followHeadline() {
+    await this.run.wait(this.run.core.ask('follow_headline'));
     this.run.pin(0);
     this.run.choose(null);
   }

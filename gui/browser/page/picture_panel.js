@@ -48,6 +48,7 @@ class PicturePanel extends Panel {
 
   /** @param {string} action Why? and Scenario keep their own state; any other action belongs to this panel's view. */
   take(action) {
+    if (action === 'follow-headline') return this.page.host.followHeadline();
     if (action.startsWith('why ')) return this.page.why.apply(action);
     return /^(scenario|outcomes) /.test(action) ? this.page.scenario.apply(action) : this.draw(action);
   }

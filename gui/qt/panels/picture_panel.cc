@@ -96,7 +96,8 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
   connect(session_, &Session::cursor_moved, this, [this] {
     cursor_moved_ = true;
     // A click in the map moves the cursor, and its rows must stay under the pointer.
-    if (name_ != kOutcomesPanel) apply_view_action(view_, "follow");
+    if (name_ != kOutcomesPanel)
+      apply_view_action(view_, session_->holds_views() ? "hold" : "follow");
     stale();
   });
   connect(session_, &Session::history_changed, this, &PicturePanel::stale);
@@ -139,6 +140,7 @@ bool PicturePanel::type_in_field(const QString& text) {
 }
 
 void PicturePanel::change_view(std::string_view action) {
+  if (action == scene::kFollowHeadline) return session_->follow_headline();
   const QString given = q(std::string(action));  // a redraw frees the text that `action` views
   const bool has_changed = apply_view_action(view_, action);
   if (!given.isEmpty()) Q_EMIT view_action_given(given);
@@ -254,7 +256,9 @@ void PicturePanel::refresh() {
     scene.is_at_rest = was_at_rest_;
     scene.member = member_;
     session_->explainer().complete(scene, name_);
+    session_->offer_member(scene, name_);
     picture_ = draw_(*session_, scene);
+    view_.drawn = picture_.framing;
     const QPointF before = origin();
     update_bars();
     fresh_ = origin() == before;

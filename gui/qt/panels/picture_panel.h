@@ -75,6 +75,8 @@ class PicturePanel : public QAbstractScrollArea {
   const ViewState& view_state() const { return view_; }
   // Applies a filter, zoom, fold or scroll action of gui/scene/base/view_state.h.
   void change_view(std::string_view action);
+  // Returns false if the picture has no action for this gesture.
+  bool make_gesture(std::string_view gesture);
   // The editor over one of the picture's text fields; null or hidden while none is being edited.
   QLineEdit* field_editor() { return editor_; }
 
@@ -120,8 +122,6 @@ class PicturePanel : public QAbstractScrollArea {
   // Returns false if the key is not a selection key.
   bool choose_by_key(int key);
   void follow_session();
-  // Returns false if the picture has no action for this gesture.
-  bool make_gesture(std::string_view gesture);
   void edit_field(const TextField& field);
   void offer_focus();
   // `how` is "over" or "to".

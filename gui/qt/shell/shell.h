@@ -38,6 +38,8 @@ class WindowShell : public QWidget {
   void reset_layout();
   // Whether F10 and F11 move through lines, and not through steps.
   bool steps_by_line() const { return layout_->name == "source" && !has_program_; }
+  // Gives "step" or "back" to a visible view that is playing the moves of a change. Returns false if none takes it.
+  bool step_in_view(std::string_view gesture);
   // Returns from a definition in Source. Returns false if there is no way back.
   bool return_in_source();
   // For a lecture: hides the console until it is used, and the timeline if the picture needs its room.

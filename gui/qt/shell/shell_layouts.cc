@@ -192,7 +192,7 @@ void WindowShell::follow_evidence() {
 
 void WindowShell::show_offered_evidence() {
   const QString name = q(dock_area_->placement().offered_panel);
-  name.isEmpty() ? session_->select({}) : raise_panel(name);
+  name.isEmpty() ? session_->follow_headline() : raise_panel(name);
 }
 
 // The user may close the explainer's panels like any other.

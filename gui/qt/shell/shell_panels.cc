@@ -82,6 +82,14 @@ void WindowShell::act_in_source(const QString& action) {
   Q_EMIT qobject_cast<PicturePanel*>(panel(u"source"_s))->view_action_given(action);
 }
 
+bool WindowShell::step_in_view(std::string_view gesture) {
+  return std::ranges::any_of(dock_area_->faces(), [&](const auto& one) {
+    auto* picture = qobject_cast<PicturePanel*>(one.second.widget);
+    return picture != nullptr && picture->isVisible() && picture->view_state().move &&
+           picture->make_gesture(gesture);
+  });
+}
+
 bool WindowShell::return_in_source() {
   const bool can = panel(u"source"_s)->isVisible() && source_->has_way_back();
   if (can) act_in_source(u"return"_s);
@@ -178,8 +186,8 @@ void WindowShell::follow_link(const QString& panel, QPoint place) {
   auto* menu = new_popup(this);
   const std::uint32_t shown = session_->shown_member();
   if (shows_one_member(panel)) {
-    QAction* follow =
-        menu->addAction(phrase("Follow the steps"), this, [this] { session_->select({}); });
+    QAction* follow = menu->addAction(phrase("Follow my commands"), this,
+                                      [this] { session_->follow_headline(); });
     follow->setCheckable(true);
     follow->setChecked(session_->pinned_member() == 0);
     menu->addSeparator();

@@ -34,6 +34,8 @@ Face small_face(Face face) {
 
 Canvas::Canvas(const Scene& scene)
     : scene_(scene), scale_(scene.metrics.percent / 100.0), picture_{.size = scene.viewport_size} {
+  picture_.framing = {
+      .panel = scene.viewport_size, .text_percent = scene.metrics.percent, .member = scene.member};
   const int zoom = scene.view.zoom;
   if (zoom < kMaxZoom) picture_.gestures["zoom-in"] = text("zoom {}", zoom + 1);
   if (zoom > kMinZoom) picture_.gestures["zoom-out"] = text("zoom {}", zoom - 1);
@@ -268,6 +270,15 @@ void Canvas::restart_link(Rect& line) {
   link(line, "Restart",
        {.name = text("Restart n{} from its disk", scene_.member),
         .command = text("restart n{}", scene_.member)});
+}
+
+void Canvas::member_link(Rect& line, double max_width) {
+  if (scene_.offered_member == 0) return;
+  const std::string brief = text("Show n{}", scene_.offered_member);
+  const std::string whole = brief + ", where this happens";
+  if (text_width(brief, Face::DenseStrong) >= line.width()) return;
+  link(line, fitting({whole, brief}, std::min(max_width, line.width()) - 1, Face::DenseStrong),
+       {.name = whole, .view_action = std::string(kFollowHeadline)});
 }
 
 Picture Canvas::finish(std::string subtitle) {

@@ -129,6 +129,8 @@ class Canvas {
   void empty_state(const Rect& area, const std::string& heading, const std::string& explanation);
   // Offers to restart the shown member, at the right end of `line`.
   void restart_link(Rect& line);
+  // Says there that the headline is about another member, if it is, and offers to show that one.
+  void member_link(Rect& line, double max_width);
 
   Picture finish(std::string subtitle);
 

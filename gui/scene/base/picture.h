@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "gui/scene/base/color.h"
+#include "gui/scene/base/framing.h"
 #include "gui/scene/base/geometry.h"
 #include "gui/scene/base/icon.h"
 
@@ -120,7 +121,9 @@ struct Picture {
   // The view action for each gesture that would change something: "up", "down", "left", "right",
   // "page-up", "page-down", "home", "end", "zoom-in", "zoom-out", "zoom-reset", "delete", and "paste", to which
   // the host appends the clipboard's text. The view supplies them because only it knows how far it can scroll.
+  // With "step" or "back", the view takes over that button of the toolbar.
   std::map<std::string, std::string> gestures = {};
+  Framing framing = {};  // the host stores it in ViewState::drawn
 
   void box(const Rect& at, Color fill, Color pen = Color::None);
   void round(const Rect& at, Color fill, Color pen = Color::None, double width = 1,

@@ -16,6 +16,10 @@ namespace orrery::narration {
 class ChangeLog;
 }  // namespace orrery::narration
 
+namespace orrery::sim {
+class Timeline;
+}  // namespace orrery::sim
+
 namespace orrery::scene {
 
 struct OtherRun;
@@ -56,10 +60,20 @@ struct Scene {
   const WhyModel* why = nullptr;         // null unless "Why?" is open
   const OtherRun* other_run = nullptr;   // to show side by side with this one; may be null
   const narration::ChangeLog* changes = nullptr;  // the view registry sets it; may be null
+  const sim::Timeline* timeline = nullptr;        // likewise; its cursor is at `now`
 
   // The panel has neither the pointer nor the user's focus, and shows its picture without tools.
   bool is_at_rest = false;
   const sim::World* beside = nullptr;  // shown next to `now`, whose columns should be as wide
+  std::uint32_t offered_member = 0;    // the one that the headline is about, if it is not `member`
+
+  // The framing to keep; null if the view is free to choose.
+  const Framing* held_framing() const {
+    const Framing& held = view.held;
+    const bool is_valid = held.panel == viewport_size && held.text_percent == metrics.percent &&
+                          held.member == member;
+    return is_valid ? &held : nullptr;
+  }
 
   // Null while the member is down.
   const server::VolatileState* running(std::uint32_t no) const {

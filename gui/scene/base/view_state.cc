@@ -50,7 +50,9 @@ bool apply_view_action(ViewState& state, std::string_view action) {
     state.opened.clear();
     if (!argument.empty()) state.opened.insert(argument);
     state.row = std::nullopt;
-  } else if (verb == "follow") {
+  } else if (verb == "follow" || verb == "hold") {
+    if (verb == "follow") state.drawn = {};
+    state.held = state.drawn;
     state.move = std::nullopt;
     state.row = state.column = std::nullopt;
   } else if (verb == "reset") {
@@ -58,6 +60,9 @@ bool apply_view_action(ViewState& state, std::string_view action) {
   } else if (const auto number = action_number(argument)) {
     apply_numeric_action(state, verb, *number);
   }
+  const bool keeps_framing =
+      state.zoom == before.zoom && state.filter == before.filter && state.opened == before.opened;
+  if (!keeps_framing) state.held = {};
   return state != before;
 }
 

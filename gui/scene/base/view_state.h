@@ -10,10 +10,14 @@
 #include <string>
 #include <string_view>
 
+#include "gui/scene/base/framing.h"
+
 namespace orrery::scene {
 
 inline constexpr int kMinZoom = -3;
 inline constexpr int kMaxZoom = 4;
+// The host answers this view action itself, by turning all views to the headline's member.
+inline constexpr std::string_view kFollowHeadline = "follow-headline";
 
 struct ViewState {
   std::string filter = {};
@@ -25,6 +29,8 @@ struct ViewState {
   std::optional<std::int64_t> column = {};
   // How many moves of the last change are shown. While it is unset, the view shows their result.
   std::optional<std::size_t> move = {};
+  Framing drawn = {};  // of the last picture
+  Framing held = {};   // of the last picture before the step that led here
 
   // The size of the content relative to zoom 0.
   double zoom_factor() const;
@@ -39,7 +45,8 @@ struct ViewState {
 //   row N, column N            scroll
 //   move N                     show the last change after N of its moves
 //   zoom N                     set the zoom level
-//   follow                     forget the scroll position and the move; hosts apply it when the cursor moves
+//   follow                     forget the scroll position and the move; hosts apply it after a command
+//   hold                       the same, but keep the last picture's framing; hosts apply it after a step
 //   reset                      forget everything; hosts apply it when another run is opened
 bool apply_view_action(ViewState& state, std::string_view action);
 

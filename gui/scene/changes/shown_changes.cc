@@ -110,6 +110,15 @@ std::optional<Nanos> time_in_old_group(const Scene& scene, const StateChange& mo
   return found == recent.rend() ? std::nullopt : std::optional(Nanos(move.when - found->when));
 }
 
+const StateChange* compaction_at(const Scene& scene, std::int64_t revision) {
+  const auto recent = recent_changes(scene, ChangeTopic::Store, scene.now.steps());
+  const auto found = std::find_if(recent.rbegin(), recent.rend(), [&](const StateChange& one) {
+    const auto* compacted = one.as<narration::RevisionsCompacted>();
+    return compacted != nullptr && one.member == scene.member && compacted->revision == revision;
+  });
+  return found == recent.rend() ? nullptr : &*found;
+}
+
 const narration::EntryRefused* refusal_at(const Scene& scene, std::uint32_t member,
                                           raft::EntryId entry) {
   for (const StateChange& one : recent_changes(scene, ChangeTopic::Log, scene.now.steps())) {

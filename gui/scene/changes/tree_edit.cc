@@ -146,9 +146,11 @@ class MoveRecorder {
  private:
   const Interval& range_at(std::size_t node) const { return nodes_[node].entry->range; }
   bool is_red(std::optional<std::size_t> node) const { return node && nodes_[*node].place.red; }
-  std::string name(std::size_t node) const { return name(range_at(node)); }
+  std::string name(std::size_t node) { return name(range_at(node)); }
 
-  std::string name(const Interval& range) const {
+  // The next sentence that is given to a move names the range.
+  std::string name(const Interval& range) {
+    named_.push_back(range);
     return truncate_text(range_label(range, prefix_), kMoveRangeCharacters);
   }
 
@@ -165,17 +167,19 @@ class MoveRecorder {
 
   void add(std::string sentence, TreeEdit edit) {
     apply_move(nodes_, edit, after_);
-    moves_.push_back({std::move(sentence), std::move(edit)});
+    moves_.push_back({.sentence = std::move(sentence),
+                      .edit = std::move(edit),
+                      .named = std::exchange(named_, {})});
   }
 
   void descend(std::size_t node) {
     const bool is_left = range_ < range_at(node);
     const char* const verb =
         range_.begin == range_at(node).begin ? "starts with it but ends" : "starts";
-    moves_.push_back({.sentence = text("At {} the search goes {}, because {} {} {}.", name(node),
-                                       is_left ? "left" : "right", name(range_), verb,
-                                       is_left ? "earlier" : "later"),
-                      .passed = range_at(node)});
+    add(text("At {} the search goes {}, because {} {} {}.", name(node), is_left ? "left" : "right",
+             name(range_), verb, is_left ? "earlier" : "later"),
+        {});
+    moves_.back().passed = range_at(node);
   }
 
   void link() {
@@ -187,6 +191,7 @@ class MoveRecorder {
         parent ? text("{} joins as a red leaf below the {} {}, {}.", name(range_),
                       is_red(parent) ? "red" : "black", name(*parent), why)
                : text("{} becomes the root, and is red like every new node.", name(range_));
+    moves_.back().named = std::exchange(named_, {});
   }
 
   // What it costs to take a node that has at most one child from its place.
@@ -222,7 +227,7 @@ class MoveRecorder {
   }
 
   // It is in the past tense, because the picture shows the tree after the move.
-  std::string rotation_reason(RbStep step, std::size_t down, std::size_t up) const {
+  std::string rotation_reason(RbStep step, std::size_t down, std::size_t up) {
     if (step == RbStep::InnerChild) {
       return text("{} and its parent were both red, with no red uncle, and zigzagged below {}",
                   name(up), name(*nodes_[down].place.parent));
@@ -252,7 +257,7 @@ class MoveRecorder {
         {.rotations = {rotation}});
   }
 
-  std::string recoloring_reason(RbStep step, std::size_t top) const {
+  std::string recoloring_reason(RbStep step, std::size_t top) {
     if (step == RbStep::RedRoot) return "because the root is always black";
     if (step == RbStep::Unlink) return "to make up for the black node that was above it";
     if (step == RbStep::OuterChild)
@@ -313,6 +318,7 @@ class MoveRecorder {
   Interval range_;
   Bytes prefix_;
   std::vector<TreeMove> moves_;
+  std::vector<Interval> named_;  // by the sentence that is being written
 };
 
 }  // namespace

@@ -41,6 +41,7 @@ struct TreeMove {
   std::string sentence;  // what happens, and why
   TreeEdit edit = {};
   std::optional<Interval> passed = {};  // by the descent, which changes nothing
+  std::vector<Interval> named = {};     // by the sentence
 };
 
 struct ReplayedEdit {

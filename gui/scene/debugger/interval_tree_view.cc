@@ -1,7 +1,7 @@
 // The Interval tree view: the red-black tree of a watcher group's ranges, the path of a lookup through
 // it, and the reason why each subtree beside the path was skipped. A folded subtree opens in place of
 // the whole tree: ViewState::row holds its root. While ViewState::move is set, it shows the last insertion or removal
-// after so many moves.
+// after so many moves, and the toolbar's Step and Back go from move to move.
 #include <algorithm>
 #include <cmath>
 #include <deque>
@@ -104,9 +104,8 @@ class TreePainter {
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
     find_edit();
-    if (move_) return draw_move(footer);
-    double axis = px(axis_height());
-    if (axis > 0 && !nodes_.empty() && needs_room_of_axis(footer, axis)) axis = 0;
+    if (move_) return draw_move();
+    const double axis = lay_out_above_axis(footer);
     const Rect area = tree_area(footer - axis);
     if (nodes_.empty()) {
       canvas_.empty_state(
@@ -148,47 +147,42 @@ class TreePainter {
     nodes_ = nodes_after_moves(before, *lookup_.tree, moves_, *move_);
     edit_ = *move_ == 0 ? TreeEdit() : moves_[*move_ - 1].edit;
     if (*move_ > 0) passed_ = moves_[*move_ - 1].passed;
+    if (*move_ > 0) named_ = moves_[*move_ - 1].named;
     lookup_ = {.is_unsynced = lookup_.is_unsynced, .group = lookup_.group, .tree = lookup_.tree};
   }
 
   // The sentence gets the room that the longest one needs, so that the tree holds still.
-  Picture draw_move(double footer) {
-    // They are the first items, so that the keyboard's focus stays on them from move to move.
-    draw_move_buttons(canvas_.line_at(footer + px(1), px(22)));
+  Picture draw_move() {
+    // Step after the last move shows the result, and Back before the first one leaves the edit.
+    auto& gestures = canvas_.picture().gestures;
+    gestures["step"] = *move_ < moves_.size() ? text("move {}", *move_ + 1) : "follow";
+    if (*move_ > 0) gestures["back"] = text("move {}", *move_ - 1);
+    const double bottom = canvas_.height() - px(2);
     Rect line = canvas_.line_at(0, px(kMoveLine));
     const auto lines_of = [&](const std::string& sentence) {
       return wrapped_between_ranges(*scene_.metrics.measurer, sentence, line.width() - 2);
     };
-    const std::string sentence =
-        *move_ == 0 ? text("This is the tree before {}.", edit_name_) : moves_[*move_ - 1].sentence;
+    const std::string opening =
+        text("This is the tree before {}. Step and Back go through its moves.", edit_name_);
+    const std::string& sentence = *move_ == 0 ? opening : moves_[*move_ - 1].sentence;
     const std::vector<std::string> lines = lines_of(sentence);
-    std::size_t most = lines.size();
+    std::size_t most = lines_of(opening).size();
     for (const TreeMove& move : moves_) most = std::max(most, lines_of(move.sentence).size());
-    const double top = std::max(px(24), footer - px(kMoveLine) * static_cast<double>(most) - px(4));
+    const double top = std::max(px(24), bottom - px(kMoveLine) * static_cast<double>(most) - px(4));
     canvas_.rule(top);
-    canvas_.picture().item({.area = canvas_.line_at(top, footer - top), .name = sentence});
+    canvas_.picture().item({.area = canvas_.line_at(top, bottom - top), .name = sentence});
     line.translate(0, top + px(3));
-    for (std::size_t i = 0; i < lines.size() && line.bottom() <= footer; ++i) {
+    for (std::size_t i = 0; i < lines.size() && line.bottom() <= bottom; ++i) {
       canvas_.write(line, lines[i]);
       line.translate(0, line.height());
     }
-    if (!nodes_.empty()) draw_tree(tree_area(top));
-    return canvas_.finish(truncate_text(edit_name_, 40));
-  }
-
-  // "Next" lies where the link that began the moves was, so that repeated clicks go through them.
-  void draw_move_buttons(Rect line) {
-    const auto button = [&](const char* label, const char* name, std::size_t to) {
-      const std::size_t shapes = canvas_.picture().shapes.size();
-      canvas_.link(line, label, {.name = name, .view_action = text("move {}", to)});
-      if (to == *move_ && canvas_.picture().shapes.size() > shapes)
-        canvas_.picture().shapes.back().pen = Color::Muted;
-    };
-    button("Next move", "Next move", std::min(*move_ + 1, moves_.size()));
-    button("Previous", "Previous move", std::max<std::size_t>(*move_, 1) - 1);
-    canvas_.link(line, "Done", {.name = "Show the result of all moves", .view_action = "follow"});
-    const std::string count = text("{} of {}", *move_, moves_.size());
-    canvas_.write(line, canvas_.fitting({"Move " + count, count, ""}, line.width()), Color::Muted);
+    if (!nodes_.empty()) {
+      choose_root();
+      choose_boxes(tree_area(top));
+      draw_tree(tree_area(top));
+    }
+    return canvas_.finish(
+        text("move {} of {}, {}", *move_, moves_.size(), truncate_text(edit_name_, 40)));
   }
 
   Picture draw_down(double footer) {
@@ -197,6 +191,7 @@ class TreePainter {
         "The interval tree exists only in memory and starts empty after a restart.");
     Rect line = canvas_.line_at(footer + px(3), px(22));
     if (scene_.member <= scene_.now.member_count()) canvas_.restart_link(line);
+    canvas_.member_link(line, line.width());
     return canvas_.finish("no ranges");
   }
 
@@ -272,6 +267,10 @@ class TreePainter {
     const bool is_opened = root_ != whole_root_ || scene_.view.row.has_value();
     if (is_opened) add(root_);
     if (!is_opened) add_notable_nodes(add);
+    // The nodes of the other moves come next, so that the same ones stay unfolded from move to move.
+    for (std::size_t i = 0; move_ && !is_opened && i < moves_.size(); ++i) {
+      for (const Interval& range : moves_[i].named) add(node_of(range));
+    }
     add(root_);
     // Breadth first along the lookup's path, and without a lookup through the whole tree.
     for (std::deque<std::size_t> queue{root_}; !queue.empty() && out.size() < kCandidateNodes;
@@ -309,8 +308,8 @@ class TreePainter {
       add(node_of(rotation.up));
       add(node_of(rotation.down));
     }
-    if (passed_) add(node_of(*passed_));
     for (const NodeEdit& one : edit_.nodes) add(node_of(one.range));
+    for (const Interval& range : named_) add(node_of(range));
     if (edit_.parent_of_removed) add(node_of(*edit_.parent_of_removed));
   }
 
@@ -349,6 +348,7 @@ class TreePainter {
   void lay_out(const std::vector<std::size_t>& wanted, const Rect& area, Size box, double gap) {
     const double levels = std::max(1.0, std::floor((area.height() - px(3)) / (box.height() + gap)));
     box_ = box;
+    framing_ = {.node_count = nodes_.size(), .wanted = wanted, .box = box, .gap = gap};
     layout_ = fold_tree(
         nodes_, root_, wanted,
         {box.width() + px(kTreeBoxGap), area.width() + 1e-6, static_cast<std::size_t>(levels)});
@@ -363,16 +363,48 @@ class TreePainter {
     return layout_.boxes.size() == all.size();
   }
 
+  bool is_unfolded(std::size_t node) const {
+    return std::ranges::any_of(
+        layout_.boxes, [&](const TreeBox& box) { return box.node == node && !box.is_fold; });
+  }
+
   bool shows_changed_nodes() const {
     bool out = true;
     // The user has opened a subtree, or several edits have changed too much to follow.
     if (scene_.view.row || moves_.empty()) return out;
-    add_changed_nodes([&](std::optional<std::size_t> node) {
-      out = out && (!node || std::ranges::any_of(layout_.boxes, [&](const TreeBox& box) {
-              return box.node == *node && !box.is_fold;
-            }));
-    });
+    add_changed_nodes(
+        [&](std::optional<std::size_t> node) { out = out && (!node || is_unfolded(*node)); });
     return out;
+  }
+
+  // After a step that changed no node, the last layout stays if it shows all that the step is about.
+  bool keep_layout(double footer) {
+    const Framing* held = scene_.held_framing();
+    if (held == nullptr || held->tree.node_count != nodes_.size() || scene_.view.row ||
+        !lookup_.removed.empty())
+      return false;
+    const TreeFraming& tree = held->tree;
+    lay_out(tree.wanted, tree_area(footer - tree.axis), tree.box, tree.gap);
+    bool out = true;
+    add_notable_nodes(
+        [&](std::optional<std::size_t> node) { out = out && (!node || is_unfolded(*node)); });
+    return out;
+  }
+
+  // Returns the height that is left for the bars.
+  double lay_out_above_axis(double footer) {
+    double axis = px(axis_height());
+    if (nodes_.empty()) return axis;
+    choose_root();
+    if (keep_layout(footer)) {
+      axis = scene_.held_framing()->tree.axis;
+    } else {
+      if (axis > 0 && needs_room_of_axis(footer, axis)) axis = 0;
+      choose_boxes(tree_area(footer - axis));
+    }
+    framing_.axis = axis;
+    if (!scene_.view.row) canvas_.picture().framing.tree = framing_;
+    return axis;
   }
 
   // Boxes shrink before a small tree is folded, and before a node that changed is.
@@ -404,15 +436,12 @@ class TreePainter {
 
   // The bars only repeat the tree, but nothing else shows the map of single keys.
   bool needs_room_of_axis(double footer, double axis) {
-    choose_root();
     const TreeFit fit = choose_boxes(tree_area(footer - axis));
     return fit < (has_single_keys() ? TreeFit::Changes : TreeFit::Whole) &&
            choose_boxes(tree_area(footer)) > fit;
   }
 
   void draw_tree(const Rect& area) {
-    choose_root();
-    choose_boxes(area);
     // Spare room widens the boxes, up to what their labels can use, and spreads the levels.
     const double stretch = std::min(area.width() / layout_.width, 1.6);
     box_.set_width((box_.width() + px(kTreeBoxGap)) * std::min(stretch, 1.35) - px(kTreeBoxGap));
@@ -686,11 +715,16 @@ class TreePainter {
     Item item = node_item(node);
     item.area = at;
     canvas_.picture().item(item);
-    axis_.push_back({range_of(node), std::move(item), matches(node), false, highlight});
+    const bool is_new = edit_.added.size() == 1 && edit_.added.front() == range_of(node);
+    axis_.push_back({range_of(node),
+                     std::move(item),
+                     matches(node),
+                     false,
+                     {.touched = highlight.touched || is_new, .related = highlight.related}});
   }
 
   void draw_lower_part(Rect area) {
-    if (area.width() >= px(380)) {
+    if (area.width() >= px(380) && has_single_keys()) {
       const Rect map =
           from_x(area, area.right() - std::max(px(kSingleKeyMap), area.width() * 0.27));
 
@@ -711,15 +745,18 @@ class TreePainter {
     bars_ = draw_key_axis(canvas_, scene_, area.adjusted(0, px(2), 0, 0), axis_, lookup_, prefix_);
   }
 
+  bool lacks_bars() const { return bars_ > 0 && bars_ < nodes_.size(); }
+
   std::vector<std::string> footer_note() const {
     if (!lookup_.removed.empty()) {
       const std::string range = range_label(lookup_.removed.back(), prefix_);
       const std::size_t others = lookup_.removed.size() - 1;
       return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree"};
     }
-    if (bars_ > 0 && bars_ < nodes_.size() && prefix_.empty()) {
+    if (lacks_bars() && (prefix_.empty() || canvas_.is_at_rest())) {
       const std::string share = text("{} of {}", bars_, counted(nodes_.size(), "range"));
-      return {text("Bars show {}, in key order", share), "Bars: " + share, ""};
+      return {text("Bars show {}, in key order", share), "Bars: " + share,
+              text("{} of {} bars", bars_, nodes_.size()), ""};
     }
     if (prefix_.empty()) return {bars_ == 0 ? "" : "Bars show the ranges in key order", ""};
     return {"Ranges under " + key_text(prefix_) + ", in key order", "under " + key_text(prefix_)};
@@ -742,6 +779,7 @@ class TreePainter {
           {.name = text("Step through the {} of this change", moves), .view_action = "move 0"});
     }
     if (!nodes_.empty()) canvas_.controls(line);
+    canvas_.member_link(line, line.width());
     const watch::WatchStore& watches = scene_.running(scene_.member)->watches;
     if ((lookup_.is_unsynced || !watches.unsynced().empty()) && line.width() > px(100)) {
       const std::string other = lookup_.is_unsynced ? "synced" : "unsynced";
@@ -749,7 +787,7 @@ class TreePainter {
           line, other + " tree",
           {.name = text("Show the tree of the {} group", other), .view_action = "toggle unsynced"});
     }
-    if (canvas_.is_at_rest()) return;
+    if (canvas_.is_at_rest() && (!lacks_bars() || !lookup_.removed.empty())) return;
     const std::string note = canvas_.fitting(footer_note(), line.width());
     canvas_.write(line,
                   elide_middle(note, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}),
@@ -792,7 +830,9 @@ class TreePainter {
   std::vector<TreeMove> moves_;
   std::optional<std::size_t> move_;  // how many of them are shown; unset = their result
   std::optional<Interval> passed_;   // by the shown move
+  std::vector<Interval> named_;      // by its sentence
   std::string edit_name_;
+  TreeFraming framing_;  // of layout_
   DrawnTree drawn_;
   Size box_;
   Bytes prefix_;

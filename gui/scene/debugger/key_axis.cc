@@ -216,7 +216,6 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
   const auto max_count = static_cast<std::size_t>(std::max(1.0, area.height() / pitch - 1));
   std::uint64_t total = lookup.group->size();
   for (const RangeTree::Entry& entry : *lookup.tree) total -= entry.value.size();
-  if (total == 0 && canvas.is_at_rest()) return;
   const std::vector<SingleKey> singles =
       single_keys(scene, lookup, links, std::min<std::uint64_t>(max_count, total));
   Rect line(area.left(), area.top(), area.width(), pitch);

@@ -145,6 +145,35 @@ std::uint64_t LogWindow::unsettled() const {
 }
 
 void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
+  if (!keep_columns(count, selected)) follow_subject(count, selected);
+  if (columns_.empty()) return;
+  const std::uint64_t first =
+      std::max(columns_.front(), window_end_ - std::min<std::uint64_t>(window_end_, count));
+  fill_row_effects(rows_, first);
+}
+
+// Back empties the columns of entries that do not exist yet, and Step fills them again.
+bool LogWindow::keep_columns(std::size_t count, std::uint64_t selected) {
+  const Framing* held = scene_.held_framing();
+  if (held == nullptr || scene_.view.column || !scene_.view.filter.empty()) return false;
+  std::vector<std::uint64_t> kept(held->columns.begin(), held->columns.end());
+  std::erase_if(kept, [&](std::uint64_t index) { return index > last_; });
+  if (kept.empty()) return false;
+  while (kept.size() < count && kept.back() < last_) kept.push_back(kept.back() + 1);
+  std::vector<std::uint64_t> subject = named_indexes(scene_, count);
+  if (subject.empty() && followed_ != nullptr) subject.push_back(followed_->touched);
+  for (const LogRow& row : rows_) subject.push_back(changed_span(row).last.value());
+  subject.push_back(selected);
+  const auto is_out_of_sight = [&](std::uint64_t index) {
+    return index != 0 && index <= last_ && !std::ranges::binary_search(kept, index);
+  };
+  if (std::ranges::any_of(subject, is_out_of_sight)) return false;
+  columns_ = std::move(kept);
+  window_end_ = columns_.back();
+  return true;
+}
+
+void LogWindow::follow_subject(std::size_t count, std::uint64_t selected) {
   const std::uint64_t touched = followed_ == nullptr ? last_ : followed_->touched;
   const auto typed_index = whole_number<std::uint64_t>(scene_.view.filter);
   window_end_ = column_window_end(scene_, touched, count, last_);
@@ -165,10 +194,6 @@ void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
     pinned_indexes.insert(pinned_indexes.end(), {row.touched, changed.last.value()});
   }
   pin(pinned_indexes, count);
-  if (columns_.empty()) return;
-  const std::uint64_t first =
-      std::max(columns_.front(), window_end_ - std::min<std::uint64_t>(window_end_, count));
-  fill_row_effects(rows_, first);
 }
 
 // Keys and values are stored verbatim in an entry, so it need not be decoded to be searched.

@@ -30,7 +30,8 @@ class LogWindow {
   explicit LogWindow(const Scene& scene);
 
   // Chooses at most `count` indexes: the newest ones or the surroundings of the touched entry, plus
-  // other members' touched entries and the selected one wherever they are.
+  // other members' touched entries and the selected one wherever they are. After a step it keeps the indexes that it
+  // had, if the step's subject is among them.
   void choose_columns(std::size_t count, std::uint64_t selected);
 
   const std::vector<LogRow>& rows() const { return rows_; }
@@ -51,6 +52,8 @@ class LogWindow {
   bool was_refused(const LogRow& row, std::uint64_t index) const;
 
  private:
+  bool keep_columns(std::size_t count, std::uint64_t selected);
+  void follow_subject(std::size_t count, std::uint64_t selected);
   void choose_matching(std::size_t count, std::uint64_t end);
   void pin(const std::vector<std::uint64_t>& pinned_indexes, std::size_t count);
 

@@ -109,20 +109,32 @@ class LogPainter {
     }
   }
 
-  void lay_out_rows() {
+  void fit_rows(int footer_lines) {
     const auto members = static_cast<double>(window_.rows().size());
-    top_ = px(kLogHeader);
-    const double free = canvas_.height() - top_ - px(4);
-    choose_noted_rows(free);
-    const double lines = members + static_cast<double>(noted_.size());
-    if (free - px(kLogFooterLine) >= lines * px(kTightLogRow)) footer_lines_ = 1;
-    if (free - px(2 * kLogFooterLine) >= lines * px(kRoomyLogRow)) footer_lines_ = 2;
+    footer_lines_ = footer_lines;
     bottom_ = canvas_.height() - px(kLogFooterLine) * footer_lines_ - px(footer_lines_ > 0 ? 4 : 0);
     const double high = bottom_ - top_;
     row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
     pitch_ = std::min(px(canvas_.height() > px(260) ? 220 : 58),
                       high / static_cast<double>(row_count_ + noted_.size()));
     cell_height_ = std::min(pitch_ - px(room_below_cells()), px(kTallestCell));
+  }
+
+  int footer_line_count(double free) const {
+    const auto lines = static_cast<double>(window_.rows().size() + noted_.size());
+    if (free - px(2 * kLogFooterLine) >= lines * px(kRoomyLogRow)) return 2;
+    return free - px(kLogFooterLine) >= lines * px(kTightLogRow) ? 1 : 0;
+  }
+
+  void lay_out_rows() {
+    top_ = px(kLogHeader);
+    const double free = canvas_.height() - top_ - px(4);
+    fit_rows(footer_line_count(free));
+    // The line of a change must not cost the cells their contents, which the reader needs most at that step.
+    is_usually_tall_ = is_two_line_cell();
+    choose_noted_rows(free);
+    fit_rows(footer_line_count(free));
+    if (is_usually_tall_ && !is_two_line_cell() && scene_.view.filter.empty()) fit_rows(0);
     const auto max_first = static_cast<std::int64_t>(window_.rows().size() - row_count_);
     const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
     const auto page = static_cast<std::int64_t>(row_count_);
@@ -147,7 +159,7 @@ class LogPainter {
   bool has_short_status() const { return !has_status_ && canvas_.width() >= px(300); }
 
   double least_width_for_content() const {
-    return px(cell_height_ >= px(kTallCell) ? kTallCellWithContent : kCellWithContent);
+    return px(is_usually_tall_ ? kTallCellWithContent : kCellWithContent);
   }
 
   bool has_long_keys() const {
@@ -173,21 +185,28 @@ class LogPainter {
     return std::max(needed, 4.0) * least <= free ? least : std::max(roomy, px(kLogCell));
   }
 
-  void lay_out_columns() {
-    has_status_ = canvas_.width() >= px(700);
-    left_ = px(row_label_width());
-    const double free = canvas_.width() - left_ - px(8);
+  double column_count(double free, double digits) const {
+    const Framing* held = scene_.held_framing();
+    if (held != nullptr && held->slots > 0) return static_cast<double>(held->slots);
     // A short log or a wide panel leaves room to say what each entry contains.
     const double roomy = std::min(px(150), free / static_cast<double>(window_.last() + 1));
     const double base = base_cell_width(free, roomy);
-    const double digits =
-        canvas_.text_width(std::to_string(window_.last()), Face::DenseStrong) + px(6);
     const double preferred_width = std::max(base, digits) * scene_.view.zoom_factor();
     // With few columns, rounding would swallow a step of the zoom.
     const double scaled = std::floor(free / preferred_width);
     const double stepped = std::floor(free / std::max(base, digits)) - scene_.view.zoom;
-    const double count =
-        std::max(1.0, scene_.view.zoom < 0 ? std::max(scaled, stepped) : std::min(scaled, stepped));
+    return std::max(1.0,
+                    scene_.view.zoom < 0 ? std::max(scaled, stepped) : std::min(scaled, stepped));
+  }
+
+  void lay_out_columns() {
+    has_status_ = canvas_.width() >= px(700);
+    const Framing* held = scene_.held_framing();
+    left_ = held != nullptr && held->slots > 0 ? held->label_width : px(row_label_width());
+    const double free = canvas_.width() - left_ - px(8);
+    const double digits =
+        canvas_.text_width(std::to_string(window_.last()), Face::DenseStrong) + px(6);
+    const double count = column_count(free, digits);
     step_ = free / count;
     cell_height_ = std::min(cell_height_, std::max(px(kCellForLargeText), 1.7 * step_));
     label_every_ = static_cast<std::size_t>(std::ceil(digits / step_ - 1e-6));
@@ -196,6 +215,10 @@ class LogPainter {
     const auto page = static_cast<std::int64_t>(count);
     canvas_.scroll_columns({static_cast<std::int64_t>(window_.window_end()), page, last, page});
     if (step_ >= least_width_for_content() - 1e-6) label_contents();
+    Framing& framing = canvas_.picture().framing;
+    framing.slots = page;
+    framing.label_width = left_;
+    framing.columns.assign(columns().begin(), columns().end());
   }
 
   // After --force-new-cluster or a bug, entries of the same index and term can differ.
@@ -871,7 +894,7 @@ class LogPainter {
   const char* following_suffix() const {
     if (scene_.view.column || !scene_.view.filter.empty()) return "";
     if (window_.window_end() == window_.last()) return ", following the newest";
-    return ", following this step";
+    return scene_.held_framing() == nullptr ? ", following this step" : "";
   }
 
   std::string subtitle() const {
@@ -902,6 +925,7 @@ class LogPainter {
   double step_ = 0;
   double cell_height_ = 0;
   bool has_status_ = true;
+  bool is_usually_tall_ = false;  // the cells have two lines, unless changes take their room
   bool has_large_text_ = false;
   bool has_snapshot_ = false;
   bool has_blocked_ = false;

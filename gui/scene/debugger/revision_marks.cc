@@ -33,8 +33,6 @@ class RevisionMarker {
     canvas_.picture().begin({.name = "change mark", .quiet = true});
     if (const auto* read = change_.as<narration::RevisionRead>()) draw_read(*read);
     if (const auto* failed = change_.as<narration::CompareFailed>()) draw_compare(*failed);
-    if (const auto* compacted = change_.as<narration::RevisionsCompacted>())
-      draw_label(x_of(compacted->revision), Color::Accent);
     canvas_.picture().end_part();
   }
 

@@ -1,5 +1,5 @@
-// Draws a change into the Revisions view: a line at the revision that a read sees, with the records that it found; the
-// record that failed a compare; or the end of the compacted history.
+// Draws a change into the Revisions view: a line at the revision that a read sees, with the records that it found, or
+// the record that failed a compare.
 #pragma once
 
 #include <cstdint>

@@ -28,6 +28,7 @@ using RecentKeys = std::vector<std::pair<mvcc::Revision, const Blob*>>;
 constexpr std::size_t kCheckedCalls = 16;        // of each client, the newest
 constexpr std::size_t kCheckedWrites = 16;       // of all those, the newest
 constexpr std::int64_t kScannedPending = 1'000;  // revisions
+constexpr std::size_t kSpareKeys = 64;           // that are scanned beyond those with a row
 constexpr std::int64_t kScannedPerKey = 4;  // revisions, before sorting the whole index is cheaper
 
 // The key's last record at or before a revision, as far as the index knows it.
@@ -112,10 +113,23 @@ const mvcc::CompactionJob* running_job(const server::VolatileState* memory) {
 std::int64_t revision_of_change(const narration::StateChange* change) {
   if (change == nullptr) return 0;
   if (const auto* read = change->as<narration::RevisionRead>()) return read->revision;
-  if (const auto* compacted = change->as<narration::RevisionsCompacted>())
-    return compacted->revision;
   const auto* failed = change->as<narration::CompareFailed>();
   return failed != nullptr && failed->record ? failed->record->mod_revision : 0;
+}
+
+// A compaction has a bar of its own.
+const narration::StateChange* change_to_mark(const Scene& scene) {
+  ShownChanges changes = shown_changes(scene, ChangeView::Revisions);
+  std::erase_if(changes, [](const narration::StateChange* one) {
+    return one->as<narration::RevisionsCompacted>() != nullptr;
+  });
+  return scene.view.filter.empty() ? main_change(changes) : nullptr;
+}
+
+bool has_record(const backend::Backend& backend, const mvccpb::KeyValue& record,
+                std::size_t per_revision) {
+  return std::ranges::count(changes_of(backend, record.mod_revision, per_revision), record.key,
+                            &mvccpb::KeyValue::key) > 0;
 }
 
 void keep_newest(RecentKeys& keys, std::size_t count) {
@@ -140,8 +154,7 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
       links_(links),
       memory_(sim::find_running(scene.now, scene.member)),
       before_(sim::find_running(scene.before, scene.member)),
-      change_(scene.view.filter.empty() ? main_change(shown_changes(scene, ChangeView::Revisions))
-                                        : nullptr),
+      change_(change_to_mark(scene)),
       filter_(parse_key_text(scene.view.filter)) {
   if (memory_ != nullptr) {
     backend_ = &memory_->backend;
@@ -153,6 +166,9 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
   newest_before_ = before_ == nullptr ? newest_ : newest_revision(*before_);
   last_possible_ = newest_;
   if (memory_ != nullptr) find_missing_writes();
+  if (backend_ != nullptr)
+    compaction_ =
+        compaction_progress(scene, *backend_, job() != nullptr ? job()->revision : compacted_);
 }
 
 void RevisionWindow::read_from_disk() {
@@ -186,42 +202,51 @@ const mvcc::CompactionJob* RevisionWindow::job() const {
   return running_job(memory_);
 }
 
-CompactionCounts RevisionWindow::compaction_counts() const {
+std::uint64_t RevisionWindow::pending_count() const {
   const std::vector<mvcc::Revision>& keep = job()->keep.sorted();
   const auto kept_ahead =
       static_cast<std::size_t>(keep.end() - std::ranges::lower_bound(keep, job()->next));
   const std::size_t ahead = backend_->range(
       backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes(job()->next),
       mvcc::BucketKeyBytes({job()->revision + 1, 0}), 0, [](BytesView, BytesView) {});
-  return {.gone = job()->rows_deleted,
-          .kept = keep.size(),
-          .pending = ahead - std::min(ahead, kept_ahead)};
+  return ahead - std::min(ahead, kept_ahead);
 }
 
-// The revision at which the window should end. A compaction is followed for as long as it runs,
-// unless the step wrote something.
-std::int64_t RevisionWindow::followed_revision(std::int64_t columns) {
-  const bool has_compacted =
-      before_ != nullptr && memory_ != nullptr &&
-      (running_job(before_) != nullptr ||
-       before_->store.compact_revision() != memory_->store.compact_revision());
-  const bool follows_compaction = newest_ == newest_before_ && (job() != nullptr || has_compacted);
-  if (!follows_compaction) {
-    const std::int64_t changed = newest_ == newest_before_ ? revision_of_change(change_) : 0;
-    return changed == 0 || changed + columns > last_possible_ ? last_possible_ : changed + 1;
-  }
-  if (job() == nullptr) return compacted_ + 1;
-  const std::int64_t cursor = std::max<std::int64_t>(job()->next.main, job()->prev_revision);
-  return std::min(cursor + columns / 2, job()->revision + 1);
+// The revision that the sentence names, or else the one that the step wrote or read; 0 if there is none.
+std::int64_t RevisionWindow::subject_revision() const {
+  if (const auto* named = scene_.evidence.find(narration::NamedItem::Kind::Revision))
+    return static_cast<std::int64_t>(named->number);
+  return newest_ > newest_before_ ? newest_ : revision_of_change(change_);
+}
+
+// The revision at which the window should end. It is the same for all of a compaction, whose bar shows the progress.
+std::int64_t RevisionWindow::followed_revision(std::int64_t columns) const {
+  if (newest_ > newest_before_) return last_possible_;
+  std::int64_t changed = revision_of_change(change_);
+  if (changed == 0 && compaction_) changed = compaction_->revision;
+  return changed == 0 || changed + columns > last_possible_ ? last_possible_ : changed + 1;
 }
 
 // The revision that the sentence names takes precedence over the one that the step wrote.
-std::int64_t RevisionWindow::window_end(std::int64_t columns) {
+std::int64_t RevisionWindow::window_end(std::int64_t columns) const {
   const std::int64_t end = std::min(followed_revision(columns), last_possible_);
   const narration::NamedItem* named = scene_.evidence.find(narration::NamedItem::Kind::Revision);
   if (named == nullptr) return end;
   const auto revision = static_cast<std::int64_t>(named->number);
   return revision > end - columns && revision <= end ? end : revision + (columns - 1) / 2;
+}
+
+bool RevisionWindow::keep_columns() {
+  const Framing* held = scene_.held_framing();
+  if (held == nullptr || held->columns.empty() || scene_.view.column || is_filtered()) return false;
+  const std::int64_t first = held->columns.front();
+  // One slot stands for the earlier revisions, if there are any.
+  const std::int64_t last = std::min(first + held->slots - (first > 2 ? 2 : 1), last_possible_);
+  const std::int64_t subject = std::min(subject_revision(), last_possible_);
+  if (last < first || (subject > 1 && (subject < first || subject > last))) return false;
+  first_ = first;
+  last_ = last;
+  return true;
 }
 
 void RevisionWindow::offer(const Blob& key) {
@@ -260,12 +285,15 @@ void RevisionWindow::offer_keys_of_change(std::size_t max_rows) {
 
 // It still has the records that are shown as gone. Null if no compaction is news.
 const backend::Backend* RevisionWindow::backend_before_compaction() const {
-  const auto* shown = change_ == nullptr ? nullptr : change_->as<narration::RevisionsCompacted>();
-  if (shown != nullptr) return &shown->backend;
-  const bool has_compacted =
-      before_ != nullptr && compacted_ > 0 &&
-      (running_job(before_) != nullptr || before_->store.compact_revision() < compacted_);
-  return has_compacted ? &before_->backend : nullptr;
+  return compaction_ && compaction_->origin ? &*compaction_->origin : nullptr;
+}
+
+KeyRecord RevisionWindow::ghost_of(const mvccpb::KeyValue& change, std::size_t per_revision) const {
+  KeyRecord out = record_of(change, RecordState::Gone);
+  const bool began_since = before_ != nullptr && before_->store.compact_revision() < compacted_;
+  out.has_just_gone =
+      began_since || (before_ != nullptr && has_record(before_->backend, change, per_revision));
+  return out;
 }
 
 void RevisionWindow::scan_window(std::size_t per_revision) {
@@ -281,20 +309,26 @@ void RevisionWindow::scan_window(std::size_t per_revision) {
           memory_ == nullptr ? nullptr : memory_->store.index().find_key(change.key);
       const auto still = index == nullptr ? std::nullopt : indexed_record(*index, revision);
       if (still && still->revision == revision) continue;
-      scanned_[change.key].try_emplace(revision, record_of(change, RecordState::Gone));
+      scanned_[change.key].try_emplace(revision, ghost_of(change, per_revision));
       offer(change.key);
     }
   }
 }
 
-// After its index pass, only the bucket has the records that a compaction has yet to delete.
-void RevisionWindow::scan_pending(std::size_t per_revision) {
-  if (job() == nullptr || !job()->index_done) return;
-  const std::int64_t last = std::min(first_ - 1, job()->revision);
+// After a compaction's index pass, only the bucket has the records that it has yet to delete, and only the earlier
+// backend has those that it has deleted.
+void RevisionWindow::scan_before_window(std::size_t per_revision) {
+  if (!compaction_) return;
+  const backend::Backend* earlier = backend_before_compaction();
+  const std::int64_t last = std::min(first_ - 1, compaction_->revision);
   for (std::int64_t at = last; at > std::max<std::int64_t>(1, last - kScannedPending); --at) {
-    for (const mvccpb::KeyValue& change : changes_of(*backend_, at, per_revision)) {
-      if (pending_.contains(change.key)) continue;
-      pending_.emplace(change.key, record_of(change, state_of(change.key, at)));
+    for (const mvccpb::KeyValue& change :
+         changes_of(earlier != nullptr ? *earlier : *backend_, at, per_revision)) {
+      if (uncompacted_.size() == per_revision + kSpareKeys) return;
+      if (uncompacted_.contains(change.key) || !matches_filter(change.key, filter_)) continue;
+      uncompacted_.emplace(change.key, has_record(*backend_, change, per_revision)
+                                           ? record_of(change, state_of(change.key, at))
+                                           : ghost_of(change, per_revision));
       offer(change.key);
     }
   }
@@ -357,9 +391,12 @@ void RevisionWindow::choose_matching_columns(std::size_t count) {
 }
 
 void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
-  const std::int64_t followed = window_end(columns);
-  last_ = std::min(std::max(scene_.view.column.value_or(followed), columns + 1), last_possible_);
-  first_ = std::max<std::int64_t>(2, last_ - columns + 1);
+  const bool holds = keep_columns();
+  if (!holds) {
+    const std::int64_t end = scene_.view.column.value_or(window_end(columns));
+    last_ = std::min(std::max(end, columns + 1), last_possible_);
+    first_ = std::max<std::int64_t>(2, last_ - columns + 1);
+  }
   for (std::int64_t revision = first_; revision <= last_; ++revision) columns_.push_back(revision);
   if (is_filtered()) choose_matching_columns(static_cast<std::size_t>(columns));
   const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
@@ -370,12 +407,18 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   for (const auto& [key, records] : missing_) offer(key);
   offer_keys_of_change(rows);
   scan_window(max_rows);
-  scan_pending(max_rows);
+  scan_before_window(max_rows);
   offer_recent_keys(max_rows);
   first_row_ = std::min(scrolled, order_.size() - std::min(order_.size(), rows));
   const std::size_t end = std::min(order_.size(), first_row_ + rows);
   for (std::size_t i = first_row_; i < end; ++i) rows_.push_back(make_row(order_[i]));
-  reveal_keys(rows);
+  std::vector<Blob> wanted = wanted_keys();
+  // The first row has the key that the step wrote or read.
+  reveal_keys(wanted, rows, true);
+  if (holds && !scene_.view.row) {
+    for (const std::string& key : scene_.held_framing()->keys) wanted.emplace_back(key);
+    reveal_keys(wanted, rows, newest_ > newest_before_ || change_ != nullptr);
+  }
   if (!rows_.empty()) main_key_ = rows_.front().key;
   std::ranges::sort(rows_, {}, [](const KeyLine& row) { return row.key.view(); });
 }
@@ -384,26 +427,29 @@ const KeyLine& RevisionWindow::main_row() const {
   return *std::ranges::find(rows_, main_key_, &KeyLine::key);
 }
 
-// The selected key and the named ones take the last rows if they would be out of sight.
-void RevisionWindow::reveal_keys(std::size_t rows) {
-  std::vector<Blob> wanted;
-  if (!links_.keys.empty()) wanted.push_back(links_.keys.front());
+// The selected key and the named ones.
+std::vector<Blob> RevisionWindow::wanted_keys() const {
+  std::vector<Blob> out;
+  if (!links_.keys.empty()) out.push_back(links_.keys.front());
   for (const narration::NamedItem& one : scene_.evidence.items) {
-    if (one.kind == narration::NamedItem::Kind::Key && !scene_.view.row)
-      wanted.emplace_back(one.text);
+    if (one.kind == narration::NamedItem::Kind::Key && !scene_.view.row) out.emplace_back(one.text);
   }
-  const auto is_spare = [&](const KeyLine& row) {
-    return std::ranges::count(wanted, row.key) == 0;
-  };
-  for (const Blob& key : wanted) {
+  return out;
+}
+
+// The keys take the last rows of other keys if they would be out of sight.
+void RevisionWindow::reveal_keys(const std::vector<Blob>& keys, std::size_t rows,
+                                 bool keeps_first_row) {
+  const auto is_spare = [&](const KeyLine& row) { return std::ranges::count(keys, row.key) == 0; };
+  for (const Blob& key : keys) {
     if (!matches_filter(key, filter_) || std::ranges::count(rows_, key, &KeyLine::key) > 0)
       continue;
     KeyLine row = make_row(key);
     if (row.index == nullptr && !row.earlier && row.records.empty()) continue;
     if (rows_.size() == rows) {
-      // The first row has the key that the step wrote.
-      const auto spare = std::find_if(rows_.rbegin(), rows_.rend() - 1, is_spare);
-      if (spare == rows_.rend() - 1) return;
+      const auto end = rows_.rend() - (keeps_first_row ? 1 : 0);
+      const auto spare = std::find_if(rows_.rbegin(), end, is_spare);
+      if (spare == end) return;
       rows_.erase(spare.base() - 1);
     }
     rows_.push_back(std::move(row));
@@ -436,14 +482,15 @@ KeyLine RevisionWindow::make_row(const Blob& key) const {
   if (const auto found = missing_.find(key); found != missing_.end()) {
     add_missing_records(row, found->second, first_, last_);
   }
-  row.touched = std::ranges::any_of(
-      row.records, [](const auto& one) { return one.second.state == RecordState::Gone; });
+  row.touched =
+      std::ranges::any_of(row.records, [](const auto& one) { return one.second.has_just_gone; });
   if (on_disk_ != nullptr && on_disk_->by_key.contains(key)) {
     add_stored_records(row, on_disk_->by_key.at(key), first_, last_);
   }
-  const auto pending = pending_.find(key);
+  const auto old_record = uncompacted_.find(key);
   const bool has_indexed = row.index != nullptr && indexed_record(*row.index, first_ - 1);
-  if (pending != pending_.end() && !has_indexed && !row.earlier) row.earlier = pending->second;
+  if (old_record != uncompacted_.end() && !has_indexed && !row.earlier)
+    row.earlier = old_record->second;
   if (row.index == nullptr) return row;
   const mvcc::KeyIndex* old = before_ == nullptr ? row.index : before_->store.index().find_key(key);
   row.touched = row.touched || old == nullptr || old->modified() != row.index->modified();

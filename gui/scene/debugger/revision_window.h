@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
+#include "gui/scene/debugger/compaction_progress.h"
 #include "gui/scene/debugger/selection_links.h"
 
 namespace orrery::narration {
@@ -35,6 +36,7 @@ struct KeyRecord {
   std::int64_t version = 0;
   Blob value = {};
   State state = State::Stored;
+  bool has_just_gone = false;  // since the world that the view compares with
 };
 
 struct KeyLine {
@@ -43,12 +45,6 @@ struct KeyLine {
   std::optional<KeyRecord> earlier = {};  // the last one before the window, or the selected one
   std::map<std::int64_t, KeyRecord> records = {};  // in the window, by revision
   bool touched = false;
-};
-
-struct CompactionCounts {
-  std::uint64_t gone = 0;
-  std::uint64_t kept = 0;
-  std::uint64_t pending = 0;
 };
 
 // The database file of a member that is down. Its key index was in memory, so the file is indexed here instead.
@@ -65,6 +61,7 @@ class RevisionWindow {
   RevisionWindow(const RevisionWindow&) = delete;
   RevisionWindow& operator=(const RevisionWindow&) = delete;
 
+  // After a step it keeps the revisions and keys that it had, if the step's subject is among them.
   void choose(std::int64_t columns, std::size_t rows);
 
   const server::VolatileState* running() const { return memory_; }
@@ -83,27 +80,33 @@ class RevisionWindow {
   const std::vector<KeyLine>& rows() const { return rows_; }
   // The one of them that matters most. requires: there are rows
   const KeyLine& main_row() const;
-  // The read, failed compare or compaction to draw; null if there is none.
+  // The read or failed compare to draw; null if there is none.
   const narration::StateChange* change() const { return change_; }
   std::size_t first_row() const { return first_row_; }
   std::size_t row_total() const { return row_total_; }
 
   const mvcc::CompactionJob* job() const;  // null if no compaction is running
-  // requires: job() has done its index pass
-  CompactionCounts compaction_counts() const;
+  // How many records the running compaction has yet to delete. requires: job() has done its index pass
+  std::uint64_t pending_count() const;
+  // The compaction that is unfinished or has just finished.
+  const std::optional<CompactionProgress>& compaction() const { return compaction_; }
 
  private:
   using RecordsByKey = std::map<Blob, std::map<std::int64_t, KeyRecord>>;
 
   void read_from_disk();
   void find_missing_writes();
-  std::int64_t followed_revision(std::int64_t columns);
-  std::int64_t window_end(std::int64_t columns);
+  std::int64_t subject_revision() const;
+  std::int64_t followed_revision(std::int64_t columns) const;
+  std::int64_t window_end(std::int64_t columns) const;
+  bool keep_columns();
   void choose_matching_columns(std::size_t count);
-  void reveal_keys(std::size_t rows);
+  std::vector<Blob> wanted_keys() const;
+  void reveal_keys(const std::vector<Blob>& keys, std::size_t rows, bool keeps_first_row);
   void scan_window(std::size_t per_revision);
-  void scan_pending(std::size_t per_revision);
+  void scan_before_window(std::size_t per_revision);
   const backend::Backend* backend_before_compaction() const;
+  KeyRecord ghost_of(const mvccpb::KeyValue& change, std::size_t per_revision) const;
   void offer(const Blob& key);
   void offer_keys_of_change(std::size_t max_rows);
   void offer_touched_keys(std::size_t max_rows);
@@ -130,8 +133,9 @@ class RevisionWindow {
   std::vector<std::int64_t> columns_;
   RecordsByKey scanned_;
   RecordsByKey missing_;
-  std::map<Blob, KeyRecord> pending_;  // each key's last record before the window
-  std::vector<Blob> order_;            // the keys of the rows, from the first on
+  std::optional<CompactionProgress> compaction_;
+  std::map<Blob, KeyRecord> uncompacted_;  // each key's last record before the window
+  std::vector<Blob> order_;                // the keys of the rows, from the first on
   std::set<Blob> offered_;
   std::vector<KeyLine> rows_;
   Blob main_key_;

@@ -6,13 +6,15 @@
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/base/word_wrap.h"
+#include "gui/scene/changes/change_marks.h"
+#include "gui/scene/debugger/compaction_bar.h"
 #include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/revision_marks.h"
 #include "gui/scene/debugger/revision_window.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
-#include "mvcc/compaction_meta.h"
 
 namespace orrery::scene {
 namespace {
@@ -24,6 +26,7 @@ constexpr double kRevisionColumn = 52;
 constexpr double kColumnWithValue = 84;
 constexpr double kColumnWithField = 68;  // has room for one field of a long value
 constexpr double kRevisionFooterLine = 23;
+constexpr double kHeightForBar = 140;
 constexpr double kHeightForLegend = 340;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
@@ -31,12 +34,14 @@ constexpr std::size_t kListedGenerations = 3;
 constexpr int kShortHistory = 24;  // revisions
 constexpr double kRoomyRevisionRow = 42;
 
+constexpr const char* kGoneExplanation = "; gone: the compaction deleted it";
+
 struct RecordLook {
   Color fill = Color::Card;
   Color pen = Color::Wire;
   Color ink = Color::Text;
   bool dashed = false;
-  const char* word = "";         // replaces the value in the cell
+  const char* word = "";         // follows the value in the cell, if there is room
   const char* explanation = "";  // for the tooltip
 };
 
@@ -45,11 +50,12 @@ RecordLook look_of(const KeyRecord& record, bool is_new) {
     case KeyRecord::State::Kept:
       return {Color::Card, Color::Text, Color::Text, false, "kept", "; the compaction keeps it"};
     case KeyRecord::State::Pending:
-      return {Color::Card, Color::Frame, Color::Muted,
+      return {Color::Card, Color::Frame, Color::Text,
               true,        "pending",    "; pending: a later batch of the compaction deletes it"};
     case KeyRecord::State::Gone:
-      return {Color::Faint, Color::Frame, Color::Muted,
-              true,         "gone",       "; gone: the compaction deleted it"};
+      if (record.has_just_gone)
+        return {kTouchedTint, Color::Accent, Color::Accent, true, "", kGoneExplanation};
+      return {Color::Faint, Color::Frame, Color::Muted, true, "", kGoneExplanation};
     case KeyRecord::State::Missing:
       return {Color::Bad,      Color::Bad,
               Color::OnAccent, false,
@@ -102,7 +108,7 @@ class RevisionPainter {
         {Rect(px(10), px(2), left_ - px(18), px(21)), "filter", scene_.view.filter, "Filter keys"},
         prefix_.empty() ? "" : key_text(prefix_));
     draw_footer();
-
+    record_framing();
     return canvas_.finish(subtitle());
   }
 
@@ -130,17 +136,31 @@ class RevisionPainter {
     return 0;
   }
 
+  bool has_bar() const {
+    return window_.compaction() && !window_.compaction()->batches.empty() &&
+           canvas_.height() >= px(kHeightForBar);
+  }
+  double bar_height() const { return has_bar() ? px(kCompactionBarLine) : 0; }
+
+  void record_framing() {
+    Framing& framing = canvas_.picture().framing;
+    framing.label_width = left_;
+    framing.columns = window_.columns();
+    for (const KeyLine& row : window_.rows()) framing.keys.emplace_back(row.key.view());
+    framing.shows_compaction = window_.compaction().has_value();
+  }
+
   void lay_out() {
     const double high = canvas_.height();
     const int base_lines = base_line_count(high);
     notice_ = notice();
-    footer_lines_ =
-        base_lines + (high >= px(200) && !notice_.empty() ? 1 : 0) + (has_legend() ? 1 : 0);
+    const bool has_notice_line = high >= px(has_bar() ? 280 : 200) && !notice_.empty();
+    footer_lines_ = base_lines + (has_notice_line ? 1 : 0) + (has_legend() ? 1 : 0);
     top_ = px(kRevisionHeader);
     bottom_ = high - px(kRevisionFooterLine) * footer_lines_ - px(4);
     const double preferred_pitch =
         px(std::clamp(kRevisionRow * scene_.view.zoom_factor(), 18.0, kRoomyRevisionRow));
-    const double free = bottom_ - top_ - px(2);
+    const double free = bottom_ - top_ - px(2) - bar_height();
     // The rows move closer together to make room for the tag of a change.
     const double for_rows = free - px(window_.change() != nullptr ? kRevisionTagLine : 0);
     const double rows =
@@ -172,7 +192,7 @@ class RevisionPainter {
     RevisionWindow all(scene_, links_);
     all.choose(kShortHistory, kShortHistory);
     double keys = px(canvas_.width() < px(420) ? 64 : 110);
-    double values = px(all.job() != nullptr ? kRevisionColumn : 34);
+    double values = px(34);
     for (const KeyLine& row : all.rows()) {
       keys = std::max(keys, canvas_.text_width(key_text(row.key), Face::MonoStrong) + px(22));
       for (const auto& [revision, record] : row.records) {
@@ -184,18 +204,23 @@ class RevisionPainter {
                            px(values > px(kColumnWithValue) ? kColumnWithField : kRevisionColumn))};
   }
 
-  // Returns how many revisions get a column.
-  std::int64_t lay_out_columns() {
-    const auto [keys, values] = needed_widths();
-    left_ = std::min(keys, std::clamp(canvas_.width() * 0.32, px(110), px(340)));
-    const double free = canvas_.width() - left_ - px(8);
-    // A short history or a wide panel leaves room for the values.
+  // Of the run beside this one, if that has more.
+  std::int64_t revision_count() const {
     const server::VolatileState* beside =
         scene_.beside == nullptr ? nullptr : sim::find_running(*scene_.beside, scene_.member);
-    const auto revisions =
-        std::max<std::int64_t>({1, window_.last_possible() - 1,
-                                beside == nullptr ? 0 : beside->store.current_revision() - 1});
-    const double roomy = std::min(px(96), free / static_cast<double>(revisions));
+    return std::max<std::int64_t>({1, window_.last_possible() - 1,
+                                   beside == nullptr ? 0 : beside->store.current_revision() - 1});
+  }
+
+  // The width of the keys, and how many columns fit beside them.
+  std::pair<double, std::int64_t> choose_zoom() const {
+    const Framing* held = scene_.held_framing();
+    if (held != nullptr && held->slots > 0) return {held->label_width, held->slots};
+    const auto [keys, values] = needed_widths();
+    const double left = std::min(keys, std::clamp(canvas_.width() * 0.32, px(110), px(340)));
+    const double free = canvas_.width() - left - px(8);
+    // A short history or a wide panel leaves room for the values.
+    const double roomy = std::min(px(96), free / static_cast<double>(revision_count()));
     const double base =
         std::max(roomy, free >= px(700) && values >= px(kRevisionColumn) ? px(100) : values);
     const double digits =
@@ -203,10 +228,17 @@ class RevisionPainter {
     const double count = std::max(
         2.0,
         std::floor(free / std::max({base * scene_.view.zoom_factor(), digits, px(28)}) + 1e-6));
-    step_ = free / count;
+    return {left, static_cast<std::int64_t>(count)};
+  }
+
+  // Returns how many revisions get a column.
+  std::int64_t lay_out_columns() {
+    const auto [left, slots] = choose_zoom();
+    left_ = left;
+    step_ = (canvas_.width() - left - px(8)) / static_cast<double>(slots);
+    canvas_.picture().framing.slots = slots;
     // If not all fit, one column stands for the earlier ones.
-    const auto columns = static_cast<std::int64_t>(count);
-    return columns >= revisions ? columns : columns - 1;
+    return slots >= revision_count() ? slots : slots - 1;
   }
 
   void draw_empty() {
@@ -238,7 +270,7 @@ class RevisionPainter {
     const double line =
         std::min(window_.compacted() < window_.first() ? left_ : x_of(window_.compacted()),
                  canvas_.width() - px(6));
-    const Rect shaded(left_, px(4), line - left_, bottom_ - px(6));
+    const Rect shaded(left_, px(4), line - left_, rows_bottom() - px(6));
     begin("compacted");
     if (has_line && !shaded.empty()) canvas_.picture().box(shaded, Color::Faint);
     for (std::size_t i = 0; i < labels.size(); ++i) draw_band(window_.rows()[i], y_of(i));
@@ -249,9 +281,17 @@ class RevisionPainter {
     draw_batch_cursor();
     draw_header();
     for (std::size_t i = 0; i < labels.size(); ++i) draw_row(window_.rows()[i], labels[i], y_of(i));
-    if (window_.change() == nullptr) return;
-    draw_revision_change(canvas_, window_,
-                         {left_, x_of(window_.first()), step_, top_, pitch_, bottom_});
+    const RevisionGrid grid{left_, x_of(window_.first()), step_, top_, pitch_, rows_bottom()};
+    if (window_.change() != nullptr) draw_revision_change(canvas_, window_, grid);
+    if (has_bar())
+      draw_compaction_bar(canvas_, window_, grid, canvas_.line_at(rows_bottom(), bar_height()));
+  }
+
+  // A compaction's bar follows the last row, so that it stays close to the records that it deletes.
+  double rows_bottom() const {
+    if (!has_bar()) return bottom_;
+    const double tag = window_.change() != nullptr ? px(kRevisionTagLine) : 0;
+    return std::min(y_of(window_.rows().size()) + tag + px(4), bottom_ - bar_height());
   }
 
   void begin(const std::string& part) { canvas_.picture().begin({.name = part, .quiet = true}); }
@@ -271,8 +311,8 @@ class RevisionPainter {
       return;
     const double x = x_of(job->next.main) + step_;
     begin("next batch");
-    canvas_.picture().line({x, px(4)}, {x, bottom_ - px(2)}, Color::Accent, 2, true);
-    canvas_.picture().item({.area = Rect(x - px(3), px(4), px(6), bottom_ - px(6)),
+    canvas_.picture().line({x, px(4)}, {x, rows_bottom() - px(2)}, Color::Accent, 2, true);
+    canvas_.picture().item({.area = Rect(x - px(3), px(4), px(6), rows_bottom() - px(6)),
                             .name = "The compaction's next batch starts here"});
   }
 
@@ -329,8 +369,14 @@ class RevisionPainter {
                     Color::None, 1, false);
   }
 
+  // A compaction rightly drops a key from the index that was deleted before its revision.
   bool is_unindexed(const KeyLine& row) const {
-    return row.index == nullptr && window_.running() != nullptr;
+    if (row.index != nullptr || window_.running() == nullptr) return false;
+    const KeyRecord* latest = latest_of(row);
+    if (latest == nullptr) return true;
+    const bool is_old_tombstone = latest->state == KeyRecord::State::Pending && latest->tombstone &&
+                                  latest->revision < window_.compacted();
+    return latest->state != KeyRecord::State::Gone && !is_old_tombstone;
   }
 
   static const KeyRecord* latest_of(const KeyLine& row) {
@@ -349,7 +395,8 @@ class RevisionPainter {
       segment(x_of(revision) + step_ / 2);
       from = record.tombstone ? 0 : x_of(revision) + step_ / 2;
     }
-    if (!is_unindexed(row)) segment(x_of(window_.last()) + step_ - px(4));
+    if (row.index != nullptr || window_.running() == nullptr)
+      segment(x_of(window_.last()) + step_ - px(4));
   }
 
   void draw_row(const KeyLine& row, const std::string& label, double y) {
@@ -392,42 +439,40 @@ class RevisionPainter {
 
   std::string record_label(const KeyLine& row, const KeyRecord& record, const RecordLook& look,
                            double available_width) const {
-    const std::string plain = record.tombstone ? "del" : "put";
     const std::string word = look.word;
-    if (!word.empty()) {
-      const std::string brief = word == "pending" ? "pend." : word;
-      if (record.tombstone) {
-        return canvas_.fitting({"del " + word, "del " + brief, "del"}, available_width,
-                               Face::SmallStrong);
-      }
-      return canvas_.fitting({plain + " " + word, word, brief, word.substr(0, 1)}, available_width,
-                             Face::SmallStrong);
-    }
+    const auto fitting = [&](const std::vector<std::string>& labels) {
+      return canvas_.fitting(labels, available_width, Face::Small);
+    };
+    if (record.state == KeyRecord::State::Missing)
+      return fitting({(record.tombstone ? "del " : "put ") + word, word, "!"});
+    if (record.tombstone && word.empty()) return fitting({"deleted", "del", "d"});
     if (record.tombstone)
-      return canvas_.fitting({"deleted", plain, plain.substr(1)}, available_width, Face::Small);
+      return fitting({"del " + word, word == "pending" ? "del pend." : "del " + word, "del", "d"});
     // The version is not shown here, because "v2" could be the value too.
     const std::string value = value_label(record.value);
-    return canvas_.fitting(
-        {"= " + value, elide_value(value, neighbor_value(row, record),
-                                   {*scene_.metrics.measurer, Face::Small, available_width})},
-        available_width, Face::Small);
+    std::string brief = elide_value(value, neighbor_value(row, record),
+                                    {*scene_.metrics.measurer, Face::Small, available_width});
+    // A line through an equals sign would be hard to read.
+    if (record.state == KeyRecord::State::Gone) return brief;
+    const bool has_word = !word.empty() && step_ >= px(kColumnWithValue);
+    return fitting({has_word ? text("= {}, {}", value, word) : "= " + value, "= " + value, brief});
   }
 
   void draw_record(const KeyLine& row, const KeyRecord& record, double y) {
     // A compaction touches a row without writing to it.
-    const bool is_only_compacted = window_.newest() == window_.newest_before() &&
-                                   std::ranges::any_of(row.records, [](const auto& one) {
-                                     return one.second.state == KeyRecord::State::Gone;
-                                   });
+    const bool is_only_compacted =
+        window_.newest() == window_.newest_before() &&
+        std::ranges::any_of(row.records, [](const auto& one) { return one.second.has_just_gone; });
     const bool is_written =
         row.touched && !is_only_compacted &&
         record.revision >= std::min(window_.newest_before() + 1, window_.newest());
     const Highlight highlight{
-        .touched = record.state == KeyRecord::State::Gone ||
-                   (is_written && record.state != KeyRecord::State::Missing),
+        .touched = record.state == KeyRecord::State::Gone
+                       ? record.has_just_gone
+                       : is_written && record.state != KeyRecord::State::Missing,
         .related = record.revision == links_.revision && links_.has_key(row.key)};
     const RecordLook look = look_of(record, record.revision == subject_revision());
-    const double inset = *look.word != '\0' || step_ < px(kColumnWithValue) ? px(1.5) : px(6);
+    const double inset = step_ < px(kColumnWithValue) ? px(1.5) : px(6);
     const double high = std::clamp(pitch_ * 0.72, std::min(px(17), pitch_ - px(2)), px(30));
     const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
     begin(text("record {} at {}", key_text(row.key), record.revision));
@@ -437,6 +482,7 @@ class RevisionPainter {
         at.adjusted(px(at.width() >= px(50) ? 3 : 2), 0, -px(at.width() >= px(50) ? 3 : 2), 0);
     canvas_.write(inner, record_label(row, record, look, inner.width()), look.ink, Face::Dense,
                   Align::Centre);
+    if (record.state == KeyRecord::State::Gone) strike_last_text(canvas_);
     const std::string what =
         record.tombstone ? "deleted" : text("put {}", value_label(record.value));
     const std::string version = record.version > 0 ? text("; version {}", record.version) : "";
@@ -448,32 +494,47 @@ class RevisionPainter {
   }
 
   bool is_compaction_interrupted() const {
-    if (window_.running() != nullptr) return false;
-    const auto finished = mvcc::read_meta_revision(*window_.backend(), mvcc::kFinishedCompactRev);
-    return window_.compacted() > (finished ? finished->value_or(0) : 0);
+    return window_.running() == nullptr && window_.compaction() &&
+           !window_.compaction()->is_finished;
   }
 
-  std::string disk_notice() const {
-    if (!is_compaction_interrupted()) {
-      return text("n{} is down: these are the records in its database file", scene_.member);
+  std::vector<std::string> disk_notice() const {
+    const std::string down = text("n{} is down", scene_.member);
+    if (!is_compaction_interrupted())
+      return {down + ": these are the records in its database file", down};
+    const CompactionProgress& progress = *window_.compaction();
+    const std::string which = text("{}: the compaction at {}", down, progress.revision);
+    const std::string gone = progress.gone == 0 ? "" : with_commas(progress.gone) + " gone, ";
+    const std::string counts = text("{}{} left", gone, with_commas(progress.left));
+    return {text("{} is scheduled on disk, not finished; {}{} left", which, gone,
+                 counted(progress.left, "old record")),
+            text("{} is not finished; {}", which, counts), text("{}; {}", down, counts), down};
+  }
+
+  std::string job_notice(const mvcc::CompactionJob& job) const {
+    const std::string gone = with_commas(window_.compaction()->gone);
+    if (job.index_done) {
+      return text("Compacting at {}: {} gone, {} kept, {} pending", job.revision, gone,
+                  with_commas(job.keep.sorted().size()), with_commas(window_.pending_count()));
     }
-    const std::size_t left = window_.backend()->range(
-        backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes({1, 0}),
-        mvcc::BucketKeyBytes({window_.compacted() + 1, 0}), 0, [](BytesView, BytesView) {});
-    return text("n{} is down: the compaction at {} is scheduled on disk, not finished; {} left",
-                scene_.member, window_.compacted(), counted(left, "old record"));
+    if (window_.compaction()->gone == 0)
+      return text("Compaction at {} is scheduled; the index pass is next", job.revision);
+    return text("Compacting at {}: {} gone; the index pass is next", job.revision, gone);
   }
 
-  // What matters more than any one key: a crash, a compaction, or stores that have diverged.
-  std::string notice() const {
+  // What matters more than any one key: a crash, a compaction, or stores that have diverged. The longest form is first.
+  std::vector<std::string> notice() const {
     if (window_.running() == nullptr) return disk_notice();
-    if (const mvcc::CompactionJob* job = window_.job()) {
-      if (!job->index_done)
-        return text("Compaction at {} is scheduled; the index pass is next", job->revision);
-      const CompactionCounts counts = window_.compaction_counts();
-      return text("Compacting at {}: {} gone, {} kept, {} pending", job->revision,
-                  with_commas(counts.gone), with_commas(counts.kept), with_commas(counts.pending));
-    }
+    if (window_.job() != nullptr && window_.compaction()) return {job_notice(*window_.job())};
+    if (std::string divergence = divergence_notice(); !divergence.empty())
+      return {std::move(divergence)};
+    if (!has_bar() || !links_.keys.empty()) return {};
+    const CompactionProgress& progress = *window_.compaction();
+    return {text("Compacted at {}: {} gone, {} kept", progress.revision, with_commas(progress.gone),
+                 with_commas(progress.left))};
+  }
+
+  std::string divergence_notice() const {
     for (std::uint32_t i = 0; i < scene_.now.member_count(); ++i) {
       const std::uint32_t no = (scene_.member - 1 + i) % scene_.now.member_count() + 1;
       const std::string divergence = divergence_of(scene_.now, no);
@@ -486,9 +547,14 @@ class RevisionPainter {
 
   void draw_notice(Rect line) {
     if (window_.running() == nullptr) canvas_.restart_link(line);
-    canvas_.write_compactly(line, notice_, window_.job() != nullptr ? Color::Text : Color::Bad,
-                            Face::DenseStrong);
-    canvas_.picture().item({.area = line, .name = notice_});
+    const auto fits = std::ranges::find_if(notice_, [&](const std::string& one) {
+      return wrapped(*scene_.metrics.measurer, one, Face::Small, line.width()).size() <= 2;
+    });
+    const bool is_routine =
+        window_.running() != nullptr && (window_.job() != nullptr || divergence_notice().empty());
+    canvas_.write_compactly(line, fits == notice_.end() ? notice_.back() : *fits,
+                            is_routine ? Color::Text : Color::Bad, Face::DenseStrong);
+    canvas_.picture().item({.area = line, .name = notice_.front()});
   }
 
   // The selected key, or else the one that matters most.
@@ -589,6 +655,14 @@ class RevisionPainter {
       canvas_.legend_item(line, label,
                           [&](const Rect& at) { canvas_.outline(at, fill, pen, 1, false); });
     };
+    if (window_.job() != nullptr) {
+      for (const auto state : {KeyRecord::State::Kept, KeyRecord::State::Pending}) {
+        const RecordLook look = look_of({.state = state}, false);
+        canvas_.legend_item(line, look.word, [&](const Rect& at) {
+          canvas_.outline(at, look.fill, look.pen, 1, look.dashed);
+        });
+      }
+    }
     add_box("put, with its value", Color::Card, Color::Wire);
     add_box("tombstone", Color::Faint, Color::Wire);
     add_box("just written", kTouchedTint, Color::Accent);
@@ -606,20 +680,22 @@ class RevisionPainter {
   }
 
   void draw_footer() {
-    if (footer_lines_ == 0 || (window_.rows().empty() && notice_.empty())) return;
+    if (footer_lines_ == 0) return;
     Rect line = canvas_.line_at(bottom_ + px(3), px(kRevisionFooterLine));
-    if (footer_lines_ == 1) canvas_.controls(line);
+    const bool has_content = !window_.rows().empty() || !notice_.empty();
+    if (footer_lines_ == 1 && has_content) canvas_.controls(line);
+    canvas_.member_link(line, line.width() - px(notice_.empty() ? 110 : 330));
     if (!notice_.empty()) {
       draw_notice(line);
       if (footer_lines_ == 1) return;
-      line.translate(0, line.height());
+      line = canvas_.line_at(line.bottom(), line.height());
     }
     if (window_.rows().empty()) return;
     const bool has_index_line = base_line_count(canvas_.height()) == 2;
     if (footer_lines_ > 1 && !has_index_line) canvas_.controls(line);
     draw_key_details(line);
     if (!has_index_line) return;
-    line.translate(0, line.height());
+    line = canvas_.line_at(line.bottom(), line.height());
     canvas_.controls(line);
     draw_key_index(line);
     if (has_legend()) draw_legend(canvas_.line_at(line.bottom(), line.height()));
@@ -642,7 +718,7 @@ class RevisionPainter {
   SelectionLinks links_;
   RevisionWindow window_;
   Bytes prefix_;
-  std::string notice_;
+  std::vector<std::string> notice_;
   int footer_lines_ = 0;
   double top_ = 0;
   double bottom_ = 0;

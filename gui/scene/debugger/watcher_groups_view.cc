@@ -247,6 +247,7 @@ class WatcherPainter {
         "Watchers exist only in memory. Their clients create them again on a running member.");
     Rect line = canvas_.line_at(canvas_.height() - px(kWatcherFooter), px(22));
     if (scene_.member <= scene_.now.member_count()) canvas_.restart_link(line);
+    canvas_.member_link(line, line.width());
     return canvas_.finish("no watchers");
   }
 
@@ -814,6 +815,7 @@ class WatcherPainter {
     const ShownWatcher* paused = paused_reader();
     // In a narrow panel, a paused reader needs the room of the buttons. The wheel and the keys still work.
     if (!shown_.empty() && (paused == nullptr || line.width() >= px(520))) canvas_.controls(line);
+    canvas_.member_link(line, paused == nullptr ? line.width() : 0);
     if (paused == nullptr) {
       const bool hides_prefix =
           !prefix_.empty() && (!has_column_header_ || !scene_.view.filter.empty());

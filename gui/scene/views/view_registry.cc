@@ -25,6 +25,7 @@ Picture of_scene(const RunFacts&, const Scene& scene) {
 Scene with_changes(const RunFacts& run, Scene scene) {
   const narration::BranchSummary& summary = run.branch_summary();
   scene.changes = summary.ranks().size() >= scene.now.steps() ? &summary.changes() : nullptr;
+  scene.timeline = &run.timeline();
   return scene;
 }
 

@@ -68,7 +68,7 @@ TEST_F(Workspace, TheMemberChooserPinsPerMemberPanelsOrLetsThemFollowTheSteps) {
   EXPECT_EQ(card(u"interval-tree"_s).link()->text(), u"n3, pinned"_s);
   run({"crash n2"});
   EXPECT_EQ(view(u"revisions"_s).member(), 3U);
-  choose_from_link(u"revisions"_s, u"Follow the steps"_s);
+  choose_from_link(u"revisions"_s, u"Follow my commands"_s);
   EXPECT_EQ(card(u"revisions"_s).link()->text(), u"n2"_s);
   EXPECT_TRUE(text_of(u"revisions"_s).contains(u"n2 is down"_s));
 }
@@ -164,7 +164,7 @@ TEST_F(Workspace, PinningAnInspectorRowShowsTheSameValueAsTheRow) {
 TEST_F(Workspace, TheGranularityMenuChangesHowFarStepGoes) {
   run({"until leader != none", "settle", "put a 1 &"});
   const std::size_t start = session().position();
-  EXPECT_EQ(window().tools().granularity()->text(), u"by change"_s);
+  EXPECT_EQ(window().tools().granularity()->text(), u"by event"_s);
   click(window().tools().granularity());
   user_.choose(u"Phase"_s);
   click(window().tools().step());

@@ -137,7 +137,8 @@ class FastTypist : public ::testing::TestWithParam<unsigned> {
     switch (below(4)) {
       case 0: session().jump(session().position()); break;
       case 1: session().jump(0), session().scrub(to); break;
-      case 2: session().jump(to), session().back(); break;
+      // Back keeps the member and the columns of the views, which a saved run does not record.
+      case 2: session().jump(to), session().back(), session().jump(session().position()); break;
       default: session().jump(0), session().undo();
     }
     session().select({});

@@ -129,7 +129,7 @@ TEST_F(WindowDetails, TheRunAndFaultsMenusAreShortAndNameEachFaultOnce) {
     EXPECT_EQ(faults.filter(fault, Qt::CaseInsensitive).size(), 1) << fault.toStdString();
 }
 
-TEST_F(WindowDetails, ClicksInOnePlaceGoThroughTheMovesOfTheIntervalTree) {
+TEST_F(WindowDetails, StepAndBackGoThroughTheMovesOfTheIntervalTree) {
   window().resize(1366, 768);
   run({"until leader != none", "watch m p", "watch c f", "watch g z"});
   PicturePanel& tree = view(u"interval-tree"_s);
@@ -139,10 +139,15 @@ TEST_F(WindowDetails, ClicksInOnePlaceGoThroughTheMovesOfTheIntervalTree) {
       in_window(u"interval-tree"_s, link->area.adjusted(link->area.width() - 40, 0, 0, 0));
   const std::size_t position = session().position();
   QStringList screens;
+  user_.click_at(place);
   for (int move = 0; move <= 10; ++move) {
-    user_.click_at(place);
+    if (move > 0) click(window().tools().step());
     screens << text_of(u"interval-tree"_s);
   }
+  click(window().tools().back());
+  EXPECT_EQ(text_of(u"interval-tree"_s), screens[9]);
+  for (int i = 0; i < 2; ++i) click(window().tools().step());
+  EXPECT_TRUE(text_of(u"interval-tree"_s).contains(u"Step through"_s));
   EXPECT_EQ(screens.filter(u"rotation at"_s).size(), 2);
   EXPECT_EQ(screens.removeDuplicates(), 0);
   EXPECT_EQ(session().position(), position);

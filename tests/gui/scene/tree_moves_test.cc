@@ -118,8 +118,14 @@ class TreeMoves : public ::testing::Test {
     return item != nullptr && apply_view_action(run_.view, item->view_action);
   }
 
-  // It follows the three buttons.
-  std::string sentence() const { return draw().items.at(3).name; }
+  // Presses Step or Back of the toolbar. Returns whether a move is shown after that.
+  bool press(const char* button) {
+    const Picture picture = draw();
+    return picture.gestures.contains(button) &&
+           apply_view_action(run_.view, picture.gestures.at(button)) && run_.view.move;
+  }
+
+  std::string sentence() const { return draw().items.at(0).name; }
 
   std::map<std::string, NarratedTree::Node> real_nodes() const {
     const auto nodes = flatten(run_.world().member(1).running().watches.synced().ranges());
@@ -167,7 +173,7 @@ TEST_F(TreeMoves, TheDisplayedMovesTurnTheTreeBeforeIntoTheTreeAfter) {
     ASSERT_TRUE(click("Step through"));
     const auto before = narrated.nodes();
     std::set<std::string> changed;
-    while (click("Next move")) {
+    while (press("step")) {
       const std::string displayed = sentence();
       SCOPED_TRACE(displayed);
       all += displayed;
@@ -176,7 +182,6 @@ TEST_F(TreeMoves, TheDisplayedMovesTurnTheTreeBeforeIntoTheTreeAfter) {
       changed.insert(now.begin(), now.end());
     }
     ASSERT_TRUE(narrated.nodes() == real_nodes()) << "at edit " << i;
-    click("Show the result");
     // A node that changed and changed back may be folded in the result.
     std::erase_if(changed, [&](const std::string& range) {
       if (!narrated.nodes().contains(range)) return true;
@@ -201,7 +206,8 @@ TEST_F(TreeMoves, ADoubleRotationIsPlayedInBothDirections) {
   toggle('g', 'z');
   click("Step through");
   std::vector<std::string> displayed{sentence()};
-  while (click("Next move")) displayed.push_back(sentence());
+  for (int i = 0; i < 10 && press("step"); ++i) displayed.push_back(sentence());
+  EXPECT_EQ(draw().gestures.at("step"), "follow");
   const std::vector<std::string> beginnings{
       "This is the tree before adding [g, z).", "At [m, p) the search goes left",
       "The max of [m, p) rises from p to z",    "At [c, f) the search goes right",
@@ -210,11 +216,48 @@ TEST_F(TreeMoves, ADoubleRotationIsPlayedInBothDirections) {
       "[c, f) and its parent were both red",    "[g, z) turns black and [m, p) turns red",
       "The max of [m, p) falls from z to p"};
   ASSERT_EQ(displayed.size(), beginnings.size());
-  for (std::size_t i = displayed.size(); i-- > 0; click("Previous move")) {
+  for (std::size_t i = displayed.size(); i-- > 0; press("back")) {
     EXPECT_TRUE(displayed[i].starts_with(beginnings[i])) << displayed[i];
     EXPECT_EQ(sentence(), displayed[i]);
   }
   EXPECT_FALSE(names(draw(), "Range [g, z)"));
+}
+
+class EightRanges : public TreeMoves {
+ protected:
+  EightRanges() {
+    for (const char* prefix : {"/app/", "/cfg/", "/jobs/", "/svc/", "/svc/api", "/users/"})
+      run_.run(text("watch {} --prefix", prefix));
+    run_.run("watch /b /k");
+    run_.run("watch /users/a /users/c");
+  }
+};
+
+TEST_F(EightRanges, EveryNodeThatAMoveNamesIsUnfoldedBesideTheScenarioPanel) {
+  constexpr Size kPanel{434, 200};
+  click("Step through");
+  int named = 0;
+  while (press("step")) {
+    const Picture picture = draw(kPanel);
+    expect_legible(picture, kPanel);
+    for (const char* range : {"/cfg/*", "/svc/*", "/svc/api*", "/users/*"}) {
+      if (!script::has(sentence(), range)) continue;
+      ++named;
+      EXPECT_FALSE(shapes_of(picture, text("node {}", range)).empty()) << sentence();
+    }
+  }
+  EXPECT_GE(named, 8);
+}
+
+TEST_F(EightRanges, EachHasABarOrElseTheViewSaysHowManyDo) {
+  Scene scene = run_.scene({630, 370});
+  scene.is_at_rest = true;
+  const Picture picture = picture_row("interval-tree").draw(run_, scene);
+  for (const char* range : {"/app/*", "/[b, k)", "/svc/api*", "/users/[a, c)"})
+    EXPECT_FALSE(shapes_of(picture, text("bar {}", range)).empty()) << range;
+  EXPECT_FALSE(shows(picture, " of 8 "));
+  scene.viewport_size = {500, 500};
+  EXPECT_TRUE(shows(picture_row("interval-tree").draw(run_, scene), " of 8 "));
 }
 
 TEST_F(TreeMoves, TenRangesFitAQuarterOfTheDebuggerAndFifteenAMaximizedPanel) {

@@ -7,3 +7,4 @@ orrery_test(controller
           evidence_test.cc named_items_test.cc sentence_check.cc stale_marks_test.cc step_plan_test.cc
   USES session raft_grader)
 orrery_test(legibility SOURCES legibility_test.cc sentence_check.cc USES session)
+orrery_test(steady_views SOURCES steady_views_test.cc sentence_check.cc USES session)

@@ -23,7 +23,7 @@ struct Mention {
   std::function<bool(const Item&)> is_shown_by;
 };
 
-// The runs have the keys /k1 to /k12, and the watches w2 and w3 of the clients c2 and c3.
+// It knows the keys of the random runs, which are /k1 to /k12.
 class MentionReader {
  public:
   MentionReader(const std::string& sentence, const sim::World& world) : world_(world) {
@@ -61,10 +61,10 @@ class MentionReader {
                       }});
     }
     if (numbered(word, "/k") != 0) read_key(word);
-    if (const std::uint32_t no = numbered(word, "w")) read_watcher(no);
+    if (const std::uint32_t no = numbered(word, "w")) read_watcher(word, 0, word);
     if (numbered(word, "c") != 0 && words_[at + 1] == "s" &&
         (words_[at + 2].starts_with("watch") || words_[at + 3] == "watcher"))
-      read_watcher(numbered(word, "c"));
+      read_watcher("watcher of " + word, numbered(word, "c"), "");
     if (numbered(word, "L") != 0) read_lease(word);
     if ((word == "lease" || word == "Lease") && !words_[at + 1].starts_with('L'))
       read_lease(words_[at + 1]);
@@ -107,14 +107,22 @@ class MentionReader {
                     }});
   }
 
-  void read_watcher(std::uint32_t no) {
-    const client::Client* client = sim::find_client(world_, no);
-    const client::Watch* watch = client == nullptr ? nullptr : client->find_watch(text("w{}", no));
-    const Ref ref = watch == nullptr ? Ref() : scene::watcher_ref(world_, no, *watch);
-    all_.push_back({text("w{}", no), ref != Ref(), [ref](const Item& one) {
+  // Any watch of this client, or else the watch of this name.
+  void read_watcher(const std::string& words, std::uint32_t client, const std::string& name) {
+    std::vector<Ref> refs;
+    for (const auto& [no, one] : world_.clients()) {
+      for (const auto& [id, watch] : one->watches()) {
+        if (no == client || (client == 0 && one->find_watch(name) == &watch))
+          refs.push_back(scene::watcher_ref(world_, no, watch));
+      }
+    }
+    std::erase(refs, Ref());
+    all_.push_back({words, !refs.empty(), [refs](const Item& one) {
+                      const auto is_it = [&](const Ref& ref) {
+                        return one.ref.member == ref.member && one.ref.text == ref.text;
+                      };
                       return one.ref.kind == Ref::Kind::Watcher &&
-                             (ref == Ref() ||
-                              (one.ref.member == ref.member && one.ref.text == ref.text));
+                             (refs.empty() || std::ranges::any_of(refs, is_it));
                     }});
   }
 
@@ -150,13 +158,22 @@ bool is_described(const Item& item, const std::string& sentence) {
   return kind == Ref::Kind::Message && says("he network");
 }
 
+// Keys, revisions and watchers are in views that show one member.
+bool is_of_one_member(const Mention& one) {
+  return one.words.starts_with("/k") || one.words.starts_with("revision") ||
+         one.words.starts_with('w');
+}
+
 void check_screen(const SentenceCheck& check, HeadlessController& on, scene::Size window,
                   SentenceTally& tally) {
   const std::string& sentence = on.cursor_narration().telling.sentence.text;
   const std::vector<Mention> mentions = MentionReader(sentence, on.world()).all();
   const std::string where = text("{} (step {}, {} wide)", sentence, on.position(), window.width());
   std::vector<Item> marked;
+  bool offers_member = false;
   for (const scene::Picture& picture : check.draw(on, window)) {
+    offers_member |=
+        std::ranges::count(picture.items, scene::kFollowHeadline, &Item::view_action) > 0;
     std::ranges::copy_if(picture.items, std::back_inserter(marked), [&](const Item& one) {
       return std::ranges::any_of(check.marks, [&](const std::string& mark) {
         return one.name.find(mark) != std::string::npos;
@@ -170,6 +187,8 @@ void check_screen(const SentenceCheck& check, HeadlessController& on, scene::Siz
       ++tally.names_gone;
     } else if (std::ranges::any_of(marked, one.is_shown_by)) {
       ++tally.names_shown;
+    } else if (offers_member && is_of_one_member(one)) {
+      ++tally.names_offered;
     } else {
       tally.missing.push_back(text("{} in: {}", one.words, where));
     }
@@ -204,7 +223,14 @@ constexpr auto kRandomLines = std::to_array<std::string_view>({
     "put /k# v --user alice:pw",
 });
 
-void start_random_run(HeadlessController& on, std::uint32_t seed, const std::string& login) {
+std::string login_of(std::uint32_t seed) {
+  return seed % 4 == 0 ? " --user root:pw" : "";
+}
+
+}  // namespace
+
+void start_random_run(HeadlessController& on, std::uint32_t seed) {
+  const std::string login = login_of(seed);
   on.type(text("cluster {} --seed {}|until leader != none", seed % 5 == 0 ? 5 : 3, seed));
   on.type("repeat 12 put /k% old &|settle");
   if (!login.empty())
@@ -214,13 +240,29 @@ void start_random_run(HeadlessController& on, std::uint32_t seed, const std::str
   on.type(text("as c3: watch /k1 --name w3 --via n3{}", login));
 }
 
-}  // namespace
+std::string random_command(std::mt19937& random, std::uint32_t seed) {
+  std::string line;
+  for (const char one : kRandomLines.at(random() % kRandomLines.size())) {
+    if (one == '%' || one == '#') {
+      line += std::to_string(1 + random() % (one == '%' ? 3 : 12));
+    } else {
+      line += one == '@' ? login_of(seed) : std::string(1, one);
+    }
+  }
+  const bool is_request = line.find("/k") != std::string::npos || line.starts_with("lease") ||
+                          line.starts_with("compact");
+  return is_request ? line + " &" : line;
+}
 
 std::string SentenceTally::summary() const {
   return text(
       "{} sentences, {} checked, {} shown in full; {} names, {} of things that do not exist, {} "
-      "shown",
-      sentences, checked, shown, names, names_gone, names_shown);
+      "shown, {} offered",
+      sentences, checked, shown, names, names_gone, names_shown, names_offered);
+}
+
+void SentenceCheck::check_headline(HeadlessController& on) {
+  check_screen(*this, on, {1366, 768}, headlines);
 }
 
 void SentenceCheck::check_run(std::uint32_t seed) {
@@ -232,23 +274,13 @@ void SentenceCheck::check_run(std::uint32_t seed) {
     for (const scene::Size window : {scene::Size(1366, 768), scene::Size(1440, 900)})
       check_screen(*this, on, window, tally);
   };
-  const std::string login = seed % 4 == 0 ? " --user root:pw" : "";
-  start_random_run(on, seed, login);
+  start_random_run(on, seed);
   on.set_detail(seed % 2 == 0 ? scene::StepGranularity::Student : scene::StepGranularity::Engineer);
   for (int i = 0; i < 8; ++i) {
-    std::string line;
-    for (const char one : kRandomLines.at(random() % kRandomLines.size())) {
-      if (one == '%' || one == '#') {
-        line += std::to_string(1 + random() % (one == '%' ? 3 : 12));
-      } else {
-        line += one == '@' ? login : std::string(1, one);
-      }
-    }
+    const std::string line = random_command(random, seed);
+    on.execute(line);
     // A request is cut short, because waiting for its timeout would take most of the test's time.
-    const bool is_request = line.find("/k") != std::string::npos || line.starts_with("lease") ||
-                            line.starts_with("compact");
-    on.execute(line + (is_request ? " &" : ""));
-    if (is_request) on.execute("run 20ms");
+    if (line.ends_with('&')) on.execute("run 20ms");
     look(headlines);
     const std::size_t end = on.position();
     on.jump(end - random() % 60);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <random>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,7 @@ struct SentenceTally {
   std::size_t names = 0;
   std::size_t names_gone = 0;  // of things that do not exist at the cursor, such as a lost entry
   std::size_t names_shown = 0;
+  std::size_t names_offered = 0;  // on another member, to which a view offers to switch
   std::vector<std::string> missing = {};
   std::vector<std::string> stray_marks = {};  // on items that the sentence does not name
 
@@ -36,7 +38,14 @@ struct SentenceCheck {
 
   // Plays a run with requests and faults. Checks headlines on the way, and then the links of a Why?.
   void check_run(std::uint32_t seed);
+  // Checks the headline at the cursor, at 1366x768.
+  void check_headline(HeadlessController& on);
 };
+
+// Starts a cluster with keys. Depending on the seed it has watchers, users or five members.
+void start_random_run(HeadlessController& on, std::uint32_t seed);
+// A request, which is only sent, or a fault, for the run with this seed. It may be refused.
+std::string random_command(std::mt19937& random, std::uint32_t seed);
 
 // The room between the headline and the timeline.
 scene::Size dock_size(scene::Size window, bool has_why);

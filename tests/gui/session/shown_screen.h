@@ -24,6 +24,7 @@ inline scene::Scene panel_scene(HeadlessController& on, const std::string& name,
                      .steps = &on.steps(),
                      .is_at_rest = true};
   on.explainer().complete(scene, name);
+  on.offer_member(scene, name);
   return scene;
 }
 

@@ -105,7 +105,7 @@ TEST_F(PlannedSteps, ACrashUndoesABatchOnlyUntilItIsCommitted) {
   EXPECT_THAT(committed, Not(HasSubstr("a at revision 2, put 1")));
   EXPECT_THAT(committed, HasSubstr("a at revision 6, put 5"));
   EXPECT_THAT(committed, HasSubstr("the compaction at 10 is scheduled on disk, not finished"));
-  EXPECT_THAT(committed, ::testing::ContainsRegex("not finished; [1-9] old records? left"));
+  EXPECT_THAT(committed, ::testing::ContainsRegex("not finished; 4 gone, [1-9] old records? left"));
 }
 
 TEST_F(PlannedSteps, OverlappingWatchesAreNamedWhenTheyDeliver) {

@@ -41,13 +41,8 @@ struct GranularityLabels {
 
 // From the coarsest to the finest.
 constexpr std::array kGranularities{
-    GranularityLabels{
-        StepGranularity::Notable, "notable",
-        "Notable event: an election, a commit, a watcher changing group, a snapshot or an error"},
-    GranularityLabels{StepGranularity::Student, "by event",
-                      "Event: a message, a commit, a reply or a fault"},
-    GranularityLabels{StepGranularity::Change, "by change",
-                      "Change: also a read, a failed compare or a change of the interval tree"},
+    GranularityLabels{StepGranularity::Change, "by event",
+                      "Event: a message, a commit, a read, a reply or a fault"},
     GranularityLabels{StepGranularity::Storage, "by write",
                       "Disk write: every event, WAL write, fsync and backend commit"},
     GranularityLabels{StepGranularity::Engineer, "by phase",

@@ -37,9 +37,12 @@ void MainWindow::remember_settings() {
   const bool dark = settings.value(u"dark"_s, theme_.mode() == Theme::Mode::Dark).toBool();
   set_theme(Theme(dark ? Theme::Mode::Dark : Theme::Mode::Light,
                   settings.value(u"scale"_s, text_percent_).toInt()));
-  const int newest = static_cast<int>(StepGranularity::Change);  // and the default
-  granularities_[WindowView::Debugger] = static_cast<StepGranularity>(
-      std::clamp(settings.value(u"detail"_s, newest).toInt(), 0, newest));
+  // Earlier releases offered two more sizes, which are nearest to the default.
+  const int saved = settings.value(u"detail"_s, -1).toInt();
+  granularities_[WindowView::Debugger] = StepGranularity::Change;
+  for (const StepGranularity size : {StepGranularity::Storage, StepGranularity::Engineer}) {
+    if (saved == static_cast<int>(size)) granularities_[WindowView::Debugger] = size;
+  }
   restoreGeometry(settings.value(u"window"_s).toByteArray());
   // Earlier releases saved only the Debugger's layout.
   const QVariantMap old_layouts{{u"debugger"_s, settings.value(u"panels"_s)}};

@@ -27,7 +27,7 @@ add_library(orrery_gui STATIC
   qt/pages/form_dialog.cc qt/pages/program_prompt.cc qt/pages/result_text.cc
   qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/result_page.cc
   qt/shell/headline.cc qt/shell/search_box.cc qt/shell/shell.cc qt/shell/shell_layouts.cc qt/shell/shell_panels.cc
-  qt/shell/timeline_bar.cc qt/shell/tool_bar.cc qt/shell/armed_crash_bar.cc qt/shell/focus_frame.cc
+  qt/shell/timeline_bar.cc qt/shell/tool_bar.cc qt/shell/armed_crash_bar.cc qt/shell/focus_frame.cc qt/shell/shell_previews.cc
   qt/dock/dock_area.cc qt/dock/dock_layout.cc
   qt/dock/dock_geometry.cc qt/dock/dock_layout_json.cc qt/dock/panel_stack.cc
   qt/book_links.cc qt/command_line.cc qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc

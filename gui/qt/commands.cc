@@ -186,6 +186,16 @@ void MainWindow::add_layout_commands() {
       show_view(leaves ? before_lecture_ : view_of(layout));
     });
   }
+  view.add_choice(
+      "One large view in Debugger", {},
+      [this] { return shell_ != nullptr && shell_->has_one_large_view(); },
+      [this] {
+        show_view(WindowView::Debugger);
+        shell().set_one_large_view(!shell().has_one_large_view());
+      });
+  commands_.back().is_offered = [this] {
+    return !session_->lab().has_guide() && session_->world().config().program.empty();
+  };
   view.add("Reset this layout", {u"Ctrl+0"_s}, [this] {
     show_shell();
     shell().reset_layout();

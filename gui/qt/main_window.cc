@@ -231,10 +231,16 @@ StoryPage& MainWindow::story() {
   return *story_;
 }
 
+void MainWindow::suit_screen(int height) {
+  starts_with_large_view_ = height < kHeightForFourViews;
+  if (shell_ != nullptr) shell_->set_one_large_view(starts_with_large_view_);
+}
+
 WindowShell& MainWindow::shell() {
   if (shell_ != nullptr) return *shell_;
   shell_ = new WindowShell(session_, &theme_, views_);
   views_->addWidget(shell_);
+  shell_->set_one_large_view(starts_with_large_view_);
   shell_->restore_layouts(saved_layouts_);
   shell_->set_motion(motion_);
   connect(shell_, &WindowShell::source_requested, this, [this] { show_view(WindowView::Source); });

@@ -72,6 +72,8 @@ class MainWindow : public QMainWindow {
   void set_theme(const Theme& theme);
   const Theme& theme() const { return theme_; }
   void set_motion(Motion motion);
+  // On a screen of this height, the Debugger has one large view or all four, unless the user has chosen.
+  void suit_screen(int height);
 
   // Opens any supported file or folder. Errors appear in the notice bar.
   bool open(const QString& path);
@@ -284,6 +286,7 @@ class MainWindow : public QMainWindow {
   ReportPage* report_ = nullptr;
   QElapsedTimer busy_since_;
   QVariantMap saved_layouts_;
+  bool starts_with_large_view_ = false;
   RunId shown_run_ = 0;
   std::size_t run_count_ = 1;
   QStringList recent_;

@@ -47,7 +47,11 @@ void MainWindow::remember_settings() {
   // Earlier releases saved only the Debugger's layout.
   const QVariantMap old_layouts{{u"debugger"_s, settings.value(u"panels"_s)}};
   saved_layouts_ = settings.value(u"layouts"_s, old_layouts).toMap();
-  if (shell_ != nullptr) shell_->restore_layouts(saved_layouts_);
+  starts_with_large_view_ = settings.value(u"large_view"_s, starts_with_large_view_).toBool();
+  if (shell_ != nullptr) {
+    shell_->set_one_large_view(starts_with_large_view_);
+    shell_->restore_layouts(saved_layouts_);
+  }
   recent_ = settings.value(u"recent"_s).toStringList();
   played_ = parts_done_by_lab();
   last_lab_ = settings.value(u"lab"_s).toString();
@@ -71,6 +75,9 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     QSettings settings(u"orrery"_s, u"orrery-gui"_s);
     settings.setValue(u"window"_s, saveGeometry());
     if (shell_ != nullptr) settings.setValue(u"layouts"_s, shell_->saved_layouts());
+    // Until the user chooses, each screen gets what suits it.
+    if (shell_ != nullptr && shell_->has_one_large_view() != starts_with_large_view_)
+      settings.setValue(u"large_view"_s, shell_->has_one_large_view());
     settings.setValue(u"dark"_s, theme_.mode() == Theme::Mode::Dark);
     settings.setValue(u"scale"_s, text_percent_);
     settings.setValue(u"detail"_s, static_cast<int>(granularities_.at(WindowView::Debugger)));

@@ -45,6 +45,6 @@ orrery_library(scene SOURCES
   requests/request_facts.cc requests/request_rows.cc requests/request_trace_view.cc requests/transaction_view.cc
   diagram/band_places.cc
   source/last_student_call.cc
-  debugger/compaction_bar.cc debugger/compaction_progress.cc
+  debugger/compaction_bar.cc debugger/compaction_progress.cc views/previews.cc
   USES sim invariants narration explain diagnose robustness console outcomes)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})

@@ -33,6 +33,14 @@ LayoutNode debugger_tree() {
                              across(1, {tabs(1, {"watchers"}), tabs(1, {"interval-tree"})})})});
 }
 
+LayoutNode large_view_tree() {
+  const LayoutNode lists =
+      across(110, {tabs(1, {"breakpoints"}), tabs(1, {"pinned"}), tabs(2, {"next-steps"})});
+  return across(kLayoutWidth,
+                {down(1166, {tabs(400, {kPreviewedViews.begin(), kPreviewedViews.end()}), lists}),
+                 tabs(260, {std::string(kPreviewsPanel)})});
+}
+
 LayoutNode requests_tree() {
   return across(
       kLayoutWidth,
@@ -171,6 +179,9 @@ std::string_view host_of(const LayoutSpec& layout, bool has_program) {
 
 LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const LayoutNeeds& needs) {
   LayoutNode root = needs.has_program ? program_tree(layout, needs.has_goroutines) : layout.root;
+  if (layout.name == "debugger" && needs.has_one_large_view && !needs.has_program &&
+      !needs.has_guide)
+    root = large_view_tree();
   if (!needs.focus.empty() && has_panel(needs.focus)) {
     // A lecture has only the cluster, which the audience must not lose.
     if (layout.name == "lecture" && needs.focus != "cluster")

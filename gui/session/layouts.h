@@ -4,6 +4,7 @@
 // them, as a tree of rows, columns and stacks of tabs.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -18,6 +19,13 @@ namespace orrery::gui {
 
 // The lab guide. It has a column of its own at the right of every layout while a lab is open.
 inline constexpr std::string_view kGuidePanel = "lab";
+
+// On a small screen the Debugger shows one of these views large, and a panel with previews of them all.
+inline constexpr auto kPreviewedViews = std::to_array<std::string_view>(
+    {"cluster", "raft-logs", "revisions", "watchers", "interval-tree"});
+inline constexpr std::string_view kPreviewsPanel = "previews";
+// The least height of a screen on which all four views have room. units: pixels
+inline constexpr int kHeightForFourViews = 780;
 
 struct LayoutNode {
   enum class Kind : std::uint8_t { Stack, Row, Column };
@@ -51,6 +59,8 @@ struct LayoutNeeds {
   std::string focus = {};    // a panel that must be in front, such as the one a lab part is about
   bool has_program = false;  // the members are an external program
   bool has_goroutines = false;  // that program is a Go Raft
+  // The Debugger has one large view. A lab's text and a program's panels need the grid, and keep it.
+  bool has_one_large_view = false;
 };
 
 // The panel beside which a panel without a place opens.

@@ -8,7 +8,9 @@
 #include <ranges>
 
 #include "base/text.h"
+#include "gui/scene/debugger/compaction_progress.h"
 #include "gui/session/controller.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::gui {
 namespace {
@@ -88,6 +90,16 @@ std::string framed_panel(const Controller& controller, const ShownPanels& shown,
   return std::string(scene::subject_view(headline.evidence, visible));
 }
 
+// The sentences about a compaction's request, batches and crash name no key and no revision.
+bool is_about_compaction(const Controller& controller) {
+  const CursorNarration& headline = controller.cursor_narration();
+  if (headline.position == 0) return false;
+  const sim::Action action = controller.timeline().action_before(headline.position);
+  if (const auto* call = sim::submitted<client::BeginCall>(action))
+    return holds_alternative<rpc::CompactionRequest>(call->request);
+  return scene::has_unfinished_compaction(controller.world(), headline.evidence.subject);
+}
+
 }  // namespace
 
 PanelPlacement place_panels(const Controller& controller, const ShownPanels& shown) {
@@ -118,6 +130,14 @@ PanelPlacement place_panels(const Controller& controller, const ShownPanels& sho
   }
   out.framed = framed_panel(controller, shown, visible);
   return out;
+}
+
+std::string view_to_enlarge(const Controller& controller) {
+  const CursorNarration& headline = controller.cursor_narration();
+  if (headline.telling.sentence.rank == narration::Rank::Quiet) return {};
+  const std::vector<std::string> views(kPreviewedViews.begin(), kPreviewedViews.end());
+  const std::string_view view = scene::subject_view(headline.evidence, views);
+  return std::string(view == "cluster" && is_about_compaction(controller) ? "revisions" : view);
 }
 
 LayoutNode arrange_featured(const std::vector<std::string>& panels) {

@@ -38,6 +38,9 @@ struct PanelPlacement {
 
 PanelPlacement place_panels(const Controller& controller, const ShownPanels& shown);
 
+// The one of kPreviewedViews that the headline is about; empty if there is none.
+std::string view_to_enlarge(const Controller& controller);
+
 // Arranges Explainer::featured_panels() in one or two rows, or beside Source.
 LayoutNode arrange_featured(const std::vector<std::string>& panels);
 

@@ -117,6 +117,7 @@ struct Scene {
   const char* name;
   WindowView view;
   const char* lines;
+  bool has_previews = false;
 };
 
 constexpr const char* kClass =
@@ -148,6 +149,7 @@ constexpr std::array kScenes{
 void click_to_paint(benchmark::State& state, const Scene& scene) {
   Person person(scene.view);
   person.window().resize(1440, 900);
+  person.window().shell().set_one_large_view(scene.has_previews);
   if (!person.prepare(scene.lines)) return state.SkipWithError("a command of the scene failed");
   std::vector<double> times;
   Painted painted(person.window());
@@ -557,6 +559,12 @@ const bool kAllAreKnown = [] {
           ->Iterations(200)
           ->Unit(benchmark::kMillisecond);
     }
+  }
+  for (const auto& [name, lines] : kLayoutScenes) {
+    benchmark::RegisterBenchmark(text("StepInLayout/previews/{}", name).c_str(), click_to_paint,
+                                 Scene{name, WindowView::Debugger, lines, true})
+        ->Iterations(200)
+        ->Unit(benchmark::kMillisecond);
   }
   for (const Scene& scene : kScenes) {
     benchmark::RegisterBenchmark((std::string("ClickToPaint/") + scene.name).c_str(),

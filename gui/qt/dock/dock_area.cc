@@ -263,11 +263,14 @@ void DockArea::show_cards() {
   seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Splitter>();
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
+  QStringList previewed;
+  for (std::size_t i = 0; i < used_; ++i)
+    previewed << faces_.at(geometry.stacks[i].stack->front).previewed;
   for (std::size_t i = 0; i < cards_.size(); ++i) {
     if (i < used_) {
       cards_[i]->setGeometry(geometry.stacks[i].at);
       cards_[i]->show_stack(*geometry.stacks[i].stack, faces_,
-                            geometry.stacks[i].stack->front == maximized_);
+                            geometry.stacks[i].stack->front == maximized_, previewed);
     }
     cards_[i]->setVisible(i < used_);
   }

@@ -196,9 +196,10 @@ CardSign* PanelStack::make_tab() {
 }
 
 void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace>& panels,
-                            bool is_maximized) {
-  names_ = stack.panels;
+                            bool is_maximized, const QStringList& previewed) {
+  names_ = panels_ = stack.panels;
   front_ = stack.front;
+  names_.removeIf([&](const QString& name) { return name != front_ && previewed.contains(name); });
   while (tabs_.size() < static_cast<std::size_t>(names_.size())) tabs_.push_back(make_tab());
   const bool is_alone = names_.size() == 1;
   for (std::size_t i = 0; i < tabs_.size(); ++i) {
@@ -209,9 +210,12 @@ void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace
     tabs_[i]->setAccessibleName(face.title);
     tabs_[i]->set_alone(is_alone);
     tabs_[i]->setChecked(name == front_);
-    if (face.widget == nullptr) continue;
-    if (face.widget->parentWidget() != this) face.widget->setParent(this);
-    if (name != front_) face.widget->hide();
+  }
+  for (const QString& name : stack.panels) {
+    QWidget* widget = panels.at(name).widget;
+    if (widget == nullptr) continue;
+    if (widget->parentWidget() != this) widget->setParent(this);
+    if (name != front_) widget->hide();
   }
   const PanelFace& front = panels.at(front_);
   content_ = front.widget;

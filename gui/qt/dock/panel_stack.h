@@ -35,6 +35,8 @@ struct PanelFace {
   bool is_pinned = false;
   // Without a place in the layout, the panel opens in a sidebar, so that it covers none of the views.
   bool is_sidebar = false;
+  // While this panel is shown, these need no tab, because it has a preview of each.
+  QStringList previewed = {};
 };
 
 // A tab or an icon button in a header. Tabs can be dragged.
@@ -74,7 +76,9 @@ class PanelStack : public QWidget {
  public:
   PanelStack(const Theme* theme, QWidget* parent);
 
-  void show_stack(const Area& stack, const std::map<QString, PanelFace>& panels, bool is_maximized);
+  // The `previewed` panels get no tab unless they are in front.
+  void show_stack(const Area& stack, const std::map<QString, PanelFace>& panels, bool is_maximized,
+                  const QStringList& previewed = {});
   // Updates the subtitle and the link of the front panel.
   void show_header(const PanelFace& front);
   // The panel that the headline is about has a dark frame.
@@ -82,7 +86,7 @@ class PanelStack : public QWidget {
   bool is_framed() const { return is_framed_; }
   // Whether the pointer or the keyboard is on the card, which then shows the buttons in its header.
   bool is_in_use() const;
-  const QStringList& panels() const { return names_; }
+  const QStringList& panels() const { return panels_; }
   const QString& front() const { return front_; }
   int head_height() const;
   // Returns the panel whose tab is at this point, or an empty string.
@@ -116,7 +120,8 @@ class PanelStack : public QWidget {
   void show_hidden_tabs();
 
   const Theme* theme_;
-  QStringList names_;
+  QStringList panels_;
+  QStringList names_;  // of those with a tab
   QString front_;
   QPointer<QWidget> content_;
   QString subtitle_;

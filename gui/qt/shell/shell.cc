@@ -40,6 +40,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   add_all(bars, {new ArmedCrashBar(session, theme, this), timeline_, console_});
   column->addLayout(bars);
   make_picture_panels();
+  make_previews_panel();
   make_why_panel();
   make_scenario_panels();
   make_other_panels();

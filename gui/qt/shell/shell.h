@@ -1,6 +1,7 @@
 // The WindowShell shows a run: the headline, the panels, the timeline and the console. Only the panels change with the
 // layout (gui/session/layouts.h). Panels do not know each other; this class creates them and gives them the session.
-//   in: shell.cc (the fixed parts and the focus), shell_layouts.cc (arranging panels), shell_panels.cc (creating them)
+//   in: shell.cc (the fixed parts and the focus), shell_layouts.cc (arranging panels), shell_panels.cc (creating them),
+//       shell_previews.cc (the Debugger's one large view)
 #pragma once
 
 #include <map>
@@ -36,6 +37,9 @@ class WindowShell : public QWidget {
   const LayoutSpec& current_layout() const { return *layout_; }
   // Undoes the user's changes to the current layout.
   void reset_layout();
+  // Whether the Debugger shows one large view with previews, or all four. A change resets that layout.
+  void set_one_large_view(bool is_one);
+  bool has_one_large_view() const { return has_one_large_view_; }
   // Whether F10 and F11 move through lines, and not through steps.
   bool steps_by_line() const { return layout_->name == "source" && !has_program_; }
   // Gives "step" or "back" to a visible view that is playing the moves of a change. Returns false if none takes it.
@@ -136,6 +140,10 @@ class WindowShell : public QWidget {
   void follow_link(const QString& panel, QPoint place);
   void write_headers();
   void follow_program();
+  // -- shell_previews.cc
+  void make_previews_panel();
+  PicturePanel& previewed_panel(const QString& name);
+  void enlarge_subject();
 
   Session* session_;
   const Theme* theme_;
@@ -155,6 +163,10 @@ class WindowShell : public QWidget {
   std::map<const LayoutSpec*, DockLayout> plans_;  // of the layouts that are not shown
   std::set<const LayoutSpec*> rearranged_;         // by the user
   bool has_guide_ = false;
+  bool has_one_large_view_ = false;
+  QString chosen_view_;  // by a click on its preview; empty while commands choose
+  // The cursor and the headline's step for which a view was last enlarged.
+  std::pair<CursorPosition, std::size_t> enlarged_at_;
   // The views that have had something to show in this run. They stay, so that stepping back resizes nothing.
   std::set<QString> filled_;
   std::uint64_t filled_run_ = 0;

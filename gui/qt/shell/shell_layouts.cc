@@ -80,7 +80,8 @@ DockLayout WindowShell::default_plan(const QString& focus) const {
       .has_guide = has_guide_,
       .focus = focus.toStdString(),
       .has_program = has_program_,
-      .has_goroutines = external_node::is_go_raft(session_->world().config().program)};
+      .has_goroutines = external_node::is_go_raft(session_->world().config().program),
+      .has_one_large_view = has_one_large_view_};
   return {.root = area_of(arrange(*layout_, has_panel(), needs))};
 }
 
@@ -183,6 +184,7 @@ ShownPanels WindowShell::shown_panels() {
 
 void WindowShell::follow_evidence() {
   if (session_->is_busy()) return;
+  enlarge_subject();
   PanelPlacement placement = place_panels(*session_, shown_panels());
   // The explainer has chosen its panels for the same evidence.
   if (covered_plan_) placement = {};
@@ -221,6 +223,8 @@ void WindowShell::reset_layout() {
   session_->explainer().close();
   rearranged_.erase(layout_);
   dock_area_->forget_opened();
+  chosen_view_.clear();
+  enlarged_at_ = {};
   show_plan(default_plan({}));
 }
 

@@ -183,6 +183,10 @@ void WindowShell::fill_panel_menu(QMenu& menu,
 
 void WindowShell::follow_link(const QString& panel, QPoint place) {
   if (panel == u"next-steps"_s) return raise_panel(u"checks"_s);
+  if (panel == q(kPreviewsPanel)) {
+    has_one_large_view_ = false;
+    return reset_layout();
+  }
   auto* menu = new_popup(this);
   const std::uint32_t shown = session_->shown_member();
   if (shows_one_member(panel)) {

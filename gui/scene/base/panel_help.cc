@@ -44,6 +44,9 @@ constexpr std::array kParts{
     PartRow{"outcomes",
             "What a client gets if one fault strikes at each moment of a request. Click or drag in "
             "a row to try that fault."},
+    PartRow{"previews",
+            "The Debugger's views, scaled down. A command enlarges the one that it concerns. Click "
+            "one to keep it large."},
     PartRow{"landmarks",
             "The timeline: leaders, requests, faults, snapshots, marks and violations. Click one, "
             "or drag along the line."},

@@ -48,8 +48,9 @@ bool has_finished_on_disk(const backend::Backend& backend, std::int64_t revision
 // A member that is down has only its file.
 std::optional<backend::Backend> backend_in(const sim::World& world, std::uint32_t no) {
   if (const server::VolatileState* memory = sim::find_running(world, no)) return memory->backend;
-  const disk::File* file =
-      no > world.member_count() ? nullptr : world.member(no).disk().find_file(datadir::kDbPath);
+  const disk::File* file = no == 0 || no > world.member_count()
+                               ? nullptr
+                               : world.member(no).disk().find_file(datadir::kDbPath);
   if (file == nullptr) return std::nullopt;
   static Memo<std::optional<backend::Backend>, kMaxShownRestarts> memo;
   return *memo.get(file->digest(), [&]() -> std::optional<backend::Backend> {
@@ -214,6 +215,14 @@ std::optional<CompactionProgress> compaction_progress(const Scene& scene,
   if (scene.timeline != nullptr && begun->position > scene.hidden_faults.until)
     out.batches = list_batches(scene, *begun, out, backend);
   return out;
+}
+
+bool has_unfinished_compaction(const sim::World& world, std::uint32_t member) {
+  if (const server::VolatileState* memory = sim::find_running(world, member))
+    return !memory->compact.jobs.empty();
+  const std::optional<backend::Backend> on_disk = backend_in(world, member);
+  return on_disk &&
+         !has_finished_on_disk(*on_disk, meta_revision_of(*on_disk, mvcc::kScheduledCompactRev));
 }
 
 }  // namespace orrery::scene

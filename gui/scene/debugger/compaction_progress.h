@@ -45,4 +45,7 @@ std::optional<CompactionProgress> compaction_progress(const Scene& scene,
                                                       const backend::Backend& backend,
                                                       std::int64_t revision);
 
+// Whether the member is compacting, or is down and will go on with a compaction when it restarts.
+bool has_unfinished_compaction(const sim::World& world, std::uint32_t member);
+
 }  // namespace orrery::scene

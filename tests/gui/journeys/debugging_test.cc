@@ -90,6 +90,69 @@ TEST_F(FourViewsJourney, AVictimAPartitionACrashInACompactionAndBack) {
   expect_members_named();
 }
 
+class LargeViewJourney : public Journey {
+ protected:
+  void SetUp() override {
+    window().suit_screen(kLaptop.height());
+    Journey::SetUp();
+    press("Explore a cluster");
+  }
+
+  // Those that are in sight.
+  std::string views() {
+    QStringList out;
+    for (const std::string_view name : kPreviewedViews) {
+      if (testing::is_in_sight(*view(q(name)).viewport())) out << q(name);
+    }
+    return out.join(u' ').toStdString();
+  }
+};
+
+TEST_F(LargeViewJourney, ACommandBringsUpItsViewAndAStepDoesNot) {
+  type("stall w1");
+  EXPECT_EQ(views(), "watchers");
+  EXPECT_THAT(words("watchers"), HasSubstr("victims"));
+  type("compact 100 --batch-limit 30 --via n1 &");
+  EXPECT_EQ(views(), "revisions");
+  const QSize size = view(u"revisions"_s).size();
+  EXPECT_GT(size.width(), 800);
+  for (int i = 0; i < 40 && headline().find("n1 commits a batch") == std::string::npos; ++i) {
+    press("Step");
+    EXPECT_EQ(views(), "revisions") << headline();
+  }
+  EXPECT_THAT(words("revisions"), ContainsRegex("batch 1: .* deleted.* batch 2: next"));
+  type("crash n1");
+  EXPECT_THAT(words("revisions"), AllOf(HasSubstr("crash"), HasSubstr("n1 is down")));
+  EXPECT_EQ(view(u"revisions"_s).size(), size);
+  type("run 1s");
+  type("crash n2");
+  EXPECT_EQ(views(), "cluster");
+}
+
+TEST_F(LargeViewJourney, AChosenViewStaysUntilItIsClickedAgain) {
+  const Size size = view(u"interval-tree"_s).picture().size;
+  press_in("previews", "Interval tree");
+  EXPECT_EQ(view(u"interval-tree"_s).picture().size, size) << "the preview was the same picture";
+  type("put a 1");
+  EXPECT_EQ(views(), "interval-tree");
+  EXPECT_THAT(items("previews"), HasSubstr("Revisions, which has changed"));
+  press_in("previews", "Interval tree");
+  type("put a 2");
+  EXPECT_EQ(views(), "revisions");
+}
+
+TEST_F(LargeViewJourney, AllFourViewsAreOneClickAwayAndALabKeepsThem) {
+  press("Show all four");
+  EXPECT_EQ(views(), "cluster raft-logs revisions watchers interval-tree");
+  choose(u"View"_s, u"One large view"_s);
+  EXPECT_TRUE(testing::is_in_sight(*view(q(kPreviewsPanel)).viewport()));
+  ASSERT_TRUE(window().open(u"9"_s));
+  window().show_view(WindowView::Debugger);
+  wait();
+  EXPECT_FALSE(view(q(kPreviewsPanel)).isVisible());
+  EXPECT_TRUE(view(u"raft-logs"_s).isVisible() && view(u"revisions"_s).isVisible());
+}
+
 class BugJourney : public Journey {
  protected:
   void go_to_faulty_line(const char* title, const char* harm) {

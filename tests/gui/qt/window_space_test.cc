@@ -122,7 +122,7 @@ TEST_F(WindowSpace, ThePanelMenuGroupsEveryPanelThatAppliesToEtcd) {
     EXPECT_LE(group->actions().size(), 7);
     for (QAction* action : group->actions()) action->trigger();
   }
-  EXPECT_EQ(missing.join(u' ').toStdString(), "event lab outcomes programs why");
+  EXPECT_EQ(missing.join(u' ').toStdString(), "event lab outcomes previews programs why");
 }
 
 TEST_F(WindowSpace, TheTimelineShowsTheMarksAndViolationsOfItsBranch) {

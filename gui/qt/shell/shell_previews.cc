@@ -1,0 +1,85 @@
+// Shows one of the Debugger's views large, with previews of all of them beside it. The views are tabs of one stack, and
+// the previews take the place of their titles.
+#include <utility>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/shell/shell.h"
+#include "gui/scene/views/previews.h"
+
+namespace orrery::gui {
+
+void WindowShell::make_previews_panel() {
+  const auto draw = [this](const Session& /*shown*/, const Scene& scene) {
+    std::vector<scene::ViewPreview> previews;
+    previews.reserve(kPreviewedViews.size());
+    for (const std::string_view name : kPreviewedViews) {
+      PicturePanel& view = previewed_panel(q(name));
+      previews.push_back({.name = std::string(name),
+                          .title = title_of(q(name)).toStdString(),
+                          .picture = &view.picture(),
+                          .is_large = !view.isHidden(),
+                          .is_chosen = chosen_view_ == q(name)});
+    }
+    return scene::draw_previews(previews, scene);
+  };
+  auto* previews = new PicturePanel(session_, theme_, draw, this);
+  previews->set_fits();
+  PanelFace face{.widget = previews,
+                 .link = {.text = phrase("Show all four"),
+                          .short_text = phrase("All four"),
+                          .color = Color::Accent}};
+  for (const std::string_view name : kPreviewedViews) {
+    face.previewed << q(name);
+    auto* view = qobject_cast<PicturePanel*>(panel(q(name)));
+    connect(view, &PicturePanel::view_action_given, previews, &PicturePanel::stale);
+    on_events(view, {QEvent::Resize, QEvent::Show}, [previews] { previews->stale(); });
+  }
+  add_panel(q(kPreviewsPanel), "Views", face);
+  connect(previews, &PicturePanel::view_action_given, this,
+          [this, previews](const QString& action) {
+            if (!action.startsWith(q(scene::kEnlargeAction))) return;
+            const QString name = action.mid(q(scene::kEnlargeAction).size());
+            chosen_view_ = chosen_view_ == name ? QString() : name;
+            raise_panel(name);
+            previews->stale();
+          });
+}
+
+// Qt does not lay out a hidden tab, but its preview must be the picture that a click enlarges.
+PicturePanel& WindowShell::previewed_panel(const QString& name) {
+  auto& view = *qobject_cast<PicturePanel*>(panel(name));
+  const PanelStack* card = dock_area_->card_of(name);
+  if (card == nullptr || card->front() == name) return view;
+  const QSize size = panel(card->front())->size();
+  if (view.viewport()->size() != size) {
+    view.viewport()->resize(size);
+    view.stale();
+  }
+  return view;
+}
+
+void WindowShell::set_one_large_view(bool is_one) {
+  if (std::exchange(has_one_large_view_, is_one) == is_one) return;
+  const LayoutSpec* debugger = find_layout("debugger")->layout;
+  if (layout_ == debugger) return reset_layout();
+  if (!rearranged_.contains(debugger)) plans_.erase(debugger);
+}
+
+// Each command has one say, so that a view that the user opens afterwards stays in front.
+void WindowShell::enlarge_subject() {
+  if (!has_place_for(q(kPreviewsPanel))) return;
+  const auto moment = std::pair(session_->stand(), session_->cursor_narration().position);
+  const auto last = std::exchange(enlarged_at_, moment);
+  // A breakpoint ends Play, and the user has asked to see it.
+  const bool is_step = session_->is_stepping() && !session_->interpreter().break_met();
+  const bool is_new_layout = last.first.branch.empty();
+  if (last == moment || (is_step && !is_new_layout)) return;
+  if (!chosen_view_.isEmpty() || has_guide_ || !dock_area_->maximized().isEmpty()) return;
+  const QString name = q(view_to_enlarge(*session_));
+  if (name.isEmpty() || !has_place_for(name) || !panel(name)->isHidden()) return;
+  const bool had_focus = dock_area_->card_of(name)->isAncestorOf(window()->focusWidget());
+  dock_area_->raise_panel(name);
+  if (had_focus) panel(name)->setFocus(Qt::OtherFocusReason);
+}
+
+}  // namespace orrery::gui

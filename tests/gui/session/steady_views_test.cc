@@ -1,6 +1,6 @@
-// Tests that Step and Back change neither the panels nor a view's zoom, member or columns at 1366x768, unless the subject
-// is out of sight, and that the views show what the headline names or offer its member. It measures the drawn shapes,
-// and knows nothing of how a view remembers its framing.
+// Tests that Step and Back change neither the panels nor a view's zoom, member or columns at 1366x768, unless the
+// subject is out of sight, and that the views show what the headline names or offer its member. It measures the drawn
+// shapes, and knows nothing of how a view remembers its framing.
 #include <iostream>
 #include <map>
 #include <random>

@@ -100,10 +100,11 @@ TEST_F(PlannedSteps, ACrashUndoesABatchOnlyUntilItIsCommitted) {
     on_.type("branch");
     return out;
   };
-  EXPECT_THAT(disk_after_crash("n3 deletes 4 records"), HasSubstr("a at revision 2, put 1"));
+  EXPECT_THAT(disk_after_crash("n3 deletes 4 records"),
+              HasSubstr("a at revision 2, put 1; version"));
   const std::string committed = disk_after_crash("n3 commits a batch");
-  EXPECT_THAT(committed, Not(HasSubstr("a at revision 2, put 1")));
-  EXPECT_THAT(committed, HasSubstr("a at revision 6, put 5"));
+  EXPECT_THAT(committed, HasSubstr("a at revision 2, put 1; gone"));
+  EXPECT_THAT(committed, HasSubstr("a at revision 6, put 5; version"));
   EXPECT_THAT(committed, HasSubstr("the compaction at 10 is scheduled on disk, not finished"));
   EXPECT_THAT(committed, ::testing::ContainsRegex("not finished; 4 gone, [1-9] old records? left"));
 }

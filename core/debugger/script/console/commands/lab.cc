@@ -383,7 +383,7 @@ constexpr std::array kLabCommands{
     CommandRow{.name = "limit",
                .usage = "NAME COUNT",
                .help = "limits how often the student may use a command in a lab task. `limit "
-                       "operations 5` allows five operations (client requests or faults)",
+                       "operations 5` allows five writes or faults. Reads and watches are free",
                .example = "limit crash 1",
                .act = state,
                .check = is_limit},

@@ -372,7 +372,8 @@ std::size_t parameter_count(const TermRow& row) {
 std::string to_text(const Type& type) {
   if (type.kind == Kind::None) return "anything";
   if (type.kind == Kind::List && type.element != Kind::None) {
-    return "a list of " + std::string(name_of(type.element)) + "s";
+    const std::string element(name_of(type.element));
+    return "a list of " + element + (element.ends_with("ch") ? "es" : "s");
   }
   return "a " + std::string(name_of(type.kind));
 }

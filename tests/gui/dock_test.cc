@@ -273,6 +273,7 @@ TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
                              QRectF(QPointF(), viewport_size));
       scene.member = no;
       scene.is_at_rest = panel->is_at_rest();
+      driver.session().offer_member(scene, row.name);
       labels[name].insert(q(panel->picture().text_twin()));
       EXPECT_EQ(panel->picture().text_twin(), row.draw(driver.session(), scene).text_twin())
           << row.name << " of n" << no;

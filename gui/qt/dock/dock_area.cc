@@ -269,8 +269,11 @@ void DockArea::show_cards() {
   for (std::size_t i = 0; i < cards_.size(); ++i) {
     if (i < used_) {
       cards_[i]->setGeometry(geometry.stacks[i].at);
-      cards_[i]->show_stack(*geometry.stacks[i].stack, faces_,
-                            geometry.stacks[i].stack->front == maximized_, previewed);
+      const Area& stack = *geometry.stacks[i].stack;
+      // Previews cannot stand in for the tabs of their own stack, which would cover them.
+      const bool is_previews = !faces_.at(stack.front).previewed.isEmpty();
+      cards_[i]->show_stack(stack, faces_, stack.front == maximized_,
+                            is_previews ? QStringList() : previewed);
     }
     cards_[i]->setVisible(i < used_);
   }

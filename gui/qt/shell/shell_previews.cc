@@ -76,8 +76,10 @@ void WindowShell::enlarge_subject() {
   if (last == moment || (is_step && !is_new_layout)) return;
   if (!chosen_view_.isEmpty() || has_guide_ || !dock_area_->maximized().isEmpty()) return;
   const QString name = q(view_to_enlarge(*session_));
-  if (name.isEmpty() || !has_place_for(name) || !panel(name)->isHidden()) return;
-  const bool had_focus = dock_area_->card_of(name)->isAncestorOf(window()->focusWidget());
+  const PanelStack* card = dock_area_->card_of(name);
+  if (card == nullptr || card->front() == name || card == dock_area_->card_of(q(kPreviewsPanel)))
+    return;
+  const bool had_focus = card->isAncestorOf(window()->focusWidget());
   dock_area_->raise_panel(name);
   if (had_focus) panel(name)->setFocus(Qt::OtherFocusReason);
 }

@@ -129,6 +129,30 @@ TEST_F(LargeViewJourney, ACommandBringsUpItsViewAndAStepDoesNot) {
   EXPECT_EQ(views(), "cluster");
 }
 
+TEST_F(LargeViewJourney, AViewOffersTheMemberOnWhichAStepHappens) {
+  type("compact 5 --via n1 &");
+  for (int i = 0; i < 9 && headline().find("n3 compacts") == std::string::npos; ++i) press("Step");
+  EXPECT_EQ(view(u"revisions"_s).member(), 1U);
+  press_in("revisions", "Show n3");
+  EXPECT_EQ(card(u"revisions"_s).link()->text(), u"n3"_s);
+  EXPECT_THAT(words("revisions"), HasSubstr("Compact at 5"));
+}
+
+TEST_F(LargeViewJourney, StepGoesThroughATreesMovesInBothLayouts) {
+  type("watch /registry/pods/a /registry/pods/c --via n1");
+  type("watch /registry/pods/d /registry/pods/f --via n1");
+  const std::size_t position = session().position();
+  press_in("previews", "Interval tree");
+  press_in("interval-tree", "Step through");
+  for (int i = 0; i < 3; ++i) press("Step");
+  EXPECT_THAT(view(u"interval-tree"_s).picture().subtitle, HasSubstr("move 3 of"));
+  press("Show all four");
+  press("Step");
+  press("Back");
+  EXPECT_THAT(view(u"interval-tree"_s).picture().subtitle, HasSubstr("move 3 of"));
+  EXPECT_EQ(session().position(), position);
+}
+
 TEST_F(LargeViewJourney, AChosenViewStaysUntilItIsClickedAgain) {
   const Size size = view(u"interval-tree"_s).picture().size;
   press_in("previews", "Interval tree");

@@ -43,14 +43,14 @@ void draw_scaled(Picture& out, const Picture& picture, const Rect& area,
   }
 }
 
-bool has_changed(const Picture& picture) {
+bool has_touched_item(const Picture& picture) {
   return std::ranges::any_of(picture.items, [](const Item& one) {
     return one.name.find(kTouchedSuffix) != std::string::npos;
   });
 }
 
 std::string preview_name(const ViewPreview& preview) {
-  const char* const changed = has_changed(*preview.picture) ? ", which has changed" : "";
+  const char* const changed = has_touched_item(*preview.picture) ? ", which has changed" : "";
   return text("Preview of {}{}. {}", preview.title, changed,
               preview.is_chosen ? "Click to let your commands choose the large view again."
                                 : "Click to keep it large.");
@@ -66,7 +66,7 @@ void draw_preview(Canvas& canvas, const ViewPreview& preview, const Rect& at,
       canvas.write(title, canvas.fitting({preview.title, ""}, title.width(), Face::SmallStrong),
                    Color::Text, Face::SmallStrong);
   title = from_x(title, end + canvas.px(4));
-  const char* note = has_changed(*preview.picture) ? "changed" : "";
+  const char* note = has_touched_item(*preview.picture) ? "changed" : "";
   if (preview.is_chosen) note = "pinned";
   canvas.write(title, canvas.fitting({note, ""}, title.width(), Face::Small), Color::Accent,
                Face::Small, Align::Right);

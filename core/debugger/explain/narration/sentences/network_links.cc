@@ -83,22 +83,9 @@ bool cut_both_ways(const StepScene& s, SentenceValues& v) {
   return names_ends(link, v) && s.after.network().is_cut(link->to, link->from);
 }
 
-template <bool (*kMatches)(const StepScene&, SentenceValues&)>
-bool silently(const StepScene& s, SentenceValues& v) {
-  const auto* link = s.act<sim::Cut>();
-  return link != nullptr && link->is_silent && kMatches(s, v);
-}
-
 bool healed(const StepScene& s, SentenceValues& v) {
   const auto* link = s.act<sim::HealLink>();
   return names_ends(link, v) && !s.after.network().is_cut(link->to, link->from);
-}
-
-bool heals_silence(const StepScene& s, SentenceValues& v) {
-  const auto* link = s.act<sim::HealLink>();
-  if (!healed(s, v) || !s.before.network().is_silent(link->from, link->to)) return false;
-  v.set("rest", s.after.network().cuts().empty() ? ": no partition remains" : "");
-  return true;
 }
 
 bool heals_last(const StepScene& s, SentenceValues& v) {
@@ -191,17 +178,6 @@ bool waits(const StepScene& s, SentenceValues& v) {
 }  // namespace
 
 constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
-    {"cut-off-silently", kMark, kLost, silently<parts_network>,
-     "{who} silently partitioned from the other members.",
-     "The network drops the packets between the two sides, but their connections stay open. The "
-     "messages wait, and no sender is told.",
-     "TCP retransmits a lost packet until it arrives or the connection times out.",
-     "partition {side}"},
-    {"cut-silently", kMark, kLost, silently<cut_both_ways>,
-     "The link between {a} and {b} is silently cut.",
-     "The network drops the packets in both directions, but the connections stay open. The "
-     "messages wait, and no sender is told.",
-     "", "{a} x {b}"},
     {"cut-off", kMark, kLost, parts_network, "{who} partitioned from the other members.",
      "The links between the two sides were cut. The cut stops no process, but no message passes "
      "between the sides.",
@@ -213,9 +189,6 @@ constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
     {"cut-one-way", kMark, kLost, on_link<sim::Cut>, "The link from {a} to {b} is cut.",
      "The link was cut in this direction only. Messages still pass the other way.", "",
      "{a} x {b}"},
-    {"healed-silence", kMark, kSafe, heals_silence, "The link between {a} and {b} is healed{rest}.",
-     "TCP now delivers the messages that waited, unless their connection has timed out.", "",
-     "{a} - {b}"},
     {"mended-all", kMark, kSafe, heals_last,
      "The link between {a} and {b} is healed: no partition remains.",
      "The last cut link was healed. Senders retry the messages that were lost.", "",

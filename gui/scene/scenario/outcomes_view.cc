@@ -249,9 +249,9 @@ void add_finds(TextFlow& flow, const OutcomesModel& model) {
   flow.button("Keep", "scenario keep", true);
   flow.button("Discard", "scenario discard", false);
   flow.say(with_quotes(find.changes), Color::Bad);
-  flow.say(find.window, Color::Text);
-  flow.new_line(2);
   flow.say(find.sign, Color::Text);
+  flow.new_line(2);
+  flow.say(find.window, Color::Text);
 }
 
 void add_map_menu(TextFlow& flow, const OutcomesModel& model) {

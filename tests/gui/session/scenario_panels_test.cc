@@ -53,7 +53,7 @@ TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth)
   apply("outcomes open");
   apply("outcomes find two-holders");
   ASSERT_THAT(rows()[1].result, HasSubstr("at the same time"));
-  EXPECT_THAT(rows()[*panels().lines_model().tried].result, HasSubstr("the end of the scenario"));
+  EXPECT_THAT(rows()[*panels().lines_model().tried].result, HasSubstr("It works from"));
   apply("scenario why 2");
   EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("both believe"));
 }

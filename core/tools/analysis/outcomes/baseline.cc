@@ -81,6 +81,11 @@ Result<Baseline> Baseline::play(const sim::WorldConfig& config, scenario::UserLi
   return out;
 }
 
+std::size_t Baseline::first_request() const {
+  const auto found = std::ranges::find(lines_, UserLine::Kind::Request, &UserLine::kind);
+  return static_cast<std::size_t>(found - lines_.begin());
+}
+
 const std::vector<FaultMoment>& Baseline::moments(std::size_t line,
                                                   const ProgressCallback& progress) const {
   static const std::vector<FaultMoment> unknown;

@@ -68,6 +68,8 @@ class Baseline {
   // At the end of the last line.
   const scenario::LinePlayer& player() const { return checkpoints_.back(); }
   const sim::World& world_before(std::size_t line) const { return checkpoints_[line - 1].world(); }
+  // The index of that line. Before it, a fault only delays the cluster's start.
+  std::size_t first_request() const;
   // The run itself, in which `broken` has everything that it violates.
   const FaultTrial& unchanged() const { return unchanged_; }
   // Whether it ends with all members up and idle, so that the guarantees about a whole run can be checked.

@@ -13,8 +13,10 @@ namespace {
 
 // How many failpoints near a find are tried in its place.
 constexpr std::size_t kNearFailpoints = 24;
-// How many moments on each side of a find are tried for the edges of its window.
-constexpr std::size_t kWindowReach = 80;
+// How many moments on each side of a find are tried for the edges of its window. Long trials get fewer.
+constexpr std::size_t kLongestReach = 80;
+constexpr std::size_t kShortestReach = 2;
+constexpr std::size_t kStepsPerSide = 120'000;
 // If two moments are further apart, a window's edge may lie anywhere among the heartbeats between them.
 constexpr Nanos kSharpEdge = millis(100);
 
@@ -64,7 +66,10 @@ FaultWindow window_between(const Baseline& on, const std::vector<const FaultMome
   const bool closes = edges.knows_end && edges.last + 1 < all.size();
   const FaultMoment& end = *all[closes ? edges.last + 1 : edges.last];
   const Nanos width = end.time - all[edges.first]->time.value();
-  std::string sentence = text("It works from {}{}", moment_text(on, *all[edges.first]),
+  const FaultMoment& start = *all[edges.first];
+  const bool is_in_one_line = closes && start.event && start.line == end.line;
+  std::string sentence = text("It works from {}{}",
+                              is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start),
                               edges.knows_start ? "" : " or earlier");
   if (closes) {
     sentence += " until just before " + moment_text(on, end);
@@ -89,7 +94,8 @@ void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
   const Baseline& on = *stage.baseline;
   PlacedFault& found = find.faults.back();
   std::vector<const FaultMoment*> all;
-  for (std::size_t line = 1; line <= on.lines().size() && progress.lasts(0, 0); ++line) {
+  for (std::size_t line = on.first_request(); line <= on.lines().size() && progress.lasts(0, 0);
+       ++line) {
     for (const FaultMoment& moment : on.moments(line, progress)) {
       if (!stage.first || moment.position > stage.first->moment.position) all.push_back(&moment);
     }
@@ -105,13 +111,14 @@ void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
         find);
   };
   const auto own = static_cast<std::size_t>(at - all.begin());
+  const std::size_t reach =
+      std::clamp(kStepsPerSide / (find.trial.steps + 1), kShortestReach, kLongestReach);
   WindowEdges edges{own, own};
-  while (edges.first > 0 && own - edges.first < kWindowReach && works(edges.first - 1))
-    --edges.first;
-  while (edges.last + 1 < all.size() && edges.last - own < kWindowReach && works(edges.last + 1))
+  while (edges.first > 0 && own - edges.first < reach && works(edges.first - 1)) --edges.first;
+  while (edges.last + 1 < all.size() && edges.last - own < reach && works(edges.last + 1))
     ++edges.last;
-  edges.knows_start = edges.first == 0 || own - edges.first < kWindowReach;
-  edges.knows_end = edges.last + 1 == all.size() || edges.last - own < kWindowReach;
+  edges.knows_start = edges.first == 0 || own - edges.first < reach;
+  edges.knows_end = edges.last + 1 == all.size() || edges.last - own < reach;
   if (!progress.lasts(0, 0)) return;
   find.window = window_between(on, all, edges);
   // The step that opens the window is the one that matters, and not the last one before the fault.

@@ -74,6 +74,17 @@ std::string finds_json(const FoundOutcome& found, std::size_t pick) {
               pick, joined(finds, ","));
 }
 
+Result<void> add_find(scenario::EditableScenario& scenario, script::Interpreter& run,
+                      const FoundOutcome& found, std::size_t pick) {
+  if (pick > found.choices.size()) {
+    return fail(Errc::OutOfRange, text("--pick {}: the search has only {}", pick,
+                                       count_text(found.choices.size(), "find")));
+  }
+  const auto edited = scenario.edit(
+      run, with_asides(found.choices[pick - 1].lines, scenario.lines()), run.progress_callback());
+  return edited ? catch_up(scenario, run) : fail(edited.error());
+}
+
 Result<void> print_finds(scenario::EditableScenario& scenario, script::Interpreter& run,
                          const script::Arguments& arguments, script::Outcome& outcome) {
   if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
@@ -89,17 +100,15 @@ Result<void> print_finds(scenario::EditableScenario& scenario, script::Interpret
     if (!is_json) print_freely(outcome, summary_of(best) + "\n");
     return {};
   }
-  if (!is_json) print_freely(outcome, found->text);
-  if (pick > found->choices.size()) {
-    return fail(Errc::OutOfRange, text("--pick {}: the search has only {}", pick,
-                                       count_text(found->choices.size(), "find")));
+  const auto added = add_find(scenario, run, *found, pick);
+  if (is_json) return added;
+  if (added) {
+    print_freely(outcome, text("{}{}\n\n", listing(scenario, run),
+                               summary_of(found->choices[pick - 1].find)));
   }
-  const FoundOutcome::Choice& picked = found->choices[pick - 1];
-  const auto edited =
-      scenario.edit(run, with_asides(picked.lines, scenario.lines()), run.progress_callback());
-  if (!edited) return fail(edited.error());
-  if (auto done = catch_up(scenario, run); !done || is_json) return done;
-  print_freely(outcome, text("\n{}{}\n", listing(scenario, run), summary_of(picked.find)));
+  // Even after Ctrl-C, which also stops the edit.
+  print_freely(outcome, found->text);
+  if (!added) return added;
   if (found->choices.size() > 1) {
     outcome.add(script::Piece::Kind::Note,
                 text("the scenario now has find {}; to try another, type `scenario undo` and "

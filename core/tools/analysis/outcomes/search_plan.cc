@@ -22,9 +22,11 @@ constexpr Nanos kMiddleFault = seconds(2);
 // A fault must also outlast the election that may restart a lease's time.
 constexpr Nanos kBeyondTimeout = seconds(3);
 constexpr Nanos kUsualTimeout = seconds(5);
-// A longer fault takes many steps, so it is tried only between lines, and at members only after a few turns.
+// A longer fault takes many steps, so it is tried only between lines.
 constexpr Nanos kCostlyFault = seconds(33);
 constexpr std::size_t kTurnsBeforeCostly = 3;
+// Up to this many, each program is paused in the first turn.
+constexpr std::size_t kFewPrograms = 8;
 
 // "applied", "walBeforeSync", "MsgApp"
 std::string event_class(const FaultMoment& moment) {
@@ -76,20 +78,21 @@ class FaultLister {
     if (moment.revision > 1) add(FaultKind::Compact, {});
   }
 
-  // In each turn, the faults between two lines come first, and then the kinds in the order of their table. A rare
-  // event goes before a common one.
+  // In each turn, the faults between two lines come first. Then come the few pauses of programs, and the other kinds
+  // in the order of their table. A rare event goes before a common one.
   std::vector<FaultCandidate> in_turns(const ProgressCallback& progress) const {
     std::vector<Queue> queues;
     for (const auto& [key, group] : groups_)
-      queues.push_back({&key, &group, spreading_step(group.size())});
+      queues.push_back({&key, &group, spreading_step(group.size()), first_turn_of(key.choice)});
     std::ranges::stable_sort(queues, {}, [](const Queue& one) {
-      return std::tuple(one.key->is_within_line, one.key->choice.kind, one.group->size());
+      const FaultKind kind = one.key->choice.kind;
+      return std::tuple(one.key->is_within_line, kind != FaultKind::Pause, kind, one.group->size());
     });
     std::vector<FaultCandidate> out;
     out.reserve(count_);
     for (std::size_t turn = 0; !queues.empty() && progress.lasts(0, 0); ++turn) {
       for (Queue& one : queues) {
-        if (one.key->is_costly() && turn < kTurnsBeforeCostly) continue;
+        if (turn < one.first_turn) continue;
         const std::size_t size = one.group->size();
         const auto& [moment, fault] = (*one.group)[(size - 1 + one.taken++ * one.step) % size];
         out.push_back({moment, *fault});
@@ -106,10 +109,8 @@ class FaultLister {
     std::string place;  // the class of the event, or else the next line's command
     std::optional<server::LaneKind> lane;
     bool is_at_leader = false;
+    std::string program;
 
-    bool is_costly() const {
-      return choice.duration > kCostlyFault && row_of(choice.kind).aim != FaultAim::Program;
-    }
     friend auto operator<=>(const GroupKey&, const GroupKey&) = default;
   };
   using Group = std::vector<std::pair<const FaultMoment*, const AddedFault*>>;
@@ -117,8 +118,19 @@ class FaultLister {
     const GroupKey* key = nullptr;
     const Group* group = nullptr;
     std::size_t step = 1;
+    std::size_t first_turn = 0;
     std::size_t taken = 0;
   };
+
+  // Most symptoms of a slow disk or a silent link also follow from a pause or a partition, and the alternatives to a
+  // find try every kind anyway. So these kinds, and the long faults, must not delay the first find.
+  std::size_t first_turn_of(const FaultChoice& choice) const {
+    const script::FaultRow& row = row_of(choice.kind);
+    if (row.aim == FaultAim::Program || !limits_.empty()) return 0;
+    if (choice.duration > outlasting_.back()) return kTurnsBeforeCostly;
+    if (choice.kind == FaultKind::Silence || choice.kind == FaultKind::SilentCutOff) return 2;
+    return choice.kind == FaultKind::Disk || choice.kind == FaultKind::CutOff ? 1 : 0;
+  }
 
   void enter(const FaultMoment& moment) {
     const scenario::UserLines& lines = baseline_.lines();
@@ -182,9 +194,12 @@ class FaultLister {
       const AddedFault* fault = &*faults_.insert({{kind, duration}, target}).first;
       if (std::ranges::count(added_here_, fault) > 0) continue;
       added_here_.push_back(fault);
-      const GroupKey key{fault->choice, at_->event.has_value(), place_,
+      const GroupKey key{fault->choice,
+                         at_->event.has_value(),
+                         place_,
                          target.lane ? std::optional(target.lane->kind) : std::nullopt,
-                         target.member() != 0 && target.member() == at_->leader};
+                         target.member() != 0 && target.member() == at_->leader,
+                         !at_->event && programs_.size() <= kFewPrograms ? target.program : ""};
       groups_[key].emplace_back(at_, fault);
       ++count_;
     }
@@ -300,11 +315,7 @@ std::vector<Nanos> outlasting_durations(const Baseline& baseline) {
 std::vector<FaultCandidate> single_faults(const Baseline& baseline, const FaultLimits& limits,
                                           std::size_t last_line, const ProgressCallback& progress) {
   FaultLister lister(baseline, limits);
-  const scenario::UserLines& lines = baseline.lines();
-  // Before the first request, a fault only delays the cluster's start.
-  const auto first =
-      std::ranges::find(lines, scenario::UserLine::Kind::Request, &scenario::UserLine::kind);
-  for (auto line = static_cast<std::size_t>(first - lines.begin()); line <= last_line; ++line) {
+  for (std::size_t line = baseline.first_request(); line <= last_line; ++line) {
     for (const FaultMoment& moment : baseline.moments(line, progress)) {
       if (progress.lasts(0, 0)) lister.add_moment(moment);
     }

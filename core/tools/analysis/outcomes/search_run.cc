@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
+#include "base/text.h"
+
 namespace orrery::outcomes {
 namespace {
 
@@ -67,6 +70,12 @@ void SearchRun::finish() {
   for (const Find* one : list_.ranked()) {
     if (finds_.size() < limits_.finds) finds_.push_back(search_.completed(*one, progress_));
   }
+}
+
+std::string SearchRun::tried_text() const {
+  // After a find, the search leaves its plan.
+  return list_.empty() ? search_.tried_text(job_, tally_)
+                       : text("Tried {}.", count_text(tally_.runs, "run"));
 }
 
 ClosingVerdict SearchRun::verdict() const {

@@ -51,7 +51,7 @@ class SearchRun {
   std::size_t jobs_done() const { return jobs_done_; }
   const SearchTally& tally() const { return tally_; }
   ClosingVerdict verdict() const;
-  std::string tried_text() const { return search_.tried_text(job_, tally_); }
+  std::string tried_text() const;
 
  private:
   bool can_go_on() const;

@@ -44,6 +44,7 @@ struct Merge {
   // The invariants that no shard so far has evaluated; nothing until a shard has run a seed.
   std::optional<std::vector<UnevaluatedInvariant>> unevaluated;
   std::uint64_t unsummed_finds = 0;  // the violations read since the last summary line
+  bool has_run = false;  // a search in a script may have jobs, but no fault that strikes
 };
 
 // How many of the seeds "A..B" belong to the shard. Returns 0 if the range is not known.
@@ -124,6 +125,7 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   }
   if (done > 0) take_unevaluated(merge, line);
   merge.out.seeds += done;
+  merge.has_run = merge.has_run || line.value("runs", done) > 0;
   merge.out.steps += line.value("steps", std::uint64_t{0});
   merge.out.seconds += line.value("seconds", 0.0);
   return {};
@@ -202,8 +204,9 @@ Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& file
   for (auto& one : merge.unevaluated.value_or(std::vector<UnevaluatedInvariant>())) {
     merge.out.remarks.push_back(std::move(one.sentence));
   }
-  if (merge.out.seeds == 0 && merge.out.remarks.empty()) {
-    merge.out.remarks.emplace_back("nothing was checked: the reports have no seeds");
+  if (!merge.has_run && merge.violations.empty() && merge.out.remarks.empty()) {
+    merge.out.remarks.push_back(text("nothing was checked: the reports have no {}",
+                                     merge.out.seeds == 0 ? "seeds" : "runs"));
   }
   return std::move(merge.out);
 }

@@ -137,7 +137,7 @@ class Search(unittest.TestCase):
         row = next(row for row in map_of(LOST_DELETE, "7 --during 5")["rows"] if row["title"] == "n1 crashes")
         band = next(band for band in row["bands"] if band["verdict"] == "broken")
         self.assertNotEqual(band["begins"]["event"], band["ends"]["event"])
-        window = f'from "{band["begins"]["event"]}" in "compact 7" until just before "{band["ends"]["event"]}"'
+        window = f'from "{band["begins"]["event"]}" until just before "{band["ends"]["event"]}"'
         self.assertIn(window, fuzz(LOST_DELETE, "--goal", "missed-event", "--only", "crashes").stdout)
 
     def test_a_second_fault_finds_what_the_first_left_on_the_disk(self):

@@ -57,13 +57,6 @@ bool is_same_error(const std::string& pasted, const std::string& error) {
   return error.find(pasted) != std::string::npos || (at != std::string::npos && !goes_on);
 }
 
-// Scenario shows an error with its write's effect after a semicolon, and a user may ask for both.
-bool has_pasted_effect(const std::string& pasted, const result::ClientResult& got) {
-  const std::size_t at = pasted.rfind(';');
-  return at == std::string::npos || pasted.find("effect", at) == std::string::npos ||
-         result::to_text(got).ends_with(pasted.substr(at));
-}
-
 }  // namespace
 
 bool shows_goal(const Goal& goal, const scenario::UserLine& line, const result::ClientResult& got) {
@@ -76,8 +69,8 @@ bool shows_goal(const Goal& goal, const scenario::UserLine& line, const result::
     case GoalKind::LostLease: return got.kind == GotKind::LeaseLost;
     case GoalKind::TwoHolders: return got.kind == GotKind::TwoHolders;
     case GoalKind::Error:
-      return (goal.line.empty() || line.text == goal.line) && is_same_error(goal.text, got.error) &&
-             has_pasted_effect(goal.text, got);
+      return (goal.line.empty() || line.text == goal.line) &&
+             is_same_error(goal.message, got.error) && (!goal.effect || goal.effect == got.effect);
     case GoalKind::BrokenGuarantee:
     case GoalKind::Condition: return false;
   }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -28,6 +29,9 @@ struct Goal {
   std::string text = {};  // as the user gave it
   script::Expression condition = {};
   std::string line = {};  // the text of the only line whose error counts; empty = any
+  // -- of an error
+  std::string message = {};
+  std::optional<trace::WriteEffect> effect = {};  // of the failed write, if the user has named one
 };
 
 struct GoalRow {

@@ -46,11 +46,22 @@ bool looks_like_condition(std::string_view goal) {
          (!has_part(goal, " ") && script::nearest_term(goal, script::Kind::None) != nullptr);
 }
 
+// Scenario shows an error with its write's effect after a semicolon, and a user may ask for both.
+Goal error_goal(const std::string& written) {
+  using enum trace::WriteEffect;
+  Goal out{.kind = Goal::Kind::Error, .text = written, .message = written};
+  for (const trace::WriteEffect effect : {Taken, Possible, Never}) {
+    const std::string suffix =
+        to_text(result::ClientResult{.kind = result::ClientResult::Kind::Failed, .effect = effect});
+    if (!written.ends_with(suffix)) continue;
+    out.message.resize(written.size() - suffix.size());
+    out.effect = effect;
+  }
+  return out;
+}
+
 // The text may be a part of a client's error, or a whole line of a report with an error in it.
 bool is_client_error(std::string_view goal) {
-  const std::size_t effect = goal.rfind(';');
-  if (effect != std::string_view::npos && has_part(goal.substr(effect), "effect"))
-    goal = goal.substr(0, effect);
   if (script::can_print(MessageKind::ClientError, without_grpc_wrapper(goal))) return true;
   const auto is_quoted = [&](std::string_view error) {
     const std::size_t at = error.empty() ? std::string_view::npos : goal.find(error);
@@ -77,14 +88,15 @@ std::optional<Result<Goal>> message_goal(const std::string& goal) {
   constexpr std::array kOfServer{MessageKind::Assertion, MessageKind::Log};
   if (has_part(goal, "(\"") && !goal.starts_with('{')) return std::nullopt;
   const bool is_plain = !looks_like_condition(goal);
-  const bool is_error = is_plain && has_part(goal, " ") && is_client_error(goal);
+  const bool is_error =
+      is_plain && has_part(goal, " ") && is_client_error(error_goal(goal).message);
   for (const MessageKind kind : kOfServer) {
     const std::string whole = script::message_within(kind, goal);
     // A member may log the very error that its client gets.
     if (!whole.empty() && !(is_error && is_client_error(whole)))
       return goal_for_message(kind, whole);
   }
-  if (is_error) return Goal{Goal::Kind::Error, goal};
+  if (is_error) return error_goal(goal);
   const std::string wording = script::without_values(goal);
   if (is_plain && script::can_print(MessageKind::Log, wording))
     return goal_for_message(MessageKind::Log, wording);

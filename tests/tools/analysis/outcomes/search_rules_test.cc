@@ -238,6 +238,22 @@ TEST(OtherResults, TheSymptomItselfIsNoChange) {
   }
 }
 
+TEST(Goals, AnErrorMayNameTheEffectOfItsWrite) {
+  using enum trace::WriteEffect;
+  const std::tuple<const char*, trace::WriteEffect, bool> rows[] = {
+      {"deadline exceeded", Never, true},
+      {"deadline exceeded; takes effect", Taken, true},
+      {"deadline exceeded; takes effect", Never, false},
+      {"context deadline exceeded; no effect", Never, true},
+      {"context deadline exceeded; no effect", Possible, false},
+  };
+  for (const auto& [goal, effect, is_shown] : rows) {
+    const result::ClientResult got{
+        .kind = Got::Failed, .error = "context deadline exceeded", .effect = effect};
+    EXPECT_EQ(shows_goal(parse_goal(goal).value(), {.text = "put a 1"}, got), is_shown) << goal;
+  }
+}
+
 TEST(Plan, OutlastsEveryTtlAndTimeout) {
   const std::pair<const char*, std::vector<Nanos>> rows[] = {
       {"cluster 1; settle; put a 1", {seconds(8)}},

@@ -257,7 +257,7 @@ Result<Action> read_wake(const ActionLine& line) {
   const auto number = whole_number(digits);
   if (line.size() != 3 || !client || !number) return line.bad();
   using Kind = client::TimerId::Kind;
-  for (const Kind kind : {Kind::Program, Kind::Watch, Kind::Call}) {
+  for (const Kind kind : {Kind::Program, Kind::Watch, Kind::Call, Kind::Ping}) {
     if (client::to_text(kind) != name) continue;
     return Action(ClientWake{.client = *client, .timer = {.kind = kind, .no = *number}});
   }

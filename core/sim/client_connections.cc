@@ -2,27 +2,45 @@
 #include <vector>
 
 #include "server/lanes/watch/stream_lanes.h"
+#include "sim/client/legacy/old_client.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
 namespace {
 
+bool serves_clients(const server::Member& member) {
+  return member.up() && !member.faults().paused && member.running().client_port.is_open;
+}
+
 bool is_silent_to(const World& world, const server::Member& member, std::uint32_t client) {
-  if (member.up() && (member.faults().paused || !member.running().client_port.is_open)) return true;
+  if (member.up() && !serves_clients(member)) return true;
   const Network& network = world.network();
   const server::Address one = server::client_address(client);
   const server::Address other = server::member_address(member.no());
   return !network.cuts().empty() && (network.is_cut(one, other) || network.is_cut(other, one));
 }
 
-bool has_watch_that_fails_over(const client::Client& client) {
-  for (const auto& [number, watch] : client.watches()) {
-    if (!watch.among.empty()) return true;
+client::Reach reach_of(const World& world, const server::Member& member, std::uint32_t client) {
+  using client::Reach;
+  const Network& network = world.network();
+  const server::Address from = server::client_address(client);
+  const server::Address to = server::member_address(member.no());
+  Reach reach = Reach::Serving;
+  if (!member.up() || network.is_reset({from, to, server::Channel::Calls, {}})) {
+    reach = Reach::Refusing;
+  } else if (!serves_clients(member)) {
+    reach = Reach::Stalled;
   }
-  return false;
+  if (network.is_cut(from, to) || network.is_silent(to, from)) return Reach::Unreachable;
+  if (!network.is_cut(to, from)) return reach;
+  return reach == Reach::Serving ? Reach::Mute : Reach::Unreachable;
 }
 
 }  // namespace
+
+bool World::has_legacy_clients() const {
+  return config_.settings.model() <= client::legacy::kLastModel || !config_.program.empty();
+}
 
 server::Effects World::client_step(const ActionContext& effects, std::uint32_t client) const {
   server::Effects out = effects.step(*this);
@@ -43,14 +61,32 @@ server::Effects World::client_step(const ActionContext& effects, std::uint32_t c
   return out;
 }
 
+client::Reachability World::reachability(std::uint32_t client) const {
+  client::Reachability out;
+  for (const auto& member : members_) out.set(member->no(), reach_of(*this, *member, client));
+  return out;
+}
+
+// It is computed before and after every step, so it has to be cheap.
+std::uint64_t World::endpoint_summary() const {
+  if (clients_.empty() || !elsewhere_.joined.empty() || has_legacy_clients()) return 0;
+  std::uint64_t out = 0;
+  for (const auto& member : members_) {
+    std::uint64_t state = member->up() ? 1 : 0;
+    if (serves_clients(*member)) state = server::has_lost_leader(member->running()) ? 2 : 3;
+    out = out * 5 + state;
+  }
+  return out;
+}
+
 void World::announce_endpoints(ActionContext& effects) {
   std::vector<std::uint32_t> listening;
   for (const auto& [no, client] : clients_) {
-    if (has_watch_that_fails_over(*client)) listening.push_back(no);
+    if (client->follows_endpoints()) listening.push_back(no);
   }
   for (const std::uint32_t no : listening) {
     server::Effects client_effects = client_step(effects, no);
-    edit_client(no).endpoints_changed(client_effects);
+    edit_client(no).endpoints_changed(client_effects, reachability(no));
     run_errands(effects, client_effects, no);
   }
 }

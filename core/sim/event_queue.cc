@@ -246,6 +246,7 @@ void World::run_errands(ActionContext& effects, server::Effects& member_effects,
     errands.opened.push_back(call);
   }
   for (const std::uint64_t call : errands.opened) {
+    if (!calls.find(call)->has_deadline) continue;
     event_queue_.put(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)},
                      true);
   }
@@ -355,7 +356,8 @@ std::vector<std::string> event_queue_violations(const World& world) {
   check_messages(world, listed, out);
   for (const auto& [no, client] : world.clients_) {
     for (const auto& [call, open] : client->open_calls()) {
-      if (listed.erase(deadline_subject(no, call))) continue;
+      if (!client->calls().find(call)->has_deadline || listed.erase(deadline_subject(no, call)))
+        continue;
       out.push_back(text("c{} call {}: its deadline is not in the event queue", no, call));
     }
     for (const auto& [timer, due] : client->timers()) {

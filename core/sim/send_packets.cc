@@ -20,8 +20,22 @@ bool is_elsewhere(const World& world, const Address& address) {
          address.no > world.member_count();
 }
 
+bool runs_program(const client::Client& client) {
+  for (const auto& [number, process] : client.processes()) {
+    if (process.program != 0) return true;
+  }
+  return false;
+}
+
+// An agent without a deadline is meant to hang, so its call does not count.
+bool is_awaited_for_good(const client::Client& client, std::uint64_t number) {
+  const client::Call* call = client.calls().find(number);
+  return call != nullptr && !call->has_deadline && (call->is_keep_alive || call->style.as_etcdctl);
+}
+
 // TCP retransmits what a cut link loses, so a stream has no gaps: its messages wait until the link heals. A unary call
-// has a connection of its own, as with etcdctl, which is lost with the call.
+// has a connection of its own, as with etcdctl, which is lost with the call, unless a program waits for it without a
+// deadline.
 bool is_retransmitted(const World& world, const Packet& packet) {
   const bool to_client = packet.to.kind == Address::Kind::Client;
   const auto* owner = world.clients().find(to_client ? packet.to.no : packet.from.no);
@@ -33,11 +47,14 @@ bool is_retransmitted(const World& world, const Packet& packet) {
   if (holds_alternative<server::ConnectionReset>(payload)) {
     const client::Client& client = **owner;
     return !client.watches().empty() || !client.polls().empty() ||
-           !client.external_clients().streams().empty();
+           !client.external_clients().streams().empty() || runs_program(client);
   }
   if (const auto* reset = get_if<server::CallReset>(&payload)) return reset->is_watch;
-  return !holds_alternative<server::CallRequest>(payload) &&
-         !holds_alternative<server::CallAnswer>(payload);
+  if (const auto* request = get_if<server::CallRequest>(&payload))
+    return is_awaited_for_good(**owner, request->call);
+  if (const auto* answer = get_if<server::CallAnswer>(&payload))
+    return is_awaited_for_good(**owner, answer->call);
+  return true;
 }
 
 // Only etcd 3.4 times out on a silent stream. Later releases still set the timeout on their HTTP transport's Dial,

@@ -111,7 +111,8 @@ Member& World::edit_member(std::uint32_t no) {
 
 client::Client& World::edit_client(std::uint32_t no) {
   if (!clients_.contains(no)) {
-    clients_.put(no, CopyOnWrite<client::Client>(client::Client(no, member_count())));
+    clients_.put(
+        no, CopyOnWrite<client::Client>(client::Client(no, member_count(), has_legacy_clients())));
   }
   return clients_.edit(no)->edit();
 }
@@ -170,9 +171,11 @@ Result<void> World::perform_guarded(const Action& action, std::vector<GuardRecor
   external_responses_.clear();
   elsewhere_.outgoing.clear();
   const bool is_own = elsewhere_.joined.empty() || MergedCluster::is_of_links(action);
+  const std::uint64_t endpoints = endpoint_summary();
   const Result<void> done =
       is_own ? visit([&](const auto& held) { return act(effects, held); }, action)
              : MergedCluster::perform(*this, action, notes);
+  if (done && endpoint_summary() != endpoints) announce_endpoints(effects);
   if (done) ++steps_;
   return done;
 }
@@ -221,7 +224,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
       network_.clear(id.to, id.from);
     }
     Effects member_effects = client_step(effects, id.to.no);
-    edit_client(id.to.no).receive(member_effects, packet);
+    edit_client(id.to.no).receive(member_effects, packet, reachability(id.to.no));
     run_errands(effects, member_effects, id.to.no);
     return {};
   }
@@ -347,14 +350,15 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
     }
   }
   Effects member_effects = client_step(effects, action.client);
-  edit_client(action.client).submit(member_effects, action.command);
+  edit_client(action.client).submit(member_effects, action.command, reachability(action.client));
   run_errands(effects, member_effects, action.client);
   return {};
 }
 
 Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
   const auto* client = clients_.find(action.client);
-  if (client == nullptr || !(*client)->open_calls().contains(action.call)) {
+  if (client == nullptr || !(*client)->open_calls().contains(action.call) ||
+      !(*client)->calls().find(action.call)->has_deadline) {
     return fail(Errc::NotFound, text("the client c{} has no pending request {} that could time out",
                                      action.client, action.call));
   }
@@ -366,7 +370,7 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
   }
   withdraw_request(action.client, action.call);
   Effects member_effects = client_step(effects, action.client);
-  edit_client(action.client).time_out(member_effects, action.call);
+  edit_client(action.client).time_out(member_effects, action.call, reachability(action.client));
   run_errands(effects, member_effects, action.client);
   return {};
 }
@@ -380,7 +384,7 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   }
   now_ = std::max(now_, *due);
   Effects member_effects = client_step(effects, action.client);
-  edit_client(action.client).wake(member_effects, action.timer);
+  edit_client(action.client).wake(member_effects, action.timer, reachability(action.client));
   run_errands(effects, member_effects, action.client);
   return {};
 }

@@ -220,6 +220,7 @@ class World {
   server::Member& edit_member(std::uint32_t no);
   server::Effects step_of(const ActionContext& effects, std::uint32_t member) const;
   client::Client& edit_client(std::uint32_t no);
+  bool has_legacy_clients() const;
   Result<void> leave(std::uint32_t client);
   void flush(server::Effects& effects);
   void transmit(server::Effects& effects, const server::Packet& packet);
@@ -255,7 +256,10 @@ class World {
   // -- client_connections.cc
   // The Effects of a client's step, which show it the state of its connections.
   server::Effects client_step(const ActionContext& effects, std::uint32_t client) const;
-  // Lets the clients notice that a member has fallen silent or is no longer silent.
+  client::Reachability reachability(std::uint32_t client) const;
+  // Sums up which members serve clients and which have a leader, in order to notice a change.
+  std::uint64_t endpoint_summary() const;
+  // Lets the clients notice that a member or a link has changed.
   void announce_endpoints(ActionContext& effects);
   // Takes back a timed-out request that etcdctl would never have sent, because it had no connection.
   void withdraw_request(std::uint32_t client, std::uint64_t call);

@@ -11,9 +11,11 @@
 
 namespace orrery::client {
 
-// How long etcdctl's connection may be silent before gRPC closes it: the first ping after 10 s, which is gRPC's
-// minimum, and --keepalive-timeout. It also bounds the calls for which etcdctl sets no deadline.
-inline constexpr Nanos kSilenceLimit = seconds(16);
+// etcdctl pings a connection on which it has read nothing for 10 s. It asks for 2 s, but gRPC allows no less.
+inline constexpr Nanos kPingInterval = seconds(10);
+// It closes the connection if --keepalive-timeout passes without an answer. This also bounds the typed commands for
+// which etcdctl sets no deadline.
+inline constexpr Nanos kSilenceLimit = kPingInterval + seconds(6).value();
 
 struct CallPlan {
   // For a call that goes to each endpoint.
@@ -30,6 +32,7 @@ struct CallPlan {
   bool checks_alarms = false;       // an endpoint that answers is also asked for its alarms
   Nanos timeout = {};               // 0 = the default of --command-timeout
   bool has_chosen_timeout = false;  // `timeout` comes from --command-timeout
+  bool waits_forever = false;       // its request has no deadline
 
   friend bool operator==(const CallPlan&, const CallPlan&) = default;
 };

@@ -1,7 +1,7 @@
 // Defines a simulated client's records of its calls, watches and v2 polls: each request and the responses received so
 // far.
 //   invariant: a call's timestamps and response never change once set.
-//   in: streams.cc, v2_watch.cc
+//   in: unary_call.cc, watch_stream.cc, watch_responses.cc, v2_watch.cc
 //   from: etcd clientv3 watch.go (watcherStream: nextRev), retry.go
 #pragma once
 
@@ -16,8 +16,10 @@
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
 #include "sim/client/call_plan.h"
+#include "sim/client/decision.h"
 #include "sim/client/login.h"
 #include "sim/client/print_style.h"
+#include "sim/client/process.h"
 #include "v2watch/messages.h"
 
 namespace orrery::client {
@@ -37,14 +39,14 @@ struct CallPart {
 struct Call {
   std::string line;
   rpc::Request request;
-  std::uint32_t via = 0;  // the member that it was last sent to
+  std::uint32_t via = 0;  // the member that it was last sent to, or else the one to try next
   bool fixed_via = false;
   // The endpoints that the call may use. Empty means all that the client knows.
   std::vector<std::uint32_t> among;
   bool each = false;  // it goes to each endpoint in turn, and `parts` has the responses
   std::vector<CallPart> parts;
   Nanos asked;                 // when the pending request was sent
-  std::uint32_t attempts = 1;  // endpoints tried
+  std::uint32_t attempts = 1;  // the first, and one for each retry
   // Auxiliary requests that etcdctl sends, one by one, before the call itself.
   std::vector<rpc::Request> asides;
   std::vector<rpc::AlarmMember> alarms;  // the alarms disarmed so far
@@ -61,9 +63,15 @@ struct Call {
   Sequence<Blob> chunks;                     // the snapshot chunks received so far
   PrintStyle style;
   CallPlan plan;  // what is left of it
-  // The member was silent when the pending request was sent, so etcdctl would still be connecting.
+  // The pending request was sent ahead of a handshake that is still incomplete, so no member has handled it.
   bool is_connecting = false;
   std::vector<Error> token_rejections;  // the errors after which it logged in again
+  std::uint64_t process = 0;
+  Progress progress = Progress::Sent;
+  std::optional<Setback> setback;  // why its last attempt failed, until it makes the next
+  bool has_deadline = true;        // if not, `deadline` is far in the future, and never passes
+  bool is_first_login = false;     // etcdctl has yet to log in, for which it allows --dial-timeout
+  bool is_keep_alive = false;      // it belongs to its program's keep-alive stream
 
   // Whether it is at one of the endpoints that it visits in turn, and cannot use another instead.
   bool is_visiting() const {
@@ -87,7 +95,7 @@ struct Watch {
   std::uint64_t program = 0;  // the program that gets the response; 0 = the user
   std::uint32_t via = 0;
   bool fixed_via = false;
-  std::uint32_t attempts = 1;      // endpoints tried since the last response
+  std::uint32_t attempts = 1;      // streams opened since the last response
   std::uint64_t resumed = 0;       // the number of times that it has resumed
   std::int64_t next_revision = 0;  // the revision to resume from; 0 until the first response
   Login login;
@@ -114,7 +122,10 @@ struct Watch {
   std::uint64_t buffered_events = 0;
   std::uint64_t buffered_bytes = 0;  // as encoded on the wire
   std::vector<std::uint32_t> among;  // as in Call
-  bool awaits_ping = false;          // its member is silent, and its timer ends the connection
+  std::uint64_t process = 0;
+  Progress progress = Progress::Sent;
+  std::optional<Setback> setback;  // why its last stream ended, until it opens the next
+  bool awaits_ping = false;        // only for legacy/old_client.h
 
   bool is_read() const { return !paused && !app_paused; }
 

@@ -6,7 +6,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/client/client.h"
+#include "sim/client/compound_calls.h"
+#include "sim/client/unary_call.h"
 
 namespace orrery::client {
 namespace {
@@ -39,8 +40,11 @@ server::CallAnswer add_alarms(CallPart& part, server::CallAnswer alarms) {
   return std::exchange(part.answer, std::move(alarms));
 }
 
-// Points the call at the next endpoint that it has to visit.
-void begin_visit(Call& call) {
+// Points the call at the next endpoint that it has to visit. etcdctl makes a new client for each.
+void begin_visit(Context& context, Call& call) {
+  if (call.process != 0) context.process(call.process).connections.clear();
+  call.setback.reset();
+  call.asked = context.now();
   call.via = call.among[call.parts.size()];
   call.asides.clear();
   if (call.plan.logins == CallPlan::Logins::Once || call.login.keeps_token) {
@@ -53,7 +57,7 @@ void begin_visit(Call& call) {
 
 }  // namespace
 
-void Client::begin_search(Call& call) {
+void begin_search(Call& call) {
   if (call.plan.finds_leader) {
     call.asides = {rpc::MaintenanceRequest(rpc::StatusRequest{})};
     call.via = call.among.front();
@@ -66,79 +70,55 @@ void Client::begin_search(Call& call) {
   call.via = call.among.front();
 }
 
-bool Client::searches_on(server::Effects& effects, std::uint64_t number,
-                         const server::CallAnswer& answer) {
-  Call& call = *calls_.edit(number);
+bool searches_on(Context& context, std::uint64_t number, const server::CallAnswer& answer) {
+  Call& call = context.call(number);
   if (!call.plan.finds_leader && call.plan.lists_members_at.empty()) return false;
   if (answer.error) {
-    finish(effects, number, answer);
+    finish(context, number, answer);
     return true;
   }
   if (!call.plan.finds_leader) {
     std::vector<std::uint32_t> members = listed_endpoints(call.plan, answer.response);
     if (!members.empty()) call.among = std::move(members);
     call.plan.lists_members_at.clear();
-    begin_visit(call);
-    restart_deadline(effects, number);
+    begin_visit(context, call);
+    restart_deadline(context, number);
   } else if (says_it_leads(answer.response)) {
     call.plan.finds_leader = false;
     call.asides.clear();
   } else if (call.attempts < call.among.size()) {
     call.via = call.among[call.attempts++];
   } else {
-    finish(effects, number,
+    finish(context, number,
            {.call = number, .error = fail(Errc::NotLeader).value(), .response = {}});
     return true;
   }
-  send_call(effects, number);
+  send_call(context, number);
   return true;
 }
 
-// Records one endpoint's response, and then calls the next endpoint or finishes the call.
-void Client::take_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer) {
-  Call& call = *calls_.edit(number);
+void take_part(Context& context, std::uint64_t number, server::CallAnswer answer) {
+  Call& call = context.call(number);
   if (!call.asides.empty()) {
     answer = add_alarms(call.parts.back(), std::move(answer));
   } else {
     call.parts.push_back(
         {.via = call.via,
-         .took = effects.now() - call.asked.value(),
+         .took = context.now() - call.asked.value(),
          .answer = answer,
          .stage = call.logging_in ? CallPart::Stage::Login : CallPart::Stage::Request});
     const bool has_answered = !answer.error || answer.error->code == Errc::PermissionDenied;
     if (call.plan.checks_alarms && has_answered && !call.logging_in) {
       call.asides = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
-      return send_call(effects, number);
+      return send_call(context, number);
     }
   }
-  if (call.parts.size() >= call.among.size()) return finish(effects, number, std::move(answer));
-  begin_visit(call);
+  if (call.parts.size() >= call.among.size()) return finish(context, number, std::move(answer));
+  begin_visit(context, call);
   // A redial that is still due was meant for the last endpoint.
-  if (call.plan.has_chosen_timeout) set_timer({TimerId::Kind::Call, number}, std::nullopt);
-  if (call.style.as_etcdctl || effects.now() >= call.deadline) restart_deadline(effects, number);
-  send_call(effects, number);
-}
-
-// Each endpoint has a deadline of its own, so one that does not answer says nothing about the others.
-void Client::time_out_part(server::Effects& effects, std::uint64_t number,
-                           server::CallAnswer answer) {
-  if (!server::clients_ignore_silence(effects.settings().model()))
-    return take_part(effects, number, std::move(answer));
-  Call& call = *calls_.edit(number);
-  while (call.parts.size() < call.among.size()) {
-    const Nanos took = effects.now() - call.asked.value();
-    call.parts.push_back({.via = call.among[call.parts.size()], .took = took, .answer = answer});
-  }
-  finish(effects, number, std::move(answer));
-}
-
-void Client::restart_deadline(server::Effects& effects, std::uint64_t number) {
-  if (server::clients_ignore_silence(effects.settings().model())) return;
-  Call& call = *calls_.edit(number);
-  errands_.extended.emplace_back(number, call.deadline);
-  const Nanos timeout =
-      call.plan.timeout != Nanos(0) ? call.plan.timeout : effects.settings().calls.client_timeout;
-  call.deadline = effects.now() + timeout.value();
+  if (call.plan.has_chosen_timeout) context.set_timer({TimerId::Kind::Call, number}, std::nullopt);
+  if (call.style.as_etcdctl || context.now() >= call.deadline) restart_deadline(context, number);
+  send_call(context, number);
 }
 
 }  // namespace orrery::client

@@ -151,13 +151,13 @@ void ExternalClients::stand_at(std::uint32_t member) {
 }
 
 void Client::stand_at(std::uint32_t member) {
-  external_clients_.stand_at(member);
-  for (std::uint64_t no = 1; no < next_call_; ++no) {
-    if (Call* call = calls_.edit(no)) call->via = member;
+  state_.external_clients.stand_at(member);
+  for (std::uint64_t no = 1; no < state_.next_call; ++no) {
+    if (Call* call = state_.calls.edit(no)) call->via = member;
   }
   std::vector<std::uint64_t> watches;
-  for (const auto& [no, watch] : watches_) watches.push_back(no);
-  for (const std::uint64_t no : watches) watches_.edit(no)->via = member;
+  for (const auto& [no, watch] : state_.watches) watches.push_back(no);
+  for (const std::uint64_t no : watches) state_.watches.edit(no)->via = member;
 }
 
 }  // namespace orrery::client

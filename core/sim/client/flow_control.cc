@@ -5,12 +5,10 @@
 
 #include "server/http2.h"
 #include "sim/client/client.h"
+#include "sim/client/watch_responses.h"
+#include "sim/client/watch_stream.h"
 
 namespace orrery::client {
-
-using server::Channel;
-using server::Effects;
-using server::Packet;
 
 namespace {
 
@@ -19,43 +17,48 @@ constexpr std::uint64_t kUpdateBytes = 13;
 
 }  // namespace
 
-void Client::take_bytes(Effects& effects, Watch& watch, std::uint64_t bytes) {
-  new_traffic_.bytes_received += server::kFrameHead + bytes;
-  std::uint64_t& taken = connections_.at_or_new(watch.via).taken;
+void take_bytes(Context& context, Watch& watch, std::uint64_t bytes) {
+  context.client.new_traffic.bytes_received += server::kFrameHead + bytes;
+  std::uint64_t& taken = context.client.watch_connections.at_or_new(watch.via).taken;
   taken += bytes;
   if (taken >= static_cast<std::uint64_t>(server::kConnectionWindow) / 4) {
-    new_traffic_.bytes_sent += kUpdateBytes;
-    effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
-                        Channel::Calls,
-                        server::WindowUpdate{.stream = 0, .bytes = std::exchange(taken, 0)}});
+    context.client.new_traffic.bytes_sent += kUpdateBytes;
+    context.send(watch.via, server::WindowUpdate{.stream = 0, .bytes = std::exchange(taken, 0)});
   }
   (watch.paused ? watch.held_bytes : watch.read_bytes) += bytes;
-  give_credit(effects, watch);
+  give_credit(context, watch);
 }
 
 // The flow-control window belongs to the stream, so the bytes read by all of its watches count together.
-void Client::give_credit(Effects& effects, const Watch& watch) {
-  const WatchConnection* connection = connections_.find(watch.via);
+void give_credit(Context& context, const Watch& watch) {
+  const WatchConnection* connection = context.client.watch_connections.find(watch.via);
   if (connection == nullptr) return;
   std::uint64_t read = 0;
-  for (const std::uint64_t number : watches_on(watch.stream)) {
-    read += watches_.find(number)->read_bytes;
+  for (const std::uint64_t number : watches_on(context.client, watch.stream)) {
+    read += context.client.watches.find(number)->read_bytes;
   }
   if (read == 0 || read < connection->window / 4) return;
-  for (const std::uint64_t number : watches_on(watch.stream)) {
-    if (watches_.find(number)->read_bytes != 0) watches_.edit(number)->read_bytes = 0;
+  for (const std::uint64_t number : watches_on(context.client, watch.stream)) {
+    if (context.client.watches.find(number)->read_bytes != 0) context.watch(number).read_bytes = 0;
   }
-  new_traffic_.bytes_sent += kUpdateBytes;
+  context.client.new_traffic.bytes_sent += kUpdateBytes;
   const server::WindowUpdate update{.stream = watch.stream, .bytes = read};
-  effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
-                      Channel::Calls, update});
+  context.send(watch.via, update);
 }
 
-void Client::on(Effects& effects, std::uint32_t from, const server::DataFrame& frame) {
-  for (const std::uint64_t number : watches_on(frame.stream)) {
-    if (watches_.find(number)->via != from) continue;
-    return take_bytes(effects, *watches_.edit(number), frame.bytes);
+void Client::on(Context& context, std::uint32_t from, const server::DataFrame& frame) {
+  for (const std::uint64_t number : watches_on(context.client, frame.stream)) {
+    if (context.client.watches.find(number)->via != from) continue;
+    return take_bytes(context, context.watch(number), frame.bytes);
   }
+}
+
+void close_watch_connection(Context& context, std::uint32_t member) {
+  WatchConnection* connection = context.client.watch_connections.edit(member);
+  if (connection == nullptr || !connection->open) return;
+  connection->open = false;
+  connection->taken = 0;
+  --context.client.new_traffic.connections;
 }
 
 }  // namespace orrery::client

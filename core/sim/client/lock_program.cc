@@ -1,6 +1,32 @@
-// Implements the lock and election client. Among the keys under a name, the one created first holds the lock.
-// from: etcd clientv3/concurrency/mutex.go (Lock, Unlock), election.go (Campaign), key.go (waitDeletes), session.go
-#include "base/assert.h"
+// Sessions, and the mutex and the election that are built on them.
+//
+// etcd has no locks. They are a recipe of the client, made of a lease, a transaction and a watch. A session is a lease
+// that the client keeps alive (keep_alive.h). Each contender writes one key under the lock's name and attaches it to
+// its session, so the key vanishes if the contender dies. The keys' create revisions put the contenders in a queue, and
+// the oldest key holds the lock. An election is the same recipe, with the candidate's proposal as the key's value.
+//
+//   grant a lease, and keep it alive                                    Grant
+//   create our key, unless an earlier attempt has                       Try
+//   while there is an older key:                                        FindOwner
+//     watch the newest of them until it is deleted                      WatchOwner
+//   check that our own key has not expired meanwhile                    Confirm
+//   hold the lock                                                       Held
+//   delete our key, and revoke the lease                                Resign, Revoke
+//
+// Each line waits for a response, so it is one of LockHold's phases, named on the right.
+//
+// Example: A, B and C write their keys at revisions 2, 3 and 4. A holds the lock, B watches A's key, and C watches B's.
+// A release thus wakes one waiter, and not all of them. If B dies, its key expires and C wakes up. That does not make C
+// the holder: it looks again, finds A's key, and watches that.
+//
+// Nothing tells a holder at once that its key has expired. It finds out when its keep-alive stream gives up, and by
+// then the next contender may have held the lock for a while. Its writes must therefore compare the key's create
+// revision.
+//
+//   differs: etcdctl reads its key once more before it prints it, and a candidate looks for older keys in a request of
+//            its own. Orrery's client saves those two reads.
+//   from: etcd client/v3/concurrency (session.go, mutex.go, election.go, key.go); etcdctl/ctlv3/command
+//         (lock_command.go, elect_command.go)
 #include "base/text.h"
 #include "sim/client/lock_requests.h"
 #include "sim/client/program_api.h"
@@ -9,6 +35,8 @@ namespace orrery::client {
 namespace {
 
 using HoldPhase = LockHold::Phase;
+
+// ---- The requests
 
 void grant(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Grant;
@@ -32,10 +60,11 @@ void resign(ProgramApi& api, LockHold& work) {
 
 void revoke(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Revoke;
-  work.renew_at.reset();
-  api.program().session_ends.reset();
+  api.stop_keep_alive();
   api.ask(rpc::LeaseRequest(rpc::LeaseRevokeRequest{work.lease}));
 }
+
+// ---- Leaving
 
 void exit_hold(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Over;
@@ -47,7 +76,7 @@ void exit_hold(ProgramApi& api, LockHold& work) {
 // etcdctl exits without closing its session, so its lease stays until it expires.
 void resigned(ProgramApi& api, LockHold& work) {
   if (!api.program().style.as_etcdctl && !work.borrows_lease) return revoke(api, work);
-  work.renew_at.reset();
+  api.stop_keep_alive();
   exit_hold(api, work);
 }
 
@@ -62,12 +91,26 @@ void give_up_waiting(ProgramApi& api, LockHold& work, const rpc::WatchResponse& 
 }
 
 void lose_session(ProgramApi& api, LockHold& work) {
-  work.renew_at.reset();
+  api.stop_keep_alive();
   work.phase = HoldPhase::Over;
   const bool names_command =
       api.program().style.as_etcdctl && work.kind == LockHold::Kind::Election;
   api.fail_with(names_command ? "elect: session expired" : "session expired");
 }
+
+// After a failed Resign, clientv3 has forgotten the key, so a second Resign sends nothing. A bare candidate's session
+// goes on, and keeps that key in everyone's way (etcd #22123).
+void resign_failed(ProgramApi& api, LockHold& work, const Error& error) {
+  Program& program = api.program();
+  if (work.ignores_expiry) {
+    work.phase = HoldPhase::Over;
+    return api.complain("Error: " + error.detail);
+  }
+  if (program.style.as_etcdctl && program.wait_error.empty()) program.wait_error = error.detail;
+  resigned(api, work);
+}
+
+// ---- Holding
 
 // What etcdctl reads back once it holds the lock.
 rpc::RangeResponse own_key(const LockHold& work, const rpc::ResponseHeader& header) {
@@ -124,6 +167,20 @@ void found_no_key(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& he
   api.fail_with(checks_key ? "mutex: session is expired" : "lock lost on init");
 }
 
+// ---- Waiting in the queue
+
+Blob key_of_contender(const LockHold& work) {
+  return Blob(text("{}/{:x}", work.name.view(), work.lease.value()));
+}
+
+void granted(ProgramApi& api, LockHold& work, const Call& call) {
+  work.lease = get<rpc::LeaseGrantResponse>(get<rpc::LeaseResponse>(call.answer->response)).id;
+  api.keep_alive(work.lease, &call);
+  work.key = key_of_contender(work);
+  if (api.program().stopping) return revoke(api, work);
+  try_to_hold(api, work);
+}
+
 const rpc::RangeResponse& range_in(const rpc::ResponseOp& op) {
   return get<rpc::RangeResponse>(op.response);
 }
@@ -155,75 +212,30 @@ void found_owner(ProgramApi& api, LockHold& work, const rpc::RangeResponse& foun
   work.awaited = api.watch(std::move(request));
 }
 
-void renewed(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) {
-  work.renewal = 0;
-  if (api.program().has_lost_session) return;
-  if (answer.error) {
-    work.renew_at = api.now() + millis(500).value();
-    return;
-  }
-  const auto& lease = get<rpc::LeaseResponse>(answer.response);
-  const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
-  /// Go on only if the lease still exists. It is `work.lease`.
-  if (alive.ttl <= 0) {
-    const bool goes_on = api.program().style.as_etcdctl || work.ignores_expiry;
-    return goes_on ? session_ended(api, work) : lose_session(api, work);
-  }
-  api.extend_session(alive.ttl);
-  work.renew_at = api.now() + seconds(alive.ttl).value() / 3;
-}
-
-Blob key_of_contender(const LockHold& work) {
-  return Blob(text("{}/{:x}", work.name.view(), work.lease.value()));
-}
-
-void granted(ProgramApi& api, LockHold& work, const server::CallAnswer& answer) {
-  const auto& lease = get<rpc::LeaseResponse>(answer.response);
-  work.lease = get<rpc::LeaseGrantResponse>(lease).id;
-  api.extend_session(get<rpc::LeaseGrantResponse>(lease).ttl);
-  work.renew_at = api.now() + seconds(work.ttl).value() / 3;
-  work.key = key_of_contender(work);
-  if (api.program().stopping) return revoke(api, work);
-  try_to_hold(api, work);
-}
-
 }  // namespace
 
-std::string_view to_text(HoldPhase phase) {
-  switch (phase) {
-    case HoldPhase::Grant: return "asks for a lease";
-    case HoldPhase::Try: return "writes its key";
-    case HoldPhase::FindOwner: return "looks for who is before it";
-    case HoldPhase::WatchOwner: return "waits";
-    case HoldPhase::Confirm: return "looks at its own key";
-    case HoldPhase::Held: return "holds";
-    case HoldPhase::Resign: return "deletes its key";
-    case HoldPhase::Revoke: return "ends its lease";
-    case HoldPhase::Over: return "is over";
-  }
-  return "";
-}
+// ---- The events
 
 // A key is named after its lease, so contenders that share a lease share a key, and each takes it for its own.
 void start(ProgramApi& api, LockHold& work) {
   if (!work.borrows_lease) return grant(api, work);
   work.key = key_of_contender(work);
-  work.renew_at = api.now();
+  api.keep_alive(work.lease);
   try_to_hold(api, work);
 }
 
 void answered(ProgramApi& api, LockHold& work, const PendingInput& notice) {
   const server::CallAnswer& answer = notice.answer;
-  if (notice.call == work.renewal) return renewed(api, work, answer);
   if (notice.call != api.program().asked) return;
-  const bool ending = work.phase == HoldPhase::Resign || work.phase == HoldPhase::Revoke;
-  if (answer.error && !ending) {
+  if (answer.error && work.phase == HoldPhase::Resign)
+    return resign_failed(api, work, *answer.error);
+  if (answer.error && work.phase != HoldPhase::Revoke) {
     if (answer.error->code == Errc::LeaseNotFound) return lose_session(api, work);
-    work.renew_at.reset();
+    api.stop_keep_alive();
     return api.fail_with(answer.error->detail);
   }
   switch (work.phase) {
-    case HoldPhase::Grant: return granted(api, work, answer);
+    case HoldPhase::Grant: return granted(api, work, api.call(notice.call));
     case HoldPhase::Try: return tried(api, work, get<rpc::TxnResponse>(answer.response));
     case HoldPhase::FindOwner:
       return found_owner(api, work, get<rpc::RangeResponse>(answer.response));
@@ -253,12 +265,6 @@ void on_notification(ProgramApi& api, LockHold& work, const PendingInput& notice
   find_owner(api, work);
 }
 
-void woken(ProgramApi& api, LockHold& work) {
-  if (!work.renew_at || *work.renew_at > api.now() || work.renewal != 0) return;
-  work.renew_at.reset();
-  work.renewal = api.ask_beside(rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{work.lease}));
-}
-
 // etcdctl looks at its session only while it holds the lock.
 void session_ended(ProgramApi& api, LockHold& work) {
   const bool is_ending = work.phase == HoldPhase::Resign || work.phase == HoldPhase::Revoke;
@@ -266,8 +272,7 @@ void session_ended(ProgramApi& api, LockHold& work) {
   const bool notices = work.phase == HoldPhase::Held || (!program.style.as_etcdctl && !is_ending);
   if (notices && !work.ignores_expiry) return lose_session(api, work);
   program.has_lost_session = true;
-  program.session_ends.reset();
-  work.renew_at.reset();
+  api.stop_keep_alive();
 }
 
 void stop(ProgramApi& api, LockHold& work) {
@@ -279,6 +284,21 @@ void stop(ProgramApi& api, LockHold& work) {
     api.program().wait_error = "context canceled";
   if (work.awaited != 0 && work.phase == HoldPhase::WatchOwner) api.unwatch(work.awaited);
   resign(api, work);
+}
+
+std::string_view to_text(HoldPhase phase) {
+  switch (phase) {
+    case HoldPhase::Grant: return "asks for a lease";
+    case HoldPhase::Try: return "writes its key";
+    case HoldPhase::FindOwner: return "looks for who is before it";
+    case HoldPhase::WatchOwner: return "waits";
+    case HoldPhase::Confirm: return "looks at its own key";
+    case HoldPhase::Held: return "holds";
+    case HoldPhase::Resign: return "deletes its key";
+    case HoldPhase::Revoke: return "ends its lease";
+    case HoldPhase::Over: return "is over";
+  }
+  return "";
 }
 
 }  // namespace orrery::client

@@ -1,9 +1,8 @@
 // Implements the clients that observe an election and keep a lease alive.
-// from: etcd clientv3/concurrency/election.go (observe), lease.go (keepAliveLoop); etcdctl lease keep-alive
+// from: etcd clientv3/concurrency/election.go (observe); etcdctl lease keep-alive
 #include "base/text.h"
 #include "sim/client/lock_requests.h"
 #include "sim/client/program_api.h"
-#include "sim/client/retry.h"
 
 namespace orrery::client {
 namespace {
@@ -41,10 +40,6 @@ void await_leader(ProgramApi& api, Observe& work, std::int64_t from) {
   request.start_revision = from;
   request.filters = {rpc::WatchFilter::NoDelete};
   work.watch = api.watch(std::move(request));
-}
-
-void ask_renewal(ProgramApi& api, const KeepAlive& work) {
-  api.ask(rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{work.lease}));
 }
 
 }  // namespace
@@ -90,34 +85,18 @@ void stop(ProgramApi& api, Observe& work) {
 }
 
 void start(ProgramApi& api, KeepAlive& work) {
-  // Until clientv3 knows the TTL, it waits for etcdctl's --dial-timeout and one second more. A login has its own time.
-  const Program& program = api.program();
-  if (program.style.as_etcdctl) api.extend_session(program.login.name.empty() ? 3 : 6);
-  ask_renewal(api, work);
+  api.keep_alive(work.lease);
 }
 
+void renewed(ProgramApi& api, KeepAlive& work, const rpc::Response& response) {
+  const auto& alive = get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(response));
+  api.say(text("lease {:016x} keepalived with TTL({})", work.lease.value(), alive.ttl), response);
+}
+
+// etcdctl says this whenever clientv3 gives up, although the lease may still live.
 void session_ended(ProgramApi& api, KeepAlive& work) {
   api.say(text("lease {:016x} expired or revoked.", work.lease.value()));
   api.end(0);
-}
-
-void answered(ProgramApi& api, KeepAlive& work, const PendingInput& notice) {
-  if (notice.answer.error) {
-    // clientv3 reopens its stream after any error, until the lease's deadline.
-    if (api.program().style.as_etcdctl) return api.sleep_until(api.now() + kRedial.value());
-    return api.fail_with(notice.answer.error->detail);
-  }
-  const auto& lease = get<rpc::LeaseResponse>(notice.answer.response);
-  const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
-  if (alive.ttl <= 0) return session_ended(api, work);
-  api.say(text("lease {:016x} keepalived with TTL({})", work.lease.value(), alive.ttl),
-          notice.answer.response);
-  api.extend_session(alive.ttl);
-  api.sleep_until(api.now() + seconds(alive.ttl).value() / 3);
-}
-
-void woken(ProgramApi& api, KeepAlive& work) {
-  ask_renewal(api, work);
 }
 
 }  // namespace orrery::client

@@ -18,6 +18,9 @@ struct PrintStyle {
   bool value_only = false;  // --print-value-only
   bool as_etcdctl = false;  // the command was typed as an etcdctl process, and follows its logic
   EtcdctlVersion version = EtcdctlVersion::Common;
+  // What patch releases have changed in `endpoint status -w fields`.
+  bool prints_quota = false;
+  bool prints_term_once = false;
 
   friend bool operator==(const PrintStyle&, const PrintStyle&) = default;
 };

@@ -2,7 +2,7 @@
 // monkey. It is a state machine over the client's calls and watches, and prints lines as the real process would. A
 // paused program does nothing, not even renew its lease, and catches up when resumed, which models a long garbage
 // collection pause.
-//   in: lock_program.cc (Hold), observe_program.cc (Observe, KeepAlive), stm_program.cc (Transfer),
+//   in: lock_program.cc (LockHold), observe_program.cc (Observe, KeepAlive), stm_program.cc (Transfer),
 //            list_watch_program.cc (ListWatch), auth_chaos_program.cc
 //   from: etcd clientv3/concurrency (session.go, key.go, mutex.go, election.go, stm.go), lease.go; client-go
 //         reflector.go
@@ -52,9 +52,9 @@ struct LockHold {
   Blob key;
   // The key's creation revision. It increases from holder to holder, so it serves as a fencing token.
   std::int64_t revision = 0;
-  std::uint64_t awaited = 0;  // in WatchOwner, the watch on the predecessor
-  std::optional<Nanos> renew_at;
-  std::uint64_t renewal = 0;  // the pending lease renewal call; 0 = none
+  std::uint64_t awaited = 0;      // in WatchOwner, the watch on the predecessor
+  std::optional<Nanos> renew_at;  // only for legacy/old_client.h
+  std::uint64_t renewal = 0;      // likewise
   // It was given `lease`, and so neither grants nor revokes one. It follows from the command and is not in digests.
   bool borrows_lease = false;
   // Like a bare call of clientv3's Campaign, it never looks at its session. This follows from the command too.
@@ -200,10 +200,10 @@ struct Program {
   // The rest follows from `line` and from the program's calls, and so is not in digests.
   PrintStyle style;
   std::vector<std::uint32_t> among;  // the endpoints that it may use; empty = all
-  // When the client gives its lease up by its own clock, unless a renewal is answered first.
-  std::optional<Nanos> session_ends;
-  bool has_lost_session = false;  // etcdctl does not notice that while it waits for a lock
-  std::string wait_error;         // why it gave up waiting for a lock, if it did
+  std::uint64_t process = 0;
+  std::optional<Nanos> session_ends;  // only for legacy/old_client.h
+  bool has_lost_session = false;      // etcdctl does not notice that while it waits for a lock
+  std::string wait_error;             // why it gave up waiting for a lock, if it did
 
   ORRERY_FIELDS(line, name, via, login, token, work, paused, over, stopping, status, asked,
                 question, retry_at, inbox, lines);

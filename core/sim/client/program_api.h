@@ -1,38 +1,38 @@
-// ProgramApi is the interface through which a Program uses its client: call, watch, sleep, print and exit. Like
-// Effects, it is created for each event and is never part of a world. An unanswered request is retried after a delay
-// unless the program forbids that.
+// ProgramApi is the interface through which a Program uses its client: call, watch, keep a lease alive, sleep, print
+// and exit. Like Context, it lasts for one step.
+//
+// A program stands for the code above clientv3. One that is typed as etcdctl does what etcdctl does: it sets no
+// deadlines, and exits at the first error that clientv3 passes on. The others are more careful. They give each request
+// a deadline, and repeat it after a transient error if they know that to be safe.
 //   in: programs.cc
 #pragma once
 
+#include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 
-#include "sim/client/client.h"
+#include "sim/client/context.h"
 
 namespace orrery::client {
 
 class ProgramApi {
  public:
-  ProgramApi(Client& client, server::Effects& effects, std::uint64_t program)
-      : client_(client), effects_(effects), no_(program) {}
+  ProgramApi(Context& context, std::uint64_t program) : context_(context), no_(program) {}
 
-  Program& program() { return *client_.programs_.edit(no_); }
+  Context& context() { return context_; }
+  std::uint64_t number() const { return no_; }
+  Program& program() { return context_.program(no_); }
+  server::Effects& step() { return context_.effects; }
+  Nanos now() const { return context_.now(); }
 
-  template <class W>
-  W& work() {
-    return get<W>(program().work);
-  }
-
-  server::Effects& step() { return effects_; }
-
-  Nanos now() const { return effects_.now(); }
-
-  // Sends the program's main request and keeps it for a retry. Returns the call's number.
-  std::uint64_t ask(rpc::Request request);
-  // Sends a request alongside the main one, such as a lease renewal. It is not kept for a retry.
-  std::uint64_t ask_beside(rpc::Request request);
+  // Sends the program's next request, and keeps it for a retry. The response to any earlier one no longer counts.
+  void ask(rpc::Request request);
   std::uint64_t watch(rpc::WatchCreateRequest request);
   void unwatch(std::uint64_t watch);
+  // Renews the lease in the background. `grant` is the call that has just granted it, or null.
+  void keep_alive(LeaseId lease, const Call* grant = nullptr);
+  void stop_keep_alive();
   // Wakes the program at `due`, unless something else wakes it earlier.
   void sleep_until(Nanos due) { program().retry_at = due; }
   void say(std::string line);
@@ -42,32 +42,50 @@ class ProgramApi {
   // Ends the program with etcdctl's error output and exit status.
   void fail_with(const std::string& message);
   void end(int status);
-  // Restarts the client's own timer for its lease, which has just been granted or renewed.
-  void extend_session(std::int64_t ttl);
-  const Call& call(std::uint64_t number) const { return *client_.calls_.find(number); }
-  void restart_member(std::uint32_t no) { client_.errands_.restarts.push_back(no); }
-  std::uint32_t members() const { return client_.endpoints_; }
-  std::uint32_t client_id() const { return client_.no_; }
+  const Call& call(std::uint64_t number) const { return *context_.client.calls.find(number); }
+  void restart_member(std::uint32_t no) { context_.client.errands.restarts.push_back(no); }
+  std::uint32_t members() const { return context_.client.members; }
+  std::uint32_t client_id() const { return context_.client.no; }
 
  private:
-  std::uint32_t next_endpoint(bool needs_leader);
-
-  Client& client_;
-  server::Effects& effects_;
+  Context& context_;
   std::uint64_t no_;
 };
 
-// The event handlers of each kind of program. Each returns at once, after starting calls, watches or sleeps.
+// ---- What the client tells its programs
+
+// Passes on a call's response or a watch's. A notice without either means that the program's timer has fired.
+void notify_program(Context& context, std::uint64_t number, const PendingInput& notice);
+// Sets the program's timer to the earliest time that it or its keep-alive stream waits for. 0 is no program.
+void schedule_program(Context& context, std::uint64_t number);
+// A watch has lost its stream. Returns true if its program does not let it resume, and has started a new one.
+bool starts_over(Context& context, std::uint64_t watch);
+void stop_program(Context& context, std::string_view name);
+void kill_program(Context& context, std::string_view name);
+void pause_program(Context& context, std::string_view name, bool paused);
+
+// These pass an event to the handler below for the program's kind of work.
+void dispatch_response(ProgramApi& api, const PendingInput& notice);
+void dispatch_watch_response(ProgramApi& api, const PendingInput& notice);
+void dispatch_session_end(ProgramApi& api);
+// Whether the program does what etcdctl does about deadlines and errors.
+bool follows_etcdctl(const Program& program);
+// Whether a later attempt may succeed where this one has failed.
+bool is_transient(const Error& error);
+// Whether a careful program repeats its request after a transient error.
+bool asks_again(const Work& work);
+
+// ---- The handlers of each kind of program. Each returns at once, after starting calls, watches or sleeps.
+
 void start(ProgramApi& api, LockHold& work);
 void start(ProgramApi& api, Observe& work);
 void start(ProgramApi& api, KeepAlive& work);
 void start(ProgramApi& api, Transfer& work);
 void start(ProgramApi& api, ListWatch& work);
 void start(ProgramApi& api, Monkey& work);
-// Handles the response to a request from ask() or ask_beside().
+// Handles the response to a request from ask().
 void answered(ProgramApi& api, LockHold& work, const PendingInput& notice);
 void answered(ProgramApi& api, Observe& work, const PendingInput& notice);
-void answered(ProgramApi& api, KeepAlive& work, const PendingInput& notice);
 void answered(ProgramApi& api, Transfer& work, const PendingInput& notice);
 void answered(ProgramApi& api, ListWatch& work, const PendingInput& notice);
 void answered(ProgramApi& api, Monkey& work, const PendingInput& notice);
@@ -78,10 +96,10 @@ void on_notification(ProgramApi& api, ListWatch& work, const PendingInput& notic
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
 void watch_lost(ProgramApi& api, ListWatch& work);
 // Called when the time given to sleep_until() is reached.
-void woken(ProgramApi& api, LockHold& work);
-void woken(ProgramApi& api, KeepAlive& work);
 void woken(ProgramApi& api, Monkey& work);
-// Called when no renewal has been answered for a whole TTL.
+// Called for each renewal that succeeds.
+void renewed(ProgramApi& api, KeepAlive& work, const rpc::Response& response);
+// Called when the client has given up the lease.
 void session_ended(ProgramApi& api, LockHold& work);
 void session_ended(ProgramApi& api, KeepAlive& work);
 // Called when the program is canceled, so that it cleans up and exits.

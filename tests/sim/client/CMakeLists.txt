@@ -1,5 +1,6 @@
 orrery_test(client
-  SOURCES calls_test.cc client_test.cc external_clients_test.cc login_test.cc v2_watch_test.cc streams_test.cc
+  SOURCES calls_test.cc client_test.cc connection_test.cc external_clients_test.cc login_test.cc
+          v2_watch_test.cc streams_test.cc
   USES sim)
 # These tests start the client programs with console commands.
 if(NOT ORRERY_CORE_ONLY)

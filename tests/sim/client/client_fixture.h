@@ -1,5 +1,5 @@
 // Runs a client without a world: the test supplies its responses and records what it sends.
-//   used by: calls_test.cc, client_test.cc, external_clients_test.cc, login_test.cc
+//   used by: calls_test.cc, client_test.cc, connection_test.cc, external_clients_test.cc, login_test.cc
 #pragma once
 
 #include <string>
@@ -16,24 +16,32 @@ class ClientFixture {
  public:
   Client client{1, 3};
   Nanos now{1'000};
+  Reachability network;
   std::vector<std::string> notes;  // sentences about what happened
 
   void submit(const sim::Submit& what) {
-    take([&](server::Effects& effects) { client.submit(effects, what.command); });
+    take([&](server::Effects& effects) { client.submit(effects, what.command, network); });
   }
 
   void from_member(std::uint32_t no, const server::Payload& payload) {
     const server::Packet packet{server::member_address(no), server::client_address(1),
                                 server::Channel::Calls, payload};
-    take([&](server::Effects& effects) { client.receive(effects, packet); });
+    take([&](server::Effects& effects) { client.receive(effects, packet, network); });
   }
 
   void time_out(std::uint64_t call) {
-    take([&](server::Effects& effects) { client.time_out(effects, call); });
+    take([&](server::Effects& effects) { client.time_out(effects, call, network); });
   }
 
+  // Advances the clock to the timer's time, and fires it.
   void wake(TimerId timer) {
-    take([&](server::Effects& effects) { client.wake(effects, timer); });
+    now = *client.timers().find(timer);
+    take([&](server::Effects& effects) { client.wake(effects, timer, network); });
+  }
+
+  void set_reach(std::uint32_t no, Reach reach) {
+    network.set(no, reach);
+    take([&](server::Effects& effects) { client.endpoints_changed(effects, network); });
   }
 
   const Call& call(std::uint64_t number = 1) const { return *client.calls().find(number); }

@@ -39,27 +39,39 @@ TEST(Client, ARejectedAuthTokenIsReplacedByANewLoginAndTheRequestIsRetried) {
   EXPECT_TRUE(holds_alternative<rpc::PutRequest>(request.request));
 }
 
-ClientFixture watching_as_a_user() {
+ClientFixture watching_as_a_user(Reach member = Reach::Serving) {
   ClientFixture fixture;
+  fixture.set_reach(1, member);
   sim::Submit one = watch("a", 0, "w1", 1, 1);
   get<BeginWatch>(one.command).login = {.name = "u", .password = "p"};
   fixture.submit(one);
   return fixture;
 }
 
-TEST(Client, AnAuthenticatedWatchHasAtMostOneLoginInFlight) {
-  ClientFixture fixture = watching_as_a_user();
-  const TimerId redial{TimerId::Kind::Watch, 1};
-  for (std::uint64_t login = 1; login <= 3; ++login) {
-    ASSERT_EQ(fixture.client.open_calls().size(), 1U);
-    EXPECT_TRUE(fixture.client.open_calls().contains(login));
+TEST(Client, AWatchsLoginWaitsForAConnection) {
+  ClientFixture fixture = watching_as_a_user(Reach::Refusing);
+  fixture.from_member(1, ConnectionReset{.refused = true});
+  fixture.set_reach(1, Reach::Serving);
 
-    fixture.from_member(1, ConnectionReset{.refused = true});
+  fixture.wake({TimerId::Kind::Call, 1});
 
-    EXPECT_TRUE(fixture.client.open_calls().empty());
-    ASSERT_TRUE(fixture.client.timers().contains(redial));
-    fixture.wake(redial);
-  }
+  EXPECT_EQ(fixture.sent().size(), 2U);
+  EXPECT_EQ(fixture.client.calls().size(), 1U);
+  EXPECT_EQ(fixture.word(), "waiting");
+}
+
+TEST(Client, TheFirstLoginHasTwoSecondsAndTheRequestFiveMore) {
+  ClientFixture fixture;
+  sim::Submit one = put("a", "1");
+  get<BeginCall>(one.command).login = {.name = "u", .password = "p"};
+  fixture.submit(one);
+  EXPECT_EQ(fixture.call().deadline, fixture.now + seconds(2).value());
+
+  fixture.now += seconds(1).value();
+  const rpc::AuthResponse token = rpc::AuthenticateResponse{{}, "token"};
+  fixture.from_member(1, CallAnswer{.call = 1, .error = {}, .response = token});
+
+  EXPECT_EQ(fixture.call().deadline, fixture.now + seconds(5).value());
 }
 
 TEST(Client, AWatchWhoseLoginIsNeverAnsweredLogsInAgain) {

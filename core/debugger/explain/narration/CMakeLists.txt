@@ -2,7 +2,8 @@ orrery_library(narration
   SOURCES
     branch_summary.cc entry_durability.cc message_summary.cc key_and_entry_format.cc narration.cc recent_sentences.cc step_context.cc
     evidence.cc evidence_text.cc plain_names.cc
-    step_granularity.cc sentences/background_work.cc sentences/clients.cc sentences/elections.cc
+    step_granularity.cc sentences/background_work.cc sentences/client_decisions.cc sentences/clients.cc
+    sentences/elections.cc
     sentences/external_nodes.cc sentences/network_links.cc sentences/log_replication.cc sentences/ready_and_apply_loops.cc
     sentences/message_arrivals.cc sentences/mvcc_store.cc sentences/user_actions.cc sentences/watches.cc
     condition_text.cc invariant_text.cc fault_summary.cc sentences/lasting_faults.cc

@@ -109,6 +109,7 @@ extern const RowTable kFaultActs, kFaultOutcomes;            // sentences/lastin
 extern const RowTable kMemberArrivals;                       // sentences/message_arrivals.cc
 extern const RowTable kElectionOutcomes, kElectionArrivals;  // sentences/elections.cc
 extern const RowTable kClientOutcomes, kClientArrivals;      // sentences/clients.cc
+extern const RowTable kClientSetbacks, kClientRecoveries;    // sentences/client_decisions.cc
 extern const RowTable kLogOutcomes, kLogArrivals;            // sentences/log_replication.cc
 extern const RowTable kStoreOutcomes;                        // sentences/mvcc_store.cc
 extern const RowTable kWatchOutcomes;                        // sentences/watches.cc
@@ -118,9 +119,9 @@ extern const RowTable kPrograms;                             // sentences/extern
 // NOLINTEND(readability-identifier-naming)
 
 // Outcomes of a step, in order of precedence.
-inline constexpr std::array kOutcomeTables{&kStops,          &kFaultOutcomes, &kElectionOutcomes,
-                                           &kClientOutcomes, &kLogOutcomes,   &kStoreOutcomes,
-                                           &kWatchOutcomes};
+inline constexpr std::array kOutcomeTables{&kStops,          &kFaultOutcomes,  &kElectionOutcomes,
+                                           &kClientSetbacks, &kClientOutcomes, &kClientRecoveries,
+                                           &kLogOutcomes,    &kStoreOutcomes,  &kWatchOutcomes};
 // User actions and injected faults.
 inline constexpr std::array kActTables{&kActs, &kLinkActs, &kFaultActs};
 // Message deliveries that have no outcome above.

@@ -19,6 +19,7 @@
 #include "script/console/syntax/parser.h"
 #include "server/membership.h"
 #include "server/peer_urls.h"
+#include "sim/client/legacy/old_client.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -184,7 +185,7 @@ client::PrintStyle style_in(const PlainCommand& typed, const sim::World& world) 
   client::PrintStyle out = style_of(typed.arguments);
   out.as_etcdctl = typed.arguments.has(kAsEtcdctl);
   if (out.as_etcdctl || !differs_as_etcdctl(*typed.row, typed.arguments))
-    out.version = etcdctl_version_of(world);
+    choose_etcdctl(out, world);
   return out;
 }
 
@@ -329,8 +330,10 @@ Result<sim::Submit> submitted(const PlainCommand& plain, const sim::World& world
   auto typed = resolved(plain, world);
   if (!typed) return fail(typed.error());
   // The lines of an old lab record had no such meaning.
-  if (server::clients_ignore_silence(world.config().settings.model()))
-    typed->arguments.leave_out(kAsEtcdctl);
+  const std::uint32_t model = world.config().settings.model();
+  const bool is_new_mark = model <= client::legacy::kLastModel && typed->row->name == "txn" &&
+                           !differs_as_etcdctl(*typed->row, typed->arguments);
+  if (server::clients_ignore_silence(model) || is_new_mark) typed->arguments.leave_out(kAsEtcdctl);
   auto command = typed->row->begin(typed->arguments);
   if (!command) return fail(command.error());
   return completed(std::move(*command), std::move(*typed), world);

@@ -7,6 +7,7 @@
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command_table.h"
 #include "script/etcdctl/formats.h"
+#include "sim/client/legacy/old_client.h"
 
 namespace orrery::script {
 
@@ -66,6 +67,19 @@ EtcdctlVersion etcdctl_version_of(const sim::World& world) {
   return config.patch ? EtcdctlVersion::V3_6 : EtcdctlVersion::Common;
 }
 
+// from: etcd etcdctl/ctlv3/command/printer_fields.go (EndpointStatus)
+void choose_etcdctl(client::PrintStyle& style, const sim::World& world) {
+  using server::Version;
+  const sim::WorldConfig& config = world.config();
+  const auto is_from = [&](Version line, int patch) {
+    return config.version == line && config.patch && *config.patch >= patch;
+  };
+  style.version = etcdctl_version_of(world);
+  style.prints_quota = is_from(Version::V3_6, 6) || is_from(Version::V3_7, 0);
+  style.prints_term_once =
+      is_from(Version::V3_5, 34) || is_from(Version::V3_6, 15) || is_from(Version::V3_7, 2);
+}
+
 void plan_as_etcdctl(client::BeginCall& call, const sim::World& world) {
   using Logins = client::CallPlan::Logins;
   client::CallPlan& plan = call.plan;
@@ -78,6 +92,9 @@ void plan_as_etcdctl(client::BeginCall& call, const sim::World& world) {
     plan.logins = Logins::Once;
   }
   if (holds_alternative<rpc::LeaseRequest>(call.request)) plan.timeout = client::kSilenceLimit;
+  const bool is_legacy = world.config().settings.model() <= client::legacy::kLastModel;
+  if (holds_alternative<rpc::TxnRequest>(call.request) && !is_legacy)
+    plan.timeout = client::kSilenceLimit;
   if (auto* list = get_if<rpc::MemberListRequest>(get_if<rpc::ClusterRequest>(&call.request)))
     list->linearizable = version >= EtcdctlVersion::V3_5;
 }

@@ -2,9 +2,9 @@
 //   differs: without --exact, a 3.6 or 3.7 cluster gets etcdctl 3.4's logic and tables, so that programs that read the
 //            console's output keep working. With --exact it gets etcdctl 3.6's.
 //   differs: etcdctl sets no deadline for `txn`, `user`, `role`, `auth`, `lease list`, `lease timetolive` and
-//            `lease keep-alive --once`, and can wait for ever. The console must return, so it ends the last after 16
-//            seconds and the others after five, or after --command-timeout, with "context deadline exceeded".
-//   differs: etcdctl gives a login two seconds, and Orrery's client five.
+//            `lease keep-alive --once`, and can wait for ever. The console must return, so it ends the first and the
+//            last after 16 seconds and the others after five, or after --command-timeout, with "context deadline
+//            exceeded".
 //   differs: the console's parser refuses most of the arguments that etcdctl refuses, but in its own words and with its
 //            own exit status.
 //   from: etcd etcdctl/ctlv3/command (ep_command.go, lease_command.go, member_command.go), at 3.4.23, 3.5.21 and 3.6.4
@@ -19,6 +19,8 @@
 namespace orrery::script {
 
 client::EtcdctlVersion etcdctl_version_of(const sim::World& world);
+// Makes the style that of the cluster's etcdctl, down to its patch release.
+void choose_etcdctl(client::PrintStyle& style, const sim::World& world);
 // requires: the call has its request, endpoints and style
 void plan_as_etcdctl(client::BeginCall& call, const sim::World& world);
 // Returns what etcdctl prints in place of sending this command, if it refuses arguments that a plain command may have.

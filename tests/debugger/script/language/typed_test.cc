@@ -96,7 +96,7 @@ TEST(Shell, AcceptsLinesWrittenForARealShell) {
       {"etcdctl member \\\n\tlist", "etcdctl member list"},
       {"etcdctl put a 1 && etcdctl get a", "put a 1 / get a"},
       {"etcdctl txn if value(\"a\") > \"0\" then put b 1; get b",
-       R"(txn if value("a") > "0" then put b 1; get b)"},
+       R"(etcdctl txn if value("a") > "0" then put b 1; get b)"},
       {"docker exec etcd /usr/local/bin/etcdctl put foo bar", "put foo bar"},
       {"kubectl exec -it etcd-0 -- etcdctl member list -wtable", "etcdctl member list -w table"},
       {"etcdctl --user root --password pw get foo", "get foo --user=root:pw"},

@@ -202,7 +202,11 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
         Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
   }
   Arguments arguments(head->place, std::move(*captures), block);
-  if (names_etcdctl(line)) mark_as_etcdctl(*head->row, arguments);
+  if (names_etcdctl(line)) {
+    mark_as_etcdctl(*head->row, arguments);
+    // etcdctl gives a transaction no deadline. One that is typed without the prefix keeps its 5 s, even at the prompt.
+    if (head->row->name == "txn") arguments.set(kAsEtcdctl, "true");
+  }
   auto body = body_of(*head->row, std::move(arguments));
   if (!body) return fail(body.error());
   return Command{.place = head->place, .body = std::move(*body)};

@@ -1,0 +1,33 @@
+// Compound calls: the etcdctl commands that take several requests.
+//
+// Most commands are one unary call. But `auth enable` may first have to create the root role, `alarm disarm` lists the
+// alarms before it clears each, and `endpoint status` asks one member after another. Such a command is still one Call
+// with one result. Its auxiliary requests wait in Call::asides, and each response decides what is sent next.
+//   in: compound_calls.cc, each_endpoint.cc
+//   from: etcd etcdctl/ctlv3/command (auth_command.go, user_command.go); client/v3/maintenance.go (AlarmDisarm)
+#pragma once
+
+#include <cstdint>
+
+#include "sim/client/context.h"
+
+namespace orrery::client {
+
+// Decides with which request a new call begins.
+void plan_first_request(Call& call);
+// The request that the call is busy with, once it has logged in.
+const rpc::Request& pending_request(const Call& call);
+// The message for the call's next attempt, which may be its login.
+server::CallRequest request_message(const Call& call, std::uint64_t number);
+// Handles the final response to the pending request. The call sends its next request, or ends.
+void take_response(Context& context, std::uint64_t number, const server::CallAnswer& answer);
+
+// ---- Calls that visit each endpoint
+
+void begin_search(Call& call);
+// Handles the response to a request with which a call looks for its endpoints. Returns false for any other.
+bool searches_on(Context& context, std::uint64_t number, const server::CallAnswer& answer);
+// Records one endpoint's response, and then calls the next endpoint or finishes the call.
+void take_part(Context& context, std::uint64_t number, server::CallAnswer answer);
+
+}  // namespace orrery::client

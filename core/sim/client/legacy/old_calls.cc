@@ -1,0 +1,354 @@
+// The old client's calls, with its failover and its retry rules.
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "base/switches/changes.h"
+#include "sim/client/compound_calls.h"
+#include "sim/client/legacy/old_client.h"
+#include "sim/client/retry.h"
+#include "sim/client/unary_call.h"
+#include "sim/client/v2_watch.h"
+#include "sim/client/watch_responses.h"
+#include "sim/client/watch_stream.h"
+
+namespace orrery::client::legacy {
+namespace {
+
+using server::CallAnswer;
+
+constexpr Nanos kNever{std::int64_t{1} << 62};  // a deadline that does not come
+constexpr Nanos kBackoff = millis(25);
+
+bool has_running_endpoint(const server::EndpointStates& states,
+                          const std::vector<std::uint32_t>& among) {
+  return std::ranges::any_of(
+      among, [&](std::uint32_t no) { return !states.down.has(no) && !states.silent.has(no); });
+}
+
+bool refuses_all(const server::EndpointStates& states, const std::vector<std::uint32_t>& among) {
+  const auto is_down = [&](std::uint32_t no) { return states.down.has(no); };
+  return std::ranges::any_of(among, is_down) && !has_running_endpoint(states, among);
+}
+
+// A call without --endpoints knows every member.
+std::vector<std::uint32_t> known_endpoints(const Context& context, const Call& call,
+                                           std::uint32_t members) {
+  if (!call.among.empty() || server::clients_try_each_member_once(context.settings().model()))
+    return call.among;
+  std::vector<std::uint32_t> all(members);
+  std::iota(all.begin(), all.end(), 1U);
+  return all;
+}
+
+// clientv3 renews a lease on a stream, and does not retry an error that the member has sent there.
+bool is_single_renewal(const Call& call) {
+  return call.style.as_etcdctl &&
+         get_if<rpc::LeaseKeepAliveRequest>(get_if<rpc::LeaseRequest>(&call.request)) != nullptr;
+}
+
+bool grants_lease(const rpc::Request& request) {
+  return get_if<rpc::LeaseGrantRequest>(get_if<rpc::LeaseRequest>(&request)) != nullptr;
+}
+
+bool has_old_rules(const Context& context) {
+  return server::clients_retry_by_old_rules(context.settings().model());
+}
+
+bool retries_too_much(const Context& context) {
+  return server::clients_retry_too_much(context.settings().model());
+}
+
+bool may_repeat(const Context& context, const rpc::Request& request) {
+  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
+  if (retries_too_much(context) && get_if<rpc::DowngradeRequest>(maintenance) != nullptr)
+    return true;
+  if (!has_old_rules(context)) return is_repeatable(request);
+  const bool asks_auth_status =
+      get_if<rpc::AuthStatusRequest>(get_if<rpc::AuthRequest>(&request)) != nullptr;
+  return asks_auth_status || (is_repeatable(request) && !grants_lease(request));
+}
+
+// A learner has done nothing with a request that it refuses, so clientv3 sends it to another endpoint. Early releases
+// do so only for what they would repeat anyway.
+bool passes_learner(const Context& context, const Call& call) {
+  if (has_old_rules(context) || call.fixed_via || call.is_visiting()) return false;
+  const bool repeats =
+      may_repeat(context, call.asides.empty() ? call.request : call.asides.front());
+  if (retries_too_much(context))
+    return call.style.version != EtcdctlVersion::V3_4 || call.logging_in || repeats;
+  if (context.release_does(switches::Change::ClientPassesLearners)) return true;
+  return call.logging_in ? !context.release_does(switches::Change::ClientLogsInOnce) : repeats;
+}
+
+// A login is a write, so it is not repeated after a broken connection. Watches and programs begin again by themselves.
+bool gives_up_login(const Context& context, const Call& call) {
+  return call.logging_in && call.program == 0 && call.watches_on == 0 &&
+         !retries_too_much(context) && context.release_does(switches::Change::ClientLogsInOnce);
+}
+
+bool retries_unavailable(const Context& context, const Call& call, const Error& error) {
+  // clientv3 repeats any request after a deadline that was not its own. The member has then proposed nothing.
+  if (error.detail == kContextDeadline) return true;
+  return !call.logging_in && call.asides.empty() && may_repeat(context, call.request) &&
+         !is_single_renewal(call) && !ends_unproposed(context, call, error);
+}
+
+// etcdctl's deadline begins after its first login. Any other login is a part of the call.
+bool deadline_covers_login(const Call& call) {
+  return call.plan.has_chosen_timeout && (call.login.keeps_token || !call.token_rejections.empty());
+}
+
+// clientv3 keeps trying to reopen a watch's stream while its login fails for lack of a leader.
+bool logs_in_again(const Call& login, const Watch& watch, const Error& error) {
+  return !login.style.as_etcdctl && watch.state == Watch::State::Resuming &&
+         (watch.style.as_etcdctl || !watch.among.empty()) &&
+         grpc_code(error.code) == grpc_code(Errc::NoLeader);
+}
+
+void login_failed(Context& context, std::uint64_t number, CallAnswer answer) {
+  Call& call = context.call(number);
+  if (call.is_visiting() && call.plan.logins == CallPlan::Logins::EachOrReport)
+    return take_part(context, number, std::move(answer));
+  call.logging_in = false;
+  if (call.watches_on != 0 &&
+      logs_in_again(call, *context.client.watches.find(call.watches_on), *answer.error)) {
+    context.set_timer({TimerId::Kind::Watch, call.watches_on}, context.now() + kRedial.value());
+    return finish(context, number, std::move(answer));
+  }
+  call.login_failed = true;
+  // etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying.
+  if (call.watches_on != 0 && call.style.as_etcdctl)
+    context.watch(call.watches_on).state = Watch::State::Canceled;
+  finish(context, number, std::move(answer));
+}
+
+// Handles the response to Authenticate. If auth is not enabled, the call proceeds without a token.
+void logged_in(Context& context, std::uint64_t number, const CallAnswer& answer) {
+  if (answer.error && answer.error->code != Errc::AuthNotEnabled)
+    return login_failed(context, number, answer);
+  Call& call = context.call(number);
+  take_token(context, call, answer);
+  if (call.plan.timeout != Nanos(0) && !deadline_covers_login(call))
+    restart_deadline(context, number);
+  if (call.watches_on == 0) return legacy::send_call(context, number);
+  if (context.watch(call.watches_on).state == Watch::State::Leaving) {
+    context.watch(call.watches_on).state = Watch::State::Canceled;
+  } else {
+    send_create(context, call.watches_on, call.token);
+  }
+  CallAnswer done = answer;
+  done.error.reset();
+  finish(context, number, std::move(done));
+}
+
+void try_next(Context& context, std::uint64_t number) {
+  Call& call = context.call(number);
+  ++call.attempts;
+  if (!call.fixed_via) call.via = following(context, call.among, call.via);
+  legacy::send_call(context, number);
+}
+
+void redial_later(Context& context, std::uint64_t number) {
+  Call& call = context.call(number);
+  if (!call.fixed_via && !call.is_visiting()) call.via = following(context, call.among, call.via);
+  context.set_timer({TimerId::Kind::Call, number}, context.now() + kRedial.value());
+}
+
+// If no endpoint is reachable, the call waits for its deadline, like a blocked dial.
+void reconnect(Context& context, std::uint64_t number) {
+  const Call& call = *context.client.calls.find(number);
+  if (!call.fixed_via) {
+    const server::EndpointStates& states = context.effects.endpoints();
+    const std::vector<std::uint32_t> known = known_endpoints(context, call, context.client.members);
+    if (known.size() > 1 && refuses_all(states, known)) return redial_later(context, number);
+    const bool has_other = known.size() > 1 && states.down.has(call.via);
+    if (has_other || call.attempts < endpoint_count(context, call.among))
+      return try_next(context, number);
+  }
+  if (call.plan.has_chosen_timeout) redial_later(context, number);
+}
+
+// The connection was refused, or it broke while the request was in flight.
+void connection_lost(Context& context, std::uint64_t number, bool refused) {
+  const Call& call = *context.client.calls.find(number);
+  if (context.client.timers.contains(TimerId{TimerId::Kind::Call, number})) return;
+  const auto failed = [&](Error error) {
+    return server::CallAnswer{.call = number, .error = std::move(error), .response = {}};
+  };
+  if (call.is_visiting()) {
+    if (refused && call.plan.has_chosen_timeout) return redial_later(context, number);
+    // etcdctl keeps connecting until its deadline. A script is spared the wait.
+    if (!call.style.as_etcdctl) take_part(context, number, failed(deadline_exceeded(context)));
+    return;
+  }
+  if (!refused && gives_up_login(context, call))
+    return login_failed(context, number, failed(fail(Errc::Unavailable).value()));
+  const bool harmless = refused || call.logging_in || may_repeat(context, call.request) ||
+                        !call.plan.lists_members_at.empty();
+  if (call.watches_on != 0 && call.style.as_etcdctl &&
+      context.client.watches.find(call.watches_on)->fixed_via)
+    return login_failed(context, number, failed(deadline_exceeded(context)));
+  // A watch reconnects and logs in again by itself, so only one login runs at a time.
+  if (call.watches_on != 0 || !harmless)
+    return finish(context, number, failed(fail(Errc::Unavailable).value()));
+  reconnect(context, number);
+}
+
+// When a member cannot answer (no leader, or a server timeout), reads fail over to the next one, with a pause after
+// each quorum's worth of attempts.
+bool tries_again(Context& context, std::uint64_t number, const server::CallAnswer& answer) {
+  const Call& call = *context.client.calls.find(number);
+  // The request was not executed, and the reply names another member: an external node's leader hint.
+  if (answer.elsewhere != 0 && !call.fixed_via && call.attempts < kMaxAttempts) {
+    Call& open = context.call(number);
+    ++open.attempts;
+    open.via = answer.elsewhere;
+    legacy::send_call(context, number);
+    return true;
+  }
+  if (!answer.error) return false;
+  const bool tries_voter = answer.error->code == Errc::NotForLearner &&
+                           endpoint_count(context, call.among) > 1 && passes_learner(context, call);
+  const bool is_unavailable = !call.each && client::is_unavailable(*answer.error);
+  if (!tries_voter && !is_unavailable) return false;
+  const bool again = (tries_voter || retries_unavailable(context, call, *answer.error)) &&
+                     call.attempts < kMaxAttempts;
+  if (!again) return false;
+  const std::size_t quorum = endpoint_count(context, call.among) / 2 + 1;
+  if (call.fixed_via || call.attempts % quorum == 0) {
+    Call& open = context.call(number);
+    ++open.attempts;
+    if (!open.fixed_via) open.via = following(context, open.among, open.via);
+    context.set_timer({TimerId::Kind::Call, number}, context.now() + kBackoff.value());
+    return true;
+  }
+  try_next(context, number);
+  return true;
+}
+
+// Each endpoint has a deadline of its own, so one that does not answer says nothing about the others.
+void time_out_part(Context& context, std::uint64_t number, server::CallAnswer answer) {
+  if (!server::clients_ignore_silence(context.settings().model()))
+    return take_part(context, number, std::move(answer));
+  Call& call = context.call(number);
+  while (call.parts.size() < call.among.size()) {
+    const Nanos took = context.now() - call.asked.value();
+    call.parts.push_back({.via = call.among[call.parts.size()], .took = took, .answer = answer});
+  }
+  finish(context, number, std::move(answer));
+}
+
+}  // namespace
+
+std::uint64_t open_call(Context& context, Call call, bool for_ever) {
+  const std::uint64_t number = context.client.next_call++;
+  call.invoked = context.now();
+  // etcdctl lists the members over a connection of its own, for which it logs in only if it must.
+  const bool logs_in_later =
+      !call.plan.lists_members_at.empty() && call.plan.logins != CallPlan::Logins::Once;
+  call.logging_in = !call.login.name.empty() && call.token.empty() && !logs_in_later;
+  const bool has_own_timeout =
+      call.plan.timeout != Nanos(0) && (!call.logging_in || deadline_covers_login(call));
+  const Nanos timeout =
+      has_own_timeout ? call.plan.timeout : context.settings().calls.client_timeout;
+  call.deadline = for_ever ? kNever : context.now() + timeout.value();
+  context.client.calls.put(number, std::move(call));
+  context.client.open_calls.put(number, true);
+  context.client.errands.opened.push_back(number);
+  legacy::send_call(context, number);
+  return number;
+}
+
+void send_call(Context& context, std::uint64_t number) {
+  Call& call = context.call(number);
+  call.asked = context.now();
+  if (!call.fixed_via && !call.is_visiting() && !skip_silent(context, call.among, call.via))
+    return context.set_timer({TimerId::Kind::Call, number}, context.now() + kRedial.value());
+  const bool is_new_process = call.program == 0 && !call.login.keeps_token;
+  call.is_connecting = is_new_process && context.effects.endpoints().silent.has(call.via);
+  server::CallRequest request = request_message(call, number);
+  if (call.plan.has_chosen_timeout) request.timeout = Nanos(call.deadline - context.now());
+  context.send(call.via, std::move(request));
+}
+
+void on_call_answer(Context& context, std::uint32_t from, const CallAnswer& answer) {
+  const Call* known = context.client.calls.find(answer.call);
+  // Ignore a response that arrives after the deadline or from an abandoned endpoint.
+  if (known == nullptr || known->returned || known->via != from) return;
+  if (context.client.timers.contains(TimerId{TimerId::Kind::Call, answer.call})) return;
+  if (tries_again(context, answer.call, answer)) return;
+  Call& call = context.call(answer.call);
+  if (call.logging_in) return logged_in(context, answer.call, answer);
+  if (!answer.error || !wants_new_token(call, *answer.error))
+    return take_response(context, answer.call, answer);
+  if (!call.token.empty()) call.token_rejections.push_back(*answer.error);
+  call.logging_in = true;
+  legacy::send_call(context, answer.call);
+}
+
+void on_reset(Context& context, std::uint32_t from, const server::ConnectionReset& reset) {
+  std::vector<std::uint64_t> lost;
+  for (const auto& [number, open] : context.client.open_calls) {
+    if (context.client.calls.find(number)->via == from) lost.push_back(number);
+  }
+  for (const std::uint64_t number : lost) connection_lost(context, number, reset.refused);
+  close_watch_connection(context, from);
+  watches_lost(context, from);
+  poll_connection_lost(context, from);
+}
+
+void time_out(Context& context, std::uint64_t number) {
+  const Call& call = *context.client.calls.find(number);
+  CallAnswer answer{.call = number, .error = error_at_deadline(context, call), .response = {}};
+  if (call.logging_in && call.style.as_etcdctl)
+    return login_failed(context, number, std::move(answer));
+  if (call.watches_on != 0) move_watch(context, call.watches_on);
+  if (call.is_visiting()) return time_out_part(context, number, std::move(answer));
+  finish(context, number, std::move(answer));
+}
+
+void wake(Context& context, TimerId timer) {
+  switch (timer.kind) {
+    case TimerId::Kind::Call: return legacy::send_call(context, timer.no);
+    case TimerId::Kind::Watch:
+      if (context.client.watches.find(timer.no)->awaits_ping)
+        return close_silent_connection(context, timer.no);
+      return legacy::open_watch(context, timer.no);
+    case TimerId::Kind::Program: return notify_program(context, timer.no, PendingInput{});
+    case TimerId::Kind::Ping: return;
+  }
+}
+
+bool ends_unproposed(const Context& context, const Call& call, const Error& error) {
+  if (!retries_too_much(context)) {
+    return grants_lease(call.request) && error.code == Errc::Unmapped &&
+           error.detail == kContextDeadline;
+  }
+  return call.style.version == EtcdctlVersion::V3_4 && grants_lease(call.request) &&
+         error.detail == wire_text(Errc::Timeout) &&
+         context.effects.endpoints().leaderless.has(call.via);
+}
+
+std::size_t endpoint_count(const Context& context, const std::vector<std::uint32_t>& among) {
+  return among.empty() ? context.client.members : among.size();
+}
+
+std::uint32_t following(const Context& context, const std::vector<std::uint32_t>& among,
+                        std::uint32_t via) {
+  if (among.empty()) return via % context.client.members + 1;
+  const auto at = static_cast<std::size_t>(std::ranges::find(among, via) - among.begin());
+  return among[(at + 1) % among.size()];
+}
+
+bool skip_silent(const Context& context, const std::vector<std::uint32_t>& among,
+                 std::uint32_t& via) {
+  if (among.size() < 2) return true;
+  for (std::size_t tried = 0; tried < among.size(); ++tried) {
+    if (!context.effects.endpoints().silent.has(via)) return true;
+    via = following(context, among, via);
+  }
+  return false;
+}
+
+}  // namespace orrery::client::legacy

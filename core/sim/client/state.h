@@ -1,0 +1,113 @@
+// ClientState is all that a simulated client remembers: its processes, and the history of their calls, watches and
+// decisions. The rest of the simulator reads it through Client (client.h).
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/containers/ordered_map.h"
+#include "base/containers/sequence.h"
+#include "base/field_reflection.h"
+#include "sim/client/calls.h"
+#include "sim/client/decision.h"
+#include "sim/client/external_clients.h"
+#include "sim/client/process.h"
+#include "sim/client/program.h"
+
+namespace orrery::client {
+
+// Identifies a client's timer, which wakes a program, resumes a watch, retries a call or ends a process's ping.
+struct TimerId {
+  enum class Kind : std::uint8_t { Program, Watch, Call, Ping };
+  Kind kind = Kind::Program;
+  std::uint64_t no = 0;
+
+  ORRERY_FIELDS(kind, no);
+  friend auto operator<=>(const TimerId&, const TimerId&) = default;
+};
+std::string_view to_text(TimerId::Kind kind);
+
+struct TimerMove {
+  TimerId id;
+  std::optional<Nanos> was;
+  std::optional<Nanos> is;
+
+  ORRERY_FIELDS(id, was, is);
+  friend bool operator==(const TimerMove&, const TimerMove&) = default;
+};
+
+// Work that the world performs for the client after its step. It is empty between steps.
+struct PendingClientWork {
+  // The calls that were started, whose deadlines must be scheduled.
+  std::vector<std::uint64_t> opened;
+  std::vector<std::uint64_t> closed;
+  // The calls that got a new deadline, with their old one.
+  std::vector<std::pair<std::uint64_t, Nanos>> extended;
+  std::vector<TimerMove> timers;
+  std::vector<std::uint32_t> restarts;            // members that the monkey restarts
+  std::vector<ExternalClientResponse> responses;  // responses for external clients
+
+  template <class F>
+  void fields(F&& f) const {
+    f("opened", opened), f("closed", closed), f("timers", timers), f("restarts", restarts);
+    if (!responses.empty()) f("told", responses);
+  }
+  friend bool operator==(const PendingClientWork&, const PendingClientWork&) = default;
+};
+
+// Calls, watches, polls, programs and processes are each numbered from 1.
+struct ClientState {
+  std::uint32_t no = 0;
+  std::uint32_t members = 0;  // it knows n1 .. n<members>
+  bool is_legacy = false;     // it behaves as legacy/old_client.h says
+
+  OrderedMap<std::uint64_t, Process> processes = {};  // those that are running
+  std::uint64_t next_process = 1;
+  Sequence<ClientDecision> decisions = {};
+
+  OrderedMap<std::uint64_t, Call> calls = {};
+  OrderedMap<std::uint64_t, bool> open_calls = {};
+  std::uint64_t next_call = 1;
+  OrderedMap<std::string, std::string> kept_tokens = {};  // by user name
+
+  OrderedMap<std::uint64_t, Watch> watches = {};
+  OrderedMap<std::string, std::uint64_t> named_watches = {};  // the first watch of each name
+  // The set of (stream, watch) pairs.
+  OrderedMap<std::pair<std::uint64_t, std::uint64_t>, bool> on_streams = {};
+  OrderedMap<std::uint32_t, WatchConnection> watch_connections = {};  // by member
+  std::uint64_t next_stream = 1;
+  std::uint64_t create_count = 0;  // counts watch create requests, to put them in order
+  WatchCost new_traffic = {};
+
+  OrderedMap<std::uint64_t, Poll> polls = {};
+  WatchCost old_traffic = {};
+
+  OrderedMap<std::uint64_t, Program> programs = {};
+  std::uint64_t turns = 0;  // counts the programs' calls and watches, for the round robin
+
+  ExternalClients external_clients = {};
+  OrderedMap<TimerId, Nanos> timers = {};
+  PendingClientWork errands = {};
+
+  template <class F>
+  void fields(F&& f) const {
+    f("no", no), f("endpoints", members), f("calls", calls), f("open", open_calls);
+    f("watches", watches), f("named", named_watches), f("on_streams", on_streams);
+    f("polls", polls), f("programs", programs), f("timers", timers);
+    f("connections", watch_connections), f("errands", errands), f("next_call", next_call);
+    f("next_stream", next_stream), f("asked", create_count), f("turns", turns);
+    f("old_traffic", old_traffic), f("new_traffic", new_traffic);
+    // The rest is visited only when it is in use, so that the digests in older saved runs stay valid.
+    if (!external_clients.empty()) f("guests", external_clients);
+    if (!kept_tokens.empty()) f("kept_tokens", kept_tokens);
+    if (!decisions.empty()) f("processes", processes), f("decisions", decisions);
+  }
+  friend bool operator==(const ClientState&, const ClientState&) = default;
+};
+
+}  // namespace orrery::client

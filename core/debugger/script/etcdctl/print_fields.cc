@@ -164,10 +164,11 @@ struct MaintenanceLines : CommonLines {
            from_36(text("\"StorageVersion\" : {}\n", go_quoted(r.storage_version))) +
            text("\"DBSize\" : {}\n", r.db_size) +
            from_36(text("\"DBSizeInUse\" : {}\n", r.db_size_in_use)) +
+           (style.prints_quota ? text("\"DBSizeQuota\" : {}\n", r.db_size_quota) : "") +
            text("\"Leader\" : {}\n", r.leader.value()) +
            text("\"IsLearner\" : {}\n\"RaftIndex\" : {}\n", r.is_learner, r.raft_index) +
-           text("\"RaftTerm\" : {}\n\"RaftAppliedIndex\" : {}\n", r.raft_term,
-                r.raft_applied_index) +
+           (style.prints_term_once ? "" : text("\"RaftTerm\" : {}\n", r.raft_term)) +
+           text("\"RaftAppliedIndex\" : {}\n", r.raft_applied_index) +
            text("\"Errors\" : [{}]\n", joined(r.errors, " ")) + endpoint() +
            from_36(text("\"DowngradeTargetVersion\" : {}\n\"DowngradeEnabled\" : {}\n",
                         go_quoted(downgrade ? downgrade->target_version : ""),

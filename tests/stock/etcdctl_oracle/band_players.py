@@ -1,6 +1,5 @@
 """Plays one run of a band in `orrery console`, and with real etcdctl against real etcd. Both give an Ending."""
 
-import functools
 import json
 import re
 import shlex
@@ -11,7 +10,7 @@ from base64 import b64decode
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from band_runs import COMMAND, TRANSACTION, Run, console
+from band_runs import COMMAND, TRANSACTION, Run, console, has_silent_partitions
 from proxy import Gate
 from real_cluster import CLIENT_PORT, ENVIRONMENT, RealCluster
 from sessions import ROOT
@@ -79,12 +78,6 @@ def stored(printed: str) -> tuple[list[str], int]:
 
 def login(run: Run) -> str:
     return ROOT if "auth enable" in run.scenario.setup else ""
-
-
-@functools.cache
-def has_silent_partitions(orrery: str) -> bool:
-    """An older build plays such a run with the only partition that it has."""
-    return "--silent" in console(orrery, ["help partition"])
 
 
 def script_of(orrery: str, run: Run) -> list[str]:

@@ -5,6 +5,7 @@ run has its fault at a random one of the moments that a proxy can stage: before 
 arrives. A band that has no such moment is left out.
 """
 
+import functools
 import json
 import random
 import re
@@ -19,8 +20,7 @@ from wire import RAFT_KINDS
 SUBJECTS = ["put", "watch", "get", "lease", "txn", "lock", "write", "holder", "put"]
 # Seconds. The map's usual durations, and some that pass a timeout of etcd or of its client.
 DURATIONS: dict[str, list[float]] = {"kill": [0.3, 2, 2, 8], "partition": [3, 3, 8], "pause": [2, 6, 6, 18], "silence": [3, 3, 8]}
-# The map of 6e6c2696 has no silent partition, so those runs take the bands of the plain one.
-MAP_FAULTS = {"kill": "kill", "partition": "isolate", "pause": "freeze", "silence": "isolate"}
+MAP_FAULTS = {"kill": "kill", "partition": "isolate", "pause": "freeze", "silence": "silent-isolate"}
 COMMAND = r"etcdctl (.*) --client=(c\d) &"
 TRANSACTION = 'txn if value("a") = "0" then put a 1 else put b 1'
 
@@ -125,6 +125,12 @@ def console(orrery: str, lines: list[str]) -> str:
     return subprocess.run([orrery, "console"], input=text, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
 
 
+@functools.cache
+def has_silent_partitions(orrery: str) -> bool:
+    """A release without them maps and plays the only partition that it has."""
+    return "--silent" in console(orrery, ["help partition"])
+
+
 def kind_of(sender: str, receiver: str, description: str) -> tuple[str, str]:
     """Returns what the proxy and the console call this message."""
     if "c" in sender + receiver:
@@ -161,7 +167,8 @@ def runs_of(orrery: str, seed: int) -> tuple[list[Run], int]:
     writer = ScenarioWriter(seed)
     scenario = writer.write()
     first = len(scenario.preamble()) + 1
-    faults = f"{MAP_FAULTS[writer.fault]}={writer.seconds * 1000:.0f}ms"
+    kind = "isolate" if writer.fault == "silence" and not has_silent_partitions(orrery) else MAP_FAULTS[writer.fault]
+    faults = f"{kind}={writer.seconds * 1000:.0f}ms"
     question = f"outcomes {first} --during {first + scenario.during} --faults {faults} --json"
     found = json.loads(console(orrery, [*scenario.preamble(), *scenario.lines, question]).splitlines()[-1])
     if found["tried"] < found["cells"]:

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/waiting_proposals.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -120,6 +121,7 @@ Result<void> World::act(ActionContext& /*effects*/, const Wait& action) {
   return {};
 }
 
+// differs: a message that is in flight when a plain cut begins waits for the heal. A closed connection would lose it.
 Result<void> World::act(ActionContext& effects, const Cut& action) {
   if (network_.is_cut(action.from, action.to)) {
     return fail(Errc::InvalidState, text("the network link {}->{} is already cut",
@@ -155,6 +157,9 @@ Result<void> World::act(ActionContext& effects, const HealLink& action) {
   if (was_silent) drop_timed_out_streams(action.from, action.to);
   network_.heal_link(action.from, action.to);
   if (was_silent) track_peer_streams();
+  const ChannelId general{action.from, action.to, server::Channel::General};
+  if (was_silent && network_.front(general) != nullptr && is_up(action.to))
+    put_proposals_last(member(action.to.no), general, now_, network_);
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) schedule_head(id);
   }

@@ -7,26 +7,11 @@
 #include "base/text.h"
 #include "server/crash_points.h"
 #include "sim/external_node/dispatch.h"
+#include "sim/waiting_proposals.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
 namespace {
-
-// A proposal passes through one more goroutine on its way to Raft than a peer's other messages do. So a leader that
-// wakes from a pause usually learns of its successor first, and forwards the proposal instead of appending it in vain.
-// differs: after a pause, Go's scheduler decides whether a proposal or the news of a new leader reaches Raft first.
-//          In Orrery the news always does.
-// from: etcd server/etcdserver/api/rafthttp peer.go (startPeer)
-void put_proposals_last(const server::Member& reader, const ChannelId& id, Nanos now,
-                        Network& network) {
-  if (!reader.behavior().has_correction(switches::Correction::ProposalsComeLastAfterPause)) return;
-  for (const InFlight& waiting : network.channels().find(id)->queue) {
-    const auto* message = get_if<raftpb::Message>(&waiting.payload);
-    if (message == nullptr || message->type != raftpb::MessageType::Prop) continue;
-    const Nanos waited = now - std::min(waiting.due, now).value();
-    return network.delay({id.from, id.to, id.channel, waiting.number}, waited);
-  }
-}
 
 Result<void> check_fault_duration(Nanos duration, Nanos least = {}) {
   if (duration >= least && duration <= server::kLongestFault) return {};
@@ -176,6 +161,17 @@ Result<void> World::act(ActionContext& effects, const MemberFault& action) {
 bool World::is_paused(const server::Address& address) const {
   return address.kind == server::Address::Kind::Member && is_up(address) &&
          member(address.no).faults().paused;
+}
+
+void put_proposals_last(const server::Member& reader, const ChannelId& id, Nanos now,
+                        Network& network) {
+  if (!reader.behavior().has_correction(switches::Correction::ProposalsComeLastAfterPause)) return;
+  for (const InFlight& waiting : network.channels().find(id)->queue) {
+    const auto* message = get_if<raftpb::Message>(&waiting.payload);
+    if (message == nullptr || message->type != raftpb::MessageType::Prop) continue;
+    const Nanos waited = now - std::min(waiting.due, now).value();
+    return network.delay({id.from, id.to, id.channel, waiting.number}, waited);
+  }
 }
 
 void World::set_paused(std::uint32_t no, bool paused) {

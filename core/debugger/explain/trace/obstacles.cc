@@ -139,12 +139,8 @@ Obstacle forwarded_text(const RpcAttempt& attempt, const sim::World& world, std:
   Obstacle obstacle = memory == nullptr ? process_obstacle(world, attempt.member) : Obstacle();
   const server::VolatileState* receiver = sim::find_running(world, leader);
   if (receiver != nullptr &&
-      std::ranges::any_of(receiver->node.proposals, carrier_of(proposed.detail, true))) {
-    return with_obstacle(
-        text("n{} forwarded the proposal to n{}, which keeps it until it has a leader",
-             attempt.member, leader),
-        leader_obstacle(world, leader));
-  }
+      std::ranges::any_of(receiver->node.proposals, carrier_of(proposed.detail, true)))
+    obstacle = leader_obstacle(world, leader);
   if (obstacle.empty()) obstacle = peer_obstacle(world, attempt.member, leader);
   if (obstacle.empty() && is_proposal_in_message(world, proposed.detail, true)) {
     obstacle.text = "it is still in flight";

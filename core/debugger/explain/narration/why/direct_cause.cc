@@ -86,6 +86,19 @@ bool nobody_has(const StepScene& s, SentenceValues& v) {
   return gone && gone->last == v.about().last_entry;
 }
 
+// Whether the step makes a link silent, or heals one that was.
+bool is_silent_link(const StepScene& s, SentenceValues& /*v*/) {
+  if (const auto* cut = s.act<sim::Cut>()) return cut->is_silent;
+  const auto* heal = s.act<sim::HealLink>();
+  return s.before.network().is_silent(heal->from, heal->to);
+}
+
+constexpr std::string_view kSilentCut =
+    "The network drops the packets silently, so the connections stay open. The messages wait, and "
+    "no sender is told.";
+constexpr std::string_view kSilenceEnds =
+    "TCP now delivers the messages that waited, unless their connection has timed out.";
+
 bool is_fast(const StepScene& s, SentenceValues& /*v*/) {
   return s.act<sim::SetClock>()->pace > sim::kRightPace;
 }
@@ -199,6 +212,11 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
      "{E} {is} lost: only {n} had {it}, and {n} crashed before the fsync."},
     {"clock-runs", is_fast,
      "This fault was injected. {n}'s timeouts fire sooner than those of the other members."},
+    {"cut-off", is_silent_link, kSilentCut},
+    {"cut", is_silent_link, kSilentCut},
+    {"cut-one-way", is_silent_link, kSilentCut},
+    {"mended-all", is_silent_link, kSilenceEnds},
+    {"mended", is_silent_link, kSilenceEnds},
     {"cannot-take", is_itself_leader,
      "{n} is the leader, but drops proposals during a leadership transfer."},
     {"ignores-candidate", is_itself_leader,

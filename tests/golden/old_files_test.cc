@@ -70,7 +70,7 @@ void expect_runs_to_keep_model(const std::string& release, const std::string& mo
     EXPECT_NE(script::to_text(script::record(*old)).find("\nset " + model + "\n"),
               std::string::npos)
         << name;
-    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 9"))) << name;
+    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 10"))) << name;
   }
 }
 
@@ -107,6 +107,11 @@ TEST_F(OldRuns, OfOrrery043ReplayAndKeepTheirServerModelWhenSavedAgain) {
   expect_runs_to_keep_model("0.4.3", "model 8");
 }
 
+// Their members drop or resend what etcd waits for, and their clients only approximate clientv3.
+TEST_F(OldRuns, OfOrrery044ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.4.4", "model 9");
+}
+
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
   ASSERT_NE(saved.find("\nset model 10\n"), std::string::npos) << saved;
@@ -116,7 +121,7 @@ TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
 
   const auto newer = replay_text(with_replaced(saved, "model 10", "model 11"));
   ASSERT_FALSE(newer);
-  EXPECT_NE(newer.error().detail.find("version \"10\" of the simulated server"), std::string::npos)
+  EXPECT_NE(newer.error().detail.find("version \"11\" of the simulated server"), std::string::npos)
       << newer.error().detail;
   EXPECT_FALSE(replay_text(with_replaced(saved, "model 10\n", "model 10\nset stock-details 1\n")));
 }

@@ -24,8 +24,8 @@ std::string without_spaces(std::string_view text) {
 
 // Reports whether the release that recorded the attempt writes commands as this one does.
 bool spells_commands_alike(const Attempt& attempt) {
-  return attempt.release == release() || attempt.release == "0.4.3" || attempt.release == "0.3.1" ||
-         attempt.release == "0.2.0";
+  return attempt.release == release() || attempt.release == "0.4.4" || attempt.release == "0.4.3" ||
+         attempt.release == "0.3.1" || attempt.release == "0.2.0";
 }
 
 bool is_show_me(const script::Command& command) {

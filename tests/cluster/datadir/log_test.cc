@@ -271,6 +271,20 @@ TEST(SingleMember, ForceNewClusterRemovesAllOtherMembers) {
   EXPECT_EQ(*read_identity(disk), *read_identity(before)) << "there is nothing left to do";
 }
 
+TEST(SingleMember, ForceNewClusterRefusesABackendThatIsAheadOfTheWal) {
+  ShortLog log;
+  for (const std::uint64_t id : {1U, 2U, 7U}) {
+    log.change(raftpb::ConfChangeType::AddNode, member_of(id));
+  }
+  disk::Disk disk = log.disk();
+
+  const auto forced = force_new_cluster(disk, Index(9));
+
+  ASSERT_FALSE(forced);
+  EXPECT_EQ(forced.error().detail, "adjusted commit index 9 exceeds the last WAL entry index 3");
+  EXPECT_EQ(read_identity(disk)->members.size(), 3U);
+}
+
 TEST(SingleMember, ForceNewClusterAddsTheMemberIfItWasNotOne) {
   ShortLog log;
   log.change(raftpb::ConfChangeType::AddNode, member_of(1));

@@ -31,7 +31,8 @@ def confirm(options: argparse.Namespace, cells: list[str], is_first_try: bool = 
     runs = "1" if is_first_try else str(options.runs or runs)
     command = [options.orrery, "confirm", str(MUSEUM / f"{script}.crank"), "--etcd", f"v{tested}"]
     command += [f"--with=v{other}" for other in others]
-    command += ["--fixed", f"v{control}", "--runs", runs, "--jobs", str(options.jobs)]
+    command += [] if control == "-" else ["--fixed", f"v{control}"]
+    command += ["--runs", runs, "--jobs", str(options.jobs)]
     ran = subprocess.run(command, capture_output=True, text=True, check=False)
     summary = ran.stdout.splitlines()[-1] if ran.stdout else "no result"
     counts = re.findall(rf": (\d+) of {runs}", summary)
@@ -42,7 +43,7 @@ def confirm(options: argparse.Namespace, cells: list[str], is_first_try: bool = 
     if not passed or options.verbose:
         print(ran.stderr + ran.stdout, flush=True)
     if options.record and ran.returncode in (0, 1):
-        record([bug, script, affected, control, runs, *counts, *cells[RESULT_COLUMNS:]])
+        record([bug, script, affected, control, runs, *[*counts, "-"][:2], *cells[RESULT_COLUMNS:]])
     return passed
 
 

@@ -161,12 +161,13 @@ constexpr auto kSections = std::to_array<Section>({
     {"### The console's etcdctl and clients",
      "^core/sim/client/|^core/debugger/script/\\S*etcdctl"},
     {"### Data directories and startup",
-     "wal_open|without_wal|proto/codec|bcrypt|zombie_members|peer_identity|etcd/etcd\\.h"},
+     "force_new_cluster|without_wal|proto/codec|bcrypt|zombie_members|peer_identity|etcd/etcd\\.h"},
     {"### Authentication, TLS and discovery",
      "auth_token|^core/tools/net/tls/|^core/tools/net/\\S*discovery"},
     {"## Limits of the simulator\n\n"
      "These matter when you compare a script's run with the same faults on real etcd.",
-     "^core/cluster/disk/|^\\S*(fault|failpoint)|crash_points|cluster_calls|lease_calls|"
+     "^core/cluster/disk/|^core/sim/(action|event_queue|waiting)|"
+     "^\\S*(fault|failpoint)|crash_points|cluster_calls|lease_calls|"
      "server/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
      "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout --exact"},
     {"## Logs, metrics and health checks",
@@ -202,8 +203,9 @@ std::string differences_page() {
   std::string out =
       "# Differences from etcd\n\n"
       "This page lists where Orrery deliberately differs from etcd, beginning with what can change "
-      "a response, your data\nor whether a member starts. Then come the [behavior of each "
-      "release](#behavior-by-patch-release) and the\n[effect of each etcd "
+      "a response, your data\nor whether a member starts. Then come [what etcd risks where Orrery "
+      "is safer](#where-orrery-is-safer-than-etcd), the\n[behavior of each "
+      "release](#behavior-by-patch-release) and the [effect of each etcd "
       "flag](#flags-of-etcd).\n\n"
       "The list is generated from the `differs:` comments in the source by\n"
       "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`.\n";
@@ -221,9 +223,10 @@ TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {
   if (page != nullptr) {
     for (const std::string& line : page->lines) found += line + "\n";
   }
-  // Other tests generate the rest: tests/cluster/server/rules_test.cc, tests/tools/net/etcd/flags_page_test.cc.
-  const std::size_t rules = found.find("\n## Behavior by patch release\n");
-  const std::size_t tables = std::min({rules, found.find("\n## Flags of `etcd`\n"), found.size()});
+  // The next section is written by hand. Other tests generate the rest: tests/cluster/server/rules_test.cc and
+  // tests/tools/net/etcd/flags_page_test.cc.
+  const std::size_t tables =
+      std::min(found.find("\n## Where Orrery is safer than etcd\n"), found.size());
   const std::string expected = differences_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
     std::ofstream(path) << expected << found.substr(tables);

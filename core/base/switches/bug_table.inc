@@ -598,7 +598,7 @@ ORRERY_BUG(WalKeepsOverwrittenEntries,
     .name = "wal_keeps_overwritten_entries",
     .card = "B38", .issue = "#22442", .fix = "PR #22443", .severity = Critical,
     .affected = "all of 3.4, 3.5, 3.6 and 3.7",
-    .invariant = "AcknowledgedWriteSurvives",
+    .invariant = "Leader Completeness",
     .sentence = "A restart brings back entries that a later leader had overwritten, if a snapshot covers their "
                 "replacements. The log then ends in an old term, and the member votes for a candidate that lacks "
                 "committed entries.",

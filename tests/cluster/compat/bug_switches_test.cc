@@ -131,6 +131,13 @@ TEST(Presets, TheListedEtcdReleasesEnableTheirHistoricalBugs) {
   EXPECT_FALSE(preset_of("mixed", 1));
 }
 
+TEST(Presets, AnOlderServerModelLacksTheBugsThatCameAfterIt) {
+  const BugSet all = known_bugs_of({.line = Version::V3_7, .patch = 5});
+  EXPECT_EQ(known_to_model(all, Version::V3_7, 9),
+            BugSet{Bug::CompactStopsAtGenerationEndingAtRev});
+  EXPECT_EQ(known_to_model(all, Version::V3_7, 10), all);
+}
+
 TEST(Bugs, TheCatalogIsInNumericOrder) {
   std::vector<std::string_view> cards;
   for (const BugRow* row : bugs_by_card()) cards.push_back(row->card);

@@ -7,6 +7,18 @@
 #include "wal/snap.h"
 
 namespace orrery::server {
+namespace {
+
+// The next leader restarts the countdowns, so the leases that still wait for their revocation may live on.
+void forget_expired_leases(const Context& context) {
+  Sequence<LeaseId>& expired = context.memory.lease_lane.expired;
+  if (expired.empty()) return;
+  /// Bug: the `expired.size()` leases that wait for their revocation stay in the queue.
+  if (context.has_bug(Bug::RevokeQueueOutlivesLeadership)) return;
+  expired.clear();
+}
+
+}  // namespace
 
 // -- A lost leadership
 
@@ -14,7 +26,7 @@ namespace orrery::server {
 RaftPhase demote(Context& context, const RaftLane& lane) {
   VolatileState& memory = context.memory;
   memory.lessor.demote();
-  memory.lease_lane.expired.clear();
+  forget_expired_leases(context);
   touch_renewals(context);
   if (lane.has_snapshot()) return begin_leader_snapshot(context, lane);
   return lane.has_something_to_save() ? RaftPhase::WalWrite : RaftPhase::Append;

@@ -17,11 +17,13 @@ Confirmation confirmation_of(const std::vector<std::string_view>& cells) {
   if (cells.size() == 2) return {.sentence = text("Not confirmed: {}.", cells[1])};
   const std::vector<std::string_view> releases = split_fields(cells[2], "+");
   const std::string affected = joined({releases.begin(), releases.end()}, " mixed with ");
-  return {
-      .is_confirmed = true,
-      .sentence = text("Confirmed: {} of {} runs reproduced it on etcd {}, and {} of {} on {}.{}",
-                       cells[5], cells[4], affected, cells[6], cells[4], cells[3],
-                       cells.size() > kResultColumns ? text(" {}", cells.back()) : "")};
+  // A bug that every release has can have no control.
+  const std::string control =
+      cells[3] == "-" ? "" : text(", and {} of {} on {}", cells[6], cells[4], cells[3]);
+  return {.is_confirmed = true,
+          .sentence = text("Confirmed: {} of {} runs reproduced it on etcd {}{}.{}", cells[5],
+                           cells[4], affected, control,
+                           cells.size() > kResultColumns ? text(" {}", cells.back()) : "")};
 }
 
 }  // namespace

@@ -54,6 +54,13 @@ TEST_F(Museum, AConfirmationNamesBothReleasesOfAMixedClusterAndItsControl) {
             "on 3.3.15. No fix.");
 }
 
+TEST_F(Museum, AConfirmationOfABugThatEveryReleaseHasNeedsNoControl) {
+  write_confirmations("apply_checks_lease_perm\tA3\t3.6.4\t-\t3\t2\t-\n");
+
+  EXPECT_EQ(read_confirmations(scratch_.folder()).value().at("apply_checks_lease_perm").sentence,
+            "Confirmed: 2 of 3 runs reproduced it on etcd 3.6.4.");
+}
+
 TEST_F(Museum, AConfirmationOfAnUnknownBugIsAnErrorWithItsLine) {
   write_confirmations("\nno_such_bug\ttoo old\n");
 

@@ -273,8 +273,9 @@ Index force_new_cluster(Effects& effects, Member& member) {
   ClusterPlan plan = member.plan();
   plan.is_recovered = true;
   member.set_plan(std::move(plan));
-  datadir::ForceNewClusterBugs bugs{member.behavior().bugs};
-  if (!member.behavior().has_correction(Correction::ForcedStartChecksLog)) bugs.checks_log = false;
+  const Behavior& behavior = member.behavior();
+  datadir::ForceNewClusterBugs bugs{behavior.bugs};
+  if (!behavior.has_correction(Correction::ForcedStartChecksLog)) bugs.checks_log = false;
   recreate_empty_backend(effects, member, cluster_version_of(member.plan().version));
   const Index applied = consistent_index_of(open_backend(effects, member.disk(), kDbPath));
   return must(effects, datadir::force_new_cluster(member.edit_disk(), applied, bugs),

@@ -4,8 +4,8 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   sim/model sim/client sim/external_node sim sim/linearizability sim/invariants
-  debugger/explain/narration debugger/explain/trace debugger/explain/narration/why debugger/explain/question
-  debugger/explain/result debugger/explain
+  debugger/explain/narration debugger/explain/trace debugger/explain/narration/why debugger/explain/result
+  debugger/explain/question debugger/explain
   debugger/code_outline debugger/plain_code debugger/flow debugger
   debugger/script/rule_catalog debugger/script/language debugger/script/etcdctl debugger/script/console
   debugger/script/scenario
@@ -32,7 +32,7 @@ endforeach()
 
 orrery_merge(proto raft disk wal backend mvcc datadir watch lease auth v2watch compat INTO server)
 orrery_merge(model client external_node sim linearizability INTO invariants)
-orrery_merge(narration trace why question INTO explain)
+orrery_merge(narration trace why result question INTO explain)
 orrery_merge(flow debugger rule_catalog plain_code code_outline language etcdctl INTO console)
 orrery_merge(diagnose robustness exporter node_runner importer bug_catalog course raft_grader INTO function_grader)
 orrery_merge(net_json INTO net_server)

@@ -70,7 +70,9 @@ std::string listed(const std::vector<Intervention>& some) {
 }
 
 WhatIfOffer offer_of(const Intervention& one) {
-  return {.step = one.step(), .question = one.question, .command = text("without {}", one.step())};
+  return {.step = one.step(),
+          .question = one.question,
+          .command = text("without {}{}", one.step(), one.line.label.empty() ? "" : " --to-end")};
 }
 
 // Like faults are told apart by their steps.
@@ -429,7 +431,7 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   }
   answer.notes = findings.faults.notes;
   for (const Intervention& one : cleared) answer.non_causes.push_back({one.step(), one.name});
-  if (!cleared.empty()) {
+  if (!cleared.empty() && findings.comparison.faults.empty()) {
     answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
                                 listed(cleared), plural(cleared.size(), "it", "any one of them")));
   }
@@ -452,6 +454,37 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
     answer.notes.emplace_back(
         "No client has noticed yet: each got the same results as in the run with the fix.");
   }
+}
+
+// A line's result can be wider than the question that its state suggested.
+void reword_for_result(WhyAnswer& answer, const CauseFindings& findings) {
+  using Kind = result::ClientResult::Kind;
+  const auto& outcome = get<ResultOutcome>(answer.question.outcome);
+  const result::ClientResult& got = outcome.result;
+  if (got.kind == Kind::LeaseLost && holds_alternative<LockTopic>(answer.question.topic))
+    answer.question.text = text("Why did {} lose its lease?", outcome.name);
+  const bool is_about_watch = holds_alternative<WatchTopic>(answer.question.topic);
+  if (got.kind == Kind::Ok && is_about_watch && !findings.mechanism.empty() &&
+      outcome.held_up_by.empty())
+    answer.question.text =
+        text("Why did {} receive{}?", outcome.name, got.text.substr(got.text.find(' ')));
+}
+
+void add_comparison(WhyAnswer& answer, const CauseFindings& findings) {
+  const auto shown = [](const result::ClientResult& got) {
+    return to_text(got).insert(got.text.size(), delay_text(got));
+  };
+  const FaultComparison& comparison = findings.comparison;
+  answer.result = shown(get<ResultOutcome>(answer.question.outcome).result);
+  for (const ComparedFault& one : comparison.faults)
+    answer.faults.push_back(
+        {one.what.step(), one.what.name, one.what.line, one.role, shown(one.without.result)});
+  if (comparison.without_all) answer.result_without_faults = shown(comparison.without_all->result);
+  answer.verdicts = further_verdicts(comparison);
+  if (findings.faulty && !comparison.causes().empty())
+    answer.verdicts.insert(answer.verdicts.begin(), verdict_on_causes(comparison));
+  answer.stories = findings.stories;
+  reword_for_result(answer, findings);
 }
 
 }  // namespace
@@ -516,9 +549,12 @@ std::vector<WhatIfOffer> what_if_offers(const sim::Timeline& timeline,
 }
 
 WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFindings& findings) {
+  const std::string direct = answer.sentence;
+  const bool is_refuted = leads_to_any(answer, findings.faults.non_causes);
   answer.sentence =
       tested_short_answer(answer, findings, timeline.world_at(answer.question.position));
   answer.links = ChainBuilder(timeline, answer, findings).build();
+  for (WhyLink& link : answer.links) link.time = timeline.world_at(link.step).now();
   reword_question(answer, findings);
   answer.what_if = offers_of(findings.faults.triggers);
   if (findings.faulty) {
@@ -526,6 +562,9 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
     answer.first_difference = findings.faulty->difference;
   }
   add_notes(answer, findings);
+  if (!findings.comparison.causes().empty() && !findings.faulty && !is_refuted)
+    answer.notes.insert(answer.notes.begin(), direct);
+  if (holds_alternative<ResultOutcome>(answer.question.outcome)) add_comparison(answer, findings);
   use_plain_names(timeline, answer);
   return answer;
 }

@@ -7,6 +7,7 @@
 
 #include "explain/answer.h"
 #include "explain/client_difference.h"
+#include "explain/fault_comparison.h"
 #include "explain/flaw_search.h"
 #include "explain/trigger_search.h"
 
@@ -24,6 +25,10 @@ struct CauseFindings {
   std::size_t harm_step = 0;
   TriggerFindings faults = {};
   TriggerFindings commands = {};
+  // -- only for a client's result
+  FaultComparison comparison = {};
+  std::vector<Story> stories = {};
+  std::string mechanism = {};  // as the stories show it, if they do
 };
 
 // One offer for each fault that has one of these steps. If the last is a crash, only that is offered.

@@ -1,7 +1,9 @@
 // Formats an answer for the console, for programs and for a report.
 #include <algorithm>
+#include <array>
 
 #include "base/json_string.h"
+#include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
@@ -36,10 +38,37 @@ std::string json_array_of(const std::vector<Item>& items, const Format& format) 
 
 std::string link_json(const WhyLink& link) {
   return text(R"({{"role":{},"step":{},"sentence":{},"file":{},"line":{},"values":{},"panel":{},)"
-              R"("tested":{},"test":{}}})",
+              R"("tested":{},"test":{},"time":{}}})",
               json_quoted(to_text(link.role)), link.step, json_quoted(link.sentence),
               json_quoted(link.file), link.line, json_quoted(link.values), json_quoted(link.panel),
-              link.is_tested(), json_quoted(link.test));
+              link.is_tested(), json_quoted(link.test), link.time.value());
+}
+
+std::string fault_json(const TestedFault& one) {
+  constexpr std::array kRoles{"needed", "substitute", "irrelevant", "untested"};
+  return text(R"({{"step":{},"name":{},"line":{},"command":{},"role":"{}","result":{}}})", one.step,
+              json_quoted(one.name), json_quoted(one.line.label), json_quoted(one.line.text),
+              kRoles.at(static_cast<std::size_t>(one.role)), json_quoted(one.result));
+}
+
+std::string event_json(const std::optional<StoryEvent>& one) {
+  constexpr std::array kKinds{"fault",        "repair",   "faulty-line", "elected",     "sent",
+                              "stuck",        "decision", "served",      "took-effect", "ended",
+                              "disconnected", "resumed",  "received",    "renewed",     "extended",
+                              "expired",      "acquired", "result"};
+  if (!one) return "null";
+  return text(R"({{"kind":"{}","step":{},"time":{},"member":{},"sentence":{}}})",
+              kKinds.at(static_cast<std::size_t>(one->kind)), one->step, one->time.value(),
+              one->member, json_quoted(one->sentence));
+}
+
+std::string story_json(const Story& story) {
+  const auto row_json = [](const StoryRow& row) {
+    return text(R"({{"here":{},"there":{},"shared":{}}})", event_json(row.here),
+                event_json(row.there), row.is_shared);
+  };
+  return text(R"({{"title":{},"command":{},"rows":{}}})", json_quoted(story.other.title),
+              json_quoted(story.other.command), json_array_of(story.rows, row_json));
 }
 
 std::string subject_json(const WhyQuestion& question) {
@@ -105,7 +134,93 @@ std::string fenced(std::string_view code) {
   return text("{}\n{}{}{}\n", fence, code, code.ends_with('\n') ? "" : "\n", fence);
 }
 
+std::string seconds_text(Nanos time, bool is_fine) {
+  const std::int64_t millis = time.value() / 1'000'000;
+  return is_fine ? text("{}.{:03} s", millis / 1'000, millis % 1'000)
+                 : text("{}.{} s", millis / 1'000, millis % 1'000 / 100);
+}
+
+// The line of a bug, or of a student's mistake, is what the answer is about.
+std::string decisive_line_text(const WhyAnswer& answer, const WhyLink& link) {
+  if (link.role == LinkRole::Mistake && !link.file.empty()) return place_text(link);
+  if (link.role != LinkRole::FaultyLine) return {};
+  return text("{}:{} ({}){}{}", link.file, link.line, flaw_text(answer),
+              link.values.empty() ? "" : ": ", link.values);
+}
+
+std::string labeled_line_text(const WhyAnswer& answer, const WhyLink& link) {
+  const std::string line = decisive_line_text(answer, link);
+  return line.empty() ? line : text("{}: {}", to_text(link.role), line);
+}
+
+// A row with its time, and further lines below it.
+std::string timed_lines(const std::string& time, const std::vector<std::string>& lines) {
+  std::string out;
+  for (const std::string& line : lines) {
+    if (!line.empty()) out += text("  {:>9}  {}\n", out.empty() ? time : "", line);
+  }
+  return out;
+}
+
+std::string story_text(const WhyAnswer& answer, const Story& story) {
+  std::string other = story.other.title;
+  other.front() = lower_case(other.front());
+  std::string out = text("\n  This run, and the other run {}:\n", other);
+  for (const StoryRow& row : story.rows) {
+    std::string there = row.there && !row.is_shared ? "Other run: " + row.there->sentence : "";
+    if (!there.empty()) there = "  " + there;
+    const std::string here =
+        row.here ? (row.is_shared ? "Both runs: " : "") + row.here->sentence : "";
+    out += timed_lines(time_in(story, (row.here ? row.here : row.there)->time),
+                       {here, labeled_line_text(answer, row.link), there});
+  }
+  return out;
+}
+
+// Without a second run, the links are the story.
+std::string chain_text(const WhyAnswer& answer) {
+  const std::vector<WhyLink>& links = answer.links;
+  const bool is_fine =
+      !links.empty() && links.back().time - links.front().time < seconds(1).value();
+  std::string out;
+  for (const WhyLink& link : links) {
+    const std::string line = labeled_line_text(answer, link);
+    const bool is_repeated = answer.sentence.find(link.sentence) != std::string::npos;
+    if (is_repeated && line.empty() && !link.is_tested()) continue;
+    out += timed_lines(seconds_text(link.time, is_fine), {link.sentence, line, link.test});
+  }
+  return out.empty() ? out : "\n" + out;
+}
+
+std::string opening_text(const WhyAnswer& answer) {
+  std::string out = text("{}\n  {}\n", answer.question.text, answer.sentence);
+  for (const std::string& one : answer.verdicts) out += text("  {}\n", one);
+  return out;
+}
+
+std::string story_markdown(const Story& story) {
+  std::string out =
+      text("| Time | This run | {} |\n|---|---|---|\n", markdown_text(story.other.title));
+  for (const StoryRow& row : story.rows) {
+    const std::string there = row.there ? markdown_text(row.there->sentence) : "";
+    out += text("| {} | {} | {} |\n", time_in(story, (row.here ? row.here : row.there)->time),
+                row.here ? markdown_text(row.here->sentence) : "",
+                row.is_shared ? "The same." : there);
+  }
+  return out + "\n";
+}
+
 }  // namespace
+
+const Remedy* best_remedy(const WhyAnswer& answer) {
+  return !answer.remedies.empty() && answer.remedies.front().helps() ? &answer.remedies.front()
+                                                                     : nullptr;
+}
+
+std::string time_in(const Story& story, Nanos time) {
+  return seconds_text(
+      time, story.rows.back().link.time - story.rows.front().link.time < seconds(1).value());
+}
 
 std::string_view to_text(LinkRole role) {
   switch (role) {
@@ -150,8 +265,29 @@ std::string seeds_text(const Remedy& remedy) {
               count_text(remedy.other_seeds, "run"));
 }
 
+std::string remedy_summary(const Remedy& remedy) {
+  std::string out = remedy.verdict == Remedy::Verdict::Replaces ? remedy.instead + " " : "";
+  out += remedy.price;
+  if (!remedy.worse.empty()) out += " It makes other results worse: " + joined(remedy.worse, " ");
+  return remedy.helped_seeds < remedy.other_seeds ? text("{} {}", out, seeds_text(remedy)) : out;
+}
+
+std::string to_brief_text(const WhyAnswer& answer) {
+  std::string out = opening_text(answer);
+  out += answer.stories.empty() ? chain_text(answer) : story_text(answer, answer.stories.front());
+  for (std::size_t i = 0; answer.stories.empty() && i < answer.notes.size(); ++i)
+    out += text("  {}\n", answer.notes[i]);
+  if (!answer.is_complete) out += text("  {}\n", kNotFinished);
+  const Remedy* remedy = best_remedy(answer);
+  if (remedy == nullptr) return out;
+  return text("{}\n  {}: {}. {}\n  Try it: {}\n", out, kRemediesHeading, remedy->setting,
+              remedy_summary(*remedy), remedy->command);
+}
+
 std::string to_text(const WhyAnswer& answer) {
-  std::string out = text("{}\n  {}\n", answer.question.text, answer.sentence);
+  std::string out = opening_text(answer);
+  for (const Story& story : answer.stories) out += story_text(answer, story);
+  if (!answer.stories.empty()) out += "\n";
   std::size_t number = 0;
   for (const WhyLink& link : answer.links) {
     const bool is_faulty = link.role == LinkRole::FaultyLine;
@@ -159,10 +295,7 @@ std::string to_text(const WhyAnswer& answer) {
         link.file.empty() || is_faulty ? "" : text("  [{}]", place_text(link));
     out += text("  {}. {}, step {}: {}{}\n", ++number, to_text(link.role), link.step, link.sentence,
                 place);
-    if (is_faulty) {
-      out += text("     {}:{} ({}){}{}\n", link.file, link.line, flaw_text(answer),
-                  link.values.empty() ? "" : ": ", link.values);
-    }
+    if (is_faulty) out += text("     {}\n", decisive_line_text(answer, link));
     if (link.is_tested()) out += text("     Tested. {}\n", link.test);
   }
   for (const std::string& note : answer.notes) out += text("  {}\n", note);
@@ -189,18 +322,24 @@ std::string to_json(const WhyAnswer& answer) {
   return text(
       R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
       R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
-      R"("complete":{},"replays":{},"remedies":{},"subject":{}}})",
+      R"("complete":{},"replays":{},"remedies":{},"subject":{},"result":{},"faults":{},)"
+      R"("result_without_faults":{},"verdicts":{},"stories":{}}})",
       json_quoted(answer.question.text), answer.question.position, json_quoted(answer.sentence),
       json_array_of(answer.links, link_json), json_array_of(answer.non_causes, non_cause),
       json_array_of(answer.notes, json_quoted), json_quoted(answer.bug), json_quoted(answer.rule),
       difference_json(answer.first_difference), json_array_of(answer.what_if, offer),
       json_quoted(answer.with_fix ? answer.with_fix->command : ""), answer.is_complete,
-      answer.replays, json_array_of(answer.remedies, remedy_json), subject_json(answer.question));
+      answer.replays, json_array_of(answer.remedies, remedy_json), subject_json(answer.question),
+      json_quoted(answer.result), json_array_of(answer.faults, fault_json),
+      answer.result_without_faults ? json_quoted(*answer.result_without_faults) : "null",
+      json_array_of(answer.verdicts, json_quoted), json_array_of(answer.stories, story_json));
 }
 
 std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
   std::string out =
       text("## {}\n\n{}\n\n", markdown_text(answer.question.text), markdown_text(answer.sentence));
+  for (const std::string& one : answer.verdicts) out += markdown_text(one) + "\n\n";
+  for (const Story& story : answer.stories) out += story_markdown(story);
   std::size_t number = 0;
   for (const WhyLink& link : answer.links) {
     out += text("{}. **{}** (step {}). {}\n", ++number, to_text(link.role), link.step,

@@ -87,7 +87,9 @@ CheckedWorld starting_state(const ReplaySource& source, const RunChange& change)
   if (!change.seed) return source.checkpoint_before(change.first_step() - 1).second;
   sim::WorldConfig config = source.timeline().config();
   config.seed = *change.seed;
-  return {sim::World(std::move(config)), false};
+  CheckedWorld out(sim::World(std::move(config)), false);
+  if (source.at_end().witness() != nullptr) out.keep_results();
+  return out;
 }
 
 }  // namespace
@@ -170,16 +172,28 @@ bool ChangedReplay::has_commands_to_run() const {
   if (inserted_) return !inserted_->has_ended;
   if (!remedy.row->retries || next_ <= remedy.step)
     return !remedy.row->retries && next_ == remedy.step;
+  const client::Call* call = call_to_retry();
+  return call != nullptr &&
+         (next_ > end_ || world().now() >= *call->returned + millis(remedy.value).value());
+}
+
+// Null until it has failed.
+const client::Call* ChangedReplay::call_to_retry() const {
+  const RemedyChange& remedy = change_.remedy;
   const std::uint32_t client =
       get<sim::Submit>(source_->timeline().action_before(remedy.step)).client;
   const client::Call* call =
       find_call(world(), client, call_number(client, source_->object(remedy.step).next_call));
-  return call != nullptr && call->answer && call->answer->error;
+  return call != nullptr && call->answer && call->answer->error ? call : nullptr;
 }
 
 // Each command waits for the response to the one before it.
 void ChangedReplay::run_commands() {
   if (!inserted_) {
+    // The pause before a retry can outlast the recording.
+    if (change_.remedy.row->retries && change_.remedy.value != 0 &&
+        !catches_up(*call_to_retry()->returned + millis(change_.remedy.value).value()))
+      return;
     const auto request = get<sim::Submit>(source_->timeline().action_before(change_.remedy.step));
     inserted_ = {
         .client = request.client,
@@ -358,6 +372,17 @@ std::uint64_t ChangedReplay::watch_number(std::uint32_t client, std::uint64_t re
     if (one.name == watch->name && earlier-- == 0) return number;
   }
   return 0;
+}
+
+std::optional<result::ClientResult> ChangedReplay::result_of(result::StartedWork recorded) const {
+  const bool is_call = recorded.kind == result::StartedWork::Kind::Call;
+  if (recorded.name.empty()) {
+    recorded.call = is_call ? call_number(recorded.client, recorded.call)
+                            : watch_number(recorded.client, recorded.call);
+  }
+  result::ClientResult out = result::result_of(recorded, world(), *state_.witness());
+  if (out.kind == result::ClientResult::Kind::None) return std::nullopt;
+  return out;
 }
 
 }  // namespace orrery::explain

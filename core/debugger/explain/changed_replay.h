@@ -44,6 +44,7 @@ class ChangedReplay {
                 sim::ExternalNodeInterface programs);
 
   void keep_actions() { keeps_actions_ = true; }
+  void forget_results() { state_.forget_results(); }
 
   // Whether it has followed the recording to its end.
   bool has_caught_up() const;
@@ -56,6 +57,7 @@ class ChangedReplay {
   // The first of them that failed, or null.
   const client::Call* failed_command() const;
   // It cannot go on: a program does not reply, the members never stop sending, or Orrery has a bug.
+  const RunChange& change() const { return change_; }
   bool has_failed() const { return has_failed_; }
   // Does a small piece of the work. requires: !has_caught_up() && !has_failed()
   void follow();
@@ -71,6 +73,8 @@ class ChangedReplay {
   // The number that a recorded call or watch has in this replay, or 0 if its command was left out.
   std::uint64_t call_number(std::uint32_t client, std::uint64_t recorded) const;
   std::uint64_t watch_number(std::uint32_t client, std::uint64_t recorded) const;
+  // The result that recorded work has in this replay. Nothing if its command was left out. requires: it keeps results
+  std::optional<result::ClientResult> result_of(result::StartedWork recorded) const;
 
  private:
   struct Renumbering {
@@ -89,6 +93,7 @@ class ChangedReplay {
   };
 
   bool lets_program_reply();
+  const client::Call* call_to_retry() const;
   void run_commands();
   bool runs_until(Nanos time);
   Nanos time_of(std::size_t step) const { return source_->timing(step).time + delay_; }

@@ -33,6 +33,7 @@ CheckedWorld::CheckedWorld(sim::World start, bool is_checking) : world_(std::mov
 
 bool CheckedWorld::perform(const sim::Action& action, std::vector<GuardRecord>* conditions) {
   latest_.clear();
+  if (witness_) witness_->before_step(world_, action);
   const auto act = [&] { return world_.perform_guarded(action, conditions, nullptr).has_value(); };
   if (checks_) {
     invariants::CheckedStep step = invariants::perform_checked(*checks_, world_, action, act);
@@ -46,6 +47,7 @@ bool CheckedWorld::perform(const sim::Action& action, std::vector<GuardRecord>* 
     };
     if (const auto panic = invariants::new_panic(world_, had_panicked)) latest_.push_back(*panic);
   }
+  if (witness_) witness_->after_step(world_, action);
   for (const Violation& one : latest_) {
     if (has_violated(one.invariant)) continue;
     found_.push_back({.step = static_cast<std::size_t>(world_.steps()), .what = one});

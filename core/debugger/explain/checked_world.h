@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/violation.h"
+#include "explain/result/run_witness.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/world.h"
 
@@ -38,6 +39,12 @@ class CheckedWorld {
   // Returns false if the action is not possible. Throws ContractViolation as World does.
   bool perform(const sim::Action& action, std::vector<GuardRecord>* conditions = nullptr);
 
+  // Makes it keep what the clients' results need. requires: no step has been taken
+  void keep_results() { witness_.emplace(); }
+  void forget_results() { witness_.reset(); }
+  // Null unless it keeps results.
+  const result::RunWitness* witness() const { return witness_ ? &*witness_ : nullptr; }
+
   const sim::World& world() const { return world_; }
   void record_bugs(switches::BugRecorder* recorder) { world_.record_bugs(recorder); }
 
@@ -55,6 +62,7 @@ class CheckedWorld {
  private:
   sim::World world_;
   std::optional<invariants::WorldChecks> checks_;
+  std::optional<result::RunWitness> witness_;
   std::vector<FoundViolation> found_;
   Violations latest_;
 };

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "explain/client_difference.h"
 #include "explain/counterfactual_of_replay.h"
+#include "explain/fault_comparison.h"
 #include "explain/flag_spelling.h"
 #include "explain/intervention.h"
 #include "explain/narration/invariant_text.h"
@@ -29,17 +30,42 @@ std::size_t count_open_calls(const sim::World& world) {
   return out;
 }
 
+// The first result that the other run changes, as a clause. A result that merely comes later or sooner counts last.
+template <class Replay>
+std::optional<std::string> first_changed_result(const CheckedWorld& recorded, const Replay& other) {
+  std::optional<std::string> out;
+  for (const result::StartedWork& work : recorded.witness()->started()) {
+    const std::optional<result::ClientResult> now = other.result_of(work);
+    if (!now || now->kind == result::ClientResult::Kind::None) continue;
+    const ResultOutcome was{work, command_of(work, recorded.world()), 0,
+                            result::result_of(work, recorded.world(), *recorded.witness())};
+    const result::ResultChange change = compare(was.result, *now);
+    if (change == result::ResultChange::Different) return clause_of(was, *now);
+    if (change != result::ResultChange::Same && !out) out = clause_of(was, *now);
+  }
+  return out;
+}
+
+bool begins_with_new_world(sim::Timeline timeline) {
+  return timeline.world_at(0).steps() == 0;
+}
+
 // Runs a change to its end, unless the caller cancels it.
 class WhatIfRun {
  public:
   WhatIfRun(const sim::Timeline& timeline, const RunChange& change, const WhatIfOptions& options)
       : source_(timeline,
                 std::max(options.end.value_or(branch_length(timeline)), last_step(change)),
-                sim::Timeline(timeline).world_at(0).steps() == 0),
+                begins_with_new_world(timeline), begins_with_new_world(timeline)),
         trials_(source_, options.programs),
         progress_callback_(options.progress_callback) {
     while (!source_.is_done() && goes_on()) source_.advance(kSlice);
     if (is_canceled_) return;
+    if (options.scenario && source_.end() == branch_length(timeline) &&
+        play_lines(*options.scenario, change)) {
+      lines_ = options.scenario;
+      return;
+    }
     trials_.whole_replay(change);
     finish_trial();
     replay_ = trials_.whole_replay(change);
@@ -47,35 +73,72 @@ class WhatIfRun {
 
   Result<const ChangedReplay*> replay() const {
     if (is_canceled_) return fail(Errc::Budget, "the replay was canceled");
-    if (!replay_->has_failed()) return replay_;
+    if (lines_ || !replay_->has_failed()) return replay_;
     return fail(Errc::InvalidState,
                 source_.timeline().config().program.empty()
                     ? "the changed run could not be replayed to its end"
                     : "the changed run could not be replayed, because your program did not reply");
   }
 
-  // What ends differently, as a clause.
+  // requires: replay() succeeds
+  OtherRun other_run(const RunChange& change) const {
+    if (longer_run_) return *longer_run_;
+    if (lines_) return as_other_run(source_.timeline(), lines_->timeline());
+    return {change.first_step() - 1, replay_->actions()};
+  }
+
+  // What ends differently, as a clause. requires: replay() succeeds
   std::string changed_outcome(const RunChange& change, const WhyQuestion* question) {
     if (auto clause = answer_to(change, question)) return *std::move(clause);
-    const auto seen = first_client_difference(source_.at_end().world(), world_with_responses());
-    if (seen && seen->client != 0) return seen->there;
-    if (auto clause = changed_violation()) return *std::move(clause);
-    return seen ? seen->there : "the clients get the same results";
+    const CheckedWorld& recorded = source_.at_end();
+    const std::optional<ChangedReplay> later =
+        lines_ ? std::nullopt : std::optional(with_responses());
+    // The harm of a bug can be a mere revision, or an event that comes out of order.
+    const auto harm = change.fixed.empty()
+                          ? std::nullopt
+                          : first_client_difference(recorded.world(), later->world());
+    if (harm && harm->client != 0) return harm->there;
+    if (recorded.witness() != nullptr) {
+      if (auto clause = lines_ ? first_changed_result(recorded, *lines_)
+                               : first_changed_result(recorded, *later))
+        return *std::move(clause);
+    }
+    const CheckedWorld other = lines_ ? state_after(other_run(change)) : replay_->state();
+    if (auto clause = changed_violation(other)) return *std::move(clause);
+    const auto unseen = compare_clusters(recorded.world(), lines_ ? other.world() : later->world());
+    return unseen ? unseen->there : "the clients get the same results";
   }
 
  private:
   static constexpr std::size_t kSlice = 100;  // steps
 
   // A response that came with the run's last step may come a moment later in the replay.
-  sim::World world_with_responses() const {
+  ChangedReplay with_responses() const {
     const std::size_t recorded = count_open_calls(source_.at_end().world());
-    if (count_open_calls(replay_->world()) <= recorded) return replay_->world();
     ChangedReplay later = *replay_;
     const Nanos until = later.world().now() + millis(100).value();
-    while (later.run_on(until)) {
-      if (count_open_calls(later.world()) <= recorded) return later.world();
+    while (count_open_calls(later.world()) > recorded) {
+      if (!later.run_on(until)) return *replay_;
     }
-    return replay_->world();
+    return later;
+  }
+
+  CheckedWorld state_after(const OtherRun& run) const {
+    CheckedWorld out = source_.state_at(run.fork);
+    for (const sim::Action& action : run.actions) out.perform(action);
+    return out;
+  }
+
+  // Returns false unless the lines give the recorded run, and can be played without the fault.
+  bool play_lines(ScenarioReplays& lines, const RunChange& change) {
+    const auto has_line = [&](std::size_t step) { return lines.line_of_fault(step).has_value(); };
+    const auto plays = [&](const std::vector<std::size_t>& omitted) {
+      lines.begin(omitted);
+      while (!lines.is_done() && goes_on()) lines.advance(progress_callback_);
+      return !is_canceled_ && !lines.has_failed();
+    };
+    return !change.omitted.empty() && std::ranges::all_of(change.omitted, has_line) && plays({}) &&
+           plays(change.omitted);
   }
 
   bool goes_on() {
@@ -97,24 +160,36 @@ class WhatIfRun {
         holds_alternative<ViolationOutcome>(question->outcome)) {
       return std::nullopt;
     }
-    trials_.set_goal(goal_of(*question));
+    WhyQuestion asked = *question;
+    bool may_go_on = false;
+    if (auto* outcome = get_if<ResultOutcome>(&asked.outcome)) {
+      outcome->until = std::min(outcome->until, source_.end());
+      find_result(*outcome, source_);
+      const OutcomeCheck check =
+          lines_ ? check_result(*outcome, lines_->result_of(outcome->work)) : OutcomeCheck();
+      if (is_different(check)) return check.clause;
+      if (lines_ && !may_be_on_its_way(*outcome, change)) return std::nullopt;
+      may_go_on = may_be_on_its_way(*outcome, change) && outcome->until == source_.end();
+    }
+    trials_.set_goal(goal_of(asked));
     trials_.result_of(change);
     finish_trial();
     OutcomeCheck check = trials_.result_of(change);
+    if (may_go_on && is_different(check)) longer_run_ = trials_.other_run(change);
     return is_different(check) ? std::optional(std::move(check.clause)) : std::nullopt;
   }
 
-  std::optional<std::string> changed_violation() const {
+  std::optional<std::string> changed_violation(const CheckedWorld& there) const {
     const auto only_in = [](const CheckedWorld& one, const CheckedWorld& other) -> std::string {
       for (const FoundViolation& found : one.found()) {
         if (!other.has_violated(found.what.invariant)) return found.what.invariant;
       }
       return {};
     };
-    if (const std::string gone = only_in(source_.at_end(), replay_->state()); !gone.empty()) {
+    if (const std::string gone = only_in(source_.at_end(), there); !gone.empty()) {
       return narration::invariant_kept(gone);
     }
-    const std::string fresh = only_in(replay_->state(), source_.at_end());
+    const std::string fresh = only_in(there, source_.at_end());
     if (fresh.empty()) return std::nullopt;
     return fresh == kPanicInvariant ? "a member panics"
                                     : text("{} is violated", narration::invariant_text(fresh));
@@ -124,7 +199,9 @@ class WhatIfRun {
   Trials trials_;
   ProgressCallback progress_callback_;
   bool is_canceled_ = false;
-  const ChangedReplay* replay_ = nullptr;  // not state
+  const ChangedReplay* replay_ = nullptr;   // not state
+  std::shared_ptr<ScenarioReplays> lines_;  // set instead if they were played; never compared
+  std::optional<OtherRun> longer_run_;      // up to a result that was on its way at the end
 };
 
 Result<void> check_step(const sim::Timeline& timeline, std::size_t step) {
@@ -250,6 +327,18 @@ Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& 
           .actions = replay.actions()};
 }
 
+Counterfactual counterfactual_without(const Intervention& left_out, OtherRun run,
+                                      std::string_view clause) {
+  return {.title = "Without " + name_of(left_out),
+          .question = left_out.question,
+          .sentence = text("Without {}, {}.", name_of(left_out), clause),
+          .outcome = std::string(clause),
+          .command = text("without {} --to-end", left_out.step()),
+          .branch = text("without-{}", left_out.step()),
+          .fork = run.fork,
+          .actions = std::move(run.actions)};
+}
+
 Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_t step,
                                        const WhyQuestion* question, const WhatIfOptions& options) {
   if (const auto valid = check_step(timeline, step); !valid) return fail(valid.error());
@@ -267,19 +356,19 @@ Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_
                              timeline.action_before(step))));
   }
   const RunChange change{.omitted = left_out->steps};
-  WhatIfRun run(timeline, change, options);
+  // The replay must be the one that tested the question, and only a result is tested by the scenario's lines.
+  WhatIfOptions settings = options;
+  if (!left_out->is_fault ||
+      (question != nullptr && !holds_alternative<ResultOutcome>(question->outcome)))
+    settings.scenario.reset();
+  WhatIfRun run(timeline, change, settings);
   const std::string outcome = run.replay() ? run.changed_outcome(change, question) : "";
   const auto replay = run.replay();
   if (!replay) return fail(replay.error());
-  const std::size_t first = left_out->steps.front();
-  return Counterfactual{.title = "Without " + left_out->name,
-                        .question = left_out->question,
-                        .sentence = text("Without {}, {}.", left_out->name, outcome),
-                        .outcome = outcome,
-                        .command = text("without {} --to-end", step),
-                        .branch = text("without-{}", step),
-                        .fork = first - 1,
-                        .actions = (*replay)->actions()};
+  Counterfactual out = counterfactual_without(*left_out, run.other_run(change), outcome);
+  out.command = text("without {} --to-end", step);
+  out.branch = text("without-{}", step);
+  return out;
 }
 
 Result<Counterfactual> what_if_fixed(const sim::Timeline& timeline, std::size_t step,

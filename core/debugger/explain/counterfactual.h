@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include "base/result.h"
 #include "explain/question/question.h"
 #include "explain/remedy.h"
+#include "explain/scenario_replays.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
@@ -35,7 +37,8 @@ struct WhatIfOptions {
   sim::ExternalNodeInterface programs = {};  // for a run of a student's own Raft
   std::optional<std::size_t> end =
       {};  // the position to replay up to; by default the branch's last
-  ProgressCallback progress_callback = {};  // canceling gives a Budget error
+  ProgressCallback progress_callback = {};         // canceling gives a Budget error
+  std::shared_ptr<ScenarioReplays> scenario = {};  // as in WhyOptions; never compared
 };
 
 // Replays the branch without the fault or command of this step. A partition is left out as a whole. The sentence

@@ -5,12 +5,15 @@
 #include <string_view>
 
 #include "explain/counterfactual.h"
+#include "explain/intervention.h"
 #include "explain/trials.h"
 
 namespace orrery::explain {
 
 TrialGoal goal_of(const WhyQuestion& question);
 
+Counterfactual counterfactual_without(const Intervention& left_out, OtherRun run,
+                                      std::string_view clause);
 // `clause` says what happens with the fix. requires: the replay has kept its actions
 Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& replay,
                                      std::string_view clause);

@@ -223,7 +223,7 @@ std::optional<FaultyExecution> find_coming_execution(sim::Timeline timeline, std
     const auto next = timeline.world().next();
     if (!next || !timeline.perform(*next)) break;
   }
-  ReplaySource ahead(timeline, timeline.position(), false);
+  ReplaySource ahead(timeline, timeline.position(), false, false);
   ahead.advance(ahead.end());
   const auto steps = ahead.executions().find(*helpful);
   if (steps == ahead.executions().end() || steps->second.back() <= position) return std::nullopt;

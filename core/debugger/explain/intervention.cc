@@ -9,6 +9,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/narration.h"
 #include "explain/narration/plain_names.h"
 #include "explain/trace/backward_search.h"
 #include "sim/armed_crash.h"
@@ -199,7 +200,40 @@ bool is_call_at(const sim::Timeline& timeline, const Intervention& one) {
   return holds_alternative<sim::Submit>(action) && !one.is_fault;
 }
 
+bool stops_member(const sim::Action& fault, std::uint32_t member) {
+  if (const auto* crash = get_if<sim::Crash>(&fault)) return crash->member == member;
+  const auto* other = get_if<sim::MemberFault>(&fault);
+  return other != nullptr && other->member == member &&
+         holds_alternative<sim::StopProcess>(other->what);
+}
+
+bool repairs(const sim::Action& repair, const sim::Action& fault) {
+  if (const auto* restart = get_if<sim::Restart>(&repair))
+    return stops_member(fault, restart->member);
+  if (const auto* cut = get_if<sim::Cut>(&fault))
+    return repair == sim::Action(sim::HealLink{cut->from, cut->to});
+  if (const auto* hold = get_if<sim::Hold>(&fault))
+    return repair == sim::Action(sim::ReleaseHold{hold->what});
+  if (const auto* clock = get_if<sim::SetClock>(&fault))
+    return repair == sim::Action(sim::SetClock{clock->member});
+  if (const auto* pause = sim::submitted<client::PauseWatch>(fault)) {
+    const auto* resume = sim::submitted<client::PauseWatch>(repair);
+    return resume != nullptr && resume->name == pause->name;
+  }
+  const bool is_lasting =
+      holds_alternative<sim::SetLink>(fault) || holds_alternative<sim::MemberFault>(fault);
+  return is_lasting && sim::repair_of(fault) == repair;
+}
+
 }  // namespace
+
+std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step) {
+  const sim::Action repair = timeline.action_before(step);
+  if (!narration::is_act_of_people(repair) || holds_alternative<sim::Wait>(repair)) return 0;
+  return trace::last_action(timeline, step - 1, [&](const sim::Action& earlier) {
+    return is_injected_fault(earlier) && repairs(repair, earlier);
+  });
+}
 
 bool Intervention::has_step(std::size_t step) const {
   return std::ranges::binary_search(steps, step);

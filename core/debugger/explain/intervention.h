@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "explain/scenario_replays.h"
 #include "sim/timeline.h"
 
 namespace orrery::explain {
@@ -18,6 +19,7 @@ struct Intervention {
   std::string name = {};                // "the crash of n1", "`del k1`"
   std::string question = {};            // "What if n1 hadn't crashed?"
   std::string clause = {};              // of a fault: "n1 crashed"
+  ScenarioLine line = {};               // of a fault, if the run has a scenario
 
   // The step that stands for it. A partition is narrated at its last cut.
   std::size_t step() const { return is_fault ? steps.back() : steps.front(); }
@@ -29,6 +31,9 @@ std::string short_line(std::string_view line);
 
 // Whether the action injects a fault, as opposed to repairing one.
 bool is_injected_fault(const sim::Action& action);
+
+// If the action of this step is a restart, a heal or another repair, returns the step of its fault. Otherwise 0.
+std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step);
 
 // The interventions of the current branch up to `position`, ordered by their first steps.
 std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position);

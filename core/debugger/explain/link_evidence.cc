@@ -19,9 +19,8 @@ bool link_says(const WhyLink& link, std::string_view words) {
 
 std::string key_in_question(const WhyQuestion& question) {
   if (const auto* key = get_if<KeyTopic>(&question.topic)) return key->key;
-  if (const auto* event = get_if<EventMissingOutcome>(&question.outcome)) return event->key;
-  const auto* previous = get_if<PreviousValueMissingOutcome>(&question.outcome);
-  return previous == nullptr ? "" : previous->key;
+  const std::vector<std::string>& keys = question.involved.keys;
+  return watch_in(question.topic) == nullptr || keys.empty() ? "" : keys.back();
 }
 
 // A link shortens the topic's name, or calls it only "the watcher".

@@ -60,6 +60,8 @@ std::string_view heading_of(const std::vector<Remedy>& remedies);
 std::string_view to_text(Remedy::Verdict verdict);
 // The verdict with its reservations: "prevents it, but makes other results worse"
 std::string verdict_text(const Remedy& remedy);
+// The price of a remedy that helps, with its reservations, as whole sentences.
+std::string remedy_summary(const Remedy& remedy);
 // "It helps in 4 of 6 runs with other seeds." Empty if none was tried.
 std::string seeds_text(const Remedy& remedy);
 

@@ -6,6 +6,7 @@
 #include "explain/flag_spelling.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/world_facts.h"
+#include "explain/trace/backward_search.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -61,21 +62,26 @@ std::int64_t tried_value(const RemedyRow& row, std::int64_t current, std::int64_
 
 }  // namespace
 
-RemedySearch::RemedySearch(const sim::Timeline& timeline, const WhyQuestion& question,
+RemedySearch::RemedySearch(const ReplaySource& known, const WhyQuestion& question,
                            std::vector<std::size_t> suspects)
     : goal_{.question = question},
       suspects_(std::move(suspects)),
-      world_(sim::Timeline(timeline).world_at(question.position)) {
+      world_(known.state_at(question.position).world()) {
   goal_.question.found = {};
   goal_.symptoms = symptoms_of(question, world_);
   if (goal_.symptoms.all == 0 || question.position == 0) return;
-  source_.emplace(timeline, std::min(branch_length(timeline), question.position + kMaxLaterSteps),
-                  false);
+  const sim::Timeline& run = known.timeline();
+  const auto* outcome = get_if<ResultOutcome>(&question.outcome);
+  goal_.until = outcome != nullptr ? outcome->until : question.position;
+  const std::size_t end = std::min(branch_length(run), goal_.until + kMaxLaterSteps);
+  const bool is_whole = known.checkpoint_before(0).second.world().steps() == 0;
+  const bool is_enough = known.end() == end && known.at_end().witness() != nullptr;
+  source_ = is_enough ? &known : &own_source_.emplace(run, end, false, is_whole);
 }
 
 std::size_t RemedySearch::advance(std::size_t steps) {
-  if (!source_) return 0;
-  std::size_t done = source_->advance(steps);
+  if (source_ == nullptr) return 0;
+  std::size_t done = own_source_ ? own_source_->advance(steps) : 0;
   if (source_->is_done() && !std::exchange(is_planned_, true)) plan();
   for (; done < steps && is_planned_ && !is_done(); ++done) {
     if (side_effects_) {
@@ -93,7 +99,7 @@ std::size_t RemedySearch::advance(std::size_t steps) {
 void RemedySearch::plan() {
   const sim::Timeline& run = source_->timeline();
   for (Intervention& one : interventions_of(run, source_->end())) {
-    if (one.steps.front() <= goal_.question.position) {
+    if (one.steps.front() <= goal_.until) {
       if (one.is_fault) goal_.faults.push_back(std::move(one));
     } else if (!renews_lease(run.action_before(one.steps.front()))) {
       goal_.later_steps.insert(goal_.later_steps.end(), one.steps.begin(), one.steps.end());
@@ -101,6 +107,15 @@ void RemedySearch::plan() {
   }
   std::ranges::sort(goal_.later_steps);
   find_deposed_leader();
+  if (goal_.symptoms.has(SymptomKind::LostLease)) {
+    sim::Timeline past = run;
+    const LeaseId lease = goal_.symptoms.lease;
+    const std::size_t step =
+        trace::first_step_since(past, goal_.until, [&](const sim::World& then) {
+          return grant_of(then, lease) && is_lease_gone(then, lease);
+        });
+    goal_.lease_ended = source_->timing(step != 0 ? step : goal_.question.position).time;
+  }
   for (const RemedyRow& row : remedy_table()) {
     const bool is_ruled_out =
         row.not_for && std::ranges::count(goal_.question.causes, *row.not_for) > 0;
@@ -194,6 +209,7 @@ std::optional<std::int64_t> RemedySearch::current_value(const RemedyRow& row,
   const sim::Action action = source_->timeline().action_before(step);
   return row.current(
       {.world = &world_,
+       .at_end = &source_->at_end().world(),
        .settings = &world_.settings_of(member_concerned()),
        .command = row.is_about_request() ? &get<sim::Submit>(action).command : nullptr,
        .call = call_with(goal_.symptoms, world_)});
@@ -288,7 +304,7 @@ void RemedySearch::take(RemedyResult result) {
 
 void RemedySearch::take_of_whole_run(std::vector<std::string> worse) {
   Candidate& one = candidates_[at_];
-  const std::optional<std::string> relapse = side_effects_->relapse(goal_.question);
+  const std::optional<std::string> relapse = side_effects_->relapse();
   const Nanos end = side_effects_->now();
   side_effects_.reset();
   if (!relapse) {
@@ -314,7 +330,7 @@ void RemedySearch::next_value() {
 void RemedySearch::end_values() {
   Candidate& one = candidates_[at_];
   if (is_helpful(one.result)) {
-    side_effects_.emplace(*source_, one.change, goal_.symptoms);
+    side_effects_.emplace(*source_, one.change, goal_.question, goal_.symptoms);
     ++replays_;
     return;
   }
@@ -367,7 +383,7 @@ Remedy RemedySearch::remedy_of(const Candidate& one) const {
   out.limit = remedy_text(row, row.limit, value);
   out.price = remedy_text(row, row.price, value);
   const client::Call* call = call_with(goal_.symptoms, world_);
-  if (row.retries && call != nullptr && !narration::is_write(call->request))
+  if (row.retries && value == 0 && call != nullptr && !narration::is_write(call->request))
     out.price = "The client waits longer for its result.";
   const std::string further = row.further_price == nullptr ? "" : row.further_price(value);
   if (!further.empty()) out.price += " " + further;

@@ -16,8 +16,8 @@ namespace orrery::explain {
 
 class RemedySearch {
  public:
-  // `suspects` are the steps of the answer's links.
-  RemedySearch(const sim::Timeline& timeline, const WhyQuestion& question,
+  // `suspects` are the steps of the answer's links. `known` must be done, and outlive the search.
+  RemedySearch(const ReplaySource& known, const WhyQuestion& question,
                std::vector<std::size_t> suspects);
   // Its trials point into it.
   RemedySearch(const RemedySearch&) = delete;
@@ -26,7 +26,7 @@ class RemedySearch {
   RemedySearch& operator=(RemedySearch&&) = delete;
   ~RemedySearch() = default;
 
-  bool is_done() const { return !source_ || (is_planned_ && at_ == candidates_.size()); }
+  bool is_done() const { return source_ == nullptr || (is_planned_ && at_ == candidates_.size()); }
   // Works for at most this many steps, and returns how many it took.
   std::size_t advance(std::size_t steps);
   // Those that help come first, and of these the safe ones.
@@ -69,8 +69,9 @@ class RemedySearch {
 
   RemedyGoal goal_;
   std::vector<std::size_t> suspects_;
-  sim::World world_;                    // at the question's position
-  std::optional<ReplaySource> source_;  // absent if the outcome has no symptom
+  sim::World world_;                        // at the question's position
+  std::optional<ReplaySource> own_source_;  // if the known one is too short
+  const ReplaySource* source_ = nullptr;    // not state: null if the outcome has no symptom
   bool is_planned_ = false;
   std::vector<Candidate> candidates_;
   std::size_t at_ = 0;

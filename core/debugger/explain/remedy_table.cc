@@ -55,6 +55,14 @@ RemedyValue has_commands(const RemedySubject& s) {
   return value_if(request != nullptr && !kCommands(*s.world, *request).empty());
 }
 
+// A member that comes back later in the run was not dead.
+RemedyValue has_dead_members(const RemedySubject& s) {
+  const auto* request = get_if<client::BeginCall>(s.command);
+  return value_if(has_commands<remove_dead_members>(s) &&
+                  remove_dead_members(*s.world, *request) ==
+                      remove_dead_members(*s.at_end, *request));
+}
+
 // Whether the command grants a single key that is a prefix of one that the refused call needed.
 RemedyValue lacks_prefix_grant(const RemedySubject& s) {
   const std::optional<Bytes> prefix = prefix_meant_by(s.command);
@@ -99,6 +107,8 @@ constexpr std::array<std::int64_t, 2> kTimerFactors{3, 10};
 constexpr std::array<std::int64_t, 3> kLimitFactors{3, 10, 100};
 constexpr std::array<std::int64_t, 1> kUsualElectionTimeouts{kUsualElectionTimeout};
 constexpr std::array<std::int64_t, 2> kProgressIntervals{5'000, 1'000};
+// A member wants to have been connected to its peers for 5 s before it changes the membership.
+constexpr std::array<std::int64_t, 2> kRetryPauses{6'000, 15'000};
 constexpr std::string_view kRetryPrice =
     "A write without a response may still take effect, so a retry can apply it twice.";
 
@@ -367,12 +377,24 @@ constexpr auto kRemedies = std::to_array<RemedyRow>({
      .price = "That member has to be added again, with an empty data directory."},
     {.name = "remove-dead-member",
      .bears_on = SymptomKind::UnhealthyCluster,
-     .current = has_commands<remove_dead_members>,
+     .current = has_dead_members,
      .tries = kSwitchedOn,
      .commands = remove_dead_members,
      .setting = "`member remove` of the dead member first",
      .as_recorded = "A member that is not running still counts as a voter.",
      .price = "The removed member can return only as a new one, with an empty data directory."},
+    {.name = "retry-later",
+     .bears_on = SymptomKind::UnhealthyCluster,
+     .unit = RemedyUnit::Duration,
+     .current = has_commands<send_again>,
+     .tries = kRetryPauses,
+     .unless = "remove-dead-member",
+     .commands = send_again,
+     .retries = true,
+     .setting = "a retry after {time}",
+     .as_recorded = "The client does not retry after the error.",
+     .limit = "It helps once all voters have been connected for 5 s.",
+     .price = "The change of membership comes {time} later."},
     {.name = "grant-prefix",
      .bears_on = SymptomKind::DeniedKey,
      .current = lacks_prefix_grant,

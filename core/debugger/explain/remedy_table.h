@@ -20,6 +20,7 @@ namespace orrery::explain {
 // What a remedy would change in the recorded run.
 struct RemedySubject {
   const sim::World* world = nullptr;           // not state
+  const sim::World* at_end = nullptr;          // not state: the last of the run
   const server::Settings* settings = nullptr;  // not state: of the member concerned
   const client::ClientCommand* command =
       nullptr;                         // not state: null unless the row is about a request
@@ -50,7 +51,8 @@ struct RemedyRow {
   // What the request's client runs before it, one after another. Empty if there is nothing to do in this world.
   std::vector<client::BeginCall> (*commands)(const sim::World& world,
                                              const client::BeginCall& request) = nullptr;
-  bool retries = false;   // the one command runs once the request has failed, and takes its place
+  bool retries =
+      false;  // the one command runs once the request has failed, and takes its place. A value is a pause before it.
   bool replaces = false;  // its purpose is an error in place of a wrong or missing result
 
   // -- wording, for remedy_text()

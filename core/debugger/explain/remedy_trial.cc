@@ -57,8 +57,19 @@ std::pair<int, int> hits_on(const sim::Timeline& run, const Intervention& fault,
   return out;
 }
 
-bool is_about_client(const WhyQuestion& question) {
-  return request_in(question.topic) != nullptr || watch_in(question.topic) != nullptr;
+// What a call was told stays so.
+bool is_about_response(const WhyQuestion& question) {
+  const auto* outcome = get_if<ResultOutcome>(&question.outcome);
+  return outcome != nullptr && outcome->work.kind == result::StartedWork::Kind::Call &&
+         outcome->result.kind != result::ClientResult::Kind::LeaseLost;
+}
+
+// The same wait for a lock, the same error, or the same late response in other words is no improvement.
+bool is_relief(const ResultOutcome& outcome, const result::ClientResult& now) {
+  const bool was_only_slow = outcome.result.kind == result::ClientResult::Kind::Ok &&
+                             outcome.result.content == now.content;
+  return now.kind == result::ClientResult::Kind::Ok &&
+         (!was_only_slow || now.latency < outcome.result.latency);
 }
 
 // The outcome is the loss itself, whenever it comes.
@@ -74,9 +85,12 @@ Nanos election_timeout_at_end(const ReplaySource& source, const RemedyChange& ch
   return server::with_flags(recorded, change.flags()).value_or(recorded).raft.election_timeout();
 }
 
-// What a client was told stays so. A leader or a lease can still be lost later.
+// A leader or a lease can still be lost later.
 Nanos reprieve_of(const ReplaySource& source, const RemedyGoal& goal, const RemedyChange& change) {
-  if (change.row == nullptr || is_about_client(goal.question)) return {};
+  if (change.row == nullptr || is_about_response(goal.question)) return {};
+  if (holds_alternative<ResultOutcome>(goal.question.outcome) &&
+      change.row->bears_on != SymptomKind::LostLease)
+    return {};
   // A randomized timeout is up to twice the setting. A new leader gives every lease as much again.
   const Nanos timers = seconds(1) + 2 * election_timeout_at_end(source, change).value();
   if (change.row->bears_on == SymptomKind::LostLease) return timers + seconds(change.value).value();
@@ -114,18 +128,17 @@ RemedyTrial::RemedyTrial(const ReplaySource& source, const RemedyGoal& goal,
       change_(change),
       replay_(source, {.omitted = goal.later_steps, .remedy = change, .seed = seed}, source.end(),
               {}),
-      question_time_(source.timing(goal.question.position).time),
+      question_time_(source.timing(goal.until).time),
       reprieve_(reprieve_of(source, goal, change)),
       checks_outcome_(reprieve_ == Nanos(0) || !is_loss(goal.question.outcome)),
       has_other_seed_(seed.has_value()) {
-  const client::Call* call = call_with(goal.symptoms, source.at_end().world());
-  awaits_answer_ = call != nullptr && call->returned && *call->returned <= question_time_;
+  if (!holds_alternative<ResultOutcome>(goal.question.outcome)) replay_.forget_results();
 }
 
 std::optional<RemedyResult> RemedyTrial::advance() {
   if (replay_.has_failed() || steps_after_ > kMaxStepsAfterQuestion)
     return result(RemedyVerdict::CannotTell, "the replay took too many steps to show how it ends");
-  if (replay_.next_step() <= goal_->question.position) return follow_to_question();
+  if (replay_.next_step() <= goal_->until) return follow_to_question();
   if (replay_.has_commands_to_run()) {
     replay_.follow();
     return std::nullopt;
@@ -189,16 +202,13 @@ bool RemedyTrial::goes_on_for(Nanos time) {
 
 std::optional<RemedyResult> RemedyTrial::look_for_outcome() {
   constexpr Nanos kLeastGrace = millis(2);
-  constexpr Nanos kLongestCall = seconds(20);
   const WhyQuestion& question = goal_->question;
-  // That these have not happened yet proves nothing.
-  const bool may_come_late = holds_alternative<WatchEndedOutcome>(question.outcome) ||
-                             holds_alternative<SnapshotSentOutcome>(question.outcome);
-  if (awaits_answer_) {
-    const client::Call* call = call_with(renumbered(), replay_.world());
-    if (call != nullptr && !call->answer && goes_on_for(kLongestCall)) return std::nullopt;
-    return judged(check_in_replay(question, replay_));
+  if (const auto* outcome = get_if<ResultOutcome>(&question.outcome)) {
+    const std::optional<OutcomeCheck> check = wait_.advance(replay_, *outcome);
+    return check ? std::optional(judged(*check)) : std::nullopt;
   }
+  // That this has not happened yet proves nothing.
+  const bool may_come_late = holds_alternative<SnapshotSentOutcome>(question.outcome);
   if (!may_come_late && steps_after_ % kStepsBetweenLooks == 0) {
     if (const OutcomeCheck check = check_in_replay(question, replay_); is_different(check))
       return judged(check);
@@ -217,8 +227,8 @@ RemedyResult RemedyTrial::judged(const OutcomeCheck& check) const {
   const bool is_about_state = holds_alternative<KeyStateOutcome>(goal_->question.outcome) ||
                               holds_alternative<ConditionFalseOutcome>(goal_->question.outcome);
   const std::string clause = (is_about_state ? "at that time, " : "") + check.clause;
-  const client::Call* call = call_with(renumbered(), replay_.world());
-  if (!is_same(check) && (call == nullptr || !call->answer || !call->answer->error))
+  const auto* outcome = get_if<ResultOutcome>(&goal_->question.outcome);
+  if (!is_same(check) && (outcome == nullptr || is_relief(*outcome, check.result)))
     return result(RemedyVerdict::Prevents, clause);
   if (const client::Call* failed = replay_.failed_command()) {
     return result(RemedyVerdict::NoHelp,
@@ -231,7 +241,9 @@ RemedyResult RemedyTrial::judged(const OutcomeCheck& check) const {
 
 // A member gives up its leader within two election timeouts, and ends such watches after three more.
 std::optional<RemedyResult> RemedyTrial::look_for_cancellation() {
-  const client::Watch* watch = watch_with(renumbered(), replay_.world());
+  const Symptoms& of = goal_->symptoms;
+  const client::Watch* watch =
+      find_watch(replay_.world(), of.client, replay_.watch_number(of.client, of.watch));
   if (watch == nullptr) return judged({});
   if (watch->state == client::Watch::State::Canceled && !watch->responses.empty() &&
       watch->responses.back().cancel_reason.ends_with(wire_text(Errc::NoLeader))) {
@@ -262,8 +274,8 @@ std::optional<RemedyResult> RemedyTrial::look_for_recurrence() {
     return result(RemedyVerdict::Postpones,
                   text("{}, {} later", clause, narration::time_text(later)));
   }
-  const bool is_safe = is_lease && steps_after_ % (8 * kStepsBetweenLooks) == 0 &&
-                       is_renewed_since(world, goal_->symptoms.lease, question_time_);
+  const bool is_safe = is_lease && steps_after_ % (8 * kStepsBetweenLooks) == 1 &&
+                       is_renewed_since(world, goal_->symptoms.lease, goal_->lease_ended);
   if (!is_safe && goes_on_for(reprieve_)) return std::nullopt;
   if (so_far_) return so_far_;
   const Leadership kept = leadership_in(world);
@@ -279,13 +291,6 @@ RemedyResult RemedyTrial::result(Remedy::Verdict verdict, std::string clause) co
   return {.verdict = verdict,
           .sentence = as_sentence(std::move(clause)),
           .seen_at = replay_.world().now()};
-}
-
-Symptoms RemedyTrial::renumbered() const {
-  Symptoms out = goal_->symptoms;
-  if (out.call != 0) out.call = replay_.call_number(out.client, out.call);
-  if (out.watch != 0) out.watch = replay_.watch_number(out.client, out.watch);
-  return out;
 }
 
 }  // namespace orrery::explain

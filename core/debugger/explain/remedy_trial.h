@@ -12,6 +12,7 @@
 #include "explain/changed_replay.h"
 #include "explain/intervention.h"
 #include "explain/remedy.h"
+#include "explain/result_check.h"
 #include "explain/symptoms.h"
 
 namespace orrery::explain {
@@ -20,6 +21,8 @@ namespace orrery::explain {
 struct RemedyGoal {
   WhyQuestion question = {};
   Symptoms symptoms = {};
+  std::size_t until = 0;    // the position as of which the question is asked
+  Nanos lease_ended = {};   // in the run, if a lost lease is a symptom
   Leadership deposed = {};  // the one that the outcome is about; its member is 0 if there is none
   std::size_t anchor = 0;   // the first fault under that leader, who must then lead in a replay too
   std::vector<Intervention> faults = {};  // up to the question
@@ -56,7 +59,6 @@ class RemedyTrial {
   RemedyResult result(Remedy::Verdict verdict, std::string clause) const;
   bool goes_on_for(Nanos time);
   bool has_recurred() const;
-  Symptoms renumbered() const;
 
   const ReplaySource* source_;  // not state
   const RemedyGoal* goal_;      // not state
@@ -66,7 +68,7 @@ class RemedyTrial {
   Nanos reprieve_;  // for how long the remedy could merely postpone the outcome; 0 if it cannot
   bool checks_outcome_;
   bool has_other_seed_;
-  bool awaits_answer_ = false;
+  ResultWait wait_;
   std::optional<RemedyResult> so_far_;  // the outcome is gone at the question's time
   std::size_t next_fault_ = 0;
   std::size_t steps_after_ = 0;  // the question's position

@@ -136,11 +136,13 @@ Digest conversation_of(const sim::World& world, std::uint32_t member) {
   return combine(combine(life, program.so_far), digest_of(program.next_event()));
 }
 
-ReplaySource::ReplaySource(sim::Timeline timeline, std::size_t end, bool is_checking)
+ReplaySource::ReplaySource(sim::Timeline timeline, std::size_t end, bool is_checking,
+                           bool keeps_results)
     : timeline_(std::move(timeline)),
       end_(end),
       recorder_(std::make_unique<switches::BugRecorder>()),
       walker_(timeline_.world_at(0), is_checking) {
+  if (keeps_results) walker_.keep_results();
   checkpoints_.emplace(0, walker_);
   timings_.push_back({.due = walker_.world().now(), .time = walker_.world().now()});
   leaderships_.push_back(leadership_in(walker_.world()));
@@ -207,6 +209,14 @@ StepObject ReplaySource::object(std::size_t step) const {
 const std::pair<const std::size_t, CheckedWorld>& ReplaySource::checkpoint_before(
     std::size_t position) const {
   return *std::prev(checkpoints_.upper_bound(position));
+}
+
+CheckedWorld ReplaySource::state_at(std::size_t position) const {
+  const auto& [start, checkpoint] = checkpoint_before(position);
+  CheckedWorld out = checkpoint;
+  for (std::size_t step = start + 1; step <= position; ++step)
+    out.perform(timeline_.action_before(step));
+  return out;
 }
 
 const Leadership& ReplaySource::leadership_at(std::size_t position) const {

@@ -76,8 +76,8 @@ Digest conversation_of(const sim::World& world, std::uint32_t member);
 
 class ReplaySource {
  public:
-  // Walks the current branch up to `end`.
-  ReplaySource(sim::Timeline timeline, std::size_t end, bool is_checking);
+  // Walks the current branch up to `end`. The checks and the results need a branch that begins with a new world.
+  ReplaySource(sim::Timeline timeline, std::size_t end, bool is_checking, bool keeps_results);
 
   bool is_done() const { return timings_.size() > end_; }
   // Walks at most this many steps, and returns how many.
@@ -88,7 +88,8 @@ class ReplaySource {
   sim::World world_at(std::size_t position) { return timeline_.world_at(position); }
   std::size_t end() const { return end_; }
   const CheckedWorld& at_end() const { return walker_; }
-  // requires: position <= end()
+  // These require: position <= end()
+  CheckedWorld state_at(std::size_t position) const;
   const StepTiming& timing(std::size_t position) const { return timings_[position]; }
   StepObject object(std::size_t step) const;
   const std::vector<Leadership>& leaderships() const { return leaderships_; }

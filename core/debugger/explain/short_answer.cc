@@ -10,6 +10,7 @@
 #include "explain/narration/plain_names.h"
 #include "explain/narration/why/why.h"
 #include "explain/program_failure.h"
+#include "explain/result_check.h"
 #include "explain/step_link.h"
 
 namespace orrery::explain {
@@ -103,14 +104,47 @@ bool has_link_of(const WhyAnswer& answer, const Intervention& one) {
                              [&](const WhyLink& link) { return one.has_step(link.step); });
 }
 
-// What remains of an answer without its faults: the outcome, and the rule that refused a request.
-std::string outcome_with_rule(const WhyAnswer& answer) {
-  const std::string& outcome = answer.links.back().sentence;
-  const auto rule = std::ranges::find(answer.links, LinkRole::Rule, &WhyLink::role);
-  if (rule == answer.links.end() || rule->sentence == outcome ||
-      !holds_alternative<CallResultOutcome>(answer.question.outcome))
-    return outcome;
-  return text("{} {}", outcome, rule->sentence);
+std::string without_reasons(std::string sentences) {
+  for (std::size_t at = sentences.find(", because "); at != std::string::npos;
+       at = sentences.find(", because ", at))
+    sentences.erase(at, first_sentence_of(std::string_view(sentences).substr(at)).size() - 1);
+  return sentences;
+}
+
+// The untested answer was found by following the waits, so it may blame a fault that the replays have cleared. What it
+// says about the state still holds, but would mislead if it left out the true cause.
+std::string sound_part_of(const WhyAnswer& untested, const CauseFindings& findings) {
+  if (!leads_to_any(untested, findings.faults.non_causes)) return untested.sentence;
+  const auto is_known = [&](const TestedTrigger& one) { return has_link_of(untested, one.what); };
+  if (findings.faults.triggers.empty() || std::ranges::any_of(findings.faults.triggers, is_known))
+    return without_reasons(untested.sentence);
+  const auto& outcome = get<ResultOutcome>(untested.question.outcome);
+  const bool is_about_lease = outcome.result.kind == result::ClientResult::Kind::LeaseLost ||
+                              !untested.question.involved.leases.empty();
+  if (is_about_lease) return std::string(first_sentence_of(untested.sentence));
+  const auto rule = std::ranges::find_if(untested.links, [](const WhyLink& link) {
+    return link.role == LinkRole::Rule && !link.is_of_state;
+  });
+  if (rule != untested.links.end() && outcome.result.kind == result::ClientResult::Kind::Failed)
+    return without_reasons(rule->sentence);
+  const std::string clause = clause_of(outcome, outcome.result);
+  return outcome.work.kind == result::StartedWork::Kind::Watch ? clause + "." : as_sentence(clause);
+}
+
+std::string answer_about_result(const WhyAnswer& untested, const CauseFindings& findings) {
+  const std::string direct = sound_part_of(untested, findings);
+  if (findings.faulty)
+    return text("{} {}", first_sentence_of(direct), flaw_sentence(*findings.faulty));
+  const bool is_stale = get<ResultOutcome>(untested.question.outcome).result.kind ==
+                        result::ClientResult::Kind::Stale;
+  if (findings.comparison.causes().empty() && is_stale &&
+      leads_to_any(untested, findings.faults.non_causes))
+    return direct + " But even a healthy member may apply a write only after its acknowledgment.";
+  if (findings.comparison.causes().empty()) return direct;
+  return text(
+      "{} {}",
+      findings.mechanism.empty() ? first_sentence_of(direct) : std::string_view(findings.mechanism),
+      verdict_on_causes(findings.comparison));
 }
 
 // The untested answer describes the mechanism. It stands, unless the replays cleared every fault that it blames.
@@ -121,7 +155,7 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
   const bool is_confirmed = std::ranges::any_of(triggers, is_known, &TestedTrigger::what);
   const auto cleared = std::ranges::find_if(findings.faults.non_causes, is_known);
   const bool is_refuted = !is_confirmed && cleared != findings.faults.non_causes.end();
-  const std::string mechanism = is_refuted ? outcome_with_rule(untested) : untested.sentence;
+  const std::string mechanism = is_refuted ? untested.links.back().sentence : untested.sentence;
   if (findings.faulty)
     return text("{} {}", first_sentence_of(mechanism), flaw_sentence(*findings.faulty));
   // The reason for a panic is about Raft or the store, and names no fault.
@@ -161,10 +195,17 @@ std::string violation_fact(const Violation& what, const sim::World& world) {
   return as_sentence(text("{} panics: {}", member, narration::with_plain_names(message, world)));
 }
 
+bool leads_to_any(const WhyAnswer& untested, const std::vector<Intervention>& faults) {
+  return std::ranges::any_of(faults,
+                             [&](const Intervention& one) { return has_link_of(untested, one); });
+}
+
 std::string tested_short_answer(const WhyAnswer& untested, const CauseFindings& findings,
                                 const sim::World& world) {
   // The faults only expose a mistake in a student's Raft, which must survive them.
   if (first_mistake(untested.links) != nullptr) return untested.sentence;
+  if (holds_alternative<ResultOutcome>(untested.question.outcome))
+    return answer_about_result(untested, findings);
   if (findings.violations.empty()) return answer_about_thing(untested, findings, world);
   const bool is_own_raft = !world.config().program.empty();
   if (is_own_raft && findings.faults.triggers.empty()) return untested.sentence;

@@ -13,21 +13,22 @@ namespace orrery::explain {
 
 class SideEffectTrial {
  public:
-  // The source must outlive the trial. The verdict already says what becomes of the call or watch of `subject`.
-  SideEffectTrial(const ReplaySource& source, const RemedyChange& change, Symptoms subject);
+  // The source must outlive the trial. The verdict already says what becomes of the result in question.
+  SideEffectTrial(const ReplaySource& source, const RemedyChange& change, WhyQuestion question,
+                  const Symptoms& symptoms);
 
   // Does a small piece of the work, and returns the sentences once they are known.
   std::optional<std::vector<std::string>> advance();
   // After that: what is wrong again at the run's end, if a later line brings the outcome in question back.
-  std::optional<std::string> relapse(const WhyQuestion& question) const;
+  std::optional<std::string> relapse() const;
   Nanos now() const { return replay_.world().now(); }
 
  private:
   std::vector<std::string> worse_results() const;
-  void add_worse_results(std::vector<std::string>& out, const client::Client& recorded) const;
 
   const ReplaySource* source_;  // not state
-  Symptoms subject_;
+  WhyQuestion question_;
+  Symptoms symptoms_;
   ChangedReplay replay_;
   Nanos grace_ = {};  // how long after the run's end the replay goes on
 };

@@ -79,16 +79,19 @@ void complete_link(sim::Timeline& timeline, WhyLink& link) {
   if (link.step == 0) return;
   const sim::World before = timeline.world_at(link.step - 1);
   const sim::Action action = timeline.action_before(link.step);
-  narration::Sentence narrated =
-      narration::narrate(before, action, timeline.world_at(link.step)).sentence;
+  const sim::World after = timeline.world_at(link.step);
+  narration::Sentence narrated = narration::narrate(before, action, after).sentence;
+  link.time = after.now();
   if (link.sentence.empty()) link.sentence = narrated.text;
   if (link.label.empty())
     link.label = narrated.label.empty() ? narration::cut(narrated.text) : narrated.label;
   if (link.about == narration::About{}) link.about = std::move(narrated.about);
   const bool runs_etcd = before.config().program.empty();
   // A link about a state is at the step where the question happened to be asked, whose code has nothing to do with it.
-  const bool is_of_state = link.step == timeline.position() && link.role != LinkRole::Violation &&
-                           narrated.rank > narration::Rank::Story && link.sentence != narrated.text;
+  const bool is_of_state =
+      link.is_of_state ||
+      (link.step == timeline.position() && link.role != LinkRole::Violation &&
+       narrated.rank > narration::Rank::Story && link.sentence != narrated.text);
   if (link.file.empty() && runs_etcd && narrated.rank != narration::Rank::Quiet && !is_of_state &&
       !sim::reads_large_store(before, action)) {
     set_work_line(before, action, link);

@@ -4,7 +4,9 @@
 #include <array>
 #include <utility>
 
+#include "explain/question/lock_wait.h"
 #include "explain/question/world_facts.h"
+#include "sim/invariants/service_invariants.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -27,15 +29,6 @@ constexpr auto kErrorSymptoms = std::to_array<std::pair<Errc, SymptomKind>>({
     {Errc::NoLeader, SymptomKind::LostLeader},
     {Errc::LeaderChanged, SymptomKind::LostLeader},
 });
-
-LeaseId lease_needed_by(const rpc::Request& request) {
-  if (const auto* put = get_if<rpc::PutRequest>(&request)) return put->lease;
-  const auto* lease = get_if<rpc::LeaseRequest>(&request);
-  if (const auto* one = get_if<rpc::LeaseKeepAliveRequest>(lease)) return one->id;
-  if (const auto* one = get_if<rpc::LeaseRevokeRequest>(lease)) return one->id;
-  const auto* one = get_if<rpc::LeaseTimeToLiveRequest>(lease);
-  return one == nullptr ? LeaseId(0) : one->id;
-}
 
 void add_lease_symptom(Symptoms& out, const sim::World& world, LeaseId id) {
   if (id == LeaseId(0) || !is_lease_gone(world, id)) return;
@@ -68,40 +61,41 @@ void add_key_symptoms(Symptoms& out, const sim::World& world, const Blob& key, c
   add_error_symptoms(out, *write.call);
   // A retry would repeat the request in the question, which is not the one that failed.
   out.remove(SymptomKind::PassingError);
-  add_lease_symptom(out, world, lease_needed_by(write.call->request));
+  add_lease_symptom(out, world, lease_named_by(write.call->request));
   const client::Program* program =
       sim::find_client(world, write.client)->programs().find(write.call->program);
   if (const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work))
     add_lease_symptom(out, world, hold->lease);
 }
 
-void add_call_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::World& world) {
+void add_call_symptoms(Symptoms& out, const result::ClientResult& got, const sim::World& world) {
   const client::Call* call = call_with(out, world);
   if (call == nullptr) return;
   add_error_symptoms(out, *call);
-  if (holds_alternative<StaleReadOutcome>(outcome)) return out.add(SymptomKind::StaleRead);
-  if (is_unanswered(*call) || holds_alternative<CallSlowOutcome>(outcome)) {
+  if (got.kind == result::ClientResult::Kind::Stale) return out.add(SymptomKind::StaleRead);
+  if (is_unanswered(*call) || got.latency >= result::kNotableDelay) {
     add_wait_symptoms(out);
     return out.add(SymptomKind::UnansweredCall);
   }
-  const bool has_no_lease = call->answer->error
-                                ? call->answer->error->code == Errc::LeaseNotFound
-                                : result_summary(*call).kind == ResultSummary::Kind::LeaseGone;
-  if (has_no_lease) add_lease_symptom(out, world, lease_needed_by(call->request));
+  const bool has_no_lease = call->answer->error ? call->answer->error->code == Errc::LeaseNotFound
+                                                : has_found_no_lease(*call);
+  if (has_no_lease) add_lease_symptom(out, world, lease_named_by(call->request));
   const auto* get = get_if<rpc::RangeRequest>(&call->request);
   const auto* found = get_if<rpc::RangeResponse>(&call->answer->response);
   if (get != nullptr && !call->answer->error && found != nullptr && found->count == 0)
     add_key_symptoms(out, world, get->key, get->range_end);
 }
 
-void add_watch_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::World& world) {
+void add_watch_symptoms(Symptoms& out, const WhyQuestion& question, const sim::World& world) {
   const client::Watch* watch = watch_with(out, world);
   if (watch == nullptr) return;
   out.member = watch->via;
-  if (holds_alternative<PreviousValueMissingOutcome>(outcome))
+  if (holds_alternative<PreviousValueTopic>(question.topic))
     return out.add(watch->request.prev_kv ? SymptomKind::Compacted : SymptomKind::NoPreviousValue);
   if (watch->state != client::Watch::State::Canceled) {
-    if (holds_alternative<EventMissingOutcome>(outcome)) out.add(SymptomKind::SilentWatch);
+    const auto missing = first_missing_event(world, *watch);
+    if (missing && !is_on_its_way(world, out.client, out.watch, *missing))
+      out.add(SymptomKind::SilentWatch);
     return;
   }
   if (watch->responses.empty()) return;
@@ -118,12 +112,38 @@ void add_run_symptoms(Symptoms& out, const sim::World& world) {
       last_call(world, [](const client::Call& call) { return !call.answer || call.answer->error; });
   if (failed) add_error_symptoms(out, *failed.call);
   const FoundCall leased = last_call(world, [&](const client::Call& call) {
-    const LeaseId id = lease_needed_by(call.request);
+    const LeaseId id = lease_named_by(call.request);
     return id != LeaseId(0) && is_lease_gone(world, id);
   });
-  if (leased) add_lease_symptom(out, world, lease_needed_by(leased.call->request));
+  if (leased) add_lease_symptom(out, world, lease_named_by(leased.call->request));
   out.since = Nanos(0);
   add_wait_symptoms(out);
+}
+
+// The leases in question are those that the untested answer has come across.
+void add_symptoms_of_leases(Symptoms& out, const WhyQuestion& question,
+                            const result::ClientResult& got, const sim::World& world) {
+  // In a shorter wait, not even the shortest TTL would have ended.
+  constexpr Nanos kLongWait = seconds(5);
+  const std::vector<LeaseId>& leases = question.involved.leases;
+  const auto contender = got.work.kind == result::StartedWork::Kind::Program
+                             ? contender_named(world, got.work.name)
+                             : std::nullopt;
+  if (got.kind == result::ClientResult::Kind::LeaseLost && (contender || !leases.empty())) {
+    out.add(SymptomKind::LostLease);
+    out.lease = contender ? contender->hold->lease : leases.front();
+    return;
+  }
+  for (const LeaseId id : leases) {
+    if (out.lease == LeaseId(0) && !invariants::was_revoked_by_a_client(world, id))
+      add_lease_symptom(out, world, id);
+  }
+  const auto wait = contender && contender->waits() ? contender->wait() : std::nullopt;
+  if (wait && wait->length(world.now()) >= kLongWait && !leases.empty() &&
+      out.lease == LeaseId(0)) {
+    out.add(SymptomKind::LongLockWait);
+    out.lease = leases.front();
+  }
 }
 
 void add_cluster_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::World& world) {
@@ -137,10 +157,6 @@ void add_cluster_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::W
   if (const auto* wait = get_if<LockWaitOutcome>(&outcome)) {
     out.add(SymptomKind::LongLockWait);
     out.lease = wait->holder;
-  }
-  if (const auto* holders = get_if<TwoHoldersOutcome>(&outcome)) {
-    add_lease_symptom(out, world, holders->lease);
-    out.second_holder = holders->second;
   }
   if (holds_alternative<SnapshotSentOutcome>(outcome)) out.add(SymptomKind::SnapshotSent);
   if (holds_alternative<LeaderChangedOutcome>(outcome) ||
@@ -156,15 +172,18 @@ void add_cluster_symptoms(Symptoms& out, const WhyOutcome& outcome, const sim::W
 Symptoms symptoms_of(const WhyQuestion& question, const sim::World& world) {
   Symptoms out;
   if (holds_alternative<NoOutcome>(question.outcome) ||
-      holds_alternative<CallAllowedOutcome>(question.outcome))
+      holds_alternative<AllowedRequestTopic>(question.topic))
     return out;
+  const auto* outcome = get_if<ResultOutcome>(&question.outcome);
+  const result::ClientResult got = outcome != nullptr ? outcome->result : result::ClientResult();
   if (const RequestTopic* request = request_in(question.topic)) {
     out = {.client = request->client, .call = request->call};
-    add_call_symptoms(out, question.outcome, world);
+    add_call_symptoms(out, got, world);
   } else if (const WatchTopic* watch = watch_in(question.topic)) {
     out = {.client = watch->client, .watch = watch->watch};
-    add_watch_symptoms(out, question.outcome, world);
+    add_watch_symptoms(out, question, world);
   }
+  if (outcome != nullptr) add_symptoms_of_leases(out, question, got, world);
   add_cluster_symptoms(out, question.outcome, world);
   return out;
 }

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 
 #include "explain/question/question.h"
 #include "sim/world.h"
@@ -41,8 +40,7 @@ struct Symptoms {
   std::uint64_t call = 0;
   std::uint64_t watch = 0;
   LeaseId lease = {};
-  std::string second_holder = {};  // the program that should have waited for its lock
-  Nanos since = {};                // an election that was over by then does not matter
+  Nanos since = {};  // an election that was over by then does not matter
 
   bool has(SymptomKind one) const { return ((all >> static_cast<unsigned>(one)) & 1U) != 0; }
   void add(SymptomKind one) { all |= 1U << static_cast<unsigned>(one); }

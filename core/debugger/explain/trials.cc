@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
-#include "explain/question/world_facts.h"
 #include "explain/recovery.h"
 #include "sim/invariants/external_node_invariants.h"
 
@@ -25,30 +24,31 @@ OutcomeCheck same_outcome() {
   return {.kind = OutcomeCheck::Kind::Same, .clause = {}};
 }
 
-std::optional<Errc> error_in_question(const WhyQuestion& question, const ReplaySource& source) {
-  const client::Call* call = failed_call_in(question, source.at_end().world());
-  if (call == nullptr || *call->returned > source.timing(question.position).time)
-    return std::nullopt;
-  return call->answer->error->code;
+std::size_t end_of_trial(const WhyQuestion& question) {
+  const auto* outcome = get_if<ResultOutcome>(&question.outcome);
+  return outcome != nullptr ? outcome->until : question.position;
 }
 
 }  // namespace
 
-const client::Call* failed_call_in(const WhyQuestion& question, const sim::World& world) {
-  const RequestTopic* topic = request_in(question.topic);
-  const bool is_of_result = holds_alternative<CallUnansweredOutcome>(question.outcome) ||
-                            holds_alternative<CallResultOutcome>(question.outcome);
-  const client::Call* call =
-      topic != nullptr && is_of_result ? find_call(world, topic->client, topic->call) : nullptr;
-  return call != nullptr && call->answer && call->answer->error ? call : nullptr;
+OtherRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other) {
+  OtherRun out;
+  const std::size_t length = branch_length(other);
+  while (out.fork < std::min(length, branch_length(recorded)) &&
+         recorded.action_before(out.fork + 1) == other.action_before(out.fork + 1))
+    ++out.fork;
+  for (std::size_t step = out.fork + 1; step <= length; ++step)
+    out.actions.push_back(other.action_before(step));
+  return out;
 }
 
 Trial::Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
              sim::ExternalNodeInterface programs)
-    : error_(error_in_question(goal.question, source)),
-      replay_(source, std::move(change), error_ ? source.end() : goal.question.position, programs),
+    : replay_(source, std::move(change), end_of_trial(goal.question), programs),
       goal_(std::move(goal)),
-      question_time_(source.timing(goal_.question.position).time) {}
+      question_time_(source.timing(goal_.question.position).time) {
+  if (holds_alternative<ResultOutcome>(goal_.question.outcome)) replay_.keep_actions();
+}
 
 std::optional<OutcomeCheck> Trial::advance() {
   const bool is_violation = holds_alternative<ViolationOutcome>(goal_.question.outcome);
@@ -56,7 +56,8 @@ std::optional<OutcomeCheck> Trial::advance() {
     return same_outcome();
   }
   if (replay_.has_failed()) return unknown_outcome();
-  if (error_ && replay_.next_step() > goal_.question.position) return look_for_same_error();
+  if (const auto* outcome = get_if<ResultOutcome>(&goal_.question.outcome))
+    return wait_.advance(replay_, *outcome);
   const Nanos grace = goal_.question.grace;
   if (grace < Nanos(0) && replay_.world().now() >= question_time_ + grace.value())
     return check_in_replay(goal_.question, replay_);
@@ -122,6 +123,8 @@ std::optional<OutcomeCheck> Trial::look_for_state_violation() {
 }
 
 OutcomeCheck check_in_replay(WhyQuestion question, const ChangedReplay& replay) {
+  if (const auto* outcome = get_if<ResultOutcome>(&question.outcome))
+    return check_result(*outcome, replay.result_of(outcome->work));
   if (RequestTopic* one = request_in(question.topic); one != nullptr && one->call != 0) {
     one->call = replay.call_number(one->client, one->call);
     if (one->call == 0) return unknown_outcome();
@@ -146,25 +149,6 @@ std::optional<OutcomeCheck> Trial::look_for_outcome() {
   return check_in_replay(goal_.question, replay_);
 }
 
-// The replay goes on until the call has ended there too. Another error is another result.
-std::optional<OutcomeCheck> Trial::look_for_same_error() {
-  const RequestTopic& topic = *request_in(goal_.question.topic);
-  const client::Call* call =
-      find_call(replay_.world(), topic.client, replay_.call_number(topic.client, topic.call));
-  if (call != nullptr && !call->answer) {
-    if (!replay_.has_caught_up()) {
-      replay_.follow();
-      return std::nullopt;
-    }
-    if (replay_.run_on(question_time_ + goal_.question.grace.value())) return std::nullopt;
-  }
-  OutcomeCheck check = check_in_replay(goal_.question, replay_);
-  const bool has_it =
-      call != nullptr && call->answer && call->answer->error && call->answer->error->code == error_;
-  if (is_same(check) && !has_it) check.kind = OutcomeCheck::Kind::Different;
-  return check;
-}
-
 void Trials::set_goal(TrialGoal goal) {
   goal.question.found = {};
   if (goal.question != goal_.question) results_.clear();
@@ -177,7 +161,9 @@ OutcomeCheck Trials::result_of(const RunChange& change) {
   if (const auto known = results_.find(change); known != results_.end()) return known->second;
   if (!is_pending() && steps_ < limit_) {
     pending_ = change;
-    trial_.emplace(*source_, change, goal_, programs_);
+    plays_lines_ = can_play_lines(change);
+    if (plays_lines_) scenario_->begin(has_control_ ? change.omitted : std::vector<std::size_t>());
+    if (!plays_lines_) trial_.emplace(*source_, change, goal_, programs_);
   }
   return unknown_outcome();
 }
@@ -191,17 +177,54 @@ const ChangedReplay* Trials::whole_replay(const RunChange& change) {
   return nullptr;
 }
 
-std::size_t Trials::advance(std::size_t steps) {
+bool Trials::can_play_lines(const RunChange& change) const {
+  const auto* outcome = get_if<ResultOutcome>(&goal_.question.outcome);
+  return scenario_ && outcome != nullptr && outcome->work.step != 0 &&
+         outcome->until == branch_length(source_->timeline()) &&
+         change == RunChange{.omitted = change.omitted} &&
+         std::ranges::all_of(change.omitted, [&](std::size_t step) {
+           return scenario_->line_of_fault(step).has_value();
+         });
+}
+
+std::size_t Trials::advance(std::size_t steps, const ProgressCallback& progress_callback) {
   std::size_t done = 0;
+  while (done < steps && plays_lines_) {
+    done += scenario_->advance(progress_callback);
+    if (scenario_->is_done()) take_played_lines();
+    if (!progress_callback.lasts(0, 0)) done = steps;
+  }
   for (; done < steps && is_pending(); ++done) advance_once();
   steps_ += done;
   return done;
+}
+
+void Trials::take_played_lines() {
+  plays_lines_ = false;
+  ++count_;
+  const auto& outcome = get<ResultOutcome>(goal_.question.outcome);
+  const OutcomeCheck check = scenario_->has_failed()
+                                 ? unknown_outcome()
+                                 : check_result(outcome, scenario_->result_of(outcome.work));
+  if (!std::exchange(has_control_, true)) {
+    if (!is_same(check)) scenario_.reset();
+    return;
+  }
+  if (is_same(check) && may_be_on_its_way(outcome, pending_)) {
+    trial_.emplace(*source_, pending_, goal_, programs_);
+    return;
+  }
+  if (is_different(check))
+    other_runs_[pending_] = as_other_run(source_->timeline(), scenario_->timeline());
+  results_.emplace(pending_, check);
 }
 
 void Trials::advance_once() {
   if (trial_) {
     auto result = trial_->advance();
     if (!result) return;
+    if (is_different(*result))
+      other_runs_[pending_] = {pending_.first_step() - 1, trial_->replay().actions()};
     results_.emplace(pending_, *std::move(result));
     trial_.reset();
     ++count_;

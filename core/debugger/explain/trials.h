@@ -8,11 +8,15 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "explain/changed_replay.h"
 #include "explain/question/question.h"
+#include "explain/result_check.h"
+#include "explain/scenario_replays.h"
 
 namespace orrery::explain {
 
@@ -22,6 +26,13 @@ struct TrialGoal {
   bool is_of_state = false;  // of a violation; see FoundViolation
 };
 
+// A replay as a branch of the recorded run.
+struct OtherRun {
+  std::size_t fork = 0;  // the last position that both share
+  std::vector<sim::Action> actions = {};
+};
+OtherRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other);
+
 class Trial {
  public:
   Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
@@ -29,18 +40,18 @@ class Trial {
 
   // Does a small piece of the work, and returns the result once it is known.
   std::optional<OutcomeCheck> advance();
+  const ChangedReplay& replay() const { return replay_; }
 
  private:
   std::optional<OutcomeCheck> look_for_step_violation();
   std::optional<OutcomeCheck> look_for_state_violation();
   std::optional<OutcomeCheck> look_for_outcome();
-  std::optional<OutcomeCheck> look_for_same_error();
   OutcomeCheck no_violation() const;
   void watch_for_onset();
 
-  std::optional<Errc> error_;  // with which the call in question has ended
   ChangedReplay replay_;
   TrialGoal goal_;
+  ResultWait wait_;
   Nanos question_time_;
   std::size_t steps_after_ = 0;  // since the end of the recording
   bool is_repaired_ = false;
@@ -54,6 +65,8 @@ class Trials {
   Trials(const ReplaySource& source, sim::ExternalNodeInterface programs)
       : source_(&source), programs_(programs) {}
 
+  // From now on, a result is tested without a fault by playing the scenario without the fault's line.
+  void use_scenario(std::shared_ptr<ScenarioReplays> scenario) { scenario_ = std::move(scenario); }
   // Forgets the results, unless the goal is the same.
   void set_goal(TrialGoal goal);
   const TrialGoal& goal() const { return goal_; }
@@ -64,20 +77,28 @@ class Trials {
   OutcomeCheck result_of(const RunChange& change);
   // The replay of the whole source with this change, or null if it is yet to run.
   const ChangedReplay* whole_replay(const RunChange& change);
+  // requires: the goal is a result, and result_of() has found it different with this change
+  const OtherRun& other_run(const RunChange& change) const { return other_runs_.at(change); }
 
-  bool is_pending() const { return trial_ || unfinished_; }
-  // Works on what is pending for at most this many steps, and returns how many it took.
-  std::size_t advance(std::size_t steps);
+  bool is_pending() const { return trial_ || unfinished_ || plays_lines_; }
+  // Works on what is pending for about this many steps, and returns how many it took. It plays a scenario's line to its end, unless the callback cancels that.
+  std::size_t advance(std::size_t steps, const ProgressCallback& progress_callback = {});
   std::size_t count() const { return count_; }
 
  private:
+  bool can_play_lines(const RunChange& change) const;
   void advance_once();
+  void take_played_lines();
 
   const ReplaySource* source_;  // not state
   sim::ExternalNodeInterface programs_;
   TrialGoal goal_;
   std::map<RunChange, OutcomeCheck> results_;
   std::map<RunChange, ChangedReplay> wholes_;
+  std::map<RunChange, OtherRun> other_runs_;
+  std::shared_ptr<ScenarioReplays> scenario_;  // never compared
+  bool plays_lines_ = false;
+  bool has_control_ = false;  // the unchanged lines have given the recorded run
   RunChange pending_;
   std::optional<Trial> trial_;
   std::optional<ChangedReplay> unfinished_;
@@ -86,8 +107,6 @@ class Trials {
   std::size_t count_ = 0;
 };
 
-// The call whose failure or wait is in question, if it has failed in this world. Otherwise null.
-const client::Call* failed_call_in(const WhyQuestion& question, const sim::World& world);
 // Whether the outcome is a state that begins at some time, which a fault can put off without preventing it.
 bool can_come_late(const WhyOutcome& outcome);
 // The run as it was recorded, to measure it in the same way as the changed ones.

@@ -11,15 +11,27 @@
 #include "explain/answer_chain.h"
 #include "explain/counterfactual_of_replay.h"
 #include "explain/narration/invariant_text.h"
+#include "explain/question/world_facts.h"
 #include "explain/remedy_search.h"
 #include "explain/step_link.h"
+#include "explain/story/story.h"
 #include "explain/visible_effect.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
 
-enum class JobStage : std::uint8_t { Walk, Fix, Spread, Line, Faults, Commands, Remedies, Done };
+enum class JobStage : std::uint8_t {
+  Walk,
+  Fix,
+  Spread,
+  Line,
+  Faults,
+  Stories,
+  Commands,
+  Remedies,
+  Done
+};
 
 namespace {
 
@@ -34,6 +46,7 @@ constexpr auto kJobStages = std::to_array<JobStageRow>({
     {20, 1'000'000},
     {25, 1'000'000},
     {40, 4'000'000},
+    {60, 0},
     {70, 300'000},
     {80, 0},
     {100, 0},
@@ -69,16 +82,17 @@ std::optional<std::string> replay_obstacle(const sim::WorldConfig& config,
 
 // Whether the outcome has a size, which a fault can change although the outcome stays.
 bool is_measured(const WhyOutcome& outcome) {
-  return holds_alternative<CallSlowOutcome>(outcome) ||
-         holds_alternative<LockWaitOutcome>(outcome) ||
+  return holds_alternative<LockWaitOutcome>(outcome) ||
          holds_alternative<LeaseAliveOutcome>(outcome);
 }
 
-// A call that fails here may still wait in a replay, and the steps up to the cursor show how it ends.
-std::size_t end_of_replays(const sim::Timeline& timeline, const WhyQuestion& question) {
-  constexpr std::size_t kMaxStepsAfterCall = 20'000;
-  if (failed_call_in(question, timeline.world()) == nullptr) return question.position;
-  return std::clamp(timeline.position(), question.position, question.position + kMaxStepsAfterCall);
+// Whether a call, a watch or a program has simply done what it was asked to. requires: the question is about a result
+bool is_unremarkable(const WhyQuestion& question) {
+  const result::ClientResult& got = get<ResultOutcome>(question.outcome).result;
+  const bool is_plain = holds_alternative<RequestTopic>(question.topic) ||
+                        holds_alternative<WatchTopic>(question.topic) ||
+                        got.work.kind == result::StartedWork::Kind::Program;
+  return is_plain && got.kind == result::ClientResult::Kind::Ok && !got.is_read && !got.is_negative;
 }
 
 bool grants_lease(const sim::Action& action) {
@@ -103,8 +117,12 @@ struct WhyJob::Work {
         answer(untested_chain(timeline, std::move(question))) {}
 
   void begin();
-  void advance(std::size_t steps);
-  std::size_t advance_stage(std::size_t steps);
+  void advance(std::size_t steps, const ProgressCallback& progress_callback);
+  std::size_t advance_stage(std::size_t steps, const ProgressCallback& progress_callback);
+  ResultOutcome* result_in_question() { return get_if<ResultOutcome>(&answer.question.outcome); }
+  std::size_t end_of_question();
+  void complete(ResultOutcome& outcome);
+  void list_interventions();
   // Each stage is tried again whenever a trial has ended, and keeps its results once it leaves no trial pending.
   void try_stage();
   void find_fix();
@@ -116,6 +134,8 @@ struct WhyJob::Work {
   void measure_non_causes();
   void time_non_causes();
   void add_measured(Intervention fault, std::string test);
+  void begin_stories();
+  void tell_stories();
   void test_commands();
   void enter(JobStage next);
   std::vector<std::size_t> suspects() const;
@@ -134,6 +154,9 @@ struct WhyJob::Work {
   std::vector<Intervention> faults = {};
   std::vector<Intervention> commands = {};
   CauseFindings findings = {};
+  OutcomeCheck check_with_fix = {};
+  std::vector<StorySetting> settings = {};    // of findings.stories
+  std::vector<EventRecorder> recorders = {};  // for this run, and then for each story's other run
 };
 
 void WhyJob::Work::begin() {
@@ -146,32 +169,42 @@ void WhyJob::Work::begin() {
   stage = JobStage::Done;
 }
 
-void WhyJob::Work::advance(std::size_t steps) {
+std::size_t WhyJob::Work::end_of_question() {
+  return result_in_question() != nullptr ? result_in_question()->until : answer.question.position;
+}
+
+void WhyJob::Work::advance(std::size_t steps, const ProgressCallback& progress_callback) {
   if (!source) {
     const bool has_flaws = options.finds_faulty_line && !flaws_of(timeline).empty();
     // The harm of a flaw can come after the step in question.
-    source.emplace(timeline,
-                   has_flaws ? branch_length(timeline) : end_of_replays(timeline, answer.question),
-                   is_about_violation(answer.question));
+    source.emplace(timeline, has_flaws ? branch_length(timeline) : end_of_question(),
+                   is_about_violation(answer.question), result_in_question() != nullptr);
     trials = std::make_unique<Trials>(*source, options.programs);
-    trials->set_goal(goal_of(answer.question));
+    trials->use_scenario(options.scenario);
   }
   while (steps > 0 && stage != JobStage::Done) {
-    const std::size_t done = advance_stage(steps);
-    steps -= done;
+    const std::size_t done = advance_stage(steps, progress_callback);
+    steps -= std::min(done, steps);
     steps_in_stage += done;
     if (source->is_done() && !trials->is_pending()) try_stage();
   }
 }
 
-std::size_t WhyJob::Work::advance_stage(std::size_t steps) {
+std::size_t WhyJob::Work::advance_stage(std::size_t steps,
+                                        const ProgressCallback& progress_callback) {
   if (stage == JobStage::Walk) return source->advance(steps);
-  return remedies ? remedies->advance(steps) : trials->advance(steps);
+  if (const auto next = std::ranges::find(recorders, false, &EventRecorder::is_done);
+      next != recorders.end())
+    return next->advance(steps);
+  return remedies ? remedies->advance(steps) : trials->advance(steps, progress_callback);
 }
 
 void WhyJob::Work::try_stage() {
   switch (stage) {
-    case JobStage::Walk: break;
+    case JobStage::Walk:
+      if (ResultOutcome* outcome = result_in_question()) complete(*outcome);
+      trials->set_goal(goal_of(answer.question));
+      break;
     case JobStage::Fix: find_fix(); break;
     case JobStage::Spread:
       if (fix) follow_spread(*fix);
@@ -180,6 +213,10 @@ void WhyJob::Work::try_stage() {
       if (fix) find_line(*fix);
       break;
     case JobStage::Faults: test_faults(); break;
+    case JobStage::Stories:
+      if (!std::ranges::all_of(recorders, &EventRecorder::is_done)) return;
+      tell_stories();
+      break;
     case JobStage::Commands: test_commands(); break;
     case JobStage::Remedies:
       if (remedies && !remedies->is_done()) return;
@@ -199,19 +236,16 @@ void WhyJob::Work::enter(JobStage next) {
   if (stage == JobStage::Fix && is_about_violation(answer.question)) {
     findings.violations = {violation_in(answer.question)};
   }
-  if (stage == JobStage::Faults) {
-    const std::vector<Intervention> all =
-        interventions_of(timeline, trials->goal().question.position);
-    for (Intervention& one : with_series_merged(timeline, all, suspects())) {
-      (one.is_fault ? faults : commands).push_back(std::move(one));
-    }
-  }
+  if (stage == JobStage::Faults) list_interventions();
+  if (stage == JobStage::Stories && result_in_question() != nullptr &&
+      timeline.config().program.empty())
+    begin_stories();
   // The remedy for a faulty line is its fix, and a student's program has none of etcd's settings.
   if (stage == JobStage::Remedies && options.tries_remedies && !findings.faulty &&
       !is_about_violation(answer.question) && timeline.config().program.empty()) {
     std::vector<std::size_t> steps = suspects();
     for (const TestedTrigger& one : findings.faults.triggers) steps.push_back(one.what.step());
-    remedies = std::make_unique<RemedySearch>(timeline, answer.question, std::move(steps));
+    remedies = std::make_unique<RemedySearch>(*source, answer.question, std::move(steps));
   }
   if (stage != JobStage::Done) return;
   answer = tested_chain(timeline, std::move(answer), findings);
@@ -219,6 +253,37 @@ void WhyJob::Work::enter(JobStage next) {
   if (remedies) answer.remedies = remedies->remedies();
   answer.replays = trials->count() + (remedies ? remedies->replays() : 0);
   answer.is_complete = true;
+}
+
+void WhyJob::Work::complete(ResultOutcome& outcome) {
+  find_result(outcome, *source);
+  const WatchTopic* watch = watch_in(answer.question.topic);
+  const sim::World then = source->world_at(outcome.until);
+  const client::Watch* open =
+      watch == nullptr ? nullptr : find_watch(then, watch->client, watch->watch);
+  const bool is_pending = outcome.result.kind == result::ClientResult::Kind::Waiting ||
+                          (open != nullptr && first_missing_event(then, *open));
+  outcome.held_up_by.clear();
+  for (const WhyLink& link : answer.links) {
+    if (is_pending && link.role == LinkRole::Trigger) outcome.held_up_by.push_back(link.step);
+  }
+}
+
+void WhyJob::Work::list_interventions() {
+  const bool is_of_result = result_in_question() != nullptr;
+  const std::vector<Intervention> all = interventions_of(
+      timeline, is_of_result ? end_of_question() : trials->goal().question.position);
+  for (Intervention& one : with_series_merged(timeline, all, suspects())) {
+    if (one.is_fault && is_of_result && options.scenario)
+      one.line = options.scenario->line_of_fault(one.step()).value_or(ScenarioLine());
+    // A line is left out as a whole.
+    if (one.is_fault && !faults.empty() && !one.line.label.empty() &&
+        one.line == faults.back().line) {
+      faults.back().steps.insert(faults.back().steps.end(), one.steps.begin(), one.steps.end());
+    } else {
+      (one.is_fault ? faults : commands).push_back(std::move(one));
+    }
+  }
 }
 
 std::vector<std::size_t> WhyJob::Work::suspects() const {
@@ -283,6 +348,7 @@ void WhyJob::Work::find_line(const RunChange& helpful) {
   if (fixed == nullptr) return;
   findings.faulty = describe_execution(*source, latest);
   findings.with_fix = check.clause;
+  check_with_fix = check;
   const bool is_violation = !findings.violations.empty();
   // The fix from the first execution on can change earlier responses, merely by their timing.
   if (findings.harm && findings.harm->call != 0 && findings.harm_step < latest.fixed_from)
@@ -341,6 +407,11 @@ void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
 }
 
 void WhyJob::Work::test_faults() {
+  if (result_in_question() != nullptr) {
+    findings.comparison = compare_faults(*trials, faults);
+    findings.faults = as_triggers(findings.comparison);
+    return;
+  }
   findings.faults = search_triggers(*trials, faults, suspects());
   if (trials->is_pending()) return;
   if (is_measured(answer.question.outcome)) measure_non_causes();
@@ -399,8 +470,58 @@ void WhyJob::Work::measure_non_causes() {
   }
 }
 
+void WhyJob::Work::begin_stories() {
+  constexpr std::size_t kMaxStories = 3;
+  const ResultOutcome& outcome = *result_in_question();
+  const std::vector<ComparedFault> causes = findings.comparison.causes();
+  const auto add = [&](const RunChange& change, const OutcomeCheck& other, Counterfactual run) {
+    settings.push_back({outcome, causes, change.omitted, other});
+    findings.stories.push_back({.rows = {}, .other = std::move(run)});
+  };
+  if (findings.faulty && with_fix) {
+    add({}, check_with_fix, *with_fix);
+    settings.back().faulty_line = &findings.faulty->link;
+  }
+  if (!causes.empty() && causes.front().role == FaultRole::Substitute) {
+    const OtherRun& run = trials->other_run(change_without(causes));
+    Counterfactual other;
+    other.title = causes.size() == 2 ? "Without both faults" : "Without these faults";
+    other.fork = run.fork;
+    other.actions = run.actions;
+    add(change_without(causes), findings.comparison.without_substitutes, std::move(other));
+  }
+  for (const ComparedFault& one : causes | std::views::reverse) {
+    if (one.role != FaultRole::Needed || settings.size() == kMaxStories) break;
+    const RunChange change = change_without({one});
+    add(change, one.without,
+        counterfactual_without(one.what, trials->other_run(change), one.without.clause));
+  }
+  if (settings.empty()) return;
+  const auto keys = keys_read_by(outcome.work, source->at_end().world());
+  recorders.emplace_back(timeline, outcome.until, std::vector<sim::Action>(), outcome.work,
+                         outcome.name, keys);
+  for (std::size_t i = 0; i < settings.size(); ++i) {
+    const Counterfactual& other = findings.stories[i].other;
+    recorders.emplace_back(timeline, other.fork, other.actions, settings[i].other.result.work,
+                           outcome.name, keys);
+  }
+}
+
+void WhyJob::Work::tell_stories() {
+  for (std::size_t i = 0; i < settings.size(); ++i) {
+    ToldStory told = tell_story(timeline, settings[i], recorders.front(), recorders[i + 1]);
+    findings.stories[i].rows = std::move(told.rows);
+    if (findings.mechanism.empty()) findings.mechanism = std::move(told.mechanism);
+  }
+  recorders.clear();
+}
+
 void WhyJob::Work::test_commands() {
   constexpr std::size_t kMaxCommands = 40;
+  if (const ResultOutcome* about = result_in_question();
+      about != nullptr && !findings.faulty &&
+      (!findings.stories.empty() || is_unremarkable(answer.question)))
+    return;
   std::vector<Intervention> tested = commands;
   if (!findings.violations.empty() && commands.size() <= kMaxCommands) {
     findings.commands = search_triggers(*trials, tested, suspects());
@@ -414,15 +535,14 @@ void WhyJob::Work::test_commands() {
     });
   }
   // Without a grant, the next lease takes its name or ID, so the replay would look at another lease.
-  const WhyOutcome& outcome = answer.question.outcome;
-  if (holds_alternative<LeaseGoneOutcome>(outcome) ||
-      holds_alternative<LeaseAliveOutcome>(outcome)) {
+  if (!answer.question.involved.leases.empty()) {
     std::erase_if(tested, [&](const Intervention& one) {
       return grants_lease(timeline.action_before(one.step()));
     });
   }
   findings.commands = test_each(*trials, tested);
-  if (is_measured(outcome)) findings.commands.non_causes.clear();
+  // Without a command that prepares an outcome, another one that merely looks the same often takes its place.
+  findings.commands.non_causes.clear();
 }
 
 WhyJob::WhyJob(const sim::Timeline& timeline, WhyQuestion question, const WhyOptions& options)
@@ -434,8 +554,8 @@ WhyJob::WhyJob(WhyJob&& other) noexcept = default;
 WhyJob& WhyJob::operator=(WhyJob&& other) noexcept = default;
 WhyJob::~WhyJob() = default;
 
-void WhyJob::advance(std::size_t steps) {
-  if (!is_done()) work_->advance(steps);
+void WhyJob::advance(std::size_t steps, const ProgressCallback& progress_callback) {
+  if (!is_done()) work_->advance(steps, progress_callback);
 }
 
 bool WhyJob::is_done() const {
@@ -462,7 +582,7 @@ WhyAnswer answer_why(const sim::Timeline& timeline, WhyQuestion question, const 
   constexpr std::uint64_t kAll = 100;
   WhyJob job(timeline, std::move(question), options);
   while (!job.is_done() && progress_callback.lasts(job.percent_done(), kAll)) {
-    job.advance(kStepsPerSlice);
+    job.advance(kStepsPerSlice, progress_callback);
   }
   return job.answer();
 }

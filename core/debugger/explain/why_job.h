@@ -15,6 +15,7 @@
 #include "base/violation.h"
 #include "explain/answer.h"
 #include "explain/question/question.h"
+#include "explain/scenario_replays.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
@@ -35,6 +36,8 @@ struct WhyOptions {
   sim::ExternalNodeInterface programs = {};
   bool finds_faulty_line = true;  // a lab leaves that to the student
   bool tries_remedies = true;     // and that too
+  // The run's lines, if it has any. A job uses them up.
+  std::shared_ptr<ScenarioReplays> scenario = {};  // never compared
 };
 
 class WhyJob {
@@ -46,8 +49,8 @@ class WhyJob {
   WhyJob& operator=(const WhyJob&) = delete;
   ~WhyJob();
 
-  // Simulates about this many steps. The final answer does not depend on how the work was divided.
-  void advance(std::size_t steps);
+  // Simulates about this many steps. The final answer does not depend on how the work was divided. It plays a line of the scenario to its end, unless the callback cancels that.
+  void advance(std::size_t steps, const ProgressCallback& progress_callback = {});
   bool is_done() const;
   // An estimate from 0 to 100 that never decreases.
   unsigned percent_done() const;

@@ -29,6 +29,7 @@
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/expected_output.h"
+#include "script/scenario/line_replays.h"
 #include "script/scenario/scenario_command.h"
 #include "script/scenario/script_lines.h"
 #include "sim/student_function.h"
@@ -267,8 +268,15 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   const bool is_new_run = holds_alternative<script::Cluster>(command.body);
   program_gate_->begin_command(capabilities_,
                                is_new_run ? "" : interpreter_.world().config().program);
+  const auto replays = [](void* session) {
+    auto& self = *static_cast<FileSession*>(session);
+    return scenario::replays_of(self.scenario(), self.interpreter_,
+                                self.interpreter_.progress_callback());
+  };
+  interpreter_.set_scenario_source({replays, this});
   scenario::PlayedCommand played =
       scenario::play_command(interpreter_, command, std::move(line), written);
+  interpreter_.set_scenario_source({});
   program_gate_->end_command();
   scenario().record(interpreter_, played);
   script::Outcome outcome = std::move(played.outcome);

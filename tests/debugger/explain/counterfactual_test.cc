@@ -10,7 +10,7 @@ namespace {
 // The script holds lanes and fires them by hand, so the default schedule would not repeat it.
 TEST(ChangedReplays, WithoutAChangeTheReplayIsTheRun) {
   const ExplainedRun run = ExplainedRun::of_museum("B15-old-proof");
-  ReplaySource source(run.timeline(), run.timeline().position(), false);
+  ReplaySource source(run.timeline(), run.timeline().position(), false, false);
   source.advance(source.end());
 
   // Step 1 is no intervention, so naming it omits nothing.
@@ -26,7 +26,7 @@ TEST(WhatIf, AnEventWithOtherValuesIsAnotherResult) {
   run.run("watch a\ndel a\nsettle");
 
   EXPECT_THAT(run.notes(text("without {} --remedy=prev-kv", watch)),
-              HasSubstr("with the previous value old"));
+              HasSubstr("receives DELETE a with other contents"));
 }
 
 TEST(WhatIf, AResponseThatComesAMomentLaterIsNotMissing) {

@@ -51,7 +51,7 @@ TEST(Late, ALateEventLeadsToTheFaultThatHeldItUp) {
         text("watch k --via n2 --require-leader=false\nsettle\n{}\nput k 1 --via n1\nrun "
              "700ms\n{}\nrun 1s",
              fault, fault.starts_with("hold") ? "release" : "heal\nthaw n2"));
-    const WhyAnswer answer = run.why("w1");
+    const WhyAnswer answer = run.why("late-event w1");
     SCOPED_TRACE(to_text(answer));
 
     EXPECT_THAT(answer.question.text, HasSubstr("only after"));
@@ -88,7 +88,7 @@ TEST(Refused, ACompactedWatchWasIdleOnlyIfNoneOfItsKeysChanged) {
 TEST(Refused, AListWithoutAHelpfulRemedyPromisesNone) {
   ExplainedRun run("crash n2\ncrash n3\nput a 1 --via n1");
 
-  EXPECT_THAT(run.run("why request"),
+  EXPECT_THAT(run.run("why request --details"),
               AllOf(HasSubstr("No remedy was found"), Not(HasSubstr("would have prevented"))));
 }
 

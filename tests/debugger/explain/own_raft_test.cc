@@ -47,7 +47,7 @@ script::TestConsole two_leaders() {
 }
 
 TEST(OwnRaft, TwoLeadersAreTracedToBothVotesAndTheCrashBetweenThem) {
-  const std::string answer = two_leaders().run("why violation");
+  const std::string answer = two_leaders().run("why violation --details");
 
   EXPECT_THAT(
       answer,

@@ -80,7 +80,9 @@ TEST(Remedies, AFaultMustHitAMemberOfTheSameRole) {
   for (const Intervention& one : interventions_of(run.timeline(), crash))
     suspects.push_back(one.step());
 
-  RemedySearch search(run.timeline(), question, suspects);
+  ReplaySource source(run.timeline(), question.position, false, false);
+  while (!source.is_done()) source.advance(1'000);
+  RemedySearch search(source, question, suspects);
   while (!search.is_done()) search.advance(1'000);
 
   ASSERT_EQ(search.remedies().size(), 1U);
@@ -189,7 +191,7 @@ TEST(Remedies, ALongerTtlThatKeepsAWaiterFromItsLockSaysSo) {
       "a\nrun 1s");
 
   EXPECT_THAT(remedy_named(run.why("L1"), "lease-ttl").worse,
-              ElementsAre("Program `b` does not get its lock."));
+              ElementsAre("Program `b` waits for the lock."));
 }
 
 // A timeout of 3 s fires after 3 to 6 s, so it covers a pause of 3.6 s only with luck.

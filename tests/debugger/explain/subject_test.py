@@ -36,6 +36,11 @@ def after(stage, *commands):
     return done.stdout.partition("STAGED")[2].partition("\n")[2]
 
 
+def in_detail(answer):
+    """With the direct answer, which is a note if a comparison of two runs opens the answer."""
+    return " ".join([answer["answer"], *answer["notes"]])
+
+
 def why(stage, question=""):
     return json.loads(after(stage, f"why {question} --json").splitlines()[-1])
 
@@ -149,7 +154,7 @@ class Chain(unittest.TestCase):
             self.assertRegex(why(stage + rest, "w1")["answer"], "its login failed.*user delete svc")
 
     def test_a_fault_that_has_ended_is_dated(self):
-        self.assertRegex(why(NO_QUORUM, "w1")["answer"], r"are down\. That was the state at step \d+; the fault ended")
+        self.assertRegex(in_detail(why(NO_QUORUM, "w1")), r"are down\. That was the state at step \d+; the fault ended")
 
     def test_a_failed_campaign_leads_to_the_crash_of_its_endpoint(self):
         stage = (
@@ -157,7 +162,7 @@ class Chain(unittest.TestCase):
             " ; repeat 5 put other % --endpoints=n2 ; compact 8 --endpoints=n2 ; run 1s ; crash n1 ; restart n1 ; run 4s"
         )
         answer = why(stage, "B")
-        self.assertIn("resumed", answer["answer"])
+        self.assertIn("resumed", in_detail(answer))
         self.assertEqual([one["question"] for one in answer["what_if"]], ["What if n1 hadn't crashed?"])
 
     def test_a_lease_says_that_its_client_gave_up(self):
@@ -165,7 +170,7 @@ class Chain(unittest.TestCase):
             f"{START} ; lease grant 5 ; as c2: lease keep-alive L1 --name renewer --endpoints=n1,n2,n3 ; run 1s"
             " ; crash n1 ; crash n2 ; crash n3 ; run 10s ; restart n1 ; restart n2 ; restart n3 ; run 12s"
         )
-        self.assertIn("renewer had given up", why(stage, "renewer")["answer"])
+        self.assertIn("gave up", why(stage, "renewer")["answer"])
 
     def test_what_if_leaves_out_a_timed_or_conditional_fault(self):
         stage = f"{START} ; partition n2 for 1s ; when n1:received crash n1 for 2s ; put a 1 --endpoints=n1 & ; run 4s"
@@ -269,7 +274,7 @@ class Remedy(unittest.TestCase):
     def test_a_retry_is_not_offered_for_a_put_that_overwrites_a_later_one(self):
         stage = f"{START} ; hold n1->n3 ; put k first --endpoints=n1 --command-timeout=1s ; put k second --endpoints=n2"
         answer = why(f"{stage} ; release ; run 2s", "r1")
-        self.assertIn('overwrote c1\'s "put k second"', answer["answer"])
+        self.assertIn('overwrote c1\'s "put k second"', in_detail(answer))
         self.assertEqual(helpful(answer), [])
 
     def test_a_voter_that_never_starts_should_have_been_a_learner(self):

@@ -41,8 +41,8 @@ TEST(Triggers, TwoFaultsThatAreEachEnoughAreBothNamed) {
   SCOPED_TRACE(to_text(answer));
   EXPECT_EQ(links_of(answer, LinkRole::Trigger).size(), 2U);
   EXPECT_THAT(answer.non_causes, IsEmpty());
-  EXPECT_THAT(answer.notes.at(0), AllOf(HasSubstr("None of these faults is needed by itself"),
-                                        HasSubstr("Without both, the put succeeds.")));
+  EXPECT_THAT(answer.sentence, AllOf(HasSubstr("Either fault would be enough by itself"),
+                                     HasSubstr("only without both, the put succeeds.")));
 }
 
 TEST(FaultyLine, ARuleThatIsOffIsNamedWithItsValues) {
@@ -162,7 +162,7 @@ TEST(Measures, AFaultThatAddsToADelayIsNotCleared) {
   const ExplainedRun run(
       "link n1->n2 latency 300ms\nlink n1->n3 latency 300ms\nrun 1s\nget a --endpoints=n2");
   EXPECT_THAT(to_text(run.why("slow request")),
-              AllOf(HasSubstr("Without the degraded link from n1 to n3, the get takes"),
+              AllOf(HasSubstr("Without the degraded link from n1 to n3, the get returns nothing"),
                     Not(HasSubstr("Not a cause"))));
 }
 
@@ -187,7 +187,7 @@ TEST(LostLock, NamesTheNextHolderAndTheCutAndDoesNotTestTheGrant) {
   run.run("cut c1<->n2\ncut c1<->n3\nuntil holds(second) within 20s");
   const WhyAnswer answer = run.why("L1");
 
-  EXPECT_THAT(answer.sentence, HasSubstr("The lock job passed to c2's program second."));
+  EXPECT_THAT(to_text(answer), HasSubstr("The lock job passed to c2's program second."));
   EXPECT_EQ(links_of(answer, LinkRole::Trigger).at(0).step, cut);
   EXPECT_EQ(links_of(answer, LinkRole::Setup).at(0).test, "");
 }

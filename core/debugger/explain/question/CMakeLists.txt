@@ -6,4 +6,4 @@ orrery_library(question
     askable_clients.cc askable_cluster.cc condition.cc cues.cc readings.cc typed_words.cc
     about_delays.cc about_errors.cc about_events.cc leadership.cc lock_wait.cc
     about_allowed_requests.cc about_locks.cc about_received_events.cc
-  USES base proto raft mvcc watch server client sim narration trace why)
+  USES base proto raft mvcc watch server client sim narration trace why result)

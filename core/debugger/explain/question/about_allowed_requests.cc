@@ -137,8 +137,7 @@ Result<void> ask_about_allowed_request(Inquiry& inquiry, const AllowedRequestTop
   if (checked != nullptr && inquiry.world().config().program.empty())
     reasons = AllowanceInquiry(inquiry, *followed, *checked).reasons();
   reasons.push_back(followed->trace.cause);
-  if (find_call(inquiry.world(), request.client, request.call) != nullptr)
-    inquiry.expect(CallAllowedOutcome{std::string(server::name_of(request.request))}, seconds(1));
+  inquiry.expect_result(RequestTopic{request.client, request.call});
   inquiry.conclude(joined(reasons, " "), LinkRole::Outcome, request.last_step,
                    text("c{} receives: {}.", request.client, request.result), {"request-trace"});
   return {};

@@ -45,25 +45,6 @@ RequestWait longest_wait(const trace::TracedRequest& request) {
   return out;
 }
 
-std::string awaited_by(const RequestWait& wait) {
-  const std::uint32_t no = wait.attempt->member;
-  if (!wait.attempt->aside.empty()) return text("a preparatory request ({})", wait.attempt->aside);
-  switch (wait.progress) {
-    case AttemptProgress::InFlight: return text("n{} to receive it", no);
-    case AttemptProgress::Handling: return text("n{} to handle it", no);
-    case AttemptProgress::Proposing: return "a leader";
-    case AttemptProgress::Forwarded: return "the leader to receive it";
-    case AttemptProgress::Replicating: return "a quorum to write its entry to disk";
-    case AttemptProgress::Applying: return text("n{} to apply its entry", no);
-    case AttemptProgress::ReadIndex: return "a leader to confirm its read index with a quorum";
-    case AttemptProgress::CatchingUp: return text("n{} to apply the log up to its read index", no);
-    case AttemptProgress::Responded: return text("n{}'s response to arrive", no);
-    case AttemptProgress::Delivered:
-    case AttemptProgress::Crashed: return "its client to try again";
-  }
-  return {};
-}
-
 // The slow links and disks without which the leader has no quorum.
 std::vector<trace::Blocker> slow_quorum(const sim::World& world, std::uint32_t leader,
                                         bool needs_disks) {
@@ -127,6 +108,25 @@ std::string explain_wait(Inquiry& inquiry, const trace::TracedRequest& request,
 
 }  // namespace
 
+std::string awaited_in(const trace::RpcAttempt& attempt, AttemptProgress progress) {
+  const std::uint32_t no = attempt.member;
+  if (!attempt.aside.empty()) return text("a preparatory request ({})", attempt.aside);
+  switch (progress) {
+    case AttemptProgress::InFlight: return text("n{} to receive it", no);
+    case AttemptProgress::Handling: return text("n{} to handle it", no);
+    case AttemptProgress::Proposing: return "a leader";
+    case AttemptProgress::Forwarded: return "the leader to receive it";
+    case AttemptProgress::Replicating: return "a quorum to write its entry to disk";
+    case AttemptProgress::Applying: return text("n{} to apply its entry", no);
+    case AttemptProgress::ReadIndex: return "a leader to confirm its read index with a quorum";
+    case AttemptProgress::CatchingUp: return text("n{} to apply the log up to its read index", no);
+    case AttemptProgress::Responded: return text("n{}'s response to arrive", no);
+    case AttemptProgress::Delivered:
+    case AttemptProgress::Crashed: return "its client to try again";
+  }
+  return {};
+}
+
 bool is_slow(const trace::TracedRequest& request) {
   // etcd's own threshold for the warning "took too long".
   return request.ended - request.began >= millis(100).value();
@@ -136,6 +136,10 @@ void conclude_delay(Inquiry& inquiry, const trace::TracedRequest& request) {
   const Nanos took(request.ended - request.began);
   const std::string time = narration::time_text(took);
   inquiry.ask(text("Why did \"{}\" take {}?", request.text, time), "request " + request.text);
+  // The comparison of results cannot see a shorter delay, so it would clear every fault.
+  inquiry.expect(NoOutcome{});
+  if (took >= result::kNotableDelay)
+    inquiry.expect_result(RequestTopic{request.client, request.call});
   const RequestWait wait = longest_wait(request);
   const std::string ending =
       text("After {}, c{} receives: {}.", time, request.client, request.result);
@@ -143,14 +147,14 @@ void conclude_delay(Inquiry& inquiry, const trace::TracedRequest& request) {
   if (wait.attempt != nullptr) {
     const std::string length = narration::time_text(Nanos(wait.length));
     const std::string cause = explain_wait(inquiry, request, wait);
-    inquiry.add(LinkRole::Spread, wait.until,
-                text("The request has waited {} for {}.", length, awaited_by(wait)),
-                {"request-trace", wait.attempt->member});
-    sentence = text("Its longest wait was {}, for {}{}.", length, awaited_by(wait),
-                    cause.empty() ? "" : ", because " + cause);
+    inquiry.add(
+        LinkRole::Spread, wait.until,
+        text("The request has waited {} for {}.", length, awaited_in(*wait.attempt, wait.progress)),
+        {"request-trace", wait.attempt->member});
+    sentence =
+        text("Its longest wait was {}, for {}{}.", length, awaited_in(*wait.attempt, wait.progress),
+             cause.empty() ? "" : ", because " + cause);
     if (cause.empty() && !is_slow(request)) inquiry.correct_user("No fault held it up.");
-    if (!cause.empty() && find_call(inquiry.world(), request.client, request.call) != nullptr)
-      inquiry.expect(CallSlowOutcome{std::string(server::name_of(request.request)), took});
   }
   inquiry.conclude(sentence, LinkRole::Outcome, request.last_step, ending, {"request-trace"});
 }

@@ -205,6 +205,7 @@ class EntryInquiry {
       if (expected == UserExpects::Present) inquiry_.correct_user("It is committed.");
       return answer_committed();
     }
+    if (answer_forgotten()) return;
     const Term other = committer == 0 ? Term(0) : log_of(world_, committer).term_or_zero(index_);
     if (committer != 0 && other == log.term_or_zero(index_))
       return answer_behind(text("Why has n{} not committed {}?", member_, name_));
@@ -213,6 +214,27 @@ class EntryInquiry {
 
  private:
   LinkView view() const { return {"raft-logs", member_}; }
+
+  // Returns false, and adds nothing, unless the member had committed the entry before its last crash.
+  bool answer_forgotten() {
+    const std::size_t crash =
+        trace::last_action(inquiry_.run(), inquiry_.position(), [&](const sim::Action& action) {
+          return holds_alternative<sim::Crash>(action) && get<sim::Crash>(action).member == member_;
+        });
+    const server::VolatileState* before =
+        crash == 0 ? nullptr : sim::find_running(inquiry_.world_at(crash - 1), member_);
+    if (before == nullptr || before->raft.log().committed() < index_) return false;
+    inquiry_.ask(text("Why has n{} not committed {}?", member_, name_), name_);
+    inquiry_.add_narrated(LinkRole::Trigger, crash);
+    inquiry_.conclude(
+        text("n{} lost its commit index of {} in its crash. A record that changes only the commit "
+             "index waits in "
+             "the WAL's buffer without an fsync, whereas the backend commits every 100 ms.",
+             member_, before->raft.log().committed().value()),
+        LinkRole::Outcome, inquiry_.position(), text("n{} has not committed {}.", member_, name_),
+        view());
+    return true;
+  }
 
   void answer_behind(const std::string& question) {
     inquiry_.ask(question, name_);
@@ -389,15 +411,15 @@ std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index) {
               rule);
 }
 
-bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step) {
+bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named) {
   const sim::Action action = inquiry.run().action_before(step);
   const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
   const auto lost = overwritten_in(scene);
   if (!lost) return false;
   const raft::Log& log = scene.was->raft.log();
-  Index index = lost->first;
+  Index index = std::max(lost->first, named);
   while (index <= lost->last && !narration::is_client_request(log.at(index))) ++index;
-  if (index > lost->last) return false;
+  if (index > lost->last || (named != Index(0) && index != named)) return false;
   const std::string description = narration::describe_entry(scene.before, log.at(index));
   inquiry.ask(text("Why was \"{}\" (entry {}, term {}) overwritten?", description, index.value(),
                    log.at(index).term.value()),
@@ -422,6 +444,18 @@ Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic) {
   }
   if (topic.member != 0 && !world.member(topic.member).up())
     return fail(member_to_ask(world, topic.member).error());
+  // The entry that the user expected there may have given way to another.
+  for (std::uint32_t no = 1; topic.index != Index(0) && topic.expected == UserExpects::Present &&
+                             no <= world.member_count();
+       ++no) {
+    if (!world.member(no).up() || world.member(no).program() != nullptr) continue;
+    const Term term = log_of(world, no).term_or_zero(index);
+    const std::size_t step =
+        inquiry.since_on(no, inquiry.position(), [&](const server::VolatileState& memory) {
+          return memory.raft.log().term_or_zero(index) == term;
+        });
+    if (step != 0 && ask_about_lost_entry(inquiry, step, index)) return {};
+  }
   EntryInquiry(inquiry, index, topic.member != 0 ? topic.member : holder).answer(topic.expected);
   return {};
 }

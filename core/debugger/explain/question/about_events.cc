@@ -116,7 +116,7 @@ void WatchInquiry::answer_coming(const mvccpb::Event& event) {
 bool WatchInquiry::answer_late(const mvccpb::Event& event) {
   const std::size_t applied = origin_of_revision(inquiry_, event.kv.mod_revision).step;
   const std::size_t received = step_of_receipt(event);
-  if (applied == 0 || received <= applied + 1) return false;
+  if (applied == 0 || received <= applied + 1 || is_from_history(event)) return false;
   const Nanos began = inquiry_.world_at(applied).now();
   const Nanos took(inquiry_.world_at(received).now() - began);
   if (took < millis(100)) return false;
@@ -150,9 +150,9 @@ bool WatchInquiry::answer_late(const mvccpb::Event& event) {
                    std::pair(server::client_address(topic_.client), last.stream));
       });
   if (caught_up > blocked) inquiry_.add_narrated(LinkRole::Spread, caught_up);
-  inquiry_.expect(EventMissingOutcome{.key = std::string(event.kv.key.view()),
-                                      .summary = summary,
-                                      .received = count_received(last, event.kv.key, summary)},
+  inquiry_.expect(EventLateOutcome{.key = std::string(event.kv.key.view()),
+                                   .summary = summary,
+                                   .received = count_received(last, event.kv.key, summary)},
                   millis(-20));
   inquiry_.conclude(
       text("The event was late, because {}.", inquiry_.blame(found.blockers, blocked)),
@@ -182,13 +182,8 @@ void WatchInquiry::answer_missing(const mvccpb::Event& event) {
     inquiry_.add_faults(found.blockers, inquiry_.position());
     sentence = found.blockers.empty() ? explain_unblocked(event, found.text) : found.text;
     if (!found.blockers.empty() || watcher() == nullptr)
-      inquiry_.add_rule(inquiry_.position(), sentence, view());
+      inquiry_.add_wait(inquiry_.position(), sentence, view());
   }
-  const std::string summary = event_summary(event);
-  inquiry_.expect(EventMissingOutcome{.key = std::string(event.kv.key.view()),
-                                      .summary = summary,
-                                      .received = count_received(watch_, event.kv.key, summary)},
-                  millis(300));
   const bool is_only_late =
       is_on_its_way(inquiry_.world(), topic_.client, topic_.watch, event, seconds(5));
   inquiry_.conclude(sentence, is_only_late ? LinkRole::Outcome : LinkRole::Harm,
@@ -206,15 +201,6 @@ bool WatchInquiry::answer_unwritten(const Blob& key) {
   std::string sentence;
   if (const auto failed = follow_failure(inquiry_, write)) {
     sentence = "The write has not taken effect. " + explain_failure(inquiry_, *failed, false);
-    if (const auto* put = get_if<rpc::PutRequest>(&request)) {
-      mvccpb::Event event;
-      event.kv.value = put->value;
-      inquiry_.expect(
-          EventMissingOutcome{.key = std::string(put->key.view()),
-                              .summary = event_summary(event),
-                              .received = count_received(watch_, put->key, event_summary(event))},
-          millis(300));
-    }
   } else if (has_changed_nothing(*write.call)) {
     sentence = text("{} changed no key, so it made no revision and no event.",
                     add_call_link(inquiry_, write, LinkRole::Setup));
@@ -317,6 +303,7 @@ void WatchInquiry::answer_received(const mvccpb::Event& event, const std::string
 }
 
 void WatchInquiry::answer_missed(const Blob& key) {
+  inquiry_.expect_result(topic_, name_);
   const bool is_canceled = watch_.state == client::Watch::State::Canceled;
   if (key.empty() || is_watched(watch_, key)) {
     if (const auto missing = first_missing_event(inquiry_.world(), watch_, key)) {
@@ -368,9 +355,6 @@ std::string WatchInquiry::explain_no_previous_value(const mvccpb::Event& event,
     return text("That put created {}, so the key had no previous value.",
                 narration::shown_key(event.kv.key));
   }
-  inquiry_.expect(
-      PreviousValueMissingOutcome{std::string(event.kv.key.view()), event_summary(event)},
-      millis(300));
   if (!watch_.request.prev_kv) return no_prev_kv_sentence(name_);
   const client::Watch* then = find_watch(inquiry_.world_at(received), topic_.client, topic_.watch);
   const std::uint32_t no = then == nullptr ? watch_.via : then->via;
@@ -384,6 +368,7 @@ std::string WatchInquiry::explain_no_previous_value(const mvccpb::Event& event,
 }
 
 void WatchInquiry::answer_previous_value(const Blob& key) {
+  inquiry_.expect_result(topic_, name_);
   const mvccpb::Event* event = last_event(key);
   const auto coming = first_missing_event(inquiry_.world(), watch_, key);
   if (coming && !watch_.request.prev_kv && is_coming(*coming)) {

@@ -409,6 +409,17 @@ std::string explain_next_holder(Inquiry& inquiry, LeaseId id, const WriteOrigin&
               narration::shown_key(name), next->name());
 }
 
+// What becomes of a lease is part of the result of the program that renews it.
+void expect_result_of_renewer(Inquiry& inquiry, const LeaseTopic& topic) {
+  for (const auto& [no, client] : inquiry.world().clients()) {
+    for (const auto& [number, program] : client->programs()) {
+      if (keeps_alive(program, topic.id) &&
+          (topic.renewer.empty() || topic.renewer == program.name))
+        return inquiry.expect_result(no, program);
+    }
+  }
+}
+
 }  // namespace
 
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
@@ -455,6 +466,7 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
     sentence += explain_unapplied_end(inquiry.world(), id);
     inquiry.ask(text("Why did {} {}?", about, has_expired ? "expire" : "end"), about);
     inquiry.expect(LeaseGoneOutcome{id, name}, has_expired ? Nanos(0) : millis(100));
+    if (has_expired) expect_result_of_renewer(inquiry, topic);
     inquiry.conclude(sentence, has_expired ? LinkRole::Harm : LinkRole::Outcome, lease.end().step,
                      "", {"leases", lease.end().member});
     return {};
@@ -463,6 +475,7 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
   if (const std::string raised = explain_raised_ttl(inquiry, id); !raised.empty())
     sentence += " " + raised;
   if (lease.is_overdue()) inquiry.expect(LeaseAliveOutcome{id, name}, millis(600));
+  if (!topic.renewer.empty()) expect_result_of_renewer(inquiry, topic);
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("Lease {} still exists.", lease.name()), {"leases"});
   return {};

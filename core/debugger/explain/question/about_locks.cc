@@ -48,10 +48,7 @@ class LockInquiry {
 
   void answer_about(const Contender& one) {
     add_start(one);
-    if (!one.believes() || !has_key(one)) {
-      inquiry_.expect(
-          ContenderOutcome{one.program->name, std::string(standing_of(inquiry_.world(), one))});
-    }
+    inquiry_.expect_result(one.client, *one.program);
     if (one.waits()) return answer_waiting(one);
     if (one.believes()) {
       return conclude(text("Why does {} believe that it holds {}?", one.name(), name_),
@@ -231,9 +228,10 @@ class LockInquiry {
     const auto oldest = oldest_key();
     const bool is_behind = oldest && oldest->create_revision < one.hold->revision;
     if (is_behind) sentence += " " + explain_oldest(*oldest);
-    if (has_lost_key(one))
-      sentence += " Its own key is gone, which it finds out only when its turn comes.";
-    expect_wait(one, is_behind ? oldest->lease : LeaseId());
+    if (has_lost_key(one)) {
+      sentence = text("{} Its own key is gone, which it finds out only when its turn comes. {}",
+                      sentence, explain_loss(one.hold->key));
+    }
     conclude(text("Why is {} waiting for {}?", one.name(), name_), sentence,
              text("{} does not hold {}.", one.name(), name_));
   }
@@ -291,7 +289,10 @@ class LockInquiry {
     // A program that was paused can act on an old response, and is then the one without a key.
     const Contender& stale = has_key(first) ? second : first;
     if (has_key(stale)) return explain_oldest(*oldest_key());
-    return explain_stale_belief(stale) +
+    const Contender& other = has_key(first) ? first : second;
+    // After a long outage, the next in line can have lost its lease too.
+    const std::string also = has_key(other) ? "" : " " + explain_stale_belief(other);
+    return explain_stale_belief(stale) + also +
            " Only fencing makes that safe: write in a transaction that compares the create "
            "revision of the holder's key.";
   }
@@ -299,8 +300,7 @@ class LockInquiry {
   void answer_overlap(const Contender& first, const Contender& second) {
     move_to_acquisition(second);
     add_start(second);
-    inquiry_.expect(TwoHoldersOutcome{std::string(lock_.view()), first.program->name,
-                                      second.program->name, first.hold->lease});
+    inquiry_.expect_result(second.client, *second.program);
     conclude(text("Why did {} and {} both believe that they hold {}?", first.name(), second.name(),
                   name_),
              explain_overlap(first, second),

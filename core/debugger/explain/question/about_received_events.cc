@@ -84,10 +84,8 @@ void WatchInquiry::answer_unexpected(const std::vector<mvccpb::Event>& events) {
 std::string WatchInquiry::explain_repetition(const mvccpb::Event& first,
                                              const mvccpb::Event& second) {
   const WriteOrigin earlier = add_write(first);
-  if (first.kv.mod_revision == second.kv.mod_revision) {
-    inquiry_.expect(EventRepeatedOutcome{std::string(first.kv.key.view())});
+  if (first.kv.mod_revision == second.kv.mod_revision)
     return text("{} was sent revision {} twice.", name_, first.kv.mod_revision);
-  }
   const WriteOrigin later = add_write(second);
   const client::Call* call = find_call(inquiry_.world(), earlier.client, earlier.call);
   return text("Revision {} comes from {}. Revision {} comes from {}. {}", first.kv.mod_revision,
@@ -197,6 +195,7 @@ bool WatchInquiry::answer_past_leader() {
 void WatchInquiry::answer_surprise(const Blob& key, EventSurprise surprise) {
   const std::vector<mvccpb::Event> events = events_of(watch_, key);
   if (events.empty()) return answer_missed(key);
+  if (surprise != EventSurprise::Late) inquiry_.expect_result(topic_, name_);
   switch (surprise) {
     case EventSurprise::Unexpected: return answer_unexpected(events);
     case EventSurprise::Repeated: return answer_repeated(events);

@@ -97,19 +97,6 @@ void add_progress(Inquiry& inquiry, const TracedRequest& request, std::size_t un
   }
 }
 
-LeaseId lease_named_by(const rpc::Request& request) {
-  if (const auto* put = get_if<rpc::PutRequest>(&request)) return put->lease;
-  LeaseId out;
-  if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
-    visit(
-        [&](const auto& message) {
-          if constexpr (requires { message.id; }) out = message.id;
-        },
-        *lease);
-  }
-  return out;
-}
-
 std::string explain_no_response(Inquiry& inquiry, const FollowedRequest& followed,
                                 bool with_effect) {
   const TracedRequest& request = followed.request;
@@ -133,7 +120,7 @@ std::string explain_no_response(Inquiry& inquiry, const FollowedRequest& followe
   add_progress(inquiry, request, until);
   std::string more =
       trace.blockers.empty() ? explain_earlier_obstacle(inquiry, request, until) : "";
-  inquiry.add_rule(trace.deciding_step != 0 ? trace.deciding_step : trace.blocked_at, trace.cause,
+  inquiry.add_wait(trace.deciding_step != 0 ? trace.deciding_step : trace.blocked_at, trace.cause,
                    {"request-trace", attempt == nullptr ? 0 : attempt->member});
   if (with_effect && (more.empty() || trace.effect == trace::WriteEffect::Taken)) more = trace.note;
   return trace.cause + date_of_cause(inquiry, trace) + (more.empty() ? "" : " " + more);
@@ -203,19 +190,6 @@ Blob last_deleted_in(const rpc::RangeRequest& get, const server::VolatileState& 
   return out;
 }
 
-bool is_kept_behind(const sim::World& world, std::uint32_t member) {
-  return member <= world.member_count() &&
-         !trace::apply_obstacle(world, member, Index(UINT64_MAX)).blockers.empty();
-}
-
-// A read right after a write can miss it without any fault, so a fault that began in between is not to blame.
-bool has_raced_write(Inquiry& inquiry, const TracedRequest& read, const FoundCall& write) {
-  const std::size_t applied = origin_of_revision(inquiry, acknowledged_revision(*write.call)).step;
-  const std::uint32_t member = read.attempt_at(read.last_step)->member;
-  return read.ended - *write.call->returned < millis(5).value() &&
-         !is_kept_behind(inquiry.world_at(applied), member);
-}
-
 std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
                          const FoundCall& missed) {
   const TracedRequest& request = followed.request;
@@ -253,14 +227,23 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
                : text("The cluster was recreated from n{}, which did not have the last write.",
                       recovery->forced_member);
   }
-  if (is_kept_behind(inquiry.world_at(served->step), served->member) &&
-      has_raced_write(inquiry, request, missed))
-    return followed.trace.cause;
   const std::string lag = explain_lag(inquiry, served->member, served->step - 1);
-  return lag.empty() ? followed.trace.cause +
-                           " A write is acknowledged before every member has applied it, so only "
-                           "timing decides whether this read sees it."
+  return lag.empty() ? text("{} {}", followed.trace.cause, kRacingRead)
                      : text("{} n{} was behind: {}.", followed.trace.cause, served->member, lag);
+}
+
+// A renewal that succeeds is easily taken for a sign that the lease's keys still exist.
+std::string explain_renewal(Inquiry& inquiry, LeaseId id) {
+  const server::VolatileState* memory = sim::find_furthest(inquiry.world());
+  const FoundCall put = last_success(inquiry.world(), [&](const rpc::Request& request) {
+    const auto* one = get_if<rpc::PutRequest>(&request);
+    return one != nullptr && one->lease == id && memory != nullptr &&
+           memory->lessor.lease_of(one->key) != id;
+  });
+  if (!put) return {};
+  return "A renewal only restarts the TTL of a lease that exists, and does not look at its keys. " +
+         explain_key(inquiry, furthest_member(inquiry.world()),
+                     get<rpc::PutRequest>(put.call->request).key, UserExpects::Unsaid);
 }
 
 // The reason for a result that surprises, or nothing.
@@ -279,9 +262,11 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
     return grant == nullptr ? "" : explain_raised_ttl(inquiry, grant->id);
   }
   if (trace::message_in<rpc::LeaseTimeToLiveRequest, rpc::LeaseRequest>(request) != nullptr ||
-      (call != nullptr && result_summary(*call).kind == ResultSummary::Kind::LeaseGone)) {
+      (call != nullptr && has_found_no_lease(*call))) {
     return explain_lease(inquiry, lease_named_by(request));
   }
+  if (trace::message_in<rpc::LeaseKeepAliveRequest, rpc::LeaseRequest>(request) != nullptr)
+    return explain_renewal(inquiry, lease_named_by(request));
   const bool is_about_size =
       trace::message_in<rpc::StatusRequest, rpc::MaintenanceRequest>(request) != nullptr;
   if (is_about_size && member_to_ask(inquiry.world(), member))
@@ -323,25 +308,11 @@ void conclude_retry(Inquiry& inquiry, const TracedRequest& request, const Traced
   inquiry.ask(text("Why did \"{}\" need a new token?", request.text), "request " + request.text);
   const std::string sentence = explain_refusal(
       inquiry, {rejected, trace::trace_request(rejected, inquiry.run(), rejected.last_step)});
-  inquiry.expect(CallResultOutcome{std::string(server::name_of(request.request)),
-                                   {ResultSummary::Kind::Error, rejected.error->code}},
-                 seconds(1));
+  inquiry.expect(TokenRejectedOutcome{rejected.error->code}, seconds(1));
   inquiry.conclude(sentence, LinkRole::Outcome, request.last_step,
                    text("After \"{}\" and a new login, c{} receives: {}.", rejected.result,
                         request.client, request.result),
                    {"request-trace"});
-}
-
-// A plain success is no outcome that a replay could lose.
-void expect_same_result(Inquiry& inquiry, const TracedRequest& request, const client::Call& call,
-                        const FoundCall& missed) {
-  const ResultSummary result = result_summary(call);
-  if (result.kind == ResultSummary::Kind::Done) return;
-  const std::string name(server::name_of(request.request));
-  if (!missed) return inquiry.expect(CallResultOutcome{name, result}, seconds(1));
-  const bool is_by_fault =
-      is_kept_behind(inquiry.world(), call.via) && !has_raced_write(inquiry, request, missed);
-  inquiry.expect(StaleReadOutcome{name}, is_by_fault ? seconds(1) : Nanos(0));
 }
 
 void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
@@ -352,12 +323,12 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
   inquiry.ask(text(R"(Why did "{}" answer "{}"?)", request.text, request.result), about);
   if (missed) inquiry.ask(text("Why did \"{}\" return a stale value?", request.text), about);
   const bool has_failed = request.outcome == RequestOutcome::CompareFailed;
-  const bool is_gone =
-      call != nullptr && result_summary(*call).kind == ResultSummary::Kind::LeaseGone;
+  const bool is_gone = call != nullptr && has_found_no_lease(*call);
   if (!missed && !has_failed && !is_gone) {
     if (const auto rejected = before_retry(request, call))
       return conclude_retry(inquiry, request, *rejected);
-    if (is_slow(request)) return conclude_delay(inquiry, request);
+    if (request.ended - request.began >= result::kNotableDelay.value())
+      return conclude_delay(inquiry, request);
   }
   std::string sentence;
   if (holds_alternative<rpc::RangeRequest>(request.request)) {
@@ -374,7 +345,6 @@ void conclude_success(Inquiry& inquiry, const FollowedRequest& followed) {
       sentence = followed.trace.cause + " " + followed.trace.permissions->sentence;
     add_progress(inquiry, request, request.last_step);
   }
-  if (call != nullptr) expect_same_result(inquiry, request, *call, missed);
   inquiry.conclude(sentence.empty() ? followed.trace.cause : sentence,
                    missed ? LinkRole::Harm : LinkRole::Outcome, request.last_step,
                    text("c{} receives: {}.", request.client, request.result), {"request-trace"});
@@ -424,14 +394,6 @@ void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
   inquiry.ask(question, "request " + request.text);
   const client::Call* call = find_call(inquiry.world(), request.client, request.call);
   const std::string sentence = deadline_text(request, call) + explain_failure(inquiry, followed);
-  // A request that has only just been sent waits for no reason that a replay could find.
-  const bool is_new = is_waiting && followed.trace.blockers.empty() &&
-                      inquiry.world().now() - request.began < millis(100).value();
-  if (call != nullptr && !is_new) {
-    const std::string name(server::name_of(request.request));
-    if (is_error) inquiry.expect(CallResultOutcome{name, result_summary(*call)}, seconds(1));
-    if (!is_error) inquiry.expect(CallUnansweredOutcome{name}, millis(100));
-  }
   // The short answer may have had no room for the write's fate.
   const std::string& note = followed.trace.note;
   const std::string fate = is_error || note.empty() || sentence.ends_with(note) ? "" : " " + note;
@@ -461,6 +423,7 @@ Result<void> answer_request(Inquiry& inquiry, const RequestTopic& topic, bool as
                 text("c{} has made no call {} up to this step; `events request` lists the requests",
                      topic.client, topic.call));
   }
+  inquiry.expect_result(topic);
   const RequestOutcome outcome = followed->trace.outcome;
   if (outcome != RequestOutcome::Waiting) inquiry.move_to(followed->request.last_step);
   add_sending(inquiry, followed->request);
@@ -540,6 +503,7 @@ Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic) {
   if (lost.id != LeaseId(0) && topic.expected == UserExpects::Unsaid &&
       ask_about_lease(inquiry, lost)) {
     inquiry.topic() = lost;
+    inquiry.expect_result(topic);
     return {};
   }
   return answer_request(inquiry, topic, false);

@@ -178,6 +178,19 @@ void conclude_sent_snapshot(Inquiry& inquiry, std::size_t arrival) {
   const std::size_t dropped = inquiry.since_on(
       leader, arrival - 1,
       [&](const VolatileState& memory) { return memory.raft.log().first_index() > needed; });
+  const std::optional<sim::Recovery>& recovery = inquiry.world_at(arrival).recovery();
+  // The snapshot of a restore is of term 1, in which no member ever leads.
+  const raft::Log& log =
+      memory_at(inquiry, leader, dropped != 0 ? dropped : arrival - 1).raft.log();
+  if (recovery && recovery->forced_member == 0 &&
+      log.term_or_zero(log.first_index() - 1) == Term(1)) {
+    inquiry.add_narrated(LinkRole::Trigger, dropped);
+    return inquiry.conclude(text("n{} needed entry {}, which n{} never had: a restored member "
+                                 "begins a new log with a snapshot.",
+                                 no, needed.value(), leader),
+                            LinkRole::Outcome, arrival,
+                            text("n{} receives n{}'s snapshot.", no, leader), {"raft-logs", no});
+  }
   inquiry.add_rule(
       dropped, text("After a snapshot, n{} drops entry {} from its log.", leader, needed.value()),
       {"raft-logs", leader});

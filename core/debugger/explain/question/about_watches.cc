@@ -115,6 +115,7 @@ void WatchInquiry::add_creation() {
 }
 
 WriteOrigin WatchInquiry::add_write(const mvccpb::Event& event) {
+  inquiry_.involve(event.kv.key);
   WriteOrigin origin = origin_of_revision(inquiry_, event.kv.mod_revision);
   add_request_link(inquiry_, origin);
   if (origin.entry == Index(0)) return origin;
@@ -206,7 +207,6 @@ void WatchInquiry::answer_canceled() {
   if (!followed) return answer_silent();
   const trace::TracedRequest& request = followed->request;
   add_creation();
-  if (request.error) inquiry_.expect(WatchEndedOutcome{}, millis(300));
   inquiry_.conclude(explain_end(*followed), request.error ? LinkRole::Harm : LinkRole::Outcome,
                     request.last_step, text("{} ends: {}.", name_, request.result), view());
 }
@@ -232,15 +232,15 @@ void WatchInquiry::answer_silent() {
 }
 
 void WatchInquiry::answer() {
+  inquiry_.expect_result(topic_, name_);
   if (watch_.state == client::Watch::State::Canceled) return answer_canceled();
   if (const auto missing = first_missing_event(inquiry_.world(), watch_))
     return answer_missing(*missing);
   // A program has read what is older than its watch.
   if (watch_.program == 0 && answer_unwritten({})) return;
   const mvccpb::Event* last = last_event();
-  if (last != nullptr && answer_late(*last)) return;
   if (last == nullptr || !state().blockers.empty()) return answer_silent();
-  answer_received(*last);
+  answer_received(*last, explain_history(*last));
 }
 
 Result<void> ask_about_watch(Inquiry& inquiry, const WatchTopic& topic) {

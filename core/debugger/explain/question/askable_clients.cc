@@ -51,7 +51,7 @@ Cue result_of_error(const Error& error) {
 Cue result_of_call(const sim::World& world, const client::Call& call, bool examines_read) {
   if (!call.answer) return Cue::Waiting;
   if (call.answer->error) return result_of_error(*call.answer->error);
-  if (result_summary(call).kind == ResultSummary::Kind::LeaseGone) return Cue::Expired;
+  if (has_found_no_lease(call)) return Cue::Expired;
   const auto* txn = get_if<rpc::TxnResponse>(&call.answer->response);
   if (txn != nullptr && !txn->succeeded) return Cue::CompareFailed;
   const auto* range = get_if<rpc::RangeResponse>(&call.answer->response);

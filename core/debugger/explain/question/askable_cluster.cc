@@ -342,7 +342,7 @@ void add_entry_question(Askables& out, const sim::World& world, const EntryTopic
   if (index == Index(0) || index > last) return;
   Askable one{.topic = entry, .cues = {Cue::Entry}};
 
-  if (index > committed) {
+  if (index > committed || entry.expected == UserExpects::Present) {
     one.notability = Notability::Possible;
     one.cues.push_back(Cue::Uncommitted);
   }

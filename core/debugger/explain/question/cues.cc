@@ -138,7 +138,7 @@ constexpr auto kCueWords = std::to_array<CueWords>({
      "term partition unreachable unhealthy unavailable cut-off !reach !connect !add !serve",
      "network health stuck elect increase keep"},
     {Cue::Entry, "entry commit proposal log index", "", "raft replicate apply append"},
-    {Cue::Uncommitted, "", "uncommitted pending stuck !commit", "quorum lose fail"},
+    {Cue::Uncommitted, "", "uncommitted pending stuck overwritten !commit", "quorum lose fail"},
     {Cue::Snapshot, "snapshot snap", "",
      "send sent receive need full whole entire instead follower member catch behind leader "
      "frequent count wal database log transfer"},

@@ -8,6 +8,7 @@
 #include "explain/narration/condition_text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/why/why.h"
+#include "explain/question/world_facts.h"
 #include "explain/trace/request_text.h"
 #include "sim/branches.h"
 #include "sim/invariants/member_invariants.h"
@@ -140,6 +141,42 @@ void Inquiry::involve(LeaseId lease) {
 void Inquiry::expect(WhyOutcome outcome, Nanos grace) {
   question_.outcome = std::move(outcome);
   question_.grace = grace;
+}
+
+void Inquiry::expect_result(ResultOutcome outcome) {
+  // Only a walk from the first step can tell a result.
+  if (world_at(0).steps() == 0) expect(std::move(outcome));
+}
+
+void Inquiry::expect_result(const RequestTopic& request) {
+  const client::Call* call = find_call(world(), request.client, request.call);
+  if (call == nullptr) return;
+  const bool is_get = holds_alternative<rpc::RangeRequest>(call->request);
+  expect_result({.work = {.client = request.client, .call = request.call},
+                 .name = text("the {}", is_get ? "get" : server::name_of(call->request)),
+                 .until = std::max(position_, run().position())});
+}
+
+void Inquiry::expect_result(const WatchTopic& watch, std::string name) {
+  const std::string& own = find_watch(world(), watch.client, watch.watch)->name;
+  expect_result({.work = {.kind = result::StartedWork::Kind::Watch,
+                          .client = watch.client,
+                          .call = own.empty() ? watch.watch : 0,
+                          .name = own},
+                 .name = std::move(name),
+                 .until = position_});
+}
+
+void Inquiry::expect_result(std::uint32_t client, const client::Program& program) {
+  expect_result(
+      {.work = {.kind = result::StartedWork::Kind::Program, .client = client, .name = program.name},
+       .name = text("c{}'s program {}", client, program.name),
+       .until = std::max(position_, run().position())});
+}
+
+void Inquiry::add_wait(std::size_t step, std::string sentence, LinkView view) {
+  add(LinkRole::Rule, step, std::move(sentence), view);
+  if (step != 0) links_.back().is_of_state = true;
 }
 
 void Inquiry::add(LinkRole role, std::size_t step, std::string sentence, LinkView view) {

@@ -67,6 +67,10 @@ class Inquiry : public trace::RunPast {
   void ask(std::string text, std::string about);
   // Names the outcome that replays should look for.
   void expect(WhyOutcome outcome, Nanos grace = {});
+  // These ask about the whole result of a call, a watch or a program, if a simulated client has it.
+  void expect_result(const RequestTopic& request);
+  void expect_result(const WatchTopic& watch, std::string name);
+  void expect_result(std::uint32_t client, const client::Program& program);
   void involve(const Blob& key);
   void involve(LeaseId lease);
   // Keeps the remedies that cannot bear on this cause from being offered.
@@ -80,6 +84,8 @@ class Inquiry : public trace::RunPast {
   // Adds a link for the rule that decided. It cites the condition's line and values.
   void add_rule(std::size_t step, std::string sentence, LinkView view,
                 const std::optional<GuardRecord>& condition = {});
+  // Adds a link that says what something waits for. It cites no line.
+  void add_wait(std::size_t step, std::string sentence, LinkView view);
   // The last condition that one of these functions tested in the step.
   std::optional<GuardRecord> condition_at(std::size_t step,
                                           std::initializer_list<std::string_view> functions);
@@ -104,6 +110,7 @@ class Inquiry : public trace::RunPast {
   WhyQuestion take_question();
 
  private:
+  void expect_result(ResultOutcome outcome);
   WhyLink narrated(LinkRole role, std::size_t step);
   void add_degraded_links(const std::vector<trace::Blocker>& links, std::size_t position);
 

@@ -36,6 +36,9 @@ struct WhyLink {
   narration::About about = {};
   // What a replay showed: "Without the crash, the event arrives." Empty if the link was not tested.
   std::string test = {};
+  Nanos time = {};
+  bool is_of_state =
+      false;  // it describes how things stand, so the code of its step has nothing to do with it
 
   bool is_tested() const { return !test.empty(); }
   friend bool operator==(const WhyLink&, const WhyLink&) = default;

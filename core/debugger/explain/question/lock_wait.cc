@@ -86,18 +86,6 @@ std::optional<Contender> owner_of(const sim::World& world, const Blob& key) {
   return out;
 }
 
-std::string_view standing_of(const sim::World& world, const Contender& one) {
-  const client::Program& program = *one.program;
-  if (program.over)
-    return program.status != 0 || !program.wait_error.empty() ? "fails" : "has ended";
-  const server::VolatileState* memory = sim::find_furthest(world);
-  if (memory != nullptr && one.hold->revision != 0 &&
-      memory->lessor.find(one.hold->lease) == nullptr)
-    return "has lost its lease";
-  if (one.believes()) return "holds the lock";
-  return one.waits() ? "still waits" : "is unlocking";
-}
-
 bool are_stores_behind(const sim::World& world, const Contenders& contenders) {
   const server::VolatileState* memory = sim::find_furthest(world);
   if (memory == nullptr) return true;

@@ -48,8 +48,6 @@ Contenders contenders_for(const sim::World& world, const Blob& lock = {});
 // The last contender for the lock of this name, or else the program of this name.
 std::optional<Contender> contender_named(const sim::World& world, std::string_view name);
 std::optional<Contender> owner_of(const sim::World& world, const Blob& key);
-// A predicate: "holds it", "has lost its lease"
-std::string_view standing_of(const sim::World& world, const Contender& one);
 // Whether no running member has applied all their keys yet, as just after a restart. A key then only looks deleted.
 bool are_stores_behind(const sim::World& world, const Contenders& contenders);
 

@@ -5,10 +5,12 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "base/containers/tagged_union.h"
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "explain/result/client_result.h"
 
 namespace orrery::explain {
 
@@ -29,79 +31,32 @@ struct ConditionFalseOutcome {
   friend bool operator==(const ConditionFalseOutcome&, const ConditionFalseOutcome&) = default;
 };
 
-// -- calls. `request` is the server::name_of() the request.
+// -- calls, watches and programs
 
-struct CallUnansweredOutcome {
-  std::string request;
-  friend bool operator==(const CallUnansweredOutcome&, const CallUnansweredOutcome&) = default;
+// The whole result of a call, a watch or a program, as Scenario shows it. WhyJob compares it with that of a replay.
+struct ResultOutcome {
+  result::StartedWork work;
+  std::string name;       // for a sentence: "the put", "w1"
+  std::size_t until = 0;  // the position as of which it is the result
+  result::ClientResult result =
+      {};  // WhyJob fills this in, because it takes a walk through the run
+  // The steps of the faults that hold up a response or an event. Without one of them, it may be on its way at `until`.
+  std::vector<std::size_t> held_up_by = {};
+  friend bool operator==(const ResultOutcome&, const ResultOutcome&) = default;
 };
 
-// What a client was told, without the revisions and IDs that differ between replays.
-struct ResultSummary {
-  enum class Kind : std::uint8_t {
-    Unanswered,
-    Error,
-    Done,
-    Read,
-    CompareFailed,
-    LeaseGone,
-    LeaseAlive
-  };
-  Kind kind = Kind::Done;
+// A member rejects the token of the topic's call, which its client hides by logging in again.
+struct TokenRejectedOutcome {
   Errc error = {};
-  std::string keys = {};  // of a read: their number, and the digests of the keys and values
-  friend bool operator==(const ResultSummary&, const ResultSummary&) = default;
+  friend bool operator==(const TokenRejectedOutcome&, const TokenRejectedOutcome&) = default;
 };
 
-struct CallResultOutcome {
-  std::string request;
-  ResultSummary result;
-  friend bool operator==(const CallResultOutcome&, const CallResultOutcome&) = default;
-};
-
-// No member refuses the call, and its compares hold.
-struct CallAllowedOutcome {
-  std::string request;
-
-  friend bool operator==(const CallAllowedOutcome&, const CallAllowedOutcome&) = default;
-};
-
-struct StaleReadOutcome {
-  std::string request;
-  friend bool operator==(const StaleReadOutcome&, const StaleReadOutcome&) = default;
-};
-
-struct CallSlowOutcome {
-  std::string request;
-  Nanos took;
-  friend bool operator==(const CallSlowOutcome&, const CallSlowOutcome&) = default;
-};
-
-// -- watches. `summary` is the event_summary().
-
-struct EventMissingOutcome {
+// The topic's watch has yet to receive an event that it gets in the end. `summary` is the event_summary().
+struct EventLateOutcome {
   std::string key;
   std::string summary;
   std::int64_t received = 0;  // how many like it the client had received
-  friend bool operator==(const EventMissingOutcome&, const EventMissingOutcome&) = default;
-};
-
-struct PreviousValueMissingOutcome {
-  std::string key;
-  std::string summary;
-  friend bool operator==(const PreviousValueMissingOutcome&,
-                         const PreviousValueMissingOutcome&) = default;
-};
-
-// The watch gets one revision of the key twice.
-struct EventRepeatedOutcome {
-  std::string key;
-
-  friend bool operator==(const EventRepeatedOutcome&, const EventRepeatedOutcome&) = default;
-};
-
-struct WatchEndedOutcome {
-  friend bool operator==(const WatchEndedOutcome&, const WatchEndedOutcome&) = default;
+  friend bool operator==(const EventLateOutcome&, const EventLateOutcome&) = default;
 };
 
 // -- keys and leases
@@ -133,23 +88,6 @@ struct LockWaitOutcome {
   Nanos waited;
   LeaseId holder;  // the lease of the contender before it
   friend bool operator==(const LockWaitOutcome&, const LockWaitOutcome&) = default;
-};
-
-// A contender has failed, or has lost its key.
-struct ContenderOutcome {
-  std::string program;
-  std::string standing;  // its standing_of()
-  friend bool operator==(const ContenderOutcome&, const ContenderOutcome&) = default;
-};
-
-// Both programs believe that they hold the lock.
-struct TwoHoldersOutcome {
-  std::string lock;
-  std::string first;
-  std::string second;
-  LeaseId lease;  // of the first
-
-  friend bool operator==(const TwoHoldersOutcome&, const TwoHoldersOutcome&) = default;
 };
 
 struct CompactionPendingOutcome {
@@ -206,13 +144,11 @@ struct NotLeaderOutcome {
 };
 
 using OutcomeKinds =
-    Kinds<NoOutcome, ViolationOutcome, ConditionFalseOutcome, CallUnansweredOutcome,
-          CallResultOutcome, StaleReadOutcome, CallSlowOutcome, EventMissingOutcome,
-          PreviousValueMissingOutcome, WatchEndedOutcome, KeyStateOutcome, LeaseGoneOutcome,
-          LeaseAliveOutcome, LockWaitOutcome, CompactionPendingOutcome, EntryUncommittedOutcome,
-          SnapshotSentOutcome, MemberDownOutcome, MemberBehindOutcome, LeaderChangedOutcome,
-          LeaderStayedOutcome, NoLeaderOutcome, NotLeaderOutcome, CallAllowedOutcome,
-          EventRepeatedOutcome, TwoHoldersOutcome, ContenderOutcome>;
+    Kinds<NoOutcome, ViolationOutcome, ConditionFalseOutcome, ResultOutcome, TokenRejectedOutcome,
+          EventLateOutcome, KeyStateOutcome, LeaseGoneOutcome, LeaseAliveOutcome, LockWaitOutcome,
+          CompactionPendingOutcome, EntryUncommittedOutcome, SnapshotSentOutcome, MemberDownOutcome,
+          MemberBehindOutcome, LeaderChangedOutcome, LeaderStayedOutcome, NoLeaderOutcome,
+          NotLeaderOutcome>;
 using WhyOutcome = Choice<OutcomeKinds, false>;
 
 }  // namespace orrery::explain

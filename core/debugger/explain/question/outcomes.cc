@@ -24,155 +24,24 @@ OutcomeCheck unknown(std::string clause) {
   return {OutcomeCheck::Kind::Unknown, std::move(clause)};
 }
 
-// -- calls
+// -- calls and watches
 
-std::string call_name(const client::Call& call) {
-  const bool is_get = holds_alternative<rpc::RangeRequest>(call.request);
-  return text("the {}", is_get ? "get" : server::name_of(call.request));
-}
-
-std::string call_clause(const client::Call& call) {
-  const bool is_get = holds_alternative<rpc::RangeRequest>(call.request);
-  const std::string name = call_name(call);
-  if (!call.answer) return name + " still waits";
-  if (call.answer->error)
-    return text("{} fails: {}", name, narration::describe_error(*call.answer->error));
-  if (is_get) {
-    return text("{} answers: {}", name,
-                narration::describe_read(call.request, call.answer->response));
-  }
-  const ResultSummary::Kind kind = result_summary(call).kind;
-  if (kind == ResultSummary::Kind::CompareFailed) return "the compare fails";
-  if (kind == ResultSummary::Kind::LeaseGone) return "the lease is gone";
-  if (kind == ResultSummary::Kind::LeaseAlive) return "the lease exists";
-  return name + " succeeds";
-}
-
-// The topic's call, if it is still a request of this kind.
-const client::Call* call_in(const sim::World& world, const WhyTopic& topic,
-                            std::string_view request) {
-  const RequestTopic* named = request_in(topic);
-  const client::Call* call =
-      named == nullptr ? nullptr : find_call(world, named->client, named->call);
-  return call != nullptr && server::name_of(call->request) == request ? call : nullptr;
-}
-
-// A call that still waits has not shown yet how it ends.
-template <class Predicate>
-OutcomeCheck check_call(const client::Call* call, const Predicate& is_same) {
+OutcomeCheck look_for(const TokenRejectedOutcome& outcome, const WhyTopic& topic,
+                      const sim::World& world) {
+  const client::Call* call = find_call(world, request_in(topic)->client, request_in(topic)->call);
   if (call == nullptr) return unknown("the request is not sent");
-  return same_if(!call->answer || is_same(*call), call_clause(*call), call_clause(*call));
+  return same_if(
+      !call->answer || std::ranges::count(call->token_rejections, outcome.error, &Error::code) > 0,
+      "the token is rejected", "the token is accepted");
 }
 
-OutcomeCheck look_for(const CallUnansweredOutcome& outcome, const WhyTopic& topic,
+OutcomeCheck look_for(const EventLateOutcome& outcome, const WhyTopic& topic,
                       const sim::World& world) {
-  return check_call(call_in(world, topic, outcome.request), is_unanswered);
-}
-
-OutcomeCheck look_for(const CallResultOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Call* call = call_in(world, topic, outcome.request);
-  const auto is_it = [&](const Error& error) {
-    return outcome.result == ResultSummary{ResultSummary::Kind::Error, error.code};
-  };
-  if (call != nullptr && std::ranges::any_of(call->token_rejections, is_it))
-    return {OutcomeCheck::Kind::Same, text("the token of {} is rejected", call_name(*call))};
-  return check_call(call,
-                    [&](const client::Call& one) { return result_summary(one) == outcome.result; });
-}
-
-// A timeout says nothing about whether the call is allowed.
-OutcomeCheck look_for(const CallAllowedOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Call* call = call_in(world, topic, outcome.request);
-  if (call != nullptr && is_unanswered(*call)) return unknown(call_clause(*call));
-  return check_call(call, [](const client::Call& one) {
-    return !one.answer->error && result_summary(one).kind != ResultSummary::Kind::CompareFailed;
-  });
-}
-
-// A healthy follower applies a write a moment after the leader does, so a read right after it is stale without any
-// fault. That must not clear a fault that keeps the member behind, and only then does the question give a grace.
-OutcomeCheck check_stale_read(const StaleReadOutcome& outcome, const WhyQuestion& question,
-                              const sim::World& world) {
-  const client::Call* call = call_in(world, question.topic, outcome.request);
-  const FoundCall missed = call == nullptr ? FoundCall() : write_missed_by(world, *call);
-  if (!missed) return check_call(call, [](const client::Call&) { return false; });
-  const server::VolatileState* memory = sim::find_running(world, call->via);
-  const bool is_momentary =
-      memory != nullptr && call->invoked - *missed.call->returned < millis(5).value() &&
-      memory->store.current_revision() >= acknowledged_revision(*missed.call) &&
-      trace::apply_obstacle(world, call->via, Index(UINT64_MAX)).blockers.empty();
-  return same_if(!is_momentary || question.grace == Nanos(0), call_clause(*call),
-                 "the get misses the write only by a moment");
-}
-
-OutcomeCheck look_for(const CallSlowOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Call* call = call_in(world, topic, outcome.request);
-  if (call == nullptr || !call->answer) return check_call(call, is_unanswered);
-  const Nanos took(*call->returned - call->invoked);
-  const std::string clause = text("{} takes {}", call_name(*call), narration::time_text(took));
-  return same_if(2 * took.value() > outcome.took.value(), clause,
-                 call->answer->error ? call_clause(*call) : clause);
-}
-
-// -- watches
-
-const client::Watch* watch_of(const sim::World& world, const WhyTopic& topic) {
-  const WatchTopic* named = watch_in(topic);
-  return named == nullptr ? nullptr : find_watch(world, named->client, named->watch);
-}
-
-OutcomeCheck look_for(const PreviousValueMissingOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Watch* watch = watch_of(world, topic);
-  if (watch == nullptr) return unknown("the watch is not created");
-  const Blob key(outcome.key);
-  bool is_missing = first_missing_event(world, *watch, key).has_value();
-  if (!is_missing && count_received(*watch, key, outcome.summary) == 0)
-    return unknown("there is no such event");
-  for (const rpc::WatchResponse& response : watch->responses) {
-    is_missing =
-        is_missing || std::ranges::any_of(response.events, [&](const mvccpb::Event& event) {
-          return event.kv.key == key && event_summary(event) == outcome.summary && !event.prev_kv &&
-                 event.kv.create_revision != event.kv.mod_revision;
-        });
-  }
-  return same_if(is_missing, "the event has no previous value", "the event has its previous value");
-}
-
-OutcomeCheck look_for(const EventMissingOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Watch* watch = watch_of(world, topic);
+  const client::Watch* watch = find_watch(world, watch_in(topic)->client, watch_in(topic)->watch);
   if (watch == nullptr) return unknown("the watch is not created");
   const bool has_it = count_received(*watch, Blob(outcome.key), outcome.summary) > outcome.received;
-  const auto is_failed_write = [&](const client::Call& call) {
-    return (!call.answer || call.answer->error) && writes_into(call.request, Blob(outcome.key), {});
-  };
-  if (!has_it && !first_missing_event(world, *watch) && !last_call(world, is_failed_write))
-    return unknown("there is no such event");
+  if (!has_it && !first_missing_event(world, *watch)) return unknown("there is no such event");
   return same_if(!has_it, "the event does not arrive", "the event arrives");
-}
-
-OutcomeCheck look_for(const EventRepeatedOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Watch* watch = watch_of(world, topic);
-  if (watch == nullptr) return unknown("the watch is not created");
-  const auto pair = repetition_in(events_of(*watch, Blob(outcome.key)));
-  return same_if(pair && pair->first == pair->second, "the event arrives twice",
-                 "no event has arrived twice");
-}
-
-OutcomeCheck look_for(const WatchEndedOutcome& /*outcome*/, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Watch* watch = watch_of(world, topic);
-  if (watch == nullptr) return unknown("the watch is not created");
-  // A watch that lacks events has not shown yet how it goes on.
-  const bool has_ended = watch->state == client::Watch::State::Canceled;
-  const bool is_undecided =
-      watch->state != client::Watch::State::Open || first_missing_event(world, *watch);
-  return same_if(has_ended || is_undecided, "the watch is canceled", "the watch stays open");
 }
 
 // -- keys and leases
@@ -243,34 +112,6 @@ OutcomeCheck look_for(const LockWaitOutcome& outcome, const WhyTopic& /*topic*/,
   const Nanos waited = wait->length(world.now());
   const std::string clause = text("{} gets its turn after {}", name, narration::time_text(waited));
   return same_if(10 * waited.value() > 9 * outcome.waited.value(), clause, clause);
-}
-
-OutcomeCheck look_for(const ContenderOutcome& outcome, const WhyTopic& /*topic*/,
-                      const sim::World& world) {
-  for (const Contender& one : contenders_for(world)) {
-    if (one.program->name != outcome.program) continue;
-    const std::string_view standing = standing_of(world, one);
-    const std::string clause = text("{} {}", one.name(), standing);
-    return same_if(standing == outcome.standing, clause, clause);
-  }
-  return unknown(text("{} does not ask for the lock", outcome.program));
-}
-
-// Once the first is about to lose its key unawares, the second's turn is only a matter of time.
-OutcomeCheck look_for(const TwoHoldersOutcome& outcome, const WhyTopic& /*topic*/,
-                      const sim::World& world) {
-  const Contenders all = contenders_for(world, Blob(outcome.lock));
-  const auto name_of = [](const Contender& one) { return one.program->name; };
-  const auto first = std::ranges::find(all, outcome.first, name_of);
-  const auto second = std::ranges::find(all, outcome.second, name_of);
-  const server::VolatileState* memory = sim::find_furthest(world);
-  if (first == all.end() || second == all.end() || memory == nullptr)
-    return unknown("they do not both ask for the lock");
-  const bool is_open = first->hold->key == second->hold->key ||
-                       is_about_to_expire(world, first->hold->lease) ||
-                       !key_on(*memory, first->hold->key, memory->store.current_revision());
-  return same_if(first->believes() && (second->believes() || (second->waits() && is_open)),
-                 "both believe that they hold the lock", "they do not both hold the lock");
 }
 
 // -- the log
@@ -391,11 +232,10 @@ OutcomeCheck look_for(const ConditionFalseOutcome& /*outcome*/, const WhyTopic& 
 
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world) {
   return visit(
-      Overloaded{
-          [](const NoOutcome&) { return OutcomeCheck(); },
-          [](const ViolationOutcome&) { return OutcomeCheck(); },
-          [&](const StaleReadOutcome& stale) { return check_stale_read(stale, question, world); },
-          [&](const auto& outcome) { return look_for(outcome, question.topic, world); }},
+      Overloaded{[](const NoOutcome&) { return OutcomeCheck(); },
+                 [](const ViolationOutcome&) { return OutcomeCheck(); },
+                 [](const ResultOutcome&) { return OutcomeCheck(); },
+                 [&](const auto& outcome) { return look_for(outcome, question.topic, world); }},
       question.outcome);
 }
 

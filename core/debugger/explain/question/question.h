@@ -63,6 +63,7 @@ struct OutcomeCheck {
   std::string clause;         // what happens there, without a period: "the event arrives"
   // Set by a trial of an outcome that can come late: since when the replay has had it. 0 = unknown.
   Nanos since = {};
+  result::ClientResult result = {};  // set for a ResultOutcome
 };
 
 // The error of work on a question that its ProgressCallback has canceled.
@@ -89,7 +90,7 @@ Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t m
 Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic& topic,
                                    const ProgressCallback& progress_callback = {});
 
-// Looks for the outcome in a replayed world. If the replay omits a client's command, the caller has adjusted
+// Looks for the outcome in a replayed world, unless it is a violation or a result, which need every step. If the replay omits a client's command, the caller has adjusted
 // the topic's request_in() or watch_in(), so an outcome must not keep a call or watch number elsewhere.
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world);
 

@@ -8,11 +8,14 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
+#include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
 #include "explain/narration/plain_names.h"
 #include "explain/question/askable.h"
@@ -282,6 +285,16 @@ Askables askable_in(const sim::Timeline& timeline, const Names& names,
   add_lock_questions(out, world, names);
   add_entry_question(out, world, {});
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) add_member_questions(out, world, no);
+  for (const std::string& name : names) {
+    const auto index = whole_number(name);
+    const std::size_t first = out.size();
+    for (const UserExpects expected : {UserExpects::Unsaid, UserExpects::Present}) {
+      if (index && *index != 0)
+        add_entry_question(out, world, {.index = Index(*index), .expected = expected});
+    }
+    // A number alone is no sign that an entry is meant.
+    for (Askable& one : std::span(out).subspan(first)) one.near = {name};
+  }
   add_past_panics(out, timeline);
   return out;
 }
@@ -369,6 +382,26 @@ Names names_in_use(Names names, const Askables& all) {
   return names;
 }
 
+// An error of etcd that the words quote, and that nothing in the run has reported. Otherwise it is empty.
+std::string absent_error(std::string words, const Askables& all, const sim::World& world) {
+  std::ranges::transform(words, words.begin(), lower_case);
+  for (auto code = Errc::EmptyKey; code != Errc::Unavailable;
+       code = static_cast<Errc>(static_cast<int>(code) + 1)) {
+    const std::string message = narration::describe_error(fail(code).value());
+    const auto has_it = [&](std::string_view error) {
+      return error.find(message) != std::string_view::npos;
+    };
+    if (message.find(' ') == std::string::npos || !has_it(words)) continue;
+    const bool is_reported =
+        std::ranges::any_of(all, has_it, &Askable::error) ||
+        last_call(world, [&](const client::Call& call) {
+          return call.answer && call.answer->error && has_it(call.answer->error->detail);
+        });
+    if (!is_reported) return message;
+  }
+  return {};
+}
+
 bool has_received_key(const sim::World& world, const MissedEventTopic& topic) {
   const client::Watch* watch =
       sim::find_client(world, topic.watch.client)->watches().find(topic.watch.watch);
@@ -424,7 +457,7 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
     }
   }
   std::vector<ScoredQuestion> best = best_of(std::move(fitting), has_violation);
-  Readings out;
+  Readings out{.absent_error = absent_error(std::string(words), all, timeline.world())};
   if (best.empty()) {
     best = best_of(notable, has_violation);
   } else {
@@ -445,6 +478,11 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
                       progress_callback);
   }
   return out;
+}
+
+std::string absence_text(const Readings& readings) {
+  if (readings.absent_error.empty()) return {};
+  return text("No request of this run has failed with \"{}\".", readings.absent_error);
 }
 
 std::string doubt_text(const Readings& readings) {

@@ -36,6 +36,7 @@ struct Readings {
   Fit fit = Fit::Nothing;
   std::vector<Reading> all = {};         // at most kMaxReadings
   std::vector<std::string> unused = {};  // the words that made it Unsure, if any did
+  std::string absent_error = {};  // one of etcd's that the words quote, but that the run lacks
 
   // Whether to answer the first one.
   bool is_sure() const { return fit == Fit::Exact || fit == Fit::Words; }
@@ -54,6 +55,8 @@ using ViolationCheck = std::function<bool()>;
 Readings match_words(const sim::Timeline& timeline, std::string_view words,
                      const ViolationCheck& has_violation = {},
                      const ProgressCallback& progress_callback = {});
+// The sentence that must come before any answer if the words name an error that did not happen. Otherwise it is empty.
+std::string absence_text(const Readings& readings);
 // Why none of the readings is answered, as a clause. requires: !readings.is_sure()
 std::string doubt_text(const Readings& readings);
 // Whether people describe some question with this word, as with "gone" or "expired".

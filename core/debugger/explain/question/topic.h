@@ -101,6 +101,7 @@ struct KeyTopic {
 struct LeaseTopic {
   LeaseId id;
   UserExpects expected = UserExpects::Unsaid;
+  std::string renewer = {};  // set if the user named the program that keeps it alive
   friend bool operator==(const LeaseTopic&, const LeaseTopic&) = default;
 };
 

@@ -275,7 +275,7 @@ Result<WhyTopic> parse_lease(const sim::World& world, const std::string& name) {
   const client::Program* program = named_program(world, name);
   if (const auto* renewer =
           program == nullptr ? nullptr : get_if<client::KeepAlive>(&program->work))
-    return LeaseTopic{renewer->lease};
+    return LeaseTopic{.id = renewer->lease, .renewer = name};
   const trace::LeaseNames names(world);
   Result<LeaseId> id =
       fail(Errc::InvalidArgument,

@@ -18,6 +18,10 @@ namespace orrery::explain {
 
 // -- about_requests.cc
 
+inline constexpr std::string_view kRacingRead =
+    "A write is acknowledged before every member has applied it, so only timing decides whether "
+    "this read sees it.";
+
 struct FollowedRequest {
   trace::TracedRequest request;
   trace::RequestTrace trace;
@@ -52,7 +56,11 @@ std::string explain_auth_lag(Inquiry& inquiry, std::uint32_t member, std::size_t
 // The check that refused the call or watch, and what produced its values. If none did, it is the trace's cause.
 std::string explain_refusal(Inquiry& inquiry, const FollowedRequest& followed);
 
-// -- about_delays.cc. Both require that the request has ended.
+// -- about_delays.cc
+
+// What an attempt that has come this far waits for: "a leader".
+std::string awaited_in(const trace::RpcAttempt& attempt, trace::AttemptProgress progress);
+// Both require that the request has ended.
 bool is_slow(const trace::TracedRequest& request);
 void conclude_delay(Inquiry& inquiry, const trace::TracedRequest& request);
 
@@ -89,8 +97,8 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic);
 
 // Why a later leader's entries replaced the client's entry that the step removed from a log. Empty if it removed none.
 std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index);
-// Returns false, and changes nothing, unless the step overwrote a client's entry.
-bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step);
+// Returns false, and changes nothing, unless the step overwrote a client's entry, which is `named` if that is set.
+bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named = {});
 Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic);
 
 // -- about_members.cc

@@ -182,24 +182,22 @@ bool is_unanswered(const client::Call& call) {
          (call.answer->error && trace::leaves_outcome_open(call.answer->error->code));
 }
 
-ResultSummary result_summary(const client::Call& call) {
-  using Kind = ResultSummary::Kind;
-  if (is_unanswered(call)) return {Kind::Unanswered};
-  if (call.answer->error) return {Kind::Error, call.answer->error->code};
-  const rpc::Response& response = call.answer->response;
-  if (const auto* txn = get_if<rpc::TxnResponse>(&response))
-    return {txn->succeeded ? Kind::Done : Kind::CompareFailed};
-  if (const auto* range = get_if<rpc::RangeResponse>(&response)) {
-    ResultSummary out{.kind = Kind::Read, .keys = std::to_string(range->count)};
-    for (const mvccpb::KeyValue& kv : range->kvs)
-      out.keys += text(" {:x}={:x}", kv.key.digest(), kv.value.digest());
-    return out;
-  }
-  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+bool has_found_no_lease(const client::Call& call) {
+  if (!call.answer || call.answer->error) return false;
+  const auto* lease = get_if<rpc::LeaseResponse>(&call.answer->response);
   if (const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(lease))
-    return {left->ttl == -1 && left->granted_ttl == 0 ? Kind::LeaseGone : Kind::LeaseAlive};
+    return left->ttl == -1 && left->granted_ttl == 0;
   const auto* renewed = get_if<rpc::LeaseKeepAliveResponse>(lease);
-  return {renewed != nullptr && renewed->ttl <= 0 ? Kind::LeaseGone : Kind::Done};
+  return renewed != nullptr && renewed->ttl <= 0;
+}
+
+LeaseId lease_named_by(const rpc::Request& request) {
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) return put->lease;
+  const auto* lease = get_if<rpc::LeaseRequest>(&request);
+  if (const auto* one = get_if<rpc::LeaseKeepAliveRequest>(lease)) return one->id;
+  if (const auto* one = get_if<rpc::LeaseRevokeRequest>(lease)) return one->id;
+  const auto* one = get_if<rpc::LeaseTimeToLiveRequest>(lease);
+  return one == nullptr ? LeaseId(0) : one->id;
 }
 
 FoundCall write_missed_by(const sim::World& world, const client::Call& read) {

@@ -66,7 +66,10 @@ bool range_covers(const Blob& key, const Blob& range_end, const Blob& candidate)
 bool writes_into(const rpc::Request& request, const Blob& key, const Blob& range_end);
 // Whether the call waits, timed out or lost its connection.
 bool is_unanswered(const client::Call& call);
-ResultSummary result_summary(const client::Call& call);
+// Whether the response says that the lease does not exist.
+bool has_found_no_lease(const client::Call& call);
+// The lease that a put attaches its key to, or that a request about leases names. Otherwise 0.
+LeaseId lease_named_by(const rpc::Request& request);
 // A write to the keys of a successful read that was acknowledged before the read began, but that it did not see.
 FoundCall write_missed_by(const sim::World& world, const client::Call& read);
 // The call that was granted this lease.

@@ -58,6 +58,22 @@ void find_sender(Inquiry& inquiry, WriteOrigin& origin, std::uint64_t request_id
     origin.sent = inquiry.step_of_call(sender.client, sender.number, origin.step);
 }
 
+// A transaction is named only by its keys, so several attempts of one client would all have the same name.
+std::string attempt_text(Inquiry& inquiry, const WriteOrigin& origin) {
+  const client::Client* owner = sim::find_client(inquiry.run().world(), origin.client);
+  if (owner == nullptr || !holds_alternative<rpc::TxnRequest>(*origin.request)) return {};
+  std::size_t own = 0;
+  std::size_t all = 0;
+  for (const auto& [number, call] : owner->calls()) {
+    if (!holds_alternative<rpc::TxnRequest>(call.request) ||
+        trace::keys_in(call.request) != trace::keys_in(*origin.request))
+      continue;
+    ++all;
+    if (number == origin.call) own = all;
+  }
+  return own == 0 || all < 2 ? "" : text(" (number {} of {})", own, all);
+}
+
 }  // namespace
 
 WriteOrigin origin_of_entry(Inquiry& inquiry, std::size_t step, const raftpb::Entry& entry) {
@@ -99,7 +115,8 @@ std::string origin_text(Inquiry& inquiry, const WriteOrigin& origin) {
   if (!origin.request) return "a write from before this run, or one inside a snapshot";
   const trace::LeaseNames names(inquiry.world());
   const std::string request = trace::request_text(*origin.request, names, inquiry.world());
-  if (origin.client != 0) return text("c{}'s \"{}\"", origin.client, request);
+  if (origin.client != 0)
+    return text("c{}'s \"{}\"{}", origin.client, request, attempt_text(inquiry, origin));
   return text("{} \"{}\"", origin.is_internal ? "the leader's own" : "the request", request);
 }
 
@@ -117,6 +134,7 @@ std::string add_call_link(Inquiry& inquiry, const FoundCall& call, LinkRole role
       .entry = {},
       .request = call.call->request,
       .client = call.client,
+      .call = call.number,
       .sent = inquiry.step_of_call(call.client, call.number, inquiry.position())};
   add_request_link(inquiry, origin, role);
   return origin_text(inquiry, origin);

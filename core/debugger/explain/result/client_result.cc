@@ -104,6 +104,7 @@ void add_answer(const client::Call& call, const sim::World& world, ClientResult&
   out.content = combine(content_of(response), digest_of(out.is_negative));
   if (found != nullptr) {
     out.text = read_text(*found);
+    out.is_read = true;
     if (is_stale_read(world, call)) out.kind = ResultKind::Stale;
     return;
   }
@@ -204,6 +205,7 @@ void add_lock(const client::Program& program, const client::LockHold& lock, cons
   const bool is_lock = lock.kind == client::LockHold::Kind::Lock;
   if (is_held) out.text = is_lock ? "holds the lock" : "wins the election";
   if (!is_held && !program.over) out.text = is_lock ? "waits for the lock" : "waits to be elected";
+  out.is_negative = !is_held && !program.over;
   const bool had_lease = lock.lease != LeaseId(0) && lock.revision != 0;
   if (!had_lease || has_lease(world, lock.lease) ||
       invariants::was_revoked_by_a_client(world, lock.lease))
@@ -234,6 +236,23 @@ void add_program(const client::Program& program, const sim::World& world, const 
   out.content = digest_of(out.text);
 }
 
+std::string failure_predicate(const ClientResult& result) {
+  const std::string fails = text("fails ({})", result.text);
+  switch (result.effect) {
+    case trace::WriteEffect::None: return fails;
+    case trace::WriteEffect::Taken: return fails + " but takes effect";
+    case trace::WriteEffect::Possible: return fails + " and may still take effect";
+    case trace::WriteEffect::Never: return fails + " and has no effect";
+  }
+  return fails;
+}
+
+std::string success_predicate(const ClientResult& result) {
+  if (result.work.kind != StartedWork::Kind::Call) return result.text;
+  if (result.is_read) return "returns " + result.text;
+  return result.text == "OK" ? "succeeds" : text("answers \"{}\"", result.text);
+}
+
 }  // namespace
 
 ClientResult result_of(const StartedWork& work, const sim::World& world,
@@ -245,7 +264,8 @@ ClientResult result_of(const StartedWork& work, const sim::World& world,
     const client::Call* call = client->calls().find(work.call);
     if (call != nullptr) add_call(*call, world, out);
     if (call != nullptr) out.effect = effect_of(work, *call, world, witness);
-  } else if (const client::Watch* watch = client->find_watch(work.name)) {
+  } else if (const client::Watch* watch = work.name.empty() ? client->watches().find(work.call)
+                                                            : client->find_watch(work.name)) {
     add_watch(*watch, world, witness, out);
   } else if (const client::Program* program = client->find_program(work.name)) {
     add_program(*program, world, witness, out);
@@ -264,6 +284,29 @@ std::string to_text(const ClientResult& result) {
     case trace::WriteEffect::Never: return result.text + "; no effect";
   }
   return result.text;
+}
+
+std::string predicate_of(const ClientResult& result) {
+  const bool is_call = result.work.kind == StartedWork::Kind::Call;
+  const std::string success = success_predicate(result) + delay_text(result);
+  switch (result.kind) {
+    case ResultKind::None: return "cannot run";
+    case ResultKind::Waiting: return is_call ? "gets no response" : "is not created";
+    case ResultKind::Failed: return failure_predicate(result);
+    case ResultKind::Canceled: return text("is canceled ({})", result.error);
+    case ResultKind::Stale: return success + ", which is stale";
+    case ResultKind::LeaseLost:
+      if (result.text.starts_with("Error: "))
+        return text("fails ({}) after its lease has expired",
+                    result.text.substr(result.text.find(' ') + 1));
+      return success + ", but its lease has expired";
+    case ResultKind::TwoHolders:
+      return "holds the lock" + result.text.substr(result.text.find(" at "));
+    case ResultKind::Ok:
+    case ResultKind::RepeatedEvent:
+    case ResultKind::MissedEvent: break;
+  }
+  return success;
 }
 
 std::string delay_text(const ClientResult& result) {

@@ -36,16 +36,21 @@ struct ClientResult {
   Nanos latency = {};     // of a call that has its answer
   StartedWork work = {};  // the call, watch or program that this is about
   // -- for result_comparison.h
-  Digest content = 0;        // of all that the client got, without revisions, IDs and times
-  bool is_negative = false;  // it found no key or no lease, or its compare failed
+  Digest content = 0;  // of all that the client got, without revisions, IDs and times
+  bool is_negative =
+      false;  // it found no key or no lease, its compare failed, or it waits for a lock
+  bool is_read = false;
 
   bool is_bad() const { return kind >= Kind::LeaseLost; }
+  friend bool operator==(const ClientResult&, const ClientResult&) = default;
 };
 
 // `world` is the last one that the witness has seen.
 ClientResult result_of(const StartedWork& work, const sim::World& world, const RunWitness& witness);
 // "request timed out; takes effect"
 std::string to_text(const ClientResult& result);
+// For a sentence: "succeeds", "returns a = 1", "fails (request timed out), but takes effect"
+std::string predicate_of(const ClientResult& result);
 // " after 1.2 s" for a call that succeeded with a notable delay, and otherwise nothing.
 std::string delay_text(const ClientResult& result);
 

@@ -20,8 +20,10 @@ struct StartedWork {
   std::size_t step = 0;
   Kind kind = Kind::Call;
   std::uint32_t client = 0;
-  std::uint64_t call = 0;
-  std::string name = {};  // of a watch or a program
+  std::uint64_t call = 0;  // or the number of a program's watch, which has no name
+  std::string name = {};   // of a watch or a program
+
+  friend bool operator==(const StartedWork&, const StartedWork&) = default;
 };
 
 struct LeaderChange {

@@ -41,6 +41,10 @@ namespace orrery::debugger {
 class SourceFile;
 }  // namespace orrery::debugger
 
+namespace orrery::explain {
+class ScenarioReplays;
+}  // namespace orrery::explain
+
 namespace orrery::script {
 
 class LineSession;  // debugger/line_session.h
@@ -168,6 +172,17 @@ class Interpreter {
     void* whose = nullptr;
   };
   void set_observer(StepObserver observer) { observer_ = observer; }
+  // For `why` and `without`. The session keeps the run's lines, so only it can play them again.
+  struct ScenarioSource {
+    std::shared_ptr<explain::ScenarioReplays> (*replays)(void* whose) = nullptr;
+    void* whose = nullptr;
+  };
+  void set_scenario_source(ScenarioSource source) { scenario_source_ = source; }
+  // Null if the run has no lines to play.
+  std::shared_ptr<explain::ScenarioReplays> scenario_replays() const {
+    return scenario_source_.replays == nullptr ? nullptr
+                                               : scenario_source_.replays(scenario_source_.whose);
+  }
   // Starts over with the default cluster, and gives it and those of later `cluster` commands this server model. It is
   // for replaying the lines of a lab record that an older Orrery saved.
   void use_model(std::uint32_t model);
@@ -317,6 +332,7 @@ class Interpreter {
   LookUp look_up_ = nullptr;
   void* whose_ = nullptr;
   StepObserver observer_;
+  ScenarioSource scenario_source_;
   BeforeAdopt before_adopt_ = nullptr;
   void* adopt_caller_ = nullptr;
   sim::ExternalNodeInterface programs_;

@@ -33,11 +33,14 @@ std::string short_cluster_line(const sim::WorldConfig& config) {
 std::vector<std::string> expectations_of(const FuzzFind& find) {
   const auto& [invariant, sentence, about] = find.violation;
   if (invariant == kOwnInvariant) {
+    std::string stated;  // for `why violation`
     std::string out;
+    std::size_t count = 0;
     for (const script::Expression& own : find.invariants.own) {
+      stated += text("always --violated own{}: {}\n", ++count, script::to_text(own));
       out += text("{}not ({})", out.empty() ? "expect " : " or ", script::to_text(own));
     }
-    return {out + "\n"};
+    return {stated + out + "\n", out + "\n"};
   }
   std::vector<std::string> out{text("show violations\nexpect violations(\"{}\") > 0\n", invariant)};
   if (invariant == "NobodyPanics") {

@@ -60,7 +60,8 @@ class AskedRun : public trace::testing::TracedRun {
       EXPECT_FALSE(link.sentence.empty()) << chain_of(question);
       last = link.step;
     }
-    if (!holds_alternative<NoOutcome>(question.outcome)) {
+    if (!holds_alternative<NoOutcome>(question.outcome) &&
+        !holds_alternative<ResultOutcome>(question.outcome)) {
       const sim::World then = sim::Timeline(timeline()).world_at(question.position);
       EXPECT_EQ(check_outcome(question, then).kind, OutcomeCheck::Kind::Same)
           << words << ": " << question.text;

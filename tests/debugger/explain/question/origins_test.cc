@@ -133,7 +133,6 @@ TEST(Origins, ASlowRequestNamesItsLongestWaitAndTheFaultBehindIt) {
       AskedRun("disk n2 slow 700ms\ndisk n3 slow 700ms\nput a 1").ask("request");
   EXPECT_THAT(question.text, StartsWith("Why did \"put a 1\" take 70"));
   EXPECT_THAT(question.found.sentence, HasSubstr("because the fsyncs of n2 and n3 took 700 ms"));
-  EXPECT_THAT(AskedRun("put a 1").check(question), StartsWith("the put takes"));
   EXPECT_THAT(sentence_of("link all latency 20ms\nput a 1", "slow"),
               HasSubstr("the links between the members added 20 ms of latency"));
   EXPECT_THAT(sentence_of("crash n1\nget a --via n2", "request"), HasSubstr("because n1 was down"));
@@ -172,8 +171,6 @@ TEST(Origins, EachReasonForAMissingPreviousValueIsNamed) {
   const std::string watch = "watch k --prev-kv --rev 3 &\nrun 1s";
   const WhyQuestion question = AskedRun("put k 1\nput k 2\ncompact 3\n" + watch).ask("no prev-kv");
   EXPECT_THAT(question.found.sentence, HasSubstr("c1's \"compact 3\""));
-  EXPECT_EQ(AskedRun("put k 1\nput k 2\n" + watch).check(question),
-            "the event has its previous value");
 }
 
 // -- errors
@@ -260,13 +257,6 @@ TEST(Origins, AKeyIsExplainedAsTheUserExpectedIt) {
   EXPECT_THAT(run.ask("no key /a/2").found.sentence, StartsWith("/a/2 exists."));
   run.play("lock m --name a &\nrun 1s");
   EXPECT_THAT(run.ask("key m").found.sentence, HasSubstr("c1's program a"));
-}
-
-TEST(Origins, AReadThatIsStaleByAMomentDoesNotClearThePartition) {
-  const std::string rest = "put k 2 --via n1\nget k --consistency s --via n3\nrun 10ms";
-  const WhyQuestion question = AskedRun("put k 1\nsettle\npartition n3\n" + rest).ask("request");
-  EXPECT_EQ(AskedRun("put k 1\nsettle\n" + rest).check(question),
-            "the get misses the write only by a moment");
 }
 
 TEST(Origins, AGetOfARangeOrOfAnOldRevisionSaysWhatItLeavesOut) {

@@ -12,8 +12,7 @@ TEST(Question, ATimeoutLeadsToThePartitionAndNotToAHarmlessSlowDisk) {
   EXPECT_EQ(question.text, "Why did \"put k v\" time out?");
   EXPECT_THAT(chain_of(question),
               AllOf(HasSubstr("Trigger: n3 is partitioned"), Not(HasSubstr("fsync"))));
-  EXPECT_EQ(AskedRun("put k v --via n3").check(question), "the put succeeds");
-  EXPECT_EQ(AskedRun("").check(question), "unknown");
+  EXPECT_EQ(get<ResultOutcome>(question.outcome).name, "the put");
   EXPECT_EQ(run.ask("").topic, question.topic) << "the step that ends a request asks about it";
 }
 
@@ -53,7 +52,6 @@ TEST(Question, AStaleReadLeadsToWhatKeptItsMemberBehind) {
   const WhyQuestion question = AskedRun("put k old\nsettle\nhold n3 apply\n" + rest).ask("request");
   EXPECT_THAT(question.text, HasSubstr("return a stale value?"));
   EXPECT_THAT(question.found.sentence, HasSubstr("n3's apply loop is held"));
-  EXPECT_THAT(AskedRun("put k old\n" + rest).check(question), HasSubstr("k = new"));
 }
 
 TEST(Question, AnErrorCitesTheConditionThatDecidedAndTheCommandBehindIt) {
@@ -77,9 +75,6 @@ TEST(Question, AWatcherOnAPartitionedMemberIsStarvedAndNotJustSynced) {
   EXPECT_EQ(run.trace("watch").cause, question.found.sentence);
   EXPECT_EQ(question.found.links.front().label, "watch k");
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: n3 is partitioned"));
-  EXPECT_EQ(AskedRun(watch + "put k v\nsettle").check(question), "the event arrives");
-  EXPECT_EQ(AskedRun(watch).check(question), "unknown")
-      << "without the put, there is no event to miss";
   const auto selected =
       question_about(run.timeline(), topic_of_watcher(run.timeline(), 3, "s1/0").value());
   EXPECT_EQ(selected.value().text, question.text);
@@ -158,7 +153,7 @@ TEST(Question, AKeyThatWentWithItsLeaseLeadsToWhatBlockedTheKeepAlive) {
   const WhyQuestion key = run.ask("key k");
   EXPECT_THAT(chain_of(key), HasSubstr("Trigger: "));
   const AskedRun healthy(setup + "run 5s");
-  EXPECT_EQ(healthy.check(lease), "the lease lives on");
+  EXPECT_EQ(get<ResultOutcome>(lease.outcome).work.kind, result::StartedWork::Kind::Program);
   EXPECT_EQ(healthy.check(key), "k = v with a lease");
   run.play("put k v --lease L1");
   EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("was cut"));

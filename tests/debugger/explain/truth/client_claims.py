@@ -28,6 +28,11 @@ def ends_login_of_watch(s: Said) -> bool:
     return answer is not None and s["result"] == "OK" and s.shows("clients", rf"^c1 call +{answer[1]} .*watch .*: answered by")
 
 
+def is_line(s: Said) -> bool:
+    """A fault is named by its line of the scenario."""
+    return bool(s["q"]) and any(line.startswith(s["q"].removesuffix("...")) for line in s.run.script)
+
+
 def was_typed(s: Said, text: str) -> bool:
     if text.startswith("authenticate "):
         return bool(s.steps(f"c1 .*--user={text.split()[1]}:"))
@@ -153,7 +158,7 @@ def is_within_call(s: Said) -> bool:
 REQUESTS = [
     event('c1 sends "(?!watch){q}"', is_sent),
     event(r"c1 sends {n} a request: {q}\.$", is_sent),
-    past('[Ww]ithout `(?!watch){q}`|c1\'s "(?P<other>[^"]+)"', lambda s: was_typed(s, s["q"] or s["other"])),
+    past('[Ww]ithout `(?!watch){q}`|c1\'s "(?P<other>[^"]+)"', lambda s: is_line(s) or was_typed(s, s["q"] or s["other"])),
     event("{n} receives c1's request|c1 sent the request to {m}", lambda s: s.action.startswith(f"deliver c1->{s.n or s.m} ")),
     event("{n} forwards c1's request to the leader, {m}", lambda s: s.actor == s.n and s.now().lead == s.m != s.n),
     past(

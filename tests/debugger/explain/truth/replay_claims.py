@@ -196,18 +196,9 @@ def is_answered_anyway(s: Said) -> bool:
     return any(re.search(rf"c1 call +{s.call.number} .*: answered", one.output("show clients")) for one in moments)
 
 
-def misses_by_a_moment(s: Said) -> bool:
-    key = s.line.split()[1]
-    return "answered" in outcomes(s) and s.there.value(f'c1.told("{key}") != {s.call.via}.value("{key}")') == "true"
-
-
 def at_end(s: Said) -> Moment:
     """A side effect is about the whole run."""
     return Moment(s.there.replay, max(s.there.at, s.there.replay.tip))
-
-
-def has_fewer(s: Said, count: str) -> bool:
-    return int(at_end(s).value(count)) < int(s.moved(s.run.end).value(count))
 
 
 def count_worse(s: Said) -> int:
@@ -216,34 +207,23 @@ def count_worse(s: Said) -> int:
     return len(lasting) + sum(one.ended > s.there.replay.fork and not one.error for one in s.run.calls) - 3
 
 
-def waits_for_lock(s: Said) -> bool:
-    """It got the lock with a response, that long after a step of its client."""
-    client = re.findall(rf"(c\d) program {s['x']}:", s.run.shown(s.run.end, "clients"))[0]
-    steps = re.findall(rf"(\d+) +([\d.]+)s  (?:deliver n.->)?{client} ", at_end(s).output("history 1000000"))
-    got = next(time for at, time in steps if Moment(s.there.replay, int(at)).value(f"holds({s['x']})") == "true")
-    return any(is_about(float(got) - float(time), s["time"]) for _, time in steps)
-
-
 CALL = r"(?:(?:^T| t)he (?!compare)[a-z -]+|^`{q}`)"
 REPLAYS = [
     replayed("With it, the leadership differs", leads_differently),
     replayed("A moment later, the run ends the same way", is_answered_anyway),
-    replayed("he get misses the write only by a moment", misses_by_a_moment),
     replayed(
         "`get {key} .*, which is stale", lambda s: at_end(s).value(f'c1.told("{s["key"]}") != value("{s["key"]}")') == "true"
     ),
-    replayed("Watch `{w}` misses the change of", lambda s: has_fewer(s, f"events({s['w']})")),
     replayed(
-        "Program `{role}` (?:does not get its lock|loses its lease)", lambda s: at_end(s).value(f"holds({s['role']})") == "false"
+        "Program `{role}` waits for the lock", lambda s: at_end(s).value(f"holds({s['role']})") == "false"
     ),
-    replayed(r"Program `(?P<x>\w+)` waits for its lock for {time}", waits_for_lock),
     replayed("{i} other results? (?:is|are) worse too", lambda s: count_worse(s) >= s.i),
     replayed(CALL + " succeeds", lambda s: "answered" in outcomes(s)),
     replayed(CALL + " (?:still waits|gets no response)", lambda s: "waits" in outcomes(s)),
     replayed(CALL + r" fails(?:: | \()(?P<x>[^.)]+)", lambda s: any(s["x"] in one for one in outcomes(s))),
     replayed(CALL + " takes {time}(?: instead of)?", lambda s: any(is_about(one, s["time"]) for one in durations(s))),
-    replayed("he get answers: (?:{key} = {value}|there is no {other_key})", reads),
-    replayed("(?<!answers:) {key} (?:= {value}|is absent)", has_value),
+    replayed("he get (?:answers:|returns) (?:{key} = {value}|there is no {other_key})", reads),
+    replayed("(?<!answers:)(?<!returns) {key} (?:= {value}|is absent)", has_value),
     replayed(r"he event (?:arrives\.|has its previous value)", has_event),
     replayed("he event (?:still )?does not arrive", lambda s: not has_event(s)),
     replayed(

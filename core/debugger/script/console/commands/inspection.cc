@@ -163,6 +163,8 @@ Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
 }
 
 constexpr std::array kWhyFlags{
+    FlagRow{"details", '\0', "", "",
+            "add step numbers, source lines and every remedy that was tried"},
     FlagRow{"json", '\0', "", "", "print the answer as JSON"},
     FlagRow{"report", '\0', "", "",
             "print the answer as a Markdown report, with a script that reproduces the run"},

@@ -53,7 +53,10 @@ Result<void> expect(Interpreter& on, const Arguments& arguments) {
 Result<void> always(Interpreter& on, const Arguments& arguments) {
   std::string name = arguments.text("NAME:");
   name.pop_back();
-  return on.add_invariant(std::move(name), arguments.expression("CONDITION"));
+  const std::uint64_t violations = on.monitor().user_violations();
+  const Result<void> added = on.add_invariant(std::move(name), arguments.expression("CONDITION"));
+  const bool is_violated = on.monitor().user_violations() > violations;
+  return is_violated && arguments.is_on("--violated") ? Result<void>() : added;
 }
 
 Result<void> forget(Interpreter& on, const Arguments& arguments) {
@@ -99,6 +102,11 @@ Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none
   return {};
 }
 
+constexpr std::array kAlwaysFlags{
+    FlagRow{"violated", '\0', "", "",
+            "do not fail if it is violated already, so that `why violation` can explain that"},
+};
+
 constexpr std::array kInvariantCommands{
     CommandRow{.name = "expect",
                .usage = "(output [WATCH] | ASSERTION)",
@@ -109,6 +117,7 @@ constexpr std::array kInvariantCommands{
                .act = expect},
     CommandRow{.name = "always",
                .usage = "NAME: CONDITION",
+               .flags = kAlwaysFlags,
                .help = "adds an invariant that must hold after every later step",
                .example = "always together: not any m: m.applied > leader.commit",
                .act = always},

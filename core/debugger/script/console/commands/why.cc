@@ -13,6 +13,8 @@
 #include "explain/narration/condition_text.h"
 #include "explain/narration/step_granularity.h"
 #include "explain/narration/why/why.h"
+#include "explain/question/world_facts.h"
+#include "explain/result/client_harm.h"
 #include "explain/step_link.h"
 #include "script/console/client_submission.h"
 #include "script/console/debugger/program_links.h"
@@ -26,7 +28,7 @@
 namespace orrery::script {
 namespace {
 
-enum class AnswerFormat : std::uint8_t { Text, Json, Report };
+enum class AnswerFormat : std::uint8_t { Text, Details, Json, Report };
 
 // Users' keys, values and names reach an answer by many ways, and a control character would act on the terminal.
 void say_explanation(Interpreter& on, std::string_view lines) {
@@ -88,11 +90,33 @@ std::string indented_answer(const explain::WhyAnswer& answer) {
 }
 
 Result<explain::WhyAnswer> tested_answer(Interpreter& on, explain::WhyQuestion question) {
-  explain::WhyAnswer answer = explain::answer_why(on.timeline(), std::move(question),
-                                                  why_options(on), on.progress_callback());
+  explain::WhyOptions options = why_options(on);
+  if (holds_alternative<explain::ResultOutcome>(question.outcome))
+    options.scenario = on.scenario_replays();
+  explain::WhyAnswer answer =
+      explain::answer_why(on.timeline(), std::move(question), options, on.progress_callback());
   if (!answer.is_complete) return on.stopped();
   add_program_lines(on, answer);
   return answer;
+}
+
+// The first violation of an invariant that `always` has added. Nothing if there is none.
+std::optional<Result<explain::WhyAnswer>> answer_about_own_invariant(const Interpreter& on) {
+  for (const UserViolation& one :
+       on.monitor().violations_on(on.timeline(), on.timeline().branch())) {
+    const auto stated = std::ranges::find(on.invariants(), one.name, &WatchedInvariant::name);
+    if (stated == on.invariants().end()) continue;
+    Interpreter then = on;
+    (void)then.go_to(one.place.position);
+    return read_question(then, "not " + to_text(stated->invariant))
+        .and_then([&](const explain::Readings& readings) {
+          return explain::ask_why(then.timeline(), readings.all.front().topic);
+        })
+        .and_then([&](explain::WhyQuestion question) {
+          return tested_answer(then, std::move(question));
+        });
+  }
+  return std::nullopt;
 }
 
 // Of several violations it explains the one on which the debugger opens.
@@ -102,7 +126,7 @@ Result<explain::WhyAnswer> answer_about(Interpreter& on, const explain::WhyTopic
     return question ? tested_answer(on, *std::move(question)) : fail(question.error());
   }
   auto answer = explain::explain_run(on.timeline(), why_options(on), on.progress_callback());
-  if (!answer) return answer;
+  if (!answer) return answer_about_own_invariant(on).value_or(answer);
   if (!answer->is_complete) return on.stopped();
   add_program_lines(on, *answer);
   return answer;
@@ -115,6 +139,12 @@ std::string reading_lines(std::span<const explain::Reading> readings) {
   return out;
 }
 
+std::string absence_line(const explain::Readings& readings) {
+  if (readings.absent_error.empty()) return {};
+  return text("{} `outcomes --find \"{}\"` searches for faults that lead to it.\n",
+              explain::absence_text(readings), readings.absent_error);
+}
+
 // Adds the keys about the readings to an answer's object.
 std::string with_readings(std::string json, const explain::Readings& readings) {
   std::vector<std::string> others;
@@ -124,8 +154,9 @@ std::string with_readings(std::string json, const explain::Readings& readings) {
   }
   const bool is_of_words = readings.fit == explain::Readings::Fit::Words;
   json.pop_back();
-  return text(R"({},"understood_as":{},"other_readings":[{}]}})", json,
-              json_string(is_of_words ? readings.all.front().command : ""), joined(others, ","));
+  return text(R"({},"understood_as":{},"other_readings":[{}],"absent_error":{}}})", json,
+              json_string(is_of_words ? readings.all.front().command : ""), joined(others, ","),
+              json_string(readings.absent_error));
 }
 
 Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& answer,
@@ -139,9 +170,11 @@ Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& ans
         on.in_lab() ? "" : run_as_script(on.timeline(), on.progress_callback());
     on.say_prose(Piece::Wording::Free, explain::to_markdown(*answer, script));
   } else {
-    std::string out = explain::to_text(*answer);
+    std::string out = format == AnswerFormat::Details ? explain::to_text(*answer)
+                                                      : explain::to_brief_text(*answer);
     if (readings.fit == explain::Readings::Fit::Words)
       out = text("Understood as `{}`.\n{}", readings.all.front().command, out);
+    out = absence_line(readings) + out;
     if (readings.all.size() > 1)
       out += text("Other readings:{}\n", reading_lines(std::span(readings.all).subspan(1)));
     say_explanation(on, out);
@@ -151,9 +184,11 @@ Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& ans
 
 // Whether the step violates an invariant or gives a client an error, as opposed to ending something in the usual way.
 bool has_gone_wrong(const explain::WhyQuestion& question, const sim::World& after) {
-  if (holds_alternative<explain::ViolationOutcome>(question.outcome) ||
-      holds_alternative<explain::WatchEndedOutcome>(question.outcome))
-    return true;
+  if (holds_alternative<explain::ViolationOutcome>(question.outcome)) return true;
+  if (const explain::WatchTopic* about = explain::watch_in(question.topic)) {
+    const client::Watch* watch = explain::find_watch(after, about->client, about->watch);
+    return watch != nullptr && !result::cancel_reason(*watch).empty();
+  }
   // A step has an outcome of its own only if it lost a client's entry.
   if (holds_alternative<explain::StepTopic>(question.topic))
     return !holds_alternative<explain::NoOutcome>(question.outcome);
@@ -173,7 +208,7 @@ Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
   }
   auto question = explain::ask_why(on.timeline(), explain::StepTopic{step}, on.progress_callback());
   if (!question) return fail(question.error());
-  if (format != AnswerFormat::Text)
+  if (format == AnswerFormat::Json || format == AnswerFormat::Report)
     return print_answer(on, tested_answer(on, *std::move(question)), format);
   const sim::World before = on.world_at(step - 1);
   const sim::Action action = on.timeline().action_before(step);
@@ -209,8 +244,8 @@ std::string action_lines(Interpreter& on, const std::string& query) {
 void ask_back(Interpreter& on, const explain::Readings& readings, AnswerFormat format) {
   if (format == AnswerFormat::Json)
     return on.print(with_readings(explain::to_json(explain::WhyAnswer()), readings));
-  std::string out =
-      "Which question do you mean? " + explain::as_sentence(explain::doubt_text(readings));
+  std::string out = absence_line(readings) + "Which question do you mean? " +
+                    explain::as_sentence(explain::doubt_text(readings));
   for (const explain::Reading& one : readings.all)
     out += reading_lines(std::span(&one, 1)) + (one.answer.empty() ? "" : "\n    " + one.answer);
   say_explanation(on, out + "\n");
@@ -227,8 +262,9 @@ Result<void> why_question(Interpreter& on, const std::string& words, AnswerForma
   if (!on.progress_callback().lasts(0, 0)) return on.stopped();
   if (!readings) return fail(readings.error());
   if (readings->fit == explain::Readings::Fit::Nothing) {
-    return fail(Errc::NotFound, text("nothing in this run fits {}. It can answer:{}",
-                                     excerpt(words), with_escapes(reading_lines(readings->all))));
+    return fail(Errc::NotFound,
+                text("nothing in this run fits {}. {}It can answer:{}", excerpt(words),
+                     absence_line(*readings), with_escapes(reading_lines(readings->all))));
   }
   if (!readings->is_sure()) {
     ask_back(on, *readings, format);
@@ -244,15 +280,20 @@ Result<AnswerFormat> take_format(std::string& words, const Arguments& arguments)
     words.resize(comment);
   bool is_json = arguments.is_on("--json");
   bool is_report = arguments.is_on("--report");
-  for (words = std::string(trimmed(words));
-       words.ends_with(" --json") || words.ends_with(" --report");) {
-    (words.ends_with("--json") ? is_json : is_report) = true;
+  bool has_details = arguments.is_on("--details");
+  for (words = std::string(trimmed(words)); words.ends_with(" --json") ||
+                                            words.ends_with(" --report") ||
+                                            words.ends_with(" --details");) {
+    is_json = is_json || words.ends_with("--json");
+    is_report = is_report || words.ends_with("--report");
+    has_details = has_details || words.ends_with("--details");
     words = std::string(trimmed(words.substr(0, words.rfind(' '))));
   }
   if (is_json && is_report)
     return fail(Errc::InvalidArgument, "give either --json or --report, not both");
   if (is_json) return AnswerFormat::Json;
-  return is_report ? AnswerFormat::Report : AnswerFormat::Text;
+  if (is_report) return AnswerFormat::Report;
+  return has_details ? AnswerFormat::Details : AnswerFormat::Text;
 }
 
 // The commands of the run after this position, as text.
@@ -343,7 +384,11 @@ Result<void> without_command(Interpreter& on, const Arguments& arguments) {
   const std::size_t step = arguments.count("N", position);
   explain::WhatIfOptions options{.programs = on.programs(),
                                  .progress_callback = on.progress_callback()};
-  if (!arguments.is_on("--to-end")) options.end = position;
+  if (arguments.is_on("--to-end")) {
+    options.scenario = on.scenario_replays();
+  } else {
+    options.end = position;
+  }
   if (arguments.has("--fix") && on.in_lab()) {
     return fail(Errc::Unsupported,
                 "--fix is not available in a lab, where finding the flaw is the task");

@@ -123,7 +123,8 @@ Topics behind_progress(const ReadTerm& term, const sim::Timeline& timeline, std:
   const server::VolatileState* memory = sim::find_running(world, member);
   if (memory == nullptr) return {explain::MemberStateTopic{member}};
   if (!term.is_too_low) return {};
-  Topics out{explain::EntryTopic{.index = memory->applied + 1, .member = member}};
+  const Index reached = term.name == "commit" ? memory->raft.log().committed() : memory->applied;
+  Topics out{explain::EntryTopic{.index = reached + 1, .member = member}};
   const explain::FoundCall failed = explain::last_call(world, [](const client::Call& call) {
     return narration::is_write(call.request) && (!call.answer || call.answer->error);
   });

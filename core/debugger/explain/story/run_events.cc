@@ -1,0 +1,166 @@
+#include "explain/story/run_events.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "explain/intervention.h"
+#include "explain/question/lock_wait.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+using EventIdentity = std::tuple<RunEvent::Kind, Digest, Digest>;
+
+EventIdentity identity_of(const RunEvent& event) {
+  return {event.told.kind, event.thing, event.detail};
+}
+
+// Of several events with one identity, the first ones match.
+void mark_shared(RunEvents& own, const RunEvents& other) {
+  std::map<EventIdentity, std::size_t> left;
+  for (const RunEvent& one : other) ++left[identity_of(one)];
+  for (RunEvent& one : own) {
+    std::size_t& count = left[identity_of(one)];
+    one.is_shared = count > 0;
+    if (one.is_shared) --count;
+  }
+}
+
+bool can_work(const sim::World& world, std::uint32_t no) {
+  return no != 0 && trace::process_obstacle(world, no).empty();
+}
+
+}  // namespace
+
+void match_events(RunEvents& here, RunEvents& there) {
+  mark_shared(here, there);
+  mark_shared(there, here);
+}
+
+bool has_quorum(const sim::World& world) {
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (memory == nullptr) return false;
+  const auto voters = memory->raft.cluster().voters.ids();
+  return std::ranges::any_of(voters, [&](NodeId center) {
+    const std::uint32_t from = world.number_of(center);
+    const auto reached = std::ranges::count_if(voters, [&](NodeId id) {
+      const std::uint32_t to = world.number_of(id);
+      return can_work(world, from) && can_work(world, to) &&
+             !trace::are_apart(world, server::member_address(from), server::member_address(to));
+    });
+    return std::cmp_greater_equal(reached, raft::majority_of(voters.size()));
+  });
+}
+
+EventRecorder::EventRecorder(const sim::Timeline& recorded, std::size_t fork,
+                             std::vector<sim::Action> actions, result::StartedWork subject,
+                             std::string name, std::vector<trace::KeyRange> keys)
+    : recorded_(recorded),
+      fork_(fork),
+      actions_(std::move(actions)),
+      subject_(std::move(subject)),
+      name_(std::move(name)),
+      keys_(std::move(keys)),
+      world_(recorded_.world_at(0)),
+      log_(world_) {}
+
+std::size_t EventRecorder::advance(std::size_t steps) {
+  std::size_t done = 0;
+  for (; done < steps && !is_done(); ++done) {
+    ++step_;
+    const sim::Action action =
+        step_ <= fork_ ? recorded_.action_before(step_) : actions_[step_ - fork_ - 1];
+    const sim::World before = world_;
+    check(world_.perform_guarded(action, nullptr, nullptr).has_value(),
+          "a replayed action can be performed again");
+    const Scene scene(before, action, world_);
+    log_.observe(scene, step_);
+    acting_member_ = scene.member;
+    if (narration::is_act_of_people(action)) observe_fault(scene);
+    observe_leader();
+    observe_requests(scene);
+    for (std::size_t i = 0; !leases_.empty() && i < log_.leases().size(); ++i) {
+      if (leases_.contains(log_.leases()[i].id)) observe_lease(log_.leases()[i], i + 1);
+    }
+  }
+  return done;
+}
+
+RunEvent& EventRecorder::add(Kind kind, Digest thing, Digest detail, std::uint32_t member,
+                             std::string sentence) {
+  events_.push_back({.told = {kind, step_, world_.now(), member, std::move(sentence)},
+                     .thing = thing,
+                     .detail = detail});
+  return events_.back();
+}
+
+void EventRecorder::observe_fault(const Scene& scene) {
+  const bool is_fault = is_injected_fault(scene.action);
+  if (const auto* restart = scene.act<sim::Restart>())
+    add(Kind::Repair, 0, restart->member, restart->member, text("n{} restarts.", restart->member));
+  if (scene.act<sim::HealLink>() != nullptr && scene.after.network().cuts().empty() &&
+      !scene.before.network().cuts().empty())
+    add(Kind::Repair, 0, 0, 0, "The partition heals.");
+  if (!is_fault) return;
+  narration::Sentence told = narration::narrate(scene.before, scene.action, scene.after).sentence;
+  if (const auto* crash = scene.act<sim::Crash>(); crash != nullptr && told.kind != "crash-loses")
+    told.text = text("n{} crashes.", crash->member);
+  if (const std::string leader = text("n{} ", sim::leader_number(scene.before));
+      told.text.starts_with(leader))
+    told.text.insert(leader.size() - 1, ", the leader,");
+  const std::uint32_t member = told.about.members.empty() ? 0 : told.about.members.front();
+  add(Kind::Fault, 0, digest_of(sim::to_text(scene.action)), member, std::move(told.text));
+}
+
+void EventRecorder::observe_leader() {
+  const std::uint32_t leader = sim::leader_number(world_);
+  // A deposed leader that is cut off comes to the fore again when its successor stops.
+  if (std::exchange(leader_, leader) == leader || leader == 0) return;
+  const Term term = world_.member(leader).running().raft.term();
+  if (std::exchange(term_, std::max(term_, term)) < term)
+    add(Kind::Elected, 0, leader, leader, text("n{} becomes the leader.", leader));
+}
+
+// Leases are told apart by the order of their grants.
+Digest EventRecorder::thing_of(LeaseId lease) const {
+  const auto& all = log_.leases();
+  return static_cast<Digest>(std::ranges::find(all, lease, &trace::LeaseHistory::id) -
+                             all.begin()) +
+         1;
+}
+
+std::string EventRecorder::lease_name(LeaseId lease) const {
+  const std::string name = "lease " + log_.lease_names().name_of(lease);
+  for (const Contender& one : contenders_for(world_)) {
+    if (one.hold->lease == lease)
+      return text("{} of c{}'s program {}", name, one.client, one.program->name);
+  }
+  return name;
+}
+
+void EventRecorder::observe_lease(const trace::LeaseHistory& lease, Digest thing) {
+  const std::uint32_t member = acting_member_;
+  if (!lease.renewals.empty() && lease.renewals.back().step == step_) {
+    const std::string name = log_.lease_names().name_of(lease.id);
+    if (lease.renewals.back().by_election) {
+      add(Kind::Extended, thing, member, member,
+          text("The new leader n{} restarts the TTL of {}.", member, name));
+    } else {
+      add(Kind::Renewed, thing, member, member,
+          text("n{} renews {} for {} s.", member, name, lease.ttl));
+    }
+  }
+  if (lease.ended_step != step_ || !lease.has_expired) return;
+  RunEvent& event = add(Kind::Expired, thing, 0, member,
+                        as_sentence(text("{} has expired, and is revoked{}", lease_name(lease.id),
+                                         lease.deleted_keys > 0 ? " with its keys" : "")));
+  event.clause = text("{} expired, because no renewal reached the leader within its TTL of {} s",
+                      lease_name(lease.id), lease.ttl);
+  event.is_of_subject = lease.id == own_lease_;
+}
+
+}  // namespace orrery::explain

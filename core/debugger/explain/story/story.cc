@@ -1,0 +1,528 @@
+#include "explain/story/story.h"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/list_format.h"
+#include "explain/question/world_facts.h"
+#include "explain/result_check.h"
+#include "explain/step_link.h"
+#include "explain/trace/backward_search.h"
+#include "explain/trace/request_text.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::explain {
+namespace {
+
+using EventKind = RunEvent::Kind;
+using GotKind = result::ClientResult::Kind;
+using StartedKind = result::StartedWork::Kind;
+
+constexpr std::size_t kMaxStoryRows = 6;
+constexpr std::size_t kMaxFaultRows = 3;
+
+template <class Predicate>
+const RunEvent* first_of(const RunEvents& events, const Predicate& matches) {
+  const auto found = std::ranges::find_if(events, matches);
+  return found == events.end() ? nullptr : &*found;
+}
+
+template <class Predicate>
+const RunEvent* last_of(const RunEvents& events, const Predicate& matches) {
+  const auto found = std::ranges::find_if(events.rbegin(), events.rend(), matches);
+  return found == events.rend() ? nullptr : &*found;
+}
+
+auto of_kind(EventKind kind) {
+  return [kind](const RunEvent& one) { return one.is(kind); };
+}
+
+auto unshared(EventKind kind) {
+  return [kind](const RunEvent& one) { return one.is(kind) && !one.is_shared; };
+}
+
+// The event with which the subject got its result, or null if the result is a state that lasts to the run's end.
+const RunEvent* event_of_result(const RunEvents& events, const result::ClientResult& got) {
+  if (got.work.kind == StartedKind::Program || got.kind == GotKind::LeaseLost ||
+      got.kind == GotKind::Waiting || got.kind == GotKind::MissedEvent)
+    return nullptr;
+  return last_of(events, [](const RunEvent& one) {
+    return one.is_of_subject && (one.is(EventKind::Ended) || one.is(EventKind::TookEffect) ||
+                                 one.is(EventKind::Received));
+  });
+}
+
+// Scenario only counts the events of a watch, but two runs may differ in which they are.
+std::string detailed_clause(const ResultOutcome& outcome, const result::ClientResult& got,
+                            const RunEvents& events, std::string clause) {
+  constexpr std::size_t kMaxListed = 3;
+  std::vector<std::string> received;
+  for (const RunEvent& one : events) {
+    if (one.is(EventKind::Received)) received.push_back(one.clause);
+  }
+  if (got.kind != GotKind::Ok || received.empty() || received.size() > kMaxListed) return clause;
+  return text("{} receives {}", outcome.name, narration::format_list(received));
+}
+
+class StoryTeller {
+ public:
+  StoryTeller(sim::Timeline& timeline, const StorySetting& setting, const EventRecorder& here,
+              const EventRecorder& there)
+      : timeline_(timeline),
+        setting_(setting),
+        got_(setting.outcome.result),
+        here_(here.events()),
+        there_(there.events()) {
+    match_events(here_, there_);
+    const auto ending = [&](const RunEvent* event, const EventRecorder& run,
+                            const std::string& clause) {
+      return StoryEvent{EventKind::Result, event != nullptr ? event->told.step : run.step(),
+                        event != nullptr ? event->told.time : run.now(), 0,
+                        sentence_about_subject(clause)};
+    };
+    // An event that never came is missing up to the end.
+    const bool lacks_event =
+        got_.kind == GotKind::Ok &&
+        (first_of(there_, unshared(EventKind::Received)) != nullptr ||
+         (got_.work.kind == StartedKind::Watch && failure_avoided() != nullptr));
+    result_.here =
+        ending(lacks_event ? nullptr : event_of_result(here_, got_), here,
+               detailed_clause(setting.outcome, got_, here_, clause_of(setting.outcome, got_)));
+    result_.there = ending(
+        event_of_result(there_, setting.other.result), there,
+        detailed_clause(setting.outcome, setting.other.result, there_, setting.other.clause));
+    std::erase_if(here_, [&](const RunEvent& one) { return one.told.step > result_.here->step; });
+  }
+
+  ToldStory tell() {
+    add_faults();
+    if (setting_.faulty_line != nullptr) add_faulty_line(*setting_.faulty_line);
+    turn_ = turning_point();
+    const RunEvents thread = thread_of_turn();
+    const RunEvent* hitch = hitch_in(thread);
+    std::string mechanism = mechanism_of(thread, hitch);
+    // From here on, the order is that of importance, and the first rows that fit are kept.
+    add(turn_);
+    add(hitch);
+    add(last_of(thread,
+                [](const RunEvent& one) { return one.is(EventKind::Decision) && one.is_setback; }));
+    add(move_before(hitch, thread));
+    // A fault that holds nothing up has done its part by changing the leader, or the request's member.
+    if (!are_all_causes_seen(thread)) {
+      add(last_of(here_, unshared(EventKind::Elected)));
+      if (move_before(hitch, thread) == nullptr) add(first_of(thread, of_kind(EventKind::Sent)));
+    }
+    add_thread(thread);
+    add_background(thread);
+    return {finished_rows(), std::move(mechanism)};
+  }
+
+ private:
+  std::string sentence_about_subject(const std::string& clause) const {
+    return got_.work.kind == StartedKind::Watch ? clause + "." : as_sentence(clause);
+  }
+
+  // -- the thread
+
+  // A request that fails only in the other run.
+  const RunEvent* failure_avoided() const {
+    return first_of(there_, [](const RunEvent& one) {
+      return !one.is_shared && one.is_setback && one.is(EventKind::Ended);
+    });
+  }
+
+  // Null if the result is its own turning point.
+  const RunEvent* turning_point() const {
+    const bool is_call = got_.work.kind == StartedKind::Call;
+    const bool is_unanswered =
+        got_.kind == GotKind::Waiting || (is_call && got_.kind == GotKind::Failed &&
+                                          !got_.error.ends_with(wire_text(Errc::LeaseNotFound)));
+    const result::ResultChange change = compare(setting_.other.result, got_);
+    if (is_unanswered || got_.kind == GotKind::Stale || got_.kind == GotKind::Canceled ||
+        change == result::ResultChange::Later || change == result::ResultChange::Sooner)
+      return nullptr;
+    const bool has_lost_lease = got_.kind == GotKind::LeaseLost;
+    const RunEvent* expiry = last_of(here_, [&](const RunEvent& one) {
+      return one.is(EventKind::Expired) && (has_lost_lease ? one.is_of_subject : !one.is_shared);
+    });
+    if (expiry != nullptr) return expiry;
+    // A write that has failed but taken effect changes nothing for its readers.
+    return last_of(here_, [&](const RunEvent& one) {
+      const auto is_its_effect = [&](const RunEvent& other) {
+        return other.is(EventKind::TookEffect) && other.thing == one.thing;
+      };
+      const RunEvent* elsewhere =
+          one.is(EventKind::Ended) && one.is_setback ? first_of(there_, is_its_effect) : nullptr;
+      return elsewhere != nullptr && !elsewhere->is_shared && !one.is_of_subject;
+    });
+  }
+
+  // For a lease, it begins after the last renewal that got through.
+  RunEvents thread_of_turn() const {
+    RunEvents out;
+    bool has_given_up = false;  // a renewal that was on its way may still get through afterwards
+    for (const RunEvent& one : here_) {
+      if (&one == turn_) break;
+      if (turn_ != nullptr ? one.thing != turn_->thing : !one.is_of_subject) continue;
+      has_given_up = has_given_up || (one.is(EventKind::Decision) && one.is_setback);
+      if (one.is(EventKind::Renewed) && !has_given_up) out.clear();
+      out.push_back(one);
+    }
+    return out;
+  }
+
+  // The blockers that a cause has put in the event's way.
+  std::vector<trace::Blocker> blockers_of_causes(const RunEvent& event,
+                                                 const std::vector<ComparedFault>& causes) const {
+    std::vector<trace::Blocker> out = event.blockers;
+    std::erase_if(out, [&](const trace::Blocker& blocker) {
+      const std::size_t step = trace::step_behind(blocker, timeline_, event.told.step);
+      return std::ranges::none_of(
+          causes, [&](const ComparedFault& one) { return one.what.has_step(step); });
+    });
+    return out;
+  }
+
+  // Each look at a blocker takes a search through the run.
+  static RunEvents blocked_events(RunEvents thread) {
+    constexpr std::size_t kMaxExamined = 8;
+    std::erase_if(thread, [](const RunEvent& one) { return one.blockers.empty(); });
+    if (thread.size() > kMaxExamined) thread.resize(kMaxExamined);
+    return thread;
+  }
+
+  // What held the thread up: the wait behind which most causes stand, or else the last one.
+  const RunEvent* hitch_in(const RunEvents& thread) const {
+    std::size_t step = 0;
+    std::ptrdiff_t most = 0;
+    for (const RunEvent& one : blocked_events(thread)) {
+      const auto count = std::ranges::count_if(setting_.causes, [&](const ComparedFault& cause) {
+        return !blockers_of_causes(one, {cause}).empty();
+      });
+      if (count > std::exchange(most, std::max(most, count))) step = one.told.step;
+    }
+    return last_of(thread, [&](const RunEvent& one) {
+      return (one.is(EventKind::Stuck) || one.is(EventKind::Served)) &&
+             (step == 0 || one.told.step == step);
+    });
+  }
+
+  // The client's decision that took the thread to the member at which it was held up.
+  const RunEvent* move_before(const RunEvent* hitch, const RunEvents& thread) const {
+    // A move that both runs share can be the work of another cause.
+    const bool may_be_shared = setting_.causes.size() > 1;
+    return last_of(thread, [&](const RunEvent& one) {
+      return hitch != nullptr && one.is(EventKind::Decision) && (may_be_shared || !one.is_shared) &&
+             one.told.step < hitch->told.step && one.told.member == hitch->told.member;
+    });
+  }
+
+  bool are_all_causes_seen(const RunEvents& thread) const {
+    const RunEvents blocked = blocked_events(thread);
+    return std::ranges::all_of(setting_.causes, [&](const ComparedFault& cause) {
+      return std::ranges::any_of(
+          blocked, [&](const RunEvent& one) { return !blockers_of_causes(one, {cause}).empty(); });
+    });
+  }
+
+  // -- the sentence
+
+  // "it waited at n1 for a leader while n2 and n3 were down, which left no quorum"
+  std::string clause_of_hitch(const RunEvent& hitch) const {
+    const std::vector<trace::Blocker> blockers = blockers_of_causes(hitch, setting_.causes);
+    if (blockers.empty()) return hitch.clause;
+    const sim::World then = timeline_.world_at(hitch.told.step);
+    return text("{} while {}{}", hitch.clause,
+                trace::blockers_text(then, blockers, trace::Tense::Past),
+                has_quorum(then) || blockers.size() < 2 ? "" : ", which left no quorum");
+  }
+
+  bool is_compacted() const {
+    return got_.kind == GotKind::Canceled && wire_text(Errc::Compacted).ends_with(got_.error);
+  }
+
+  // A fault can also help, by moving the leadership out of another fault's way.
+  std::string mechanism_of_luck() const {
+    const RunEvent* elected = last_of(here_, unshared(EventKind::Elected));
+    const RunEvent* failure = failure_avoided();
+    if (elected == nullptr || failure == nullptr || got_.is_bad()) return {};
+    return text("In this run n{} became the leader, and only in the other run {}.",
+                elected->told.member, failure->clause);
+  }
+
+  std::string what_happened() const {
+    const std::string& name = setting_.outcome.name;
+    if (got_.kind == GotKind::Stale) return name + " returned an old value";
+    if (got_.kind == GotKind::Waiting) return name + " has no response yet";
+    if (got_.kind == GotKind::Failed)
+      return name + (got_.effect == trace::WriteEffect::Taken ? " took effect but reported an error"
+                                                              : " failed");
+    if (got_.kind == GotKind::Canceled) return name + " was canceled";
+    if (got_.work.kind == StartedKind::Call && got_.latency >= result::kNotableDelay)
+      return text("{} took {}", name, narration::time_text(got_.latency));
+    return got_.work.kind == StartedKind::Watch &&
+                   first_of(there_, unshared(EventKind::Received)) != nullptr
+               ? name + " lacks an event"
+               : "";
+  }
+
+  std::string mechanism_of(const RunEvents& thread, const RunEvent* hitch) const {
+    std::string cause = hitch == nullptr ? "" : clause_of_hitch(*hitch);
+    if (const RunEvent* move = move_before(hitch, thread))
+      cause = text("{}, and {}", move->clause, cause);
+    const RunEvent* decision = last_of(thread, [](const RunEvent& one) {
+      return one.is(EventKind::Decision) && !one.clause.empty();
+    });
+    if (decision != nullptr && (cause.empty() || decision->is_setback))
+      cause += (cause.empty() ? "" : ", and ") + decision->clause;
+    if (turn_ != nullptr && turn_->is(EventKind::Expired))
+      return as_sentence(turn_->clause + (cause.empty() ? "" : ": " + cause));
+    if (turn_ != nullptr)
+      return as_sentence(
+          text("{} and had no effect{}", turn_->clause, cause.empty() ? "" : ", because " + cause));
+    const RunEvent* lost = last_of(thread, unshared(EventKind::Disconnected));
+    const RunEvent* resumed = last_of(thread, unshared(EventKind::Resumed));
+    const auto is_old = [](const RunEvent& one) {
+      return one.is(EventKind::Received) && one.is_setback && !one.is_shared;
+    };
+    if (lost != nullptr && resumed != nullptr && got_.kind == GotKind::Ok &&
+        first_of(thread, is_old) != nullptr) {
+      return sentence_about_subject(
+          text("{} received a change from before it began, because {} and {}",
+               setting_.outcome.name, lost->clause, resumed->clause));
+    }
+    // A program survives a broken connection, so only the direct answer can say what ended it.
+    if (hitch == nullptr && got_.work.kind == StartedKind::Program) return mechanism_of_luck();
+    if (lost != nullptr && hitch == nullptr) cause = lost->clause;
+    const std::string happened = what_happened();
+    if (cause.empty() || happened.empty()) return mechanism_of_luck();
+    return sentence_about_subject(text(
+        "{}, because {}{}", happened, cause,
+        is_compacted() ? ", and a compaction then removed revisions that it still needed" : ""));
+  }
+
+  // -- the rows
+
+  bool has_room() const { return rows_.size() + 1 < kMaxStoryRows; }
+
+  // What the other run has instead: the success of the same request, a renewal of the same lease, or another leader.
+  std::optional<StoryEvent> counterpart_of(const RunEvent& event) {
+    if (event.is_shared || (event.is_of_subject && got_.work.kind == StartedKind::Call)) return {};
+    const auto found = std::ranges::find_if(there_, [&](const RunEvent& one) {
+      if (one.is_shared || one.thing != event.thing) return false;
+      if (!one.is(EventKind::Renewed))
+        return one.told.kind == event.told.kind && !one.is(EventKind::Fault);
+      return !event.is(EventKind::Expired) &&
+             one.told.time + seconds(1).value() >= event.told.time &&
+             std::ranges::none_of(rows_, [](const StoryRow& row) {
+               return row.there && row.there->kind == EventKind::Renewed;
+             });
+    });
+    if (found == there_.end()) return {};
+    found->is_shared = true;  // so that it is told only once
+    return found->told;
+  }
+
+  // Of several events with one identity, the first ones match.
+  std::optional<StoryEvent> twin_of(const RunEvent& event) const {
+    const auto is_alike = [&](const RunEvent& one) {
+      return one.told.kind == event.told.kind && one.thing == event.thing &&
+             one.detail == event.detail;
+    };
+    auto earlier = std::ranges::count_if(here_, [&](const RunEvent& one) {
+      return is_alike(one) && one.told.step < event.told.step;
+    });
+    return first_of(there_, [&](const RunEvent& one) { return is_alike(one) && earlier-- == 0; })
+        ->told;
+  }
+
+  // Takes the faults that the replays have cleared out of a wait's reasons. Returns false if the wait is not worth a row,
+  // because no cause is behind it, or because a like one has a row.
+  bool keep_only_causes(const RunEvent& wait, std::string& sentence) {
+    const std::vector<trace::Blocker> kept = blockers_of_causes(wait, setting_.causes);
+    if ((kept.empty() && !told_waits_.empty()) || !told_waits_.insert(wait.clause).second)
+      return false;
+    const sim::World then = timeline_.world_at(wait.told.step);
+    const std::string all =
+        "because " + trace::blockers_text(then, wait.blockers, trace::Tense::Present);
+    if (const std::size_t at = sentence.find(all); at != std::string::npos && !kept.empty())
+      sentence.replace(at, all.size(),
+                       "because " + trace::blockers_text(then, kept, trace::Tense::Present));
+    return true;
+  }
+
+  void add(const RunEvent* event) {
+    if (event == nullptr || !has_room()) return;
+    const auto is_it = [&](const StoryRow& row) {
+      return row.here && row.here->sentence == event->told.sentence;
+    };
+    const bool is_result = event->told.step == result_.here->step && event->is_of_subject &&
+                           !event->is(EventKind::Stuck) && !event->is(EventKind::Decision);
+    if (is_result || std::ranges::any_of(rows_, is_it)) return;
+    StoryEvent told = event->told;
+    if (!event->blockers.empty() && !keep_only_causes(*event, told.sentence)) return;
+    rows_.push_back({.here = std::move(told),
+                     .there = event->is_shared ? twin_of(*event) : counterpart_of(*event),
+                     .is_shared = event->is_shared});
+  }
+
+  // An event that this run lacks.
+  void add_missing(const RunEvent* event) {
+    if (event != nullptr && has_room() && event->told.step != result_.there->step)
+      rows_.push_back({.there = event->told});
+  }
+
+  void add_fault(const Intervention& fault) {
+    RunEvents parts = here_;
+    std::erase_if(parts, [&](const RunEvent& one) {
+      return !one.is(EventKind::Fault) || !fault.has_step(one.told.step);
+    });
+    if (parts.empty()) return;
+    const bool is_omitted = std::ranges::binary_search(setting_.omitted, fault.step());
+    StoryRow row{.here = parts.back().told,
+                 .is_shared = !is_omitted && std::ranges::all_of(parts, &RunEvent::is_shared)};
+    if (row.is_shared) row.there = twin_of(parts.back());
+    // Who leads, and whether a quorum is left, may differ in the other run.
+    if (row.is_shared && row.there->sentence != row.here->sentence) row.is_shared = false;
+    for (const RunEvent& one : parts | std::views::reverse | std::views::drop(1)) {
+      if (holds_alternative<sim::Crash>(timeline_.action_before(one.told.step)))
+        row.here->sentence = text("{} {}", one.told.sentence, row.here->sentence);
+    }
+    const bool ends_quorum = has_quorum(timeline_.world_at(fault.steps.front() - 1)) &&
+                             !has_quorum(timeline_.world_at(fault.step()));
+    if (ends_quorum && !row.is_shared && timeline_.world().member_count() > 1)
+      row.here->sentence += " That leaves no quorum.";
+    rows_.push_back(std::move(row));
+  }
+
+  void add_faults() {
+    std::vector<ComparedFault> causes = setting_.causes;
+    std::ranges::reverse(causes);
+    std::ranges::stable_partition(causes, [&](const ComparedFault& one) {
+      return std::ranges::binary_search(setting_.omitted, one.what.step());
+    });
+    for (const ComparedFault& one : causes | std::views::take(kMaxFaultRows)) add_fault(one.what);
+  }
+
+  void add_faulty_line(const WhyLink& link) {
+    const std::uint32_t member = link.about.members.empty() ? 0 : link.about.members.front();
+    rows_.push_back({.here = StoryEvent{EventKind::FaultyLine, link.step,
+                                        timeline_.world_at(link.step).now(), member, link.sentence},
+                     .link = link});
+  }
+
+  void add_thread(const RunEvents& thread) {
+    const auto is_waiting = [](const RunEvent& one) {
+      return one.is(EventKind::Stuck) && !one.blockers.empty();
+    };
+    // The renewals of a lease fail only because their client gives up.
+    if (turn_ == nullptr || !turn_->is(EventKind::Expired))
+      add(last_of(thread, unshared(EventKind::Ended)));
+    add(last_of(thread, unshared(EventKind::Resumed)));
+    // A decision names the broken connection itself.
+    if (first_of(thread, unshared(EventKind::Decision)) == nullptr)
+      add(last_of(thread, unshared(EventKind::Disconnected)));
+    add(first_of(thread, unshared(EventKind::Decision)));
+    if (got_.kind == GotKind::Failed) add(last_of(thread, of_kind(EventKind::TookEffect)));
+    add(last_of(thread, is_waiting));
+    add(last_of(thread, unshared(EventKind::Decision)));
+    add(first_of(
+        thread, [](const RunEvent& one) { return one.is(EventKind::Received) && one.is_setback; }));
+  }
+
+  void add_background(const RunEvents& thread) {
+    add(last_of(here_, unshared(EventKind::Acquired)));
+    if (turn_ == nullptr) {
+      // The fault may also have kept something from happening.
+      add_missing(first_of(there_, unshared(EventKind::Expired)));
+      add_missing(failure_avoided());
+      if (first_of(thread, unshared(EventKind::Disconnected)) == nullptr)
+        add_missing(first_of(
+            there_, [](const RunEvent& one) { return !one.is_shared && !one.blockers.empty(); }));
+      const bool needs_history =
+          got_.kind == GotKind::Stale || got_.kind == GotKind::MissedEvent || is_compacted();
+      add(last_of(here_, [&](const RunEvent& one) {
+        return one.is(EventKind::TookEffect) && !one.is_of_subject &&
+               (needs_history || !one.is_shared);
+      }));
+    }
+    add(last_of(here_, unshared(EventKind::Extended)));
+    add(last_of(thread, of_kind(EventKind::Renewed)));
+    add(last_of(here_, unshared(EventKind::Elected)));
+    add(last_of(thread, of_kind(EventKind::Stuck)));
+    constexpr std::size_t kEnoughRows = 3;
+    if (rows_.size() < kEnoughRows) add(first_of(thread, of_kind(EventKind::Sent)));
+    if (rows_.size() < kEnoughRows) add(last_of(here_, unshared(EventKind::Repair)));
+    for (const RunEvent& one : here_ | std::views::reverse) {
+      if (rows_.size() + 1 < kEnoughRows && !one.is(EventKind::Fault)) add(&one);
+    }
+  }
+
+  // The step of this run at which a row is shown.
+  std::size_t step_of(const StoryRow& row) const {
+    if (row.here) return row.here->step;
+    const std::size_t end = result_.here->step;
+    const std::size_t later = trace::first_step_since(
+        timeline_, end, [&](const sim::World& then) { return then.now() > row.there->time; });
+    return later > 1 ? later - 1 : end;
+  }
+
+  std::vector<StoryRow> finished_rows() {
+    rows_.push_back(result_);
+    for (StoryRow& row : rows_) {
+      const StoryEvent& event = row.here ? *row.here : *row.there;
+      if (event.kind == EventKind::FaultyLine) continue;
+      row.link = {
+          .step = step_of(row),
+          .sentence = row.here ? event.sentence : "Only in the other run: " + event.sentence};
+      if (event.kind == EventKind::Fault) row.link.role = LinkRole::Trigger;
+      if (event.kind == EventKind::Result)
+        row.link.role = got_.is_bad() ? LinkRole::Harm : LinkRole::Outcome;
+      row.link.is_of_state =
+          !row.here || event.kind == EventKind::Stuck || event.kind == EventKind::Result;
+      if (row.link.is_of_state && event.member != 0) row.link.about.members = {event.member};
+      if (event.kind == EventKind::Stuck) row.link.label = "waits";
+      if (event.kind == EventKind::Result) row.link.label = "result";
+      complete_link(timeline_, row.link);
+    }
+    std::ranges::stable_sort(rows_.begin(), rows_.end() - 1, {},
+                             [](const StoryRow& row) { return row.link.step; });
+    return std::move(rows_);
+  }
+
+  sim::Timeline& timeline_;          // not state
+  const StorySetting& setting_;      // not state
+  const result::ClientResult& got_;  // not state
+  RunEvents here_;
+  RunEvents there_;
+  const RunEvent* turn_ = nullptr;    // not state: points into here_
+  std::set<std::string> told_waits_;  // their clauses
+  StoryRow result_;
+  std::vector<StoryRow> rows_;
+};
+
+}  // namespace
+
+std::vector<trace::KeyRange> keys_read_by(const result::StartedWork& work,
+                                          const sim::World& world) {
+  const client::Client& owner = *sim::find_client(world, work.client);
+  if (const client::Call* call =
+          work.kind == StartedKind::Call ? owner.calls().find(work.call) : nullptr)
+    return holds_alternative<rpc::PutRequest>(call->request) ? std::vector<trace::KeyRange>()
+                                                             : trace::keys_in(call->request);
+  const client::Watch* watch =
+      work.name.empty() ? owner.watches().find(work.call) : owner.find_watch(work.name);
+  if (watch == nullptr) return {};
+  return {{watch->request.key, watch->request.range_end}};
+}
+
+ToldStory tell_story(sim::Timeline& timeline, const StorySetting& setting,
+                     const EventRecorder& here, const EventRecorder& there) {
+  return StoryTeller(timeline, setting, here, there).tell();
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,132 @@
+#!/usr/bin/env python3
+"""Checks what Why? says in the console about scenarios in which it is easy to name the wrong cause.
+
+usage: answers_test.py ORRERY
+"""
+
+import json
+import re
+import subprocess
+import sys
+import unittest
+
+ORRERY = sys.argv[1]
+SETTLED = "cluster 3; settle"
+LATE_CRASH = f"{SETTLED}; when committed crash n1 for 2s; put color blue --endpoints=n1; run 3s"
+LEASE = "lease grant 5; put k v --lease=L1; lease keep-alive L1 &"
+LOST_LEASE = f"{SETTLED}; {LEASE}; as c2: watch k --endpoints=n3; run 1s"
+
+
+def after(scenario, *commands):
+    typed = "\n".join([*scenario.split("; "), 'echo "----"', *commands, ""])
+    done = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=False)
+    return done.stdout.split("----\n")[1] + done.stderr
+
+
+def answer(scenario, question):
+    return json.loads(after(scenario, f"why {question} --json"))
+
+
+def roles(reply):
+    return {one["command"]: one["role"] for one in reply["faults"]}
+
+
+class Causes(unittest.TestCase):
+    def test_a_harmless_fault_is_cleared_and_stays_out_of_the_opening(self):
+        reply = answer(f"{SETTLED}; crash n2 for 100ms; run 2s; partition n1 for 8s; put a 1 --endpoints=n1", "request")
+        self.assertEqual(roles(reply), {"crash n2 for 100ms": "irrelevant", "partition n1 for 8s": "needed"})
+        self.assertNotIn("n2", reply["answer"])
+
+    def test_two_faults_that_take_the_quorum_are_both_needed(self):
+        reply = answer(f"{SETTLED}; crash n1; crash n2; put a 1 --endpoints=n3", "request")
+        self.assertEqual(set(roles(reply).values()), {"needed"})
+        self.assertRegex(reply["answer"], "no quorum.*It took both faults")
+
+    def test_faults_that_stand_in_for_each_other_are_both_named(self):
+        reply = answer(f"{SETTLED}; freeze n1; partition n1; put a 1 --endpoints=n1", "request")
+        self.assertEqual(set(roles(reply).values()), {"substitute"})
+        self.assertEqual(reply["result_without_faults"], "OK")
+
+    def test_a_fault_goes_with_its_restart(self):
+        reply = answer(f"{SETTLED}; put a 1; crash n1; put a 2 --endpoints=n3; restart n1; get a", "request")
+        self.assertEqual(roles(reply), {"crash n1": "irrelevant"})
+
+    def test_a_watch_that_resumes_does_not_blame_an_earlier_partition(self):
+        scenario = "cluster 5; lease grant 60; put k v --lease=L1; partition leader for 8s; "
+        scenario += "watch k --client=c2 &; run 100ms; crash n1 for 2s; run 12s"
+        reply = answer(scenario, "w1")
+        self.assertEqual(roles(reply)["crash n1 for 2s"], "needed")
+        self.assertNotIn("partitioned", reply["answer"])
+
+    def test_a_waiter_that_has_lost_its_lease_is_asked_about_that(self):
+        scenario = f"{SETTLED}; as c1: lock m --name A; run 100ms; as c2: lock m --ttl=5 --name B &; "
+        scenario += "run 1s; partition c2 for 9s; run 12s"
+        reply = answer(scenario, "B")
+        self.assertIn("lease", reply["question"])
+        self.assertIn("expired", [row["here"]["kind"] for row in reply["stories"][0]["rows"] if row["here"]])
+
+    def test_what_if_agrees_with_the_answer(self):
+        scenario = f"{LOST_LEASE}; partition c1 for 9s; run 12s"
+        story = answer(scenario, "w1")["stories"][0]
+        self.assertEqual(story["rows"][-1]["there"]["sentence"], "w1 receives nothing.")
+        self.assertIn('"v"', after(scenario, story["command"], 'print n3.value("k")'))
+
+    def test_a_question_in_the_past_is_compared_by_leaving_out_the_actions(self):
+        scenario = f"{SETTLED}; partition n1 for 8s; put a 1 --endpoints=n1; mark failed; run 1s; jump failed"
+        reply = answer(scenario, "request")
+        self.assertEqual(roles(reply), {"partition n1 for 8s": "needed"})
+
+
+class FirstView(unittest.TestCase):
+    def test_steps_and_lines_are_behind_a_flag(self):
+        self.assertNotRegex(after(LATE_CRASH, "why r1"), r"step \d|\.cc|Trigger")
+        self.assertRegex(after(LATE_CRASH, "why r1 --details"), r"Trigger, step \d")
+
+    def test_a_wait_cites_no_line(self):
+        self.assertNotRegex(after(LATE_CRASH, "why r1 --details"), r"respond.*\.cc")
+
+    def test_an_error_that_did_not_happen_is_denied_first(self):
+        said = after(f"{SETTLED}; stop n2; member remove n2", "why unhealthy cluster when removing the member")
+        self.assertRegex(said.splitlines()[0], 'No request .*"unhealthy cluster".*outcomes --find')
+
+
+class Subjects(unittest.TestCase):
+    def test_a_renewal_does_not_look_at_keys(self):
+        scenario = "cluster 1; settle; lease grant 10; put k v --lease=L1; del k; lease keep-alive --once L1"
+        reply = answer(scenario, "request")
+        self.assertRegex(reply["answer"], "does not look at its keys.*del k")
+
+    def test_a_crash_loses_a_commit_index_that_was_not_synced(self):
+        scenario = "cluster 1; settle; put a 1; run 300ms; crash n1; restart n1"
+        self.assertIn("buffer", after(scenario, "why n1.consistent_on_disk > n1.commit"))
+
+    def test_an_overwritten_entry_is_the_one_that_was_named(self):
+        scenario = f"{SETTLED}; partition n3; put a 1 --endpoints=n3 &; run 4s; heal; run 2s"
+        index = re.search(r"\d+", after(f"{SETTLED}", "print n3.last + 1"))[0]
+        self.assertRegex(answer(scenario, f"was entry {index} overwritten")["question"], f"entry {index}.*overwritten")
+
+    def test_an_invariant_of_the_user_is_a_violation(self):
+        reply = answer(f"{SETTLED}; crash n1; always --violated running: n1.status == up", "violation")
+        self.assertIn("n1.status", reply["question"])
+
+
+class Remedies(unittest.TestCase):
+    def helpful(self, scenario, question):
+        return [one["name"] for one in answer(scenario, question)["remedies"] if one["helps"]]
+
+    def test_a_member_that_comes_back_is_not_removed(self):
+        scenario = f"{SETTLED}; run 10s; crash n3 for 300ms; member remove n2; run 10s"
+        self.assertEqual(self.helpful(scenario, "r1"), ["retry-later"])
+
+    def test_a_longer_ttl_helps_if_a_later_renewal_succeeds(self):
+        scenario = "cluster 1; settle; lease grant 8; put k v --lease=L1; run 10s; lease keep-alive L1 --once"
+        self.assertEqual(self.helpful(scenario, "key k"), ["lease-ttl"])
+
+    def test_the_replay_of_a_retry_says_that_it_succeeds(self):
+        scenario = f"{SETTLED}; partition n1 for 6s; put a 1 --endpoints=n1; run 3s"
+        command = answer(scenario, "r1")["remedies"][0]["command"]
+        self.assertIn("succeeds", after(scenario, command))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

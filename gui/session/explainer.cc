@@ -11,6 +11,7 @@
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/program_links.h"
 #include "script/console/runs/run_file.h"
+#include "script/scenario/line_replays.h"
 #include "sim/invariants/run_invariants.h"
 
 namespace orrery::gui {
@@ -21,6 +22,8 @@ using Tests = scene::WhyModel::Tests;
 // About 10 ms, so that the window keeps up with the mouse.
 constexpr std::size_t kStepsTestedAtOnce = 1'500;
 constexpr std::size_t kProgramStepsTestedAtOnce = 100;
+// A line of the scenario is played in one piece, so a longer run shows its progress and can be stopped.
+constexpr std::size_t kLongestRunInSlices = 50'000;
 
 }  // namespace
 
@@ -126,6 +129,12 @@ explain::WhyOptions Explainer::options() const {
           .tries_remedies = host_.lab().number == 0};
 }
 
+std::shared_ptr<explain::ScenarioReplays> Explainer::replays_for(
+    const explain::WhyQuestion& question) {
+  if (!holds_alternative<explain::ResultOutcome>(question.outcome)) return nullptr;
+  return scenario::replays_of(host_.session().scenario(), host_.interpreter());
+}
+
 void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed) {
   is_stale_ = false;
   is_held_ = !typed.text.empty();
@@ -138,8 +147,11 @@ void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion 
   if (question && harm_ && harm_->length == question_length_ &&
       harm_->at.branch == question_position_.branch && harm_->answer.question == *question) {
     model_.answer = harm_->answer;
+    chain_ = model_.answer.links;
   } else if (question) {
-    job_.emplace(host_.timeline(), *std::move(question), options());
+    explain::WhyOptions settings = options();
+    settings.scenario = replays_for(*question);
+    job_.emplace(host_.timeline(), *std::move(question), settings);
     take_answer();
   } else {
     model_.problem = text("Why? cannot answer here: {}.", question.error().detail);
@@ -152,12 +164,22 @@ void Explainer::take_answer() {
   const std::size_t step = link_ ? model_.answer.links[*link_].step : 0;
   model_.answer = job_->answer();
   script::add_program_lines(host_.interpreter(), model_.answer);
+  chain_ = model_.answer.links;
+  list_links();
   model_.tests = job_->is_done() ? Tests::Done : Tests::Running;
   if (job_->is_done()) job_.reset();
   const auto& links = model_.answer.links;
   const auto same = std::ranges::find(links, step, &explain::WhyLink::step);
   const bool is_kept = link_ && same != links.end();
   link_ = is_kept ? std::optional(static_cast<std::size_t>(same - links.begin())) : std::nullopt;
+}
+
+void Explainer::list_links() {
+  model_.answer.links = chain_;
+  const explain::Story* story = model_.shown_story();
+  if (story == nullptr) return;
+  model_.answer.links.clear();
+  for (const explain::StoryRow& row : story->rows) model_.answer.links.push_back(row.link);
 }
 
 bool Explainer::has_work() const {
@@ -169,6 +191,21 @@ void Explainer::advance() {
   if (!has_work() || host_.is_busy()) return;
   if (saved_ && !job_) return show_saved_choice(*std::exchange(saved_, std::nullopt));
   if (is_stale_) return ask(choose_question());
+  if (host_.branch().length() > kLongestRunInSlices &&
+      holds_alternative<explain::ResultOutcome>(model_.answer.question.outcome)) {
+    // The front end handles events meanwhile, and may close the answer.
+    explain::WhyJob job = *std::exchange(job_, std::nullopt);
+    host_.work("Testing the causes.", [&](const ProgressCallback& progress_callback) {
+      while (!job.is_done() && progress_callback.lasts(job.percent_done(), 100))
+        job.advance(kStepsTestedAtOnce, progress_callback);
+    });
+    if (!is_open_) return;
+    job_ = std::move(job);
+    if (!job_->is_done()) {
+      model_.tests = Tests::Canceled;
+      return changed();
+    }
+  }
   job_->advance(host_.world().config().program.empty() ? kStepsTestedAtOnce
                                                        : kProgramStepsTestedAtOnce);
   model_.percent_done = job_->percent_done();
@@ -180,7 +217,8 @@ void Explainer::advance() {
 void Explainer::offer_questions() {
   model_.other_questions.clear();
   if (!is_open_ || is_stale_) return;
-  if (host_.scenario_panels().answers(model_.typed.text))
+  if (!model_.typed.readings.absent_error.empty() ||
+      host_.scenario_panels().answers(model_.typed.text))
     model_.other_questions.push_back({kFindOutcomeLabel, "why outcome"});
   if (is_held_ && !model_.chosen) {
     const bool has_topic = scene::topic_of(host_.timeline(), selected_).has_value();
@@ -279,7 +317,9 @@ std::string Explainer::report() {
   });
   model_.is_copied = true;
   changed();
-  return explain::to_markdown(model_.answer, script);
+  explain::WhyAnswer answer = model_.answer;
+  answer.links = chain_;
+  return explain::to_markdown(answer, script);
 }
 
 }  // namespace orrery::gui

@@ -12,7 +12,8 @@
 //   why failure      open_failure()                  why headline       ask about the headline
 //   why words TEXT   ask what the user typed         why reading N      its reading N, counted from 1
 //   why remedy N     remedy N, side by side          why views          open or close the menu of views
-//   why outcome      turn to Find an outcome
+//   why outcome      turn to Find an outcome         why details        show or hide the details
+//   why story N      the story of another cause      why other N        row N in the other run, side by side
 // The front end handles `why copy` itself, with report().
 //   also in: explainer_actions.cc, explainer_words.cc, saved_view.cc
 #pragma once
@@ -123,8 +124,10 @@ class Explainer {
   Result<explain::WhyQuestion> question_about_violation() const;
   Result<explain::WhyQuestion> question_about_step(std::size_t step) const;
   explain::WhyOptions options() const;
+  std::shared_ptr<explain::ScenarioReplays> replays_for(const explain::WhyQuestion& question);
   void ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed = {});
   void take_answer();
+  void list_links();
   void offer_questions();
   void changed();
 
@@ -134,6 +137,8 @@ class Explainer {
   std::string play_next_link();
   void choose_question_by(std::string_view verb, std::string_view argument);
   std::string what_if(std::size_t step);
+  std::string show_other_run(std::size_t row);
+  void choose_links(std::string_view verb, std::string_view argument);
   std::string show_remedy(std::size_t index);
   using Replay = std::function<Result<explain::Counterfactual>(const explain::WhatIfOptions&)>;
   std::string show_beside(const Replay& replay);
@@ -149,6 +154,7 @@ class Explainer {
   Controller& host_;
   bool is_open_ = false;
   scene::WhyModel model_;
+  std::vector<explain::WhyLink> chain_;  // the answer's own links
   std::optional<explain::WhyJob> job_;
   bool is_stale_ = false;
   // Once the user has clicked into an answer, it stays while they look around. Until then it follows the cursor.

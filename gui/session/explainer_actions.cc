@@ -90,10 +90,12 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "play") return show_link(0);
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "without") return what_if(leading_number<std::size_t>(argument));
+  if (verb == "other") return show_other_run(leading_number<std::size_t>(argument) - 1);
   if (verb == "switch") return switch_to(other_.get(), host_);
   if (verb == "failure") return open_failure();
   if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));
+  choose_links(verb, argument);
   if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
@@ -110,6 +112,16 @@ void Explainer::choose_question_by(std::string_view verb, std::string_view argum
   if (verb != "headline") return;
   is_open_ = prefers_headline_ = true;
   ask(choose_question());
+}
+
+void Explainer::choose_links(std::string_view verb, std::string_view argument) {
+  const std::size_t story = leading_number<std::size_t>(argument) - 1;
+  if (verb != "details" && (verb != "story" || story >= model_.answer.stories.size())) return;
+  if (verb == "details") model_.shows_details = !model_.shows_details;
+  if (verb == "story") model_.story = story;
+  is_held_ = is_open_;
+  link_.reset();
+  if (model_.problem.empty() && is_open_) list_links();
 }
 
 void Explainer::stop_featuring() {
@@ -208,9 +220,22 @@ std::string Explainer::play_next_link() {
 // -- side by side
 
 std::string Explainer::what_if(std::size_t step) {
-  return show_beside([this, step, question = model_.answer.question](const auto& settings) {
-    return explain::what_if_without(host_.timeline(), step, &question, settings);
-  });
+  return show_beside(
+      [this, step, question = model_.answer.question](explain::WhatIfOptions settings) {
+        settings.scenario = replays_for(question);
+        return explain::what_if_without(host_.timeline(), step, &question, settings);
+      });
+}
+
+std::string Explainer::show_other_run(std::size_t row) {
+  const explain::Story* story = model_.shown_story();
+  if (story == nullptr || row >= story->rows.size() || story->other.command.empty()) return {};
+  const std::string jump = text("jump {}", story->rows[row].link.step);
+  show_beside([other = story->other](const auto&) { return other; });
+  if (!is_open_ || !link_) return {};
+  link_ = row;
+  changed();
+  return jump;
 }
 
 std::string Explainer::show_remedy(std::size_t index) {

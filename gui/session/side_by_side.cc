@@ -158,7 +158,9 @@ SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& ot
 std::optional<scene::ComparedRow> SideBySide::run_to_outcome(const explain::WhyQuestion& question,
                                                              sim::Timeline own) {
   constexpr std::size_t kStepsBetweenChecks = 8;
+  // The rows of the calls and watches already show a result.
   if (holds_alternative<explain::NoOutcome>(question.outcome) ||
+      holds_alternative<explain::ResultOutcome>(question.outcome) ||
       holds_alternative<explain::ViolationOutcome>(question.outcome))
     return std::nullopt;
   const explain::WhyQuestion theirs = renumbered(question, own.world(), timeline_.world());

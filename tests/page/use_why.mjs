@@ -59,6 +59,9 @@ async function saveAndOpenAgain() {
 async function askWhatIf() {
   for (const line of ['partition n3', 'put /registry/nodes/node-1 v9 --endpoints=n3']) await page.type(line);
   await askWhy();
+  assert.match(await namesIn('why'), /^Without "partition n3": The put succeeds/m);
+  await screenshot('story');
+  await click('why', 'Show the details');
   await click('why', 'What if');
   const sides = await namesIn('compare');
   assert.match(sides, /^Without the partition.*succeeds/);
@@ -79,6 +82,7 @@ async function askAboutAWatcher() {
   await page.click('#to-requests');
   await click('events', 'watch /registry/nodes/node-1');
   await askWhy(true);
+  await click('why', 'Show the details');
   assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/m);
   await screenshot('watcher');
   await page.press('Escape');

@@ -5,6 +5,7 @@
 
 #include "base/strings/ascii.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/short_answer.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/why/why_view.h"
@@ -43,6 +44,7 @@ AnswerColumn::AnswerColumn(const WhyModel& model, const Scene& scene, const Canv
       y_(canvas.px(4)) {
   const bool is_unsure =
       model_.typed.readings.fit == explain::Readings::Fit::Unsure && !model_.typed.understood;
+  paragraph(explain::absence_text(model_.typed.readings), Color::Text, Face::LabelStrong);
   if (!model_.problem.empty()) {
     paragraph(is_unsure ? "Which question do you mean?" : "There is no answer.", Color::Text,
               Face::BodyStrong);
@@ -52,15 +54,17 @@ AnswerColumn::AnswerColumn(const WhyModel& model, const Scene& scene, const Canv
   paragraph(answer_.question.text, Color::Text, Face::BodyStrong);
   question_bottom_ = y_;
   paragraph(answer_.sentence, Color::Text, Face::Label);
-  add_setting();
-  for (std::size_t i = 0; i < answer_.links.size(); ++i) add_link(i);
-  essential_bottom_ = y_;
-  add_remedies();
-  for (const std::string& note : answer_.notes) paragraph(note, Color::Muted, Face::Dense);
-  for (const explain::WhatIfOffer& offer : answer_.what_if) {
-    if (std::ranges::count(answer_.links, offer.step, &explain::WhyLink::step) == 0)
-      add_offer(offer, px(kWhyMargin));
+  for (const std::string& verdict : answer_.verdicts) paragraph(verdict, Color::Text, Face::Label);
+  if (const explain::Story* story = model_.shown_story()) {
+    add_story(*story);
+    essential_bottom_ = y_;
+    add_best_remedy();
+  } else {
+    add_chain();
   }
+  if (!answer_.stories.empty() || !answer_.remedies.empty() || model_.shows_details)
+    add_button({model_.shows_details ? "Hide the details" : "Show the details", "why details"},
+               Icon::Question, px(kWhyMargin));
   for (const WhyButton& one : model_.other_questions)
     add_button(one, Icon::Question, px(kWhyMargin));
 }
@@ -134,6 +138,18 @@ void AnswerColumn::add_readings() {
 
 // -- links
 
+void AnswerColumn::add_chain() {
+  add_setting();
+  for (std::size_t i = 0; i < answer_.links.size(); ++i) add_link(i);
+  essential_bottom_ = y_;
+  model_.shows_details ? add_remedies() : add_best_remedy();
+  for (const std::string& note : answer_.notes) paragraph(note, Color::Muted, Face::Dense);
+  for (const explain::WhatIfOffer& offer : answer_.what_if) {
+    if (std::ranges::count(answer_.links, offer.step, &explain::WhyLink::step) == 0)
+      add_offer(offer, px(kWhyMargin));
+  }
+}
+
 // A setting has no step, so it is not one of the numbered links.
 void AnswerColumn::add_setting() {
   if (answer_.remedies.empty()) return;
@@ -202,7 +218,9 @@ void AnswerColumn::write_link(const explain::WhyLink& link, bool is_chosen) {
         role_label(link.role),
         is_brief ? std::string(explain::first_sentence_of(link.sentence)) : link.sentence);
   }
-  const double right = write_at_right("step " + with_commas(link.step), Color::Muted, Face::Dense);
+  const double right = write_at_right(
+      model_.shows_details ? "step " + with_commas(link.step) : narration::time_text(link.time),
+      Color::Muted, Face::Dense);
   write_role(role_label(link.role), right, link.is_tested() && detail != LinkDetail::All);
   write(px(kWhyIndent), link.sentence, Color::Text, Face::Label);
   if (link.is_tested() && detail == LinkDetail::All)
@@ -238,11 +256,34 @@ void AnswerColumn::write_run_in(const std::string& role, const std::string& sent
 
 // -- remedies
 
+void AnswerColumn::add_best_remedy() {
+  const explain::Remedy* remedy = explain::best_remedy(answer_);
+  if (remedy == nullptr) return;
+  y_ += px(6);
+  const bool is_shown = remedy->command == model_.shown_remedy;
+  const double top = y_;
+  const double right = write_at_right(is_shown ? "Shown" : "Try it",
+                                      is_shown ? Color::Muted : Color::Accent, Face::DenseStrong);
+  const double whole_right = std::exchange(right_, right - px(6));
+  write(px(kWhyMargin), std::string(explain::kRemediesHeading), Color::Text, Face::LabelStrong);
+  right_ = whole_right;
+  const std::string summary =
+      text("{} {}", explain::as_sentence(remedy->setting), explain::remedy_summary(*remedy));
+  write(px(kWhyMargin), summary, Color::Text, Face::Label);
+  picture_.item(
+      {.area = Rect(px(5), top, canvas_.width() - px(16), y_ - top),
+       .name = with_quotes(text("{} {}: {}{}", remedy->setting, explain::verdict_text(*remedy),
+                                explain::remedy_summary(*remedy), is_shown ? " (shown)" : "")),
+       .view_action = "why remedy 1"});
+  y_ += px(6);
+  essential_bottom_ = y_;
+}
+
 void AnswerColumn::add_remedies() {
   if (answer_.remedies.empty()) return;
   y_ += px(4);
-  picture_.box(Rect(0, y_, canvas_.width(), 1), Color::Line);
-  y_ += px(8);
+  add_rule();
+  y_ += px(7);
   paragraph(std::string(explain::heading_of(answer_.remedies)), Color::Text, Face::LabelStrong);
   for (std::size_t i = 0; i < answer_.remedies.size(); ++i) add_remedy(i);
 }

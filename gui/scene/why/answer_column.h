@@ -1,4 +1,5 @@
 // AnswerColumn lays an answer of Why? out from top to bottom, at any length. draw_why() shows a window into it.
+//   also in: story_table.cc
 #pragma once
 
 #include <cstddef>
@@ -50,8 +51,17 @@ class AnswerColumn {
   void write_link(const explain::WhyLink& link, bool is_chosen);
   void write_role(const std::string& role, double right, bool is_tested);
   void write_run_in(const std::string& role, const std::string& sentence);
+  void add_chain();
+  void add_best_remedy();
   void add_remedies();
   void add_remedy(std::size_t index);
+
+  // -- story_table.cc
+  double second_column() const;
+  void add_rule();
+  void add_story_heading(const explain::Story& story);
+  void add_story_row(const explain::Story& story, std::size_t index);
+  void add_story(const explain::Story& story);
 
   const WhyModel& model_;
   LinkDetail detail_;

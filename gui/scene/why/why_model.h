@@ -33,7 +33,10 @@ inline constexpr const char* kCopyWhyAction = "why copy";
 struct WhyModel {
   enum class Tests : std::uint8_t { Done, Running, Canceled };
 
+  // While a story is shown, its rows take the place of the links, so that every view marks and plays them.
   explain::WhyAnswer answer = {};
+  std::size_t story = 0;  // an index into the answer's
+  bool shows_details = false;
   std::string problem = {};  // why there is no answer; empty if there is one
   TypedQuestion typed = {};
   Tests tests = Tests::Done;
@@ -45,6 +48,10 @@ struct WhyModel {
   bool is_playing = false;
   bool is_copied = false;
 
+  // Null if the answer has none, or if its details are shown instead.
+  const explain::Story* shown_story() const {
+    return shows_details || answer.stories.empty() ? nullptr : &answer.stories[story];
+  }
   // Null if none is chosen.
   const explain::WhyLink* chosen_link() const { return chosen ? &answer.links[*chosen] : nullptr; }
 };

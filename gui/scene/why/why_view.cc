@@ -99,13 +99,20 @@ void draw_why_footer(Canvas& canvas, const WhyModel& model) {
   } else if (model.is_playing) {
     draw_footer_button(canvas, line, {"Pause", "why pause"}, Icon::Pause, true);
   } else if (count > 1) {
-    draw_footer_button(canvas, line, {text("Play from 1 to {}", count), "why play"}, Icon::Play,
-                       true);
+    draw_footer_button(
+        canvas, line,
+        {model.shown_story() != nullptr ? "Play these steps" : text("Play from 1 to {}", count),
+         "why play"},
+        Icon::Play, true);
   }
   const std::string copy =
       canvas.fitting({"Copy as a report", "Copy"}, line.width() - canvas.px(42), Face::LabelStrong);
   draw_footer_button(canvas, line, {model.is_copied ? "Copied" : copy, kCopyWhyAction},
                      model.is_copied ? Icon::Check : Icon::Copy, false);
+  if (model.shown_story() == nullptr) return;
+  const std::string hint = "Click a row to go to its step, in either run.";
+  if (canvas.text_width(hint, Face::Dense) < line.width())
+    canvas.write(line, hint, Color::Muted, Face::Dense);
 }
 
 }  // namespace

@@ -278,6 +278,8 @@ TEST_F(WhyInTheWindow, ASelectedWatcherIsTheTopicAndItsSilenceLeadsToThePartitio
   click("events", "watch /registry/nodes/node-1");
   ask();
   EXPECT_TRUE(holds_alternative<explain::WatchTopic>(why().model().answer.question.topic));
+  EXPECT_THAT(shown("why"), HasSubstr("Without \"partition n3\""));
+  click("why", "Show the details");
   EXPECT_THAT(shown("why"), ContainsRegex("Trigger[^\n]*partition[^\n]*Tested: without"));
 }
 
@@ -285,6 +287,7 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   time_out_a_put();
   ask();
 
+  click("why", "Show the details");
   click("why", "What if");
 
   const scene::Picture sides = draw("compare");
@@ -309,6 +312,21 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   EXPECT_THAT(shown("compare"), ContainsRegex(name + ": [^\n]*v9"));
   finish();  // the new branch is summarized in the background
   EXPECT_THAT(on_.cursor_narration().telling.sentence.text, ContainsRegex("c1 receive[sd] OK"));
+}
+
+TEST_F(WhyInTheWindow, TheStoryHasARowForEachEventAndLeadsIntoBothRuns) {
+  time_out_a_put();
+  ask();
+  const explain::Story* story = why().model().shown_story();
+  ASSERT_NE(story, nullptr);
+  EXPECT_THAT(shown("why"), Not(ContainsRegex("step [0-9]|\\.cc")));
+
+  click("why", " s: ");
+  EXPECT_EQ(on_.position(), story->rows.front().here->step);
+
+  click("why", ": The put succeeds");
+  EXPECT_THAT(why().featured_panels(), ElementsAre("compare"));
+  EXPECT_THAT(shown("compare"), ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*succeeds; differs"));
 }
 
 TEST_F(WhyInTheWindow, TheConsoleNamesTheFaultyLineOfAMuseumScript) {
@@ -370,14 +388,14 @@ TEST_F(WhyInTheWindow, TheQuestionComesAtOnceAndCanceledTestsMarkNothingAsTested
 
   click("why", "Test the causes");
   finish();
-  EXPECT_THAT(shown("why"), HasSubstr("Tested"));
+  EXPECT_THAT(shown("why"), HasSubstr("The put succeeds"));
 }
 
 TEST_F(WhyInTheWindow, TheAnswerStaysWhileTheUserLooksAroundAndFollowsTheNextCommand) {
   time_out_a_put();
   ask();
   const std::string question = why().model().answer.question.text;
-  click("why", "1. ");
+  click("why", " s: ");
   on_.type("back 3");
   finish();
   EXPECT_EQ(why().model().answer.question.text, question);

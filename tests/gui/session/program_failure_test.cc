@@ -109,7 +109,7 @@ TEST_F(PlantedMistake, AForgottenVoteHasBothVotesAndTheRestartWithTheirLines) {
 
   expect_opening("n2 restarts without its vote for n1", "self.vote: str | None = None");
   EXPECT_THAT(
-      on_.output_of("why violation"),
+      on_.output_of("why violation --details"),
       ContainsRegex("n2 votes for n1[^\n]*node.py:.*Tested.*n2 votes for n3[^\n]*node.py:"));
 }
 

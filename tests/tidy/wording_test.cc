@@ -19,8 +19,8 @@ constexpr auto kTextParsers = std::to_array<std::string_view>({
     // What etcd, etcdctl and gRPC print.
     "core/base/uncoded_errors.h",
     "core/tools/cli/mirror/compare_with_etcd.cc",
-    "core/tools/host/confirm/real_calls.cc",
-    "core/tools/host/confirm/real_run.cc",
+    "core/tools/host/confirm/member_log.cc",
+    "core/tools/host/confirm/real_client.cc",
     "core/tools/host/mirror/real_cluster_client.cc",
     "core/tools/net/etcd/startup_log_messages.cc",
     "core/debugger/script/console/shell/pasted_output.cc",

@@ -148,7 +148,9 @@ void add_confirm(ProgramCommands& all) {
       "Run a script, including its faults, on real etcd processes\nUse this command to confirm "
       "that a bug found in the simulator also exists in etcd.\nIt starts the etcd members on "
       "127.0.0.1 and runs the script several times.\nThe script's last `expect` assertion must "
-      "describe the bug: if it holds, the run shows the bug.\nExits with 0 if the --etcd binary "
+      "describe the bug: if it holds, the run shows the bug.\nSet ETCD_VERIFY=all to enable "
+      "etcd's own assertions, and to check the files of each member that stops.\nExits with 0 if "
+      "the --etcd binary "
       "shows the bug and the --fixed binary never does.\nExits with 1 if the --etcd binary never "
       "shows the bug, or if the --fixed binary shows it.\nExits with 3 if a script line cannot run "
       "on real etcd, or if errors leave the result unknown.");

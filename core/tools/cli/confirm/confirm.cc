@@ -14,6 +14,7 @@
 #include "host/bug_catalog/museum_scripts.h"
 #include "host/confirm/etcd_binary.h"
 #include "host/confirm/go_test.h"
+#include "host/confirm/processes.h"
 #include "host/confirm/summary.h"
 #include "net/client/grpc_client.h"
 #include "platform/destination.h"
@@ -68,6 +69,7 @@ void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
       if (!kept.insert(result.verdict).second) remove_data_directories(place);
       if (result.verdict == RunResult::Verdict::Unmapped) next = options.runs;
       err(text("{} run {}: {}\n", series.version, i + 1, result_text(result)));
+      for (const std::string& failure : result.failures) err(text("  {}\n", failure));
     }
   };
   std::vector<std::jthread> workers;
@@ -286,6 +288,10 @@ int confirm_script(const ConfirmOptions& options) {
   const ConfirmPlan& plan = plans->front();
   if (const auto saved = write_responses(*folder, plan.model); !saved)
     return stopped(saved.error());
+  if (const std::vector<std::string> names = ignored_etcd_variables(); !names.empty()) {
+    err(text("orrery: the members do not get {}; put etcd's flags on the script's `cluster` line\n",
+             joined(names, ", ")));
+  }
   // gRPC shuts down with its last channel and logs errors if it is restarted at once. This one never connects.
   const net::GrpcClient keeps_grpc_running("127.0.0.1:0");
   for (RunSeries& series : *all) {

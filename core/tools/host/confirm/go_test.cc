@@ -302,6 +302,8 @@ class GoTestWriter {
     if (!step.faults.held.empty() || !step.faults.degraded.empty()) {
       return beyond_framework("hold or degrade a link");
     }
+    if (!step.faults.silent.empty() || step.faults.cuts_clients())
+      return beyond_framework("cut a link silently, or cut off a client");
     std::vector<std::string> links;
     links.reserve(step.faults.cut.size());
     for (const auto& [from, to] : step.faults.cut) links.push_back(text("\"n{}->n{}\"", from, to));

@@ -115,10 +115,14 @@ PeerLinks::Passage PeerLinks::passage(std::uint32_t to, std::string_view head) c
     const bool is_isolated = std::ranges::all_of(members_, [&](const auto& other) {
       return other.second == to || faults_.cut.contains({other.second, to});
     });
-    return is_isolated && members_.size() > 1 ? Passage::Cut : Passage::Open;
+    if (!is_isolated || members_.size() == 1) return Passage::Open;
+    const bool is_silent =
+        std::ranges::any_of(faults_.silent, [&](const auto& link) { return link.second == to; });
+    return is_silent ? Passage::Silent : Passage::Cut;
   }
   std::pair link(dialer->second, to);
   if (path.starts_with("/raft/stream/")) std::swap(link.first, link.second);
+  if (faults_.silent.contains(link)) return Passage::Silent;
   if (faults_.cut.contains(link)) return Passage::Cut;
   const auto degraded = faults_.degraded.find(link);
   if (degraded != faults_.degraded.end() && is_unreliable(degraded->second) &&
@@ -137,6 +141,18 @@ PeerLinks::Passage PeerLinks::passage(std::uint32_t to, std::string_view head) c
   return waits ? Passage::Held : Passage::Open;
 }
 
+PeerLinks::Passage PeerLinks::client_passage(std::uint32_t client, std::uint32_t member) const {
+  const std::scoped_lock lock(mutex_);
+  const auto kind_in = [](const auto& cuts, std::uint32_t from, std::uint32_t to) {
+    const auto found = cuts.find({from, to});
+    return found == cuts.end() ? ProxyCut::None : found->second;
+  };
+  const ProxyCut kind = std::max(kind_in(faults_.from_clients, client, member),
+                                 kind_in(faults_.to_clients, member, client));
+  if (kind == ProxyCut::None) return Passage::Open;
+  return kind == ProxyCut::Silent ? Passage::Silent : Passage::Lost;
+}
+
 std::pair<sim::LinkQuality, sim::LinkQuality> PeerLinks::qualities(std::uint32_t to,
                                                                    std::string_view head) const {
   const std::scoped_lock lock(mutex_);
@@ -152,18 +168,33 @@ std::pair<sim::LinkQuality, sim::LinkQuality> PeerLinks::qualities(std::uint32_t
 Result<std::unique_ptr<PeerProxy>> PeerProxy::start(PeerLinks& links, std::uint32_t member,
                                                     std::uint16_t member_port,
                                                     std::uint16_t own_port) {
-  auto acceptor = net::Acceptor::listen("127.0.0.1", own_port);
-  if (!acceptor) return fail(acceptor.error());
   std::unique_ptr<PeerProxy> proxy(new PeerProxy(links, member, member_port));
-  proxy->acceptor_ = std::move(*acceptor);
+  if (const auto listens = proxy->listen(own_port); !listens) return fail(listens.error());
   links.add_member(member, proxy->url());
-  proxy->acceptor_->start(
-      {.known = {}, .any = [self = proxy.get()](int descriptor) { self->accept(descriptor); }});
   return proxy;
 }
 
+Result<std::unique_ptr<PeerProxy>> PeerProxy::start_for_client(PeerLinks& links,
+                                                               std::uint32_t client,
+                                                               std::uint32_t member,
+                                                               std::uint16_t member_port,
+                                                               std::uint16_t own_port) {
+  std::unique_ptr<PeerProxy> proxy(new PeerProxy(links, member, member_port));
+  proxy->client_ = client;
+  if (const auto listens = proxy->listen(own_port); !listens) return fail(listens.error());
+  return proxy;
+}
+
+Result<void> PeerProxy::listen(std::uint16_t own_port) {
+  auto acceptor = net::Acceptor::listen("127.0.0.1", own_port);
+  if (!acceptor) return fail(acceptor.error());
+  acceptor_ = std::move(*acceptor);
+  acceptor_->start({.known = {}, .any = [this](int descriptor) { accept(descriptor); }});
+  return {};
+}
+
 PeerProxy::~PeerProxy() {
-  acceptor_->stop();
+  if (acceptor_ != nullptr) acceptor_->stop();
   is_stopping_ = true;
   connections_.clear();
 }
@@ -182,6 +213,7 @@ void PeerProxy::accept(int descriptor) {
 }
 
 void PeerProxy::forward(const platform::Descriptor& dialer) {
+  if (client_ != 0 && !wait_while_silent({})) return;
   const platform::Descriptor member = connect_to_loopback(member_port_);
   if (!member.is_open()) return;
   send_without_delay(dialer.number());
@@ -194,7 +226,7 @@ void PeerProxy::forward(const platform::Descriptor& dialer) {
   while (!forth.is_over() && !back.is_over()) {
     const auto polled = poll_both_flows(forth, dialer, back, member);
     const std::string request = forth.receive(polled[0]);
-    if (!requests.feed(request)) return;
+    if (client_ == 0 && !requests.feed(request)) return;
     is_answered = is_answered && request.empty();
     const std::string& head = requests.head();
     const auto [forth_quality, back_quality] = links_.qualities(member_, head);
@@ -213,14 +245,31 @@ void PeerProxy::forward(const platform::Descriptor& dialer) {
       return;
     }
   }
+  (void)wait_while_silent(requests.head());
+}
+
+PeerLinks::Passage PeerProxy::passage(std::string_view head) const {
+  return client_ == 0 ? links_.passage(member_, head) : links_.client_passage(client_, member_);
+}
+
+bool PeerProxy::wait_while_silent(std::string_view head) const {
+  using enum PeerLinks::Passage;
+  bool is_lost = false;
+  for (auto now = passage(head); !is_stopping_ && (now == Silent || now == Lost);
+       now = passage(head)) {
+    is_lost = is_lost || now == Lost;
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  return !is_lost;
 }
 
 bool PeerProxy::pass(int to, std::string_view bytes, std::string_view head) const {
   while (!is_stopping_) {
-    const PeerLinks::Passage passage = links_.passage(member_, head);
-    if (passage == PeerLinks::Passage::Cut) return false;
+    const PeerLinks::Passage now = passage(head);
+    if (now == PeerLinks::Passage::Cut) return false;
     if (bytes.empty()) return true;
-    if (passage == PeerLinks::Passage::Open) {
+    if (now == PeerLinks::Passage::Lost && !wait_while_silent(head)) return false;
+    if (now == PeerLinks::Passage::Open) {
       const ssize_t sent = ::send(to, bytes.data(), bytes.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
       if (sent < 0 && !net::comes_later(sent)) return false;
       if (sent > 0) bytes.remove_prefix(static_cast<std::size_t>(sent));

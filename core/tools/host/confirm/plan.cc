@@ -42,6 +42,7 @@ void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands,
   const bool holds_without_bugs = twin.evidence_held();
   const ConfirmPlan without = twin.finish();
   plan.without_bugs = without.model;
+  plan.needs_bugs = !without.model_reproduces || original.names_bugs();
   if (!holds_without_bugs) return;
   // A preset may only name the reporter's release. Its bugs then have nothing to do with the `expect`.
   if (!original.names_bugs() && without.model_reproduces && !plan.checked.empty()) return;

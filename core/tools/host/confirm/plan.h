@@ -30,6 +30,18 @@ namespace orrery::cli {
 
 namespace real {
 
+// How a request, a watch or a session reaches the cluster.
+struct ClientRoute {
+  // As in client::Process. A command without --endpoints means n1, and goes elsewhere only if n1 is down.
+  struct Habits {
+    bool avoids_silent_members = false;
+    bool pings = false;
+  };
+  std::uint32_t client = 0;
+  std::vector<std::uint32_t> endpoints = {};  // the model's choice comes first
+  Habits habits = {};
+};
+
 struct StartCluster {
   std::vector<std::uint64_t> model_ids;  // of n1, n2, ...
   std::vector<std::size_t> starts = {};  // of the same members; indexes into ConfirmPlan::starts
@@ -42,17 +54,19 @@ struct SendRequest {
   bool is_background = false;
   Nanos timeout = {};  // the simulated client's
   std::optional<rpc::Response> model_response = {};
+  ClientRoute route = {};
 };
 // Starts a `lease keep-alive`, `lock` or `elect` client. A WatchCommand with its name pauses or cancels it.
 struct StartSession {
   client::BeginProgram program;
-  LeaseId lease;                       // 0 = etcd chooses the ID
-  std::vector<std::uint32_t> members;  // tried in turn
+  LeaseId lease;  // 0 = etcd chooses the ID
+  ClientRoute route;
   bool is_background = false;
 };
 struct WatchCommand {
   client::ClientCommand command;
   bool is_background = false;
+  ClientRoute route = {};  // of a new watch
 };
 // Waits for the time or the condition, and then until the cluster has come as far as the model.
 struct WaitUntil {
@@ -102,6 +116,7 @@ struct RestoreMember {
 struct Expect {
   std::vector<script::Expression> conditions;
   bool is_last = false;
+  bool holds_in_model = true;
   Nanos within = {};                     // how long the conditions may take to come true
   std::string output_of = {};            // for `expect output`, the label of a request
   std::vector<std::string> output = {};  // and the lines that it must print
@@ -137,7 +152,9 @@ struct ConfirmPlan {
   std::string issue_url;                  // of the bug that `cluster --bug` names first
   std::uint32_t members = 0;              // that ever run
   bool is_mixed = false;                  // the cluster begins with two releases
-  bool model_reproduces = true;           // the last `expect` holds in the model
+  bool needs_bugs = false;  // the last `expect` holds in the model only with its bug switches
+  bool checks_assertions = false;  // a condition asks about etcd's own assertions
+  bool model_reproduces = true;    // the last `expect` holds in the model
 };
 
 // Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if a command but `expect`

@@ -73,15 +73,6 @@ ConfirmPlan Planner::finish() {
 
 Result<void> Planner::play() {
   const script::Outcome outcome = model_.execute(*command_);
-  for (const std::string& name : sessions_) {
-    const client::Program* program = script::find_program(world(), name).program;
-    if (program != nullptr && !program->wait_error.empty()) {
-      const std::string reason =
-          text("the real lock or campaign {} resumes its wait where etcdctl gives up", name);
-      const auto says_so = [&](const std::string& one) { return one.ends_with(reason); };
-      if (std::ranges::none_of(plan_.approximated, says_so)) approximate(reason);
-    }
-  }
   if (!outcome.error) return {};
   return fail(Errc::Expectation, outcome.error->detail);
 }
@@ -138,7 +129,10 @@ Result<void> Planner::expect(const script::Arguments& arguments) {
   const auto held = play();
   plan_.model_reproduces = evidence_held_ = held.has_value();
   if (!held) add_unmet(held.error());
-  emit(is_output ? expected_output(arguments) : visible_part(arguments.expression("ASSERTION")));
+  real::Expect step =
+      is_output ? expected_output(arguments) : visible_part(arguments.expression("ASSERTION"));
+  step.holds_in_model = held.has_value();
+  emit(std::move(step));
   return {};
 }
 
@@ -147,6 +141,20 @@ void Planner::add_unmet(const Error& error) {
   const std::size_t prefix_length = error.detail.starts_with(place) ? place.size() : 0;
   plan_.unmet.push_back(
       text("line {}: {}", command_->place.line, error.detail.substr(prefix_length)));
+}
+
+// A real lock or keep-alive does not record the events that it receives.
+std::string Planner::unobservable_term(const script::Expression& condition, int minor) const {
+  for (const script::ExpressionNode& node : condition.nodes) {
+    const auto* term = get_if<script::StateTerm>(&node.what);
+    if (term == nullptr ||
+        !course::is_one_of(term->name, {"events", "revision", "revisions", "values"}))
+      continue;
+    const auto* subject = get_if<script::Literal>(&condition.nodes[term->arguments.front()].what);
+    if (subject != nullptr && sessions_.contains(get<std::string>(subject->value.held)))
+      return term->name;
+  }
+  return hidden_term(condition, minor);
 }
 
 real::Expect Planner::visible_part(const script::Expression& whole) {
@@ -159,15 +167,15 @@ real::Expect Planner::visible_part(const script::Expression& whole) {
     // Parsing the text again drops the nodes of the earlier operands.
     const script::Expression part =
         script::parse_invariant(script::to_text(operand)).value_or(operand);
-    const bool is_visible = hidden_term(part, oldest_minor_).empty();
-    const bool lacks_call = !is_visible && hidden_term(part, kFirstModuleMinor).empty();
+    const bool is_visible = unobservable_term(part, oldest_minor_).empty();
+    const bool lacks_call = !is_visible && unobservable_term(part, kFirstModuleMinor).empty();
     (is_visible ? plan_.checked : plan_.unchecked)
         .push_back(script::to_text(part) +
                    (lacks_call ? text(" (etcd 3.{} has no call for it)", oldest_minor_) : ""));
     if (!is_visible) continue;
     step.conditions.push_back(part);
-    evidence_held_ =
-        evidence_held_ && script::holds(part, script::WorldTerms(world())).value_or(false);
+    plan_.checks_assertions = plan_.checks_assertions || asks_about_assertions(part);
+    evidence_held_ = evidence_held_ && script::holds(part, model_.terms(part)).value_or(false);
   }
   return step;
 }

@@ -58,13 +58,19 @@ class Planner {
   Result<void> map_command();
   Result<void> expect(const script::Arguments& arguments);
   void add_unmet(const Error& error);
+  // The first term in the condition that cannot be evaluated on real etcd, or "".
+  std::string unobservable_term(const script::Expression& condition, int minor) const;
   real::Expect visible_part(const script::Expression& whole);
   bool is_output_of_last_request(const script::Arguments& arguments) const;
   real::Expect expected_output(const script::Arguments& arguments);
 
   // -- requests, watches and locks (planner_clients.cc)
   Result<void> submit(const script::Arguments& arguments);
-  Result<void> start_session(const client::BeginProgram& program, bool is_background);
+  Result<void> start_session(const client::BeginProgram& program, std::uint32_t client_id,
+                             bool is_background);
+  // `Begin` is the command that starts a call, a watch or a program.
+  template <class Begin>
+  real::ClientRoute route_of(const Begin& begin, std::uint32_t client_id) const;
   const client::LockHold* lock_named(const std::string& name) const;
   static std::string watch_name_in(const client::ClientCommand& command);
   Result<void> call(const client::BeginCall& begin, std::uint32_t client_id, bool is_background);
@@ -109,9 +115,8 @@ class Planner {
 
   // -- network faults and holds (planner_links.cc)
   Result<void> degrade_link(const sim::SetLink& link);
-  // Without a channel, the fault is a cut.
-  Result<void> set_link(const server::Address& from, const server::Address& to,
-                        std::optional<server::Channel> channel, bool is_on);
+  Result<void> set_cut(const server::Address& from, const server::Address& to, ProxyCut kind);
+  void approximate_one_way_client_cuts();
   Result<void> set_hold(const OneOf<sim::ChannelId, sim::RunLane>& what, bool is_on);
   // Whether a real goroutine can follow this step, because it waits at a gate.
   bool is_stepped(const sim::RunLane& run) const;

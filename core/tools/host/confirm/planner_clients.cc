@@ -1,5 +1,6 @@
 // Plans requests, watches and locks for a real cluster.
 #include <algorithm>
+#include <type_traits>
 
 #include "base/text.h"
 #include "host/confirm/planner.h"
@@ -32,7 +33,25 @@ bool has_unusual_session(const client::ClientCommand& command) {
   return lock != nullptr && (lock->borrows_lease || lock->ignores_expiry);
 }
 
+void prefer_endpoint(std::vector<std::uint32_t>& endpoints, std::uint32_t member) {
+  const auto found = std::ranges::find(endpoints, member);
+  if (found != endpoints.end()) std::rotate(endpoints.begin(), found, endpoints.end());
+}
+
 }  // namespace
+
+template <class Begin>
+real::ClientRoute Planner::route_of(const Begin& begin, std::uint32_t client_id) const {
+  const bool is_careful = begin.among.size() > 1 || std::is_same_v<Begin, client::BeginProgram>;
+  real::ClientRoute route{.client = client_id,
+                          .endpoints = begin.among,
+                          .habits = {.avoids_silent_members = is_careful,
+                                     .pings = is_careful || begin.style.as_etcdctl}};
+  for (std::uint32_t no = 1; begin.among.empty() && no <= world().member_count(); ++no) {
+    if (begin.via == 0 || begin.via == no) route.endpoints.push_back(no);
+  }
+  return route;
+}
 
 Result<void> Planner::submit(const script::Arguments& arguments) {
   const auto submission = script::submission_of(command_->body, world());
@@ -50,7 +69,7 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
   const auto* program = get_if<client::BeginProgram>(&command);
   if (program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||
                              holds_alternative<client::LockHold>(program->work))) {
-    return start_session(*program, is_background);
+    return start_session(*program, submission->client, is_background);
   }
   if (const auto* watch = get_if<client::BeginWatch>(&command)) {
     if (watch->window != 0 || watch->frame != 0 || watch->needs_leader || arguments.has("--slow")) {
@@ -68,17 +87,22 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
     return unmapped(
         "`pause --app` models etcd's Go client, and real etcd is watched over raw gRPC");
   }
-  emit(real::WatchCommand{.command = command, .is_background = is_background});
-  return play();
+  real::WatchCommand step{.command = command, .is_background = is_background};
+  const auto* begin = get_if<client::BeginWatch>(&command);
+  if (begin != nullptr) step.route = route_of(*begin, submission->client);
+  emit(std::move(step));
+  auto done = play();
+  const client::Watch* opened =
+      begin == nullptr ? nullptr : script::find_watch(world(), begin->name).watch;
+  if (opened != nullptr)
+    prefer_endpoint(get<real::WatchCommand>(plan_.steps.back().what).route.endpoints, opened->via);
+  return done;
 }
 
-Result<void> Planner::start_session(const client::BeginProgram& program, bool is_background) {
-  std::vector<std::uint32_t> members;
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    if (program.via == 0 || program.via == no) members.push_back(no);
-  }
+Result<void> Planner::start_session(const client::BeginProgram& program, std::uint32_t client_id,
+                                    bool is_background) {
   sessions_.insert(program.name);
-  emit(real::StartSession{program, LeaseId(), std::move(members), is_background});
+  emit(real::StartSession{program, LeaseId(), route_of(program, client_id), is_background});
   auto done = play();
   // The real lock gets the model's lease ID, so that the script can name its lease and its key.
   LeaseId& lease = get<real::StartSession>(plan_.steps.back().what).lease;
@@ -129,7 +153,8 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
                          .is_background = is_background,
                          .timeout = begin.plan.has_chosen_timeout
                                         ? begin.plan.timeout
-                                        : world().config().settings.calls.client_timeout});
+                                        : world().config().settings.calls.client_timeout,
+                         .route = route_of(begin, client_id)});
   return play();
 }
 
@@ -160,6 +185,7 @@ void Planner::collect_answers() {
         plan_.model[step.label].push_back(token_rejection_line(error.detail));
     }
     if (!done->each && done->via != 0) step.members = {done->via};
+    prefer_endpoint(step.route.endpoints, done->via);
     if (!done->answer->error) step.model_response = done->answer->response;
     return true;
   });

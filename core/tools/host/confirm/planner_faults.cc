@@ -99,13 +99,15 @@ Result<void> Planner::map_actions() {
   for (std::size_t at = first + 1; done && at <= model_.timeline().position(); ++at) {
     done = map_action(model_.timeline().action_before(at), before);
   }
+  approximate_one_way_client_cuts();
   return done;
 }
 
 Result<void> Planner::map_action(const sim::Action& action, const sim::World& before) {
-  if (const auto* cut = get_if<sim::Cut>(&action)) return set_link(cut->from, cut->to, {}, true);
+  if (const auto* cut = get_if<sim::Cut>(&action))
+    return set_cut(cut->from, cut->to, cut->is_silent ? ProxyCut::Silent : ProxyCut::Plain);
   if (const auto* heal = get_if<sim::HealLink>(&action)) {
-    return set_link(heal->from, heal->to, {}, false);
+    return set_cut(heal->from, heal->to, ProxyCut::None);
   }
   if (const auto* hold = get_if<sim::Hold>(&action)) return set_hold(hold->what, true);
   if (const auto* end = get_if<sim::ReleaseHold>(&action)) return set_hold(end->what, false);

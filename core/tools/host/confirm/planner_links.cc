@@ -9,8 +9,7 @@ namespace {
 
 tl::unexpected<Error> not_between_members() {
   return unmapped(
-      "network faults can be injected only between members, because client connections bypass "
-      "the fault-injecting proxy");
+      "only the links between members can be held or degraded; a client's link can only be cut");
 }
 
 }  // namespace
@@ -31,25 +30,44 @@ Result<void> Planner::degrade_link(const sim::SetLink& link) {
   return {};
 }
 
-Result<void> Planner::set_link(const server::Address& from, const server::Address& to,
-                               std::optional<server::Channel> channel, bool is_on) {
+Result<void> Planner::set_cut(const server::Address& from, const server::Address& to,
+                              ProxyCut kind) {
   constexpr auto kMember = server::Address::Kind::Member;
-  if (from.kind != kMember || to.kind != kMember) {
-    return not_between_members();
+  // Clients do not talk to each other.
+  if (from.kind != kMember && to.kind != kMember) return {};
+  auto& cuts = from.kind != kMember ? links_.from_clients : links_.to_clients;
+  const std::pair link(from.no, to.no);
+  if (from.kind == to.kind) {
+    links_.cut.erase(link);
+    links_.silent.erase(link);
+    if (kind != ProxyCut::None) links_.cut.insert(link);
+    if (kind == ProxyCut::Silent) links_.silent.insert(link);
+  } else if (kind == ProxyCut::None) {
+    cuts.erase(link);
+  } else {
+    cuts[link] = kind;
   }
-  const auto set = [&](auto& faults, const auto& fault) {
-    if (is_on) faults.insert(fault);
-    if (!is_on) faults.erase(fault);
-  };
-  if (channel) set(links_.held, std::tuple(from.no, to.no, *channel));
-  if (!channel) set(links_.cut, std::pair(from.no, to.no));
   emit(real::SetLinks{links_});
   return {};
 }
 
+void Planner::approximate_one_way_client_cuts() {
+  const bool is_both_ways =
+      links_.from_clients.size() == links_.to_clients.size() &&
+      std::ranges::all_of(links_.from_clients, [&](const auto& one) {
+        return links_.to_clients.contains({one.first.second, one.first.first});
+      });
+  if (!is_both_ways) approximate("a real client's connection is cut in both directions");
+}
+
 Result<void> Planner::set_hold(const OneOf<sim::ChannelId, sim::RunLane>& what, bool is_on) {
   if (const auto* id = get_if<sim::ChannelId>(&what)) {
-    return set_link(id->from, id->to, id->channel, is_on);
+    if (id->from.kind != id->to.kind) return not_between_members();
+    const std::tuple channel(id->from.no, id->to.no, id->channel);
+    if (is_on) links_.held.insert(channel);
+    if (!is_on) links_.held.erase(channel);
+    emit(real::SetLinks{links_});
+    return {};
   }
   const auto& [member, lane] = get<sim::RunLane>(what);
   if (std::ranges::count(gates(), lane.kind, &HoldFailpoint::lane) == 0) {

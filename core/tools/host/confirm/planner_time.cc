@@ -34,10 +34,11 @@ bool Planner::are_connected(std::uint32_t a, std::uint32_t b) const {
 Result<void> Planner::wait(std::string_view name, const script::Arguments& arguments) {
   script::Expression until;
   if (arguments.has("CONDITION")) until = arguments.expression("CONDITION");
-  if (const std::string term = hidden_term(until, oldest_minor_); !term.empty()) {
+  if (const std::string term = unobservable_term(until, oldest_minor_); !term.empty()) {
     approximate(text("a client cannot observe `{}`, so the wait is as long as simulated", term));
     until = {};
   }
+  plan_.checks_assertions = plan_.checks_assertions || asks_about_assertions(until);
   if (name == "step" || arguments.has("EVENT")) approximate(kOwnSchedule);
   const Nanos before = world().now();
   auto done = play();

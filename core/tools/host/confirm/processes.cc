@@ -23,6 +23,10 @@ extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
 namespace orrery::cli {
 namespace {
 
+bool is_withheld(std::string_view name) {
+  return (name.starts_with("ETCD_") && name != "ETCD_VERIFY") || name.starts_with("GOFAIL_");
+}
+
 std::vector<char*> environment_with(const std::vector<std::string>& variables) {
   std::vector<char*> all;
   all.reserve(variables.size());
@@ -32,9 +36,7 @@ std::vector<char*> environment_with(const std::vector<std::string>& variables) {
     const std::string_view name = entry.substr(0, entry.find('=') + 1);
     const bool is_replaced = std::ranges::any_of(
         variables, [&](const std::string& own) { return own.starts_with(name); });
-    if (!is_replaced && !name.starts_with("ETCD_") && !name.starts_with("GOFAIL_")) {
-      all.push_back(*one);
-    }
+    if (!is_replaced && !is_withheld(entry.substr(0, entry.find('=')))) all.push_back(*one);
   }
   all.push_back(nullptr);
   return all;
@@ -88,6 +90,21 @@ Result<std::string> output_of(const std::vector<std::string>& argv, const std::s
               text("`{}` failed: {}", joined(argv, " "),
                    output.empty() ? "is the program installed and executable?"
                                   : output.substr(output.size() - std::min(output.size(), kTail))));
+}
+
+Nanos steady_time() {
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
+}
+
+std::vector<std::string> ignored_etcd_variables() {
+  std::vector<std::string> names;
+  for (char** one = environ; *one != nullptr; ++one) {
+    const std::string_view entry = *one;
+    const std::string_view name = entry.substr(0, entry.find('='));
+    if (is_withheld(name) && name != "ETCD_UNSUPPORTED_ARCH") names.emplace_back(name);
+  }
+  return names;
 }
 
 bool poll_until(Nanos limit, const std::function<bool()>& condition) {

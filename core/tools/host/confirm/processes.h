@@ -18,14 +18,18 @@ struct Launch {
   std::vector<std::string> variables = {};  // NAME=VALUE, added to the environment
 };
 
-// The process gets its own process group, and is killed if the calling thread ends, even by SIGKILL. It does not
-// inherit ETCD_* or GOFAIL_* variables, which could make it listen on other addresses or change the experiment.
+// The process gets its own process group, and is killed if the calling thread ends, even by SIGKILL. Of etcd's and
+// gofail's variables it inherits only ETCD_VERIFY. The others could make it listen elsewhere or change the experiment.
 Result<platform::Child> launch(const Launch& what);
+// The names of those others that the user has set.
+std::vector<std::string> ignored_etcd_variables();
 // Returns whether the program exited with 0.
 Result<bool> run_to_end(const Launch& what);
 // Runs the program in `folder`, and returns what it printed. Errors: Unavailable, with the end of its output.
 Result<std::string> output_of(const std::vector<std::string>& argv, const std::string& folder);
 
+// The time on a clock that never goes back.
+Nanos steady_time();
 // Polls until the condition holds. Returns false if the time limit passes or the user interrupts.
 bool poll_until(Nanos limit, const std::function<bool()>& condition);
 

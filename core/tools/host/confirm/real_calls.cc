@@ -13,59 +13,9 @@
 #include "proto/rpc/methods.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
-#include "sim/client/retry.h"
 
 namespace orrery::cli {
 namespace {
-
-using CallReply = net::GrpcClient::Reply;
-
-Nanos steady_time() {
-  const auto now = std::chrono::steady_clock::now().time_since_epoch();
-  return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
-}
-
-CallReply deadline_reply() {
-  return {.code = grpc_code(Errc::Timeout), .message = "context deadline exceeded", .bytes = {}};
-}
-
-// etcdctl, which the model imitates, keeps dialing a member that is down.
-CallReply as_etcdctl_sees(CallReply reply) {
-  if (reply.code == kGrpcDeadlineExceeded || reply.message.starts_with("failed to connect")) {
-    return deadline_reply();
-  }
-  // gRPC's C++ library has other words than Go's for a connection that ends during a call.
-  if (reply.message == "Socket closed" || reply.message.ends_with("Connection reset by peer"))
-    reply.message = wire_text(Errc::Unavailable);
-  return reply;
-}
-
-// Like the simulated client, it repeats a harmless request while the member is unavailable, until its deadline.
-CallReply call_like_etcdctl(MirroredCluster& cluster, std::uint32_t member,
-                            const real::SendRequest& step, const rpc::Request& request) {
-  // etcd gets the deadline too, and may report it in its own words just before the client does.
-  constexpr Nanos kDeadlineSlack = millis(50);
-  const Nanos deadline = steady_time() + step.timeout.value();
-  const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
-  const bool may_repeat = !step.command.each && client::is_repeatable(request);
-  CallReply reply;
-  const bool has_ended = poll_until(step.timeout, [&] {
-    cluster.set_time_limit(Nanos(deadline - steady_time()));
-    reply = cluster.exchange(member, step.command.login, request, model);
-    // The member has found no leader by its own deadline.
-    if (reply.code == kGrpcDeadlineExceeded && steady_time() + kDeadlineSlack.value() < deadline)
-      return false;
-    return !may_repeat || reply.code != kGrpcUnavailable ||
-           !reply.message.starts_with("etcdserver: ") ||
-           reply.message == wire_text(Errc::NotForLearner);
-  });
-  const bool is_late = reply.code != 0 && steady_time() + kDeadlineSlack.value() >= deadline;
-  reply = as_etcdctl_sees(std::move(reply));
-  // The simulated client dials again if such a call loses its connection.
-  const bool dials_again =
-      (step.command.each || may_repeat) && reply.message == wire_text(Errc::Unavailable);
-  return !has_ended || is_late || dials_again ? deadline_reply() : reply;
-}
 
 template <class Request, class Response>
 bool decodes_as(const rpc::Request& request, BytesView bytes, rpc::Response& to) {
@@ -93,20 +43,23 @@ bool decodes_kv_response(const rpc::Request& request, BytesView bytes, rpc::Resp
 }  // namespace
 
 void RealCalls::start(const real::SendRequest& step, const rpc::Request& request,
-                      const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers) {
+                      const std::shared_ptr<RealClient>& sender, const NumberOfUrl& numbers) {
   // A Blob belongs to one thread, so the call's thread gets the request as bytes and returns bytes.
   const rpc::Method* method = rpc::method_of(request);
-  const auto send = [&step, method, bytes = method->encode(request), cluster] {
+  const auto send = [&step, method, bytes = method->encode(request), sender,
+                     stop = stop_.get_token()] {
     const Result<rpc::Request> own = method->decode(bytes);
     check(own.has_value(), "a script's request survives encoding");
     Exchanged out;
     out.invoked = steady_time();
-    cluster->begin_call_of(step.client);
+    sender->cluster().begin_call_of(step.client);
+    const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
     for (const std::uint32_t no : step.members) {
-      out.replies.push_back(call_like_etcdctl(*cluster, no, step, *own));
+      out.replies.push_back(step.command.each ? sender->call_member(no, *own, model, step.timeout)
+                                              : sender->call(*own, model, step.timeout, stop));
     }
     out.returned = steady_time();
-    out.token_rejections = cluster->token_rejections();
+    out.token_rejections = sender->cluster().token_rejections();
     return out;
   };
   Sent sent{.step = &step,
@@ -126,10 +79,11 @@ void RealCalls::finish(Sent& sent) {
   out.call.style = step.command.style;
   out.call.invoked = exchanged.invoked;
   out.call.returned = exchanged.returned;
-  for (const CallReply& reply : exchanged.replies) {
+  for (const RealClient::Reply& reply : exchanged.replies) {
     std::ranges::move(real_lines(request, reply, sent.numbers), std::back_inserter(out.lines));
   }
-  const CallReply last = exchanged.replies.empty() ? CallReply() : exchanged.replies.back();
+  const RealClient::Reply last =
+      exchanged.replies.empty() ? RealClient::Reply() : exchanged.replies.back();
   server::CallAnswer answer;
   if (step.model_response) answer.response = *step.model_response;
   if (last.code != 0) {

@@ -11,18 +11,23 @@
 #include <vector>
 
 #include "host/confirm/plan.h"
+#include "host/confirm/real_client.h"
 #include "host/confirm/response_lines.h"
-#include "host/mirror/real_cluster_client.h"
 #include "script/console/show/watch_expressions.h"
 
 namespace orrery::cli {
 
 class RealCalls {
  public:
-  // `request` is the step's, with real peer URLs. The thread uses `cluster` until the call has returned.
+  RealCalls() = default;
+  RealCalls(const RealCalls&) = delete;
+  RealCalls& operator=(const RealCalls&) = delete;
+  ~RealCalls() { stop_.request_stop(); }
+
+  // `request` is the step's, with real peer URLs. The thread uses `sender` until the call has returned.
   // requires: the step outlives this object
   void start(const real::SendRequest& step, const rpc::Request& request,
-             const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers);
+             const std::shared_ptr<RealClient>& sender, const NumberOfUrl& numbers);
   bool has_returned(const std::string& label);
 
   // By label. A call that is pending has "no answer".
@@ -58,6 +63,7 @@ class RealCalls {
   static void finish(Sent& sent);
   void collect();
 
+  std::stop_source stop_;
   std::map<std::string, Sent> sent_;  // by label
 };
 

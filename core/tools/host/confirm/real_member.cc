@@ -13,7 +13,10 @@
 #include "base/text.h"
 #include "host/confirm/processes.h"
 #include "net/peer/outgoing_connection.h"
+#include "platform/data_dir.h"
 #include "platform/system_layer.h"
+#include "script/console/debugger/etcd_assertions.h"
+#include "script/console/debugger/known_messages.h"
 
 namespace orrery::cli {
 
@@ -45,26 +48,44 @@ Result<RealMember::Port> RealMember::reserve_port(PortRange& ports) {
               text("too few ports up to {} are free; widen the range of --ports", ports.last));
 }
 
+Result<std::uint16_t> RealMember::proxy_port(PortRange& ports) {
+  if (ports.is_any()) return std::uint16_t{0};
+  return reserve_port(ports).map([](const Port& free) { return free.number; });
+}
+
 Result<std::unique_ptr<RealMember>> RealMember::create(std::uint32_t no, const std::string& folder,
                                                        PeerLinks& links, PortRange& ports) {
   std::unique_ptr<RealMember> member(new RealMember());
   member->name_ = text("n{}", no);
+  member->no_ = no;
   member->folder_ = folder;
+  member->log_ = RealMemberLog(text("{}/n{}.log", folder, no));
   for (Port* port : {&member->client_, &member->peer_, &member->gofail_}) {
     auto reserved = reserve_port(ports);
     if (!reserved) return fail(reserved.error());
     *port = std::move(*reserved);
   }
-  std::uint16_t proxy_port = 0;
-  if (!ports.is_any()) {
-    const auto free = reserve_port(ports);
-    if (!free) return fail(free.error());
-    proxy_port = free->number;
-  }
-  auto proxy = PeerProxy::start(links, no, member->peer_.number, proxy_port);
+  const auto port = proxy_port(ports);
+  if (!port) return fail(port.error());
+  auto proxy = PeerProxy::start(links, no, member->peer_.number, *port);
   if (!proxy) return fail(proxy.error());
   member->proxy_ = std::move(*proxy);
   return member;
+}
+
+Result<void> RealMember::add_client_proxy(std::uint32_t client, PeerLinks& links,
+                                          PortRange& ports) {
+  const auto port = proxy_port(ports);
+  if (!port) return fail(port.error());
+  auto proxy = PeerProxy::start_for_client(links, client, no_, client_.number, *port);
+  if (!proxy) return fail(proxy.error());
+  client_proxies_[client] = std::move(*proxy);
+  return {};
+}
+
+std::uint16_t RealMember::port_for(std::uint32_t client) const {
+  const auto proxy = client_proxies_.find(client);
+  return proxy == client_proxies_.end() ? client_.number : proxy->second->port();
 }
 
 Result<void> RealMember::start(std::vector<std::string> argv) {
@@ -87,18 +108,23 @@ Result<void> RealMember::start(std::vector<std::string> argv) {
   next_terms_.insert(lasting_terms_.begin(), lasting_terms_.end());
   for (const auto& [name, term] : next_terms_) terms.push_back(text("{}={}", name, term));
   next_terms_.clear();
+  std::vector<std::string> variables{text("GOFAIL_HTTP=127.0.0.1:{}", gofail_.number),
+                                     "GOFAIL_FAILPOINTS=" + joined(terms, ";")};
+  if (!verify_.empty()) variables.push_back("ETCD_VERIFY=" + verify_);
+  log_start_ = log_.size();
   auto child = launch({.argv = std::move(argv),
-                       .log = text("{}/{}.log", folder_, name_),
+                       .log = log_.path(),
                        .folder = folder_,
-                       .variables = {text("GOFAIL_HTTP=127.0.0.1:{}", gofail_.number),
-                                     "GOFAIL_FAILPOINTS=" + joined(terms, ";")}});
+                       .variables = std::move(variables)});
   if (!child) return fail(child.error());
   process_ = std::move(*child);
   return {};
 }
 
 void RealMember::kill() {
+  const bool was_up = is_up();
   process_.reset();
+  if (was_up) verify_files();
   has_panicked_ = false;
   is_paused_ = false;
 }
@@ -135,11 +161,30 @@ void RealMember::erase_data() const {
   std::filesystem::remove_all(data_dir(), ignored);
 }
 
+// etcd makes this check only at the end of a clean shutdown. Here it also follows a kill and a panic.
+void RealMember::verify_files() {
+  const std::string setting = script::message_words(verify_);
+  if (setting != script::message_words("all") && setting != script::message_words("storage_wal"))
+    return;
+  const auto files = platform::read_data_dir(data_dir());
+  std::string error = files ? script::verify_data_directory(*files) : "";
+  if (!error.empty()) failed_assertions_.push_back(std::move(error));
+}
+
+void RealMember::note_exit() {
+  std::string last_words = last_words_in(log_.from(log_start_));
+  if (has_panicked_ || !last_words.empty()) exits_.push_back({has_panicked_, last_words});
+  verify_files();
+  if (!script::message_within(script::MessageKind::Assertion, last_words).empty())
+    failed_assertions_.push_back(std::move(last_words));
+}
+
 std::string RealMember::status() {
   if (const auto ended = process_ ? process_->status() : std::nullopt) {
     constexpr int kGoPanic = 2;  // the exit status of a Go program that panics
     process_.reset();
     has_panicked_ = WIFEXITED(*ended) && WEXITSTATUS(*ended) == kGoPanic;
+    note_exit();
   }
   if (process_) return "up";
   return has_panicked_ ? "panicked" : "down";

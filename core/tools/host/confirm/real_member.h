@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "host/confirm/member_log.h"
 #include "host/confirm/peer_proxy.h"
 #include "host/confirm/port_range.h"
 #include "platform/sandbox/child_process.h"
@@ -37,6 +38,24 @@ class RealMember {
   Result<void> set_writes_fail(bool writes_fail);
   // Has another process write the log, so that set_writes_fail() does not lose it. Call it before start().
   void pipe_log() { is_log_piped_ = true; }
+
+  // Runs later processes with this ETCD_VERIFY. If it covers the storage, their files are checked when they end.
+  void set_verify(std::string setting) { verify_ = std::move(setting); }
+
+  // How a process has ended by itself.
+  struct Exit {
+    bool is_panic = false;
+    std::string last_words;
+  };
+  const std::vector<Exit>& exits() const { return exits_; }
+  // The messages of the assertions of ETCD_VERIFY that the member has failed, running or stopped.
+  const std::vector<std::string>& failed_assertions() const { return failed_assertions_; }
+  RealMemberLog& log() { return log_; }
+
+  // Gives the client a proxy of its own, through which its link can be cut.
+  Result<void> add_client_proxy(std::uint32_t client, PeerLinks& links, PortRange& ports);
+  // The port at which the client reaches this member.
+  std::uint16_t port_for(std::uint32_t client) const;
 
   // "up", "down" or "panicked", as in the expression language.
   std::string status();
@@ -70,16 +89,26 @@ class RealMember {
   RealMember() = default;
   static Result<Port> bind_port(std::uint16_t number);
   static Result<Port> reserve_port(PortRange& ports);
+  static Result<std::uint16_t> proxy_port(PortRange& ports);
+  void note_exit();
+  void verify_files();
   Result<std::string> ask_http(const Port& port, std::string_view method, const std::string& path,
                                const std::string& body = {}) const;
   Result<void> set_failpoint(const std::string& name, const std::string& term);
 
+  std::uint32_t no_ = 0;
   std::string name_;
   std::string folder_;
   Port client_;
   Port peer_;
   Port gofail_;
   std::unique_ptr<PeerProxy> proxy_;
+  std::map<std::uint32_t, std::unique_ptr<PeerProxy>> client_proxies_;
+  RealMemberLog log_;
+  std::size_t log_start_ = 0;  // of the newest process
+  std::string verify_;
+  std::vector<Exit> exits_;
+  std::vector<std::string> failed_assertions_;
   std::set<std::string> closed_gates_;
   std::map<std::string, std::string> lasting_terms_;
   std::map<std::string, std::string> next_terms_;

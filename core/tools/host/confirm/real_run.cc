@@ -3,19 +3,21 @@
 #include <algorithm>
 #include <chrono>
 #include <deque>
-#include <ranges>
 #include <set>
 
+#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "host/confirm/cluster_pacer.h"
 #include "host/confirm/processes.h"
 #include "host/confirm/real_calls.h"
 #include "host/confirm/real_snapshots.h"
 #include "host/confirm/real_terms.h"
 #include "host/confirm/response_lines.h"
+#include "host/confirm/setup_check.h"
 #include "host/mirror/nested_message.h"
-#include "platform/files.h"
 #include "platform/interrupt.h"
+#include "platform/user_directories.h"
 #include "script/language/expression/evaluate.h"
 #include "server/membership.h"
 
@@ -29,11 +31,10 @@ constexpr Nanos kShortestWait = millis(250);
 // Before evidence is read, so that an event that is merely late does not count as lost.
 constexpr Nanos kQuietTime = millis(500);
 constexpr Nanos kCatchUpLimit = seconds(10);
+// etcd refuses to change the membership until its members have been connected for this long.
+constexpr Nanos kHealthInterval = seconds(5);
 constexpr Nanos kExitLimit = seconds(3);
-constexpr Nanos kElectionLimit = seconds(5);
 constexpr Nanos kStartLimit = seconds(30);
-
-constexpr int kFirstMinorWithMoveLeader = 3;
 
 bool makes_writes_fail(const real::Step& step) {
   const auto* fault = get_if<real::InjectFault>(&step.what);
@@ -43,6 +44,34 @@ bool makes_writes_fail(const real::Step& step) {
 bool is_background_request(const real::Step& step) {
   const auto* request = get_if<real::SendRequest>(&step.what);
   return request != nullptr && request->is_background;
+}
+
+bool may_be_fault(const real::Step& step) {
+  return holds_alternative<real::SetLinks>(step.what) ||
+         holds_alternative<real::InjectFault>(step.what) ||
+         holds_alternative<real::CrashMember>(step.what) ||
+         holds_alternative<real::StartMember>(step.what);
+}
+
+// The simulated members of a new cluster count as long connected.
+bool changes_members_early(const real::Step& step) {
+  const auto* request = get_if<real::SendRequest>(&step.what);
+  if (request == nullptr || !request->model_response || step.model_time >= kHealthInterval)
+    return false;
+  const auto* change = get_if<rpc::ClusterRequest>(&request->command.request);
+  return get_if<rpc::MemberAddRequest>(change) != nullptr ||
+         get_if<rpc::MemberRemoveRequest>(change) != nullptr;
+}
+
+std::set<std::uint32_t> clients_cut_off_in(const ConfirmPlan& plan) {
+  std::set<std::uint32_t> clients;
+  for (const real::Step& step : plan.steps) {
+    const auto* links = get_if<real::SetLinks>(&step.what);
+    if (links == nullptr) continue;
+    for (const auto& [link, kind] : links->faults.from_clients) clients.insert(link.first);
+    for (const auto& [link, kind] : links->faults.to_clients) clients.insert(link.second);
+  }
+  return clients;
 }
 
 class RealRun {
@@ -55,33 +84,27 @@ class RealRun {
 
   // Ending the members first also ends the calls that are still waiting for them.
   ~RealRun() {
-    for (const auto& [no, member] : members_) member->kill();
+    for (const auto& [no, member] : members_) {
+      member->set_verify("");
+      member->kill();
+    }
+    links_.set({});
   }
 
   RunResult run() {
-    for (const real::Step& step : plan_.steps) {
-      step_ = &step;
-      const auto began = std::chrono::steady_clock::now();
-      auto done = visit([&](const auto& what) { return perform(what); }, step.what);
-      const std::chrono::nanoseconds took = std::chrono::steady_clock::now() - began;
-      head_start_ = Nanos(is_background_request(step) ? took.count() : 0);
-      if (done) done = check_lease_timing();
-      if (platform::Interrupt::came()) return {.verdict = Verdict::None, .reason = "interrupted"};
-      if (result_.verdict == Verdict::Unmapped) return result_;
-      if (!done) {
-        compare_responses_so_far();
-        return without_verdict(at_this_step(done.error().detail));
-      }
-      watches_.receive();
-    }
-    wait_for(kQuietTime);
-    const auto compared = compare_observations();
-    if (!compared) return without_verdict(compared.error().detail);
-    check_setup();
+    const Result<void> played = play();
+    if (platform::Interrupt::came()) return {.verdict = Verdict::None, .reason = "interrupted"};
+    if (result_.verdict == Verdict::Unmapped) return result_;
+    collect_failures();
+    if (!played) return without_verdict(played.error().detail);
+    const SetupCheck setup = check_setup(plan_, result_.seen, first_exit_);
+    if (!setup.failure.empty()) failed_setup_ = setup.failure;
+    if (!setup.deviation.empty()) deviation_ = setup.deviation;
+    constexpr std::string_view kNotReached = "real etcd did not reach the script's situation: {}";
+    if (!failed_setup_.empty()) return without_verdict(text(kNotReached, failed_setup_));
     // A deviation may be the bug, but it may also have kept the script from triggering the bug.
-    if (!result_.reason.empty() && !deviation_.empty()) {
-      return without_verdict("real etcd did not reach the script's situation: " + deviation_);
-    }
+    if (!result_.reason.empty() && !deviation_.empty())
+      return without_verdict(text(kNotReached, deviation_));
     result_.verdict = result_.reason.empty() ? Verdict::Reproduced : Verdict::NotReproduced;
     return result_;
   }
@@ -93,6 +116,52 @@ class RealRun {
     Nanos model_time;
     std::chrono::steady_clock::time_point time;
   };
+
+  Result<void> play() {
+    for (const real::Step& step : plan_.steps) {
+      step_ = &step;
+      const Nanos began = steady_time();
+      auto done = visit([&](const auto& what) { return perform(what); }, step.what);
+      head_start_ = Nanos(is_background_request(step) ? steady_time() - began : 0);
+      if (done) done = check_lease_timing();
+      if (platform::Interrupt::came() || result_.verdict == Verdict::Unmapped) return {};
+      if (!done) {
+        compare_responses_so_far();
+        return fail(done.error().code, at_this_step(done.error().detail));
+      }
+      watches_.receive();
+      note_first_exit();
+      has_had_fault_ = has_had_fault_ || may_be_fault(step) || first_exit_ != SIZE_MAX;
+    }
+    wait_for(kQuietTime);
+    return compare_observations();
+  }
+
+  void note_first_exit() {
+    const bool has_exited = std::ranges::any_of(members_, [](const auto& one) {
+      return !one.second->is_up() && !one.second->exits().empty();
+    });
+    if (has_exited)
+      first_exit_ = std::min(first_exit_, static_cast<std::size_t>(step_ - plan_.steps.data()));
+  }
+
+  void collect_failures() {
+    const auto add = [&](const std::string& failure) {
+      if (std::ranges::count(result_.failures, failure) == 0) result_.failures.push_back(failure);
+    };
+    for (const auto& [no, one] : members_) {
+      (void)one->status();  // which notices that the process has ended
+      for (const RealMember::Exit& exit : one->exits()) {
+        add(text("n{} {}{}{}", no, exit.is_panic ? "panicked" : "exited",
+                 exit.last_words.empty() ? "" : ": ", with_escapes(exit.last_words)));
+        if (is_start_up_problem(exit.last_words)) failed_setup_ = result_.failures.back();
+      }
+      for (const std::string& assertion : one->failed_assertions()) {
+        if (std::ranges::count(one->exits(), assertion, &RealMember::Exit::last_words) == 0)
+          add(text("n{} left files that fail etcd's check: {}", no, with_escapes(assertion)));
+      }
+    }
+  }
 
   RunResult without_verdict(const std::string& reason) {
     result_.reason = reason;
@@ -132,6 +201,11 @@ class RealRun {
       auto created = RealMember::create(no, folder_, links_, ports_);
       if (!created) return fail(created.error());
       if (std::ranges::any_of(plan_.steps, makes_writes_fail)) (*created)->pipe_log();
+      (*created)->set_verify(verify_setting(plan_));
+      for (const std::uint32_t client : clients_cut_off_in(plan_)) {
+        const auto added = (*created)->add_client_proxy(client, links_, ports_);
+        if (!added) return fail(added.error());
+      }
       client_.connect(no, (*created)->endpoint());
       members_[no] = std::move(*created);
     }
@@ -170,9 +244,8 @@ class RealRun {
   // With a small --snapshot-count, a member that starts late gets a snapshot. Its sender then does not compact its log
   // for 30 s (etcd's releaseDelayAfterSnapshot), so a member that the script leaves behind would need no snapshot.
   void outwait_first_snapshot() {
-    const bool was_sent = std::ranges::any_of(members_, [&](const auto& one) {
-      const auto log = platform::read_file(text("{}/n{}.log", folder_, one.first));
-      return log && log->find("sending merged snapshot") != std::string::npos;
+    const bool was_sent = std::ranges::any_of(members_, [](const auto& one) {
+      return one.second->log().has_line("sending merged snapshot");
     });
     if (was_sent) wait_for(seconds(31));
   }
@@ -199,6 +272,8 @@ class RealRun {
     }
     if (done) check_failpoints();
     if (done) outwait_first_snapshot();
+    if (done && count > 1 && std::ranges::any_of(plan_.steps, changes_members_early))
+      wait_for(kHealthInterval + kQuietTime.value());
     return done;
   }
 
@@ -317,6 +392,29 @@ class RealRun {
 
   // -- clients
 
+  RealClient client_of(const real::ClientRoute& route, const client::Login& login) const {
+    const std::uint32_t client = route.client;
+    MirroredCluster cluster = client_;
+    std::vector<RealEndpoint> endpoints;
+    for (const std::uint32_t no : route.endpoints) {
+      if (members_.contains(no)) endpoints.push_back({no, members_.at(no)->port_for(client)});
+    }
+    for (const auto& [no, one] : members_) {
+      if (one->port_for(client) != one->port_for(0))
+        cluster.connect(no, text("127.0.0.1:{}", one->port_for(client)));
+    }
+    return {std::move(cluster), RealEndpoints(endpoints, route.habits, has_had_fault_), login};
+  }
+
+  // Takes over what a call has learned, such as the ID of a new member, but not its way through a proxy.
+  void learn_from(RealClient& sender, std::uint32_t client) {
+    client_ = sender.cluster();
+    client_.set_time_limit(kCatchUpLimit);
+    for (const auto& [no, one] : members_) {
+      if (one->port_for(client) != one->port_for(0)) client_.connect(no, one->endpoint());
+    }
+  }
+
   // Replaces the model's peer URLs with those of the proxies.
   Result<void> translate_urls(rpc::Request& request) {
     std::vector<std::string>* urls = nullptr;
@@ -393,7 +491,7 @@ class RealRun {
     auto done = translate_urls(request);
     if (!done) return done;
     // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
-    const auto own = std::make_shared<MirroredCluster>(client_);
+    const auto own = std::make_shared<RealClient>(client_of(step.route, step.command.login));
     calls_.start(step, request, own, member_numbers());
     if (step.is_background &&
         nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request) != nullptr) {
@@ -402,8 +500,7 @@ class RealRun {
     }
     const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600),
                                          [&] { return calls_.has_returned(step.label); });
-    if (has_returned) client_ = *own;  // it may have learned the ID of a new member
-    client_.set_time_limit(kCatchUpLimit);
+    if (has_returned) learn_from(*own, step.client);
     return {};
   }
 
@@ -411,18 +508,11 @@ class RealRun {
     leases_.erase(step.lease.value());
     sessions_.erase(step.program.name);
     const RealSession& session =
-        sessions_.try_emplace(step.program.name, step, client_).first->second;
+        sessions_.try_emplace(step.program.name, step, client_of(step.route, step.program.login))
+            .first->second;
     (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
                      [&] { return session.phase() >= RealSession::Phase::Wait; });
     return {};
-  }
-
-  std::unique_ptr<net::GrpcClientStream> connect_watch(const client::BeginWatch& begin) {
-    for (const auto& [no, one] : members_) {
-      if ((begin.via != 0 && begin.via != no) || !one->is_up()) continue;
-      return client_.open_stream(no, begin.login).stream;
-    }
-    return nullptr;
   }
 
   void cancel_named(const std::string& name) {
@@ -434,7 +524,7 @@ class RealRun {
 
   Result<void> perform(const real::WatchCommand& step) {
     if (const auto* begin = get_if<client::BeginWatch>(&step.command)) {
-      watches_.open(*begin);
+      watches_.open(*begin, client_of(step.route, begin->login));
       (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
                        [&] { return watches_.all().at(begin->name).is_created; });
     } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
@@ -453,59 +543,6 @@ class RealRun {
 
   // -- time
 
-  // A member that has ended is not waited for, since its end may be what the script is about.
-  bool have_caught_up(const std::vector<std::uint32_t>& members) const {
-    std::set<std::uint64_t> indexes;
-    for (const std::uint32_t no : members) {
-      if (!members_.at(no)->is_up()) continue;
-      const auto status = terms_.status_of(no);
-      if (!status || status->leader.value() == 0) return false;
-      indexes.insert({status->raft_applied_index, status->raft_index});
-    }
-    return indexes.size() <= 1;
-  }
-
-  // Asks the leader to hand over to the target. Before 3.3 etcd has no such call, so the leader is paused until the
-  // others have elected one of them.
-  void move_leader(std::uint32_t from, const rpc::StatusResponse& target,
-                   std::vector<std::uint32_t> running) {
-    const auto status = terms_.status_of(from);
-    if (!status || minor_of(status->version) >= kFirstMinorWithMoveLeader) {
-      const rpc::MoveLeaderRequest move{NodeId(target.header.member_id)};
-      (void)client_.inspect(from, plan_.root, rpc::MaintenanceRequest(move));
-      return;
-    }
-    std::erase(running, from);
-    members_.at(from)->set_paused(true);
-    (void)wait_until(kElectionLimit, [&] { return terms_.leader(running) != 0; });
-    members_.at(from)->set_paused(false);
-  }
-
-  // Real elections are random, but the script's later lines rely on the member that leads in the model.
-  void follow_leader(const real::WaitUntil& step) {
-    const auto is_free = [&](std::uint32_t no) {
-      return std::ranges::count(step.caught_up, no) > 0 && members_.at(no)->is_up();
-    };
-    if (!is_free(step.leader)) return;
-    // Each election gives the target only an even chance.
-    const bool must_elect = std::ranges::any_of(commands_, [](const MemberCommand& one) {
-      return minor_of(one.version) < kFirstMinorWithMoveLeader;
-    });
-    const bool leads = wait_until(must_elect ? kStartLimit : kCatchUpLimit, [&] {
-      const std::uint32_t now = terms_.leader(step.caught_up);
-      if (now == step.leader || !is_free(step.leader)) return true;
-      const auto target = terms_.status_of(step.leader);
-      if (!is_free(now) || !target) return false;
-      move_leader(now, *target, step.caught_up);
-      return false;
-    });
-    if (leads) return;
-    add_deviation(
-        text("n{} is the leader in the simulator, but did not become the leader of the "
-             "real etcd cluster",
-             step.leader));
-  }
-
   std::ptrdiff_t pending_calls() {
     return std::ranges::count_if(calls_.observations(), [](const auto& call) {
       return call.second == net::Lines{net::kNoAnswerLine};
@@ -517,13 +554,18 @@ class RealRun {
     const auto due = std::chrono::steady_clock::now();
     const std::ptrdiff_t pending = step_->text.starts_with("run ") ? pending_calls() : 0;
     // A condition such as `leader == n2` holds only after the transfer.
-    follow_leader(step);
+    if (!pacer_.follow_leader(step)) {
+      add_deviation(
+          text("n{} is the leader in the simulator, but did not become the leader of the real etcd "
+               "cluster",
+               step.leader));
+    }
     const auto holds = [&] { return script::holds(step.until, terms_).value_or(false); };
     if (!step.until.empty() && !wait_until(step.time + kStartLimit.value(), holds)) {
       return fail(Errc::Unavailable,
                   "the `until` condition did not become true on the real etcd cluster in time");
     }
-    if (!wait_until(kCatchUpLimit, [&] { return have_caught_up(step.caught_up); })) {
+    if (!pacer_.catch_up(step)) {
       add_deviation(
           "the real etcd members did not catch up in time, although the simulated members did");
     }
@@ -560,8 +602,8 @@ class RealRun {
     const std::string message = text("line {}, {}", step_->line, what);
     if (!step.is_last) result_.differences.push_back(message);
     // If a bug decides whether an earlier `expect` holds, a fixed release is right to fail it.
-    const bool is_setup = !step.is_last && plan_.without_bugs.empty() && plan_.unmet.empty();
-    if (is_setup && deviation_.empty()) deviation_ = message;
+    const bool is_setup = !step.is_last && plan_.without_bugs.empty() && step.holds_in_model;
+    if (is_setup && failed_setup_.empty()) failed_setup_ = message;
     if (step.is_last && result_.reason.empty()) result_.reason = message;
   }
 
@@ -613,43 +655,12 @@ class RealRun {
     }
   }
 
-  std::string difference_text(const std::string& label, const net::Lines& seen) const {
-    return text("{}: {} (the simulator: {})", label, observation_text(seen),
-                observation_text(plan_.model.at(label)));
-  }
-
   // A step often fails because an earlier request had another response than in the model.
   void compare_responses_so_far() {
     result_.seen = calls_.observations();
     for (const auto& [label, seen] : result_.seen) {
       if (net::are_same(plan_.model.at(label), seen)) continue;
-      result_.differences.push_back(difference_text(label, seen));
-    }
-  }
-
-  // Whether the last `expect` asks about the response to this request, its client's last.
-  bool is_outcome_checked(const real::SendRequest& request) const {
-    const std::string checked = joined(plan_.checked, "\n");
-    const std::string client = text("c{}", request.client);
-    const std::vector<std::string_view> words = split_fields(checked, " \n.,()[]");
-    return checked.find(request.label) != std::string::npos ||
-           std::ranges::count(words, std::string_view(client)) > 0;
-  }
-
-  // Finds the first request with another response than in the model, unless a bug's absence explains that.
-  void check_setup() {
-    std::set<std::uint32_t> clients;
-    for (const real::Step& step : plan_.steps | std::views::reverse) {
-      const auto* request = get_if<real::SendRequest>(&step.what);
-      if (request == nullptr) continue;
-      if (clients.insert(request->client).second && is_outcome_checked(*request)) continue;
-      const net::Lines& seen = result_.seen.at(request->label);
-      const auto ends_alike = [&](const Observations& model) {
-        const auto found = model.find(request->label);
-        return found != model.end() && net::are_same(found->second, seen);
-      };
-      if (ends_alike(plan_.model) || ends_alike(plan_.without_bugs)) continue;
-      deviation_ = difference_text(request->label, seen);
+      result_.differences.push_back(difference_text(plan_, label, seen));
     }
   }
 
@@ -664,7 +675,7 @@ class RealRun {
                                            "cannot be compared with the simulator");
       }
       if (seen == result_.seen.end() || net::are_same(model, seen->second)) continue;
-      const std::string message = difference_text(label, seen->second);
+      const std::string message = difference_text(plan_, label, seen->second);
       if (!is_evidence) result_.differences.push_back(message);
       if (is_evidence && result_.reason.empty()) result_.reason = message;
     }
@@ -684,10 +695,14 @@ class RealRun {
   RealMembers members_;
   std::vector<std::string> first_peers_;
   MirroredCluster client_;
-  RealWatches watches_{[this](const client::BeginWatch& begin) { return connect_watch(begin); }};
+  RealWatches watches_;
   RealCalls calls_;
   RealSessions sessions_;
   RealTerms terms_{members_, client_, watches_, calls_, sessions_, plan_.root};
+  ClusterPacer pacer_{members_, terms_, commands_, [this] { watches_.receive(); }};
+  bool has_had_fault_ = false;
+  std::size_t first_exit_ = SIZE_MAX;     // the step during which a member first ended by itself
+  std::string failed_setup_;              // why the run proves nothing
   std::string deviation_;                 // why the run cannot rule the bug out
   std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
   std::map<std::int64_t, Renewal> leases_;
@@ -702,12 +717,8 @@ RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberComm
   return RealRun(plan, commands, folder, ports).run();
 }
 
-std::string observation_text(const net::Lines& lines) {
-  constexpr std::size_t kMaxShown = 6;
-  if (lines.empty()) return "nothing";
-  if (lines.size() <= kMaxShown) return joined(lines, "; ");
-  const net::Lines first(lines.begin(), lines.begin() + kMaxShown);
-  return text("{}; and {} more", joined(first, "; "), lines.size() - kMaxShown);
+std::string verify_setting(const ConfirmPlan& plan) {
+  return plan.checks_assertions ? "all" : platform::variable("ETCD_VERIFY");
 }
 
 }  // namespace orrery::cli

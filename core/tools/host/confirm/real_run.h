@@ -21,6 +21,8 @@ struct RunResult {
   std::string reason = {};                    // why it was not reproduced or has no verdict
   std::vector<std::string> differences = {};  // from the model, outside the evidence
   Observations seen = {};
+  std::vector<std::string> failures =
+      {};  // what members reported: panics, fatal errors and failed assertions
 };
 
 // `commands` has one command for each of the plan's starts. Logs and data directories are written to `folder`. No
@@ -28,7 +30,7 @@ struct RunResult {
 RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberCommand>& commands,
                            const std::string& folder, PortRange ports);
 
-// An observation on one line.
-std::string observation_text(const net::Lines& lines);
+// The members' ETCD_VERIFY: the user's, or "all" if the script asks about etcd's assertions. It may be empty.
+std::string verify_setting(const ConfirmPlan& plan);
 
 }  // namespace orrery::cli

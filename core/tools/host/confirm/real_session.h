@@ -1,17 +1,17 @@
-// RealSession keeps a lease alive on real etcd, and for `lock` and `elect` also acquires the lock, with the requests
-// that the simulated client sends. It runs in a thread of its own.
+// RealSession keeps a lease alive on real etcd, and for `lock` and `elect` also acquires the lock, as clientv3 does.
+// One thread renews the lease over a stream, and another makes the lock's requests, so neither can hold up the other.
+//   from: etcd client/v3 (lease.go, concurrency/mutex.go, concurrency/key.go)
 #pragma once
 
 #include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <map>
-#include <memory>
+#include <stop_token>
 #include <string>
 #include <thread>
 
 #include "host/confirm/plan.h"
-#include "host/mirror/real_cluster_client.h"
+#include "host/confirm/real_client.h"
 
 namespace orrery::cli {
 
@@ -20,7 +20,7 @@ class RealSession {
   enum class Phase : std::uint8_t { Grant, Try, Wait, Held, Over };
 
   // requires: the step outlives this object
-  RealSession(const real::StartSession& step, MirroredCluster cluster);
+  RealSession(const real::StartSession& step, const RealClient& client);
 
   // A paused session sends nothing, so it does not notice that its lease has expired.
   void set_paused(bool is_paused) { is_paused_ = is_paused; }
@@ -33,30 +33,35 @@ class RealSession {
   std::int64_t token() const { return token_; }
 
  private:
-  // An error makes the next request go to another member. One that etcd's client would not retry ends the session.
+  // Renews the lease until etcd says that it is gone, or until no response has come for a whole TTL.
+  void keep_alive(RealClient client, const std::stop_token& stop);
+
+  // An error that clientv3 does not retry ends the session.
   template <class Response>
   Result<Response> ask(const rpc::Request& request);
   void advance();
-  void renew();
+  void grant();
   void try_to_hold();
-  void await_predecessor();
-  bool may_predecessor_be_gone();
+  void find_predecessor();
+  void watch_predecessor();
   void hold();
   void release();
 
-  const real::StartSession& step_;
-  MirroredCluster cluster_;
   const client::LockHold* lock_;  // null = only a keep-alive
-  LeaseId lease_;
+  bool is_etcdctl_;
+  RealClient client_;
+  std::stop_token stop_;
   Blob key_;
-  std::size_t failures_ = 0;
-  std::chrono::steady_clock::time_point renew_at_;
-  std::unique_ptr<net::GrpcClientStream> watch_;  // of the predecessor's key
+  rpc::WatchCreateRequest predecessor_;  // without a key, none is being watched
+  std::atomic<std::int64_t> lease_;
   std::atomic<Phase> phase_;
   std::atomic<std::int64_t> token_ = 0;
+  std::atomic<bool> has_lost_lease_ = false;
   std::atomic<bool> is_paused_ = false;
   std::atomic<bool> is_canceled_ = false;
-  std::jthread thread_;  // last, because it uses the other fields
+  // They come last, because they use the other fields.
+  std::jthread renewals_;
+  std::jthread requests_;
 };
 
 using RealSessions = std::map<std::string, RealSession>;  // by name

@@ -3,9 +3,13 @@
 #include <algorithm>
 
 #include "base/strings/split.h"
+#include "platform/data_dir.h"
+#include "script/console/debugger/etcd_assertions.h"
+#include "script/console/debugger/known_messages.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
+#include "script/language/expression/expression_terms.h"
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::cli {
@@ -58,7 +62,35 @@ Value signed_value(std::uint64_t number) {
   return {static_cast<std::int64_t>(number)};
 }
 
+bool is_file_term(std::string_view name) {
+  return name == "consistent_on_disk" || name == "commit_on_disk";
+}
+
+Result<Value> file_term(std::string_view name, const RealMember& member) {
+  return platform::read_data_dir(member.data_dir())
+      .and_then(name == "commit_on_disk" ? script::stored_commit_index
+                                         : script::stored_consistent_index)
+      .map([](Index index) { return signed_value(index.value()); });
+}
+
+Value real_history_term(std::string_view name, RealMember& member,
+                        const std::vector<Value>& arguments) {
+  const std::string wanted = arguments.size() > 1 ? get<std::string>(arguments[1].held) : "";
+  if (name == "logged") return {member.log().has_line(wanted)};
+  (void)member.status();  // which notices that the process has ended
+  const std::vector<std::string>& failed = member.failed_assertions();
+  if (name == "verify_error") return {failed.empty() ? std::string() : failed.back()};
+  return {std::ranges::any_of(failed, [&](const std::string& one) {
+    return script::MessagePattern(wanted).matches(script::message_words(one));
+  })};
+}
+
 }  // namespace
+
+bool asks_about_assertions(const script::Expression& expression) {
+  return script::has_term(expression, "fails_verify") ||
+         script::has_term(expression, "verify_error");
+}
 
 std::string hidden_term(const script::Expression& expression, int minor) {
   for (const script::ExpressionNode& node : expression.nodes) {
@@ -67,7 +99,8 @@ std::string hidden_term(const script::Expression& expression, int minor) {
     const bool is_visible =
         script::is_list_function(term->name) || is_watch_term(term->name) ||
         is_range_term(term->name) || is_service_term(term->name) || is_client_term(term->name) ||
-        is_list_of_names(term->name) || is_lock_term(term->name) ||
+        is_list_of_names(term->name) || is_lock_term(term->name) || is_file_term(term->name) ||
+        script::is_of_history(term->name) ||
         (term->name == "role" && std::ranges::none_of(expression.nodes, names_other_role)) ||
         course::is_one_of(term->name, {"leader", "lead", "status", "term", "commit", "applied",
                                        "hashkv", "compacted", "auth_revision", "cluster_version"});
@@ -109,8 +142,9 @@ Result<Value> RealTerms::operator()(std::string_view name,
   if (name == "revision" && !watches_.all().contains(subject)) {
     return (*this)("rev", {Value(subject == "leader" ? script::member_text(leader()) : subject)});
   }
+  if (is_lock_term(name) || (name == "canceled" && sessions_.contains(subject)))
+    return lock_term(name, subject);
   if (is_watch_term(name)) return watch_term(name, subject);
-  if (is_lock_term(name)) return lock_term(name, subject);
   if (subject.empty()) {
     return fail(Errc::InvalidState,
                 "the expression refers to the leader, but the real etcd cluster has no leader now");
@@ -118,6 +152,8 @@ Result<Value> RealTerms::operator()(std::string_view name,
   const auto member = leading_number<std::uint32_t>(std::string_view(subject).substr(1));
   if (!members_.contains(member)) return fail(Errc::NotFound, "there is no member " + subject);
   if (name == "status") return Value(members_.at(member)->status());
+  if (is_file_term(name)) return file_term(name, *members_.at(member));
+  if (script::is_of_history(name)) return real_history_term(name, *members_.at(member), arguments);
   if (name == "cluster_version") {
     const auto version = members_.at(member)->cluster_version();
     return version ? Result<Value>(Value(*version)) : fail(version.error());
@@ -230,6 +266,7 @@ Result<Value> RealTerms::lock_term(std::string_view name, const std::string& loc
   const auto found = sessions_.find(lock_name);
   if (found == sessions_.end()) return fail(Errc::NotFound, "there is no lock " + lock_name);
   if (name == "token") return Value(found->second.token());
+  if (name == "canceled") return Value(found->second.phase() == RealSession::Phase::Over);
   return Value(found->second.phase() == RealSession::Phase::Held);
 }
 

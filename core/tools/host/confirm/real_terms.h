@@ -1,5 +1,5 @@
-// Evaluates the terms of the expression language on real etcd, through the client API and the processes' exit
-// statuses. It is the counterpart of script::WorldTerms, for the terms that can be observed from outside.
+// Evaluates the terms of the expression language on real etcd, through the client API and the members' exit statuses,
+// logs and files. It is the counterpart of script::WorldTerms, for the terms that can be observed from outside.
 #pragma once
 
 #include <cstdint>
@@ -22,6 +22,9 @@ namespace orrery::cli {
 
 // The first term in the expression that a client of etcd 3.`minor` cannot evaluate, or "" if there is none.
 std::string hidden_term(const script::Expression& expression, int minor);
+
+// Whether the expression needs etcd to run with ETCD_VERIFY.
+bool asks_about_assertions(const script::Expression& expression);
 
 using RealMembers = std::map<std::uint32_t, std::unique_ptr<RealMember>>;
 

@@ -1,18 +1,20 @@
 #include "host/confirm/real_watches.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "proto/codec.h"
 
 namespace orrery::cli {
 
-void RealWatches::open(const client::BeginWatch& begin) {
+void RealWatches::open(const client::BeginWatch& begin, RealClient client) {
   const auto shared = watches_.find(begin.shares);
-  const std::size_t stream = shared == watches_.end() ? streams_.size() : shared->second.stream;
-  if (stream == streams_.size())
-    streams_.push_back({.first = begin, .connection = connect_(begin)});
+  const bool is_shared = shared != watches_.end();
+  const std::size_t stream = is_shared ? shared->second.stream : streams_.size();
   watches_.insert_or_assign(begin.name, Watch{.command = begin, .stream = stream});
-  create(begin.name);
+  if (is_shared) return create(begin.name);
+  streams_.push_back({.client = std::move(client)});
+  reconnect(stream);
 }
 
 void RealWatches::cancel(const std::string& name) {
@@ -29,10 +31,7 @@ void RealWatches::pause(const std::string& name, bool is_paused) {
 }
 
 void RealWatches::send(std::size_t stream, const rpc::WatchRequest& request) {
-  // receive() notices a broken stream.
-  if (const auto& connection = streams_[stream].connection) {
-    (void)connection->write(rpc::encode(request));
-  }
+  streams_[stream].client.write(rpc::encode(request));
 }
 
 void RealWatches::create(const std::string& name) {
@@ -42,8 +41,8 @@ void RealWatches::create(const std::string& name) {
 }
 
 void RealWatches::reconnect(std::size_t stream) {
+  if (!streams_[stream].client.open_stream("/etcdserverpb.Watch/Watch", false)) return;
   streams_[stream].creating.clear();
-  streams_[stream].connection = connect_(streams_[stream].first);
   for (auto& [name, watch] : watches_) {
     if (watch.stream != stream || watch.is_canceled) continue;
     watch.is_created = false;
@@ -53,13 +52,11 @@ void RealWatches::reconnect(std::size_t stream) {
 
 void RealWatches::receive() {
   for (std::size_t i = 0; i < streams_.size(); ++i) {
-    const Stream& stream = streams_[i];
-    if (stream.is_paused) continue;
-    while (const auto bytes =
-               stream.connection ? stream.connection->read(millis(2)) : std::nullopt) {
+    if (streams_[i].is_paused) continue;
+    while (const auto bytes = streams_[i].client.read()) {
       if (const auto response = rpc::decode<rpc::WatchResponse>(*bytes)) dispatch(i, *response);
     }
-    if (!stream.connection || stream.connection->ending()) reconnect(i);
+    if (!streams_[i].client.has_stream()) reconnect(i);
   }
 }
 

@@ -4,14 +4,12 @@
 
 #include <cstdint>
 #include <deque>
-#include <functional>
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
-#include "net/client/grpc_client_stream.h"
+#include "host/confirm/real_client.h"
 #include "proto/rpc/rpc.h"
 #include "sim/client/client.h"
 
@@ -28,12 +26,9 @@ class RealWatches {
     std::vector<rpc::WatchResponse> responses = {};
   };
 
-  // Opens a Watch stream for this request, or returns null if no suitable member is up.
-  using Connect = std::function<std::unique_ptr<net::GrpcClientStream>(const client::BeginWatch&)>;
-  explicit RealWatches(Connect connect) : connect_(std::move(connect)) {}
-
   // These send a request and do not wait for its response. All but open() require a watch of that name.
-  void open(const client::BeginWatch& begin);
+  // `client` is not used if the watch shares another one's stream.
+  void open(const client::BeginWatch& begin, RealClient client);
   void cancel(const std::string& name);
   void ask_progress(const std::string& name);
   void pause(const std::string& name, bool is_paused);
@@ -44,8 +39,7 @@ class RealWatches {
 
  private:
   struct Stream {
-    client::BeginWatch first;
-    std::unique_ptr<net::GrpcClientStream> connection = {};
+    RealClient client;
     std::deque<std::string> creating = {};  // etcd responds to creations in order
     bool is_paused = false;
   };
@@ -55,7 +49,6 @@ class RealWatches {
   void reconnect(std::size_t stream);
   void dispatch(std::size_t stream, const rpc::WatchResponse& response);
 
-  Connect connect_;
   std::vector<Stream> streams_;
   std::map<std::string, Watch> watches_;
 };

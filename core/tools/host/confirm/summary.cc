@@ -4,10 +4,14 @@
 #include <cstdint>
 #include <map>
 #include <ranges>
+#include <set>
 
+#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "host/confirm/setup_check.h"
 #include "platform/print.h"
+#include "script/console/debugger/known_messages.h"
 
 namespace orrery::cli {
 namespace {
@@ -68,6 +72,29 @@ std::vector<std::string> differences_of(const RunSeries& series) {
   return out;
 }
 
+// Numbers and IDs differ from run to run, so each message is listed once, as it first appeared.
+std::string failures_text(const RunSeries& series) {
+  std::vector<std::string> failures;
+  std::set<std::string> wordings;
+  for (const RunResult& run : series.runs) {
+    for (const std::string& one : run.failures) {
+      const std::string member = one.substr(0, one.find(' '));
+      if (wordings.insert(member + script::without_values(one)).second) failures.push_back(one);
+    }
+  }
+  return list_section(text("Failures of the members on etcd {}", series.version), failures);
+}
+
+// With bug switches, the simulator imitates a release that has the bug, and this one may have the fix.
+std::string simulator_text(const ConfirmPlan& plan, const RunSeries& series) {
+  if (!plan.model_reproduces) return "The simulator does not show the bug.\n";
+  const bool is_refuted = !plan.needs_bugs && plan.approximated.empty() && !series.runs.empty() &&
+                          reproduced_runs(series) == 0 && undecided_runs(series) == 0;
+  if (!is_refuted) return "The simulator shows the bug.\n";
+  return text("Real etcd has refuted the simulator, which shows the bug. On etcd {}, {}.\n",
+              series.version, series.runs.front().reason);
+}
+
 constexpr std::string_view kAlone = " alone";
 
 // A reader would otherwise take the control for a release with the fix.
@@ -119,16 +146,21 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
     checked.push_back(text("{}: {} (without the bug: {})", label,
                            observation_text(plan.model.at(label)), observation_text(without)));
   }
+  std::string failures;
+  for (const RunSeries& series : all) failures += failures_text(series);
+  const std::string verify = verify_setting(plan);
   return list_section("Checked on real etcd", checked) +
          list_section("Not checked, because only the simulator can evaluate these conditions",
                       plan.unchecked) +
-         list_section("Approximated on real etcd", plan.approximated) +
+         list_section("Approximated on real etcd", plan.approximated) + failures +
          list_section(
              text("Other differences between etcd {} and the simulator", all.front().version),
              differences_of(all.front())) +
          list_section("Expectations that fail in the simulator", plan.unmet) +
-         text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
-         control_text(all) + text("{}. {}\n", conclusion_of(plan, all).text, counts_text(all));
+         (verify.empty() ? ""
+                         : text("The members ran with ETCD_VERIFY={}.\n", with_escapes(verify))) +
+         simulator_text(plan, all.front()) + control_text(all) +
+         text("{}. {}\n", conclusion_of(plan, all).text, counts_text(all));
 }
 
 std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,

@@ -227,7 +227,7 @@ Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::R
 }
 
 MirroredCluster::Stream MirroredCluster::open_stream(std::uint32_t via, const client::Login& login,
-                                                     std::string_view method) {
+                                                     std::string_view method, bool needs_leader) {
   const std::size_t endpoint = endpoint_of(via);
   const CallId credentials = log_in(endpoint, login);
   if (credentials.refusal.code != 0) {
@@ -235,7 +235,7 @@ MirroredCluster::Stream MirroredCluster::open_stream(std::uint32_t via, const cl
             .refusal = net::error_lines(credentials.refusal.code, credentials.refusal.message)};
   }
   return {.stream = std::make_unique<net::GrpcClientStream>(endpoints_[endpoint], method,
-                                                            credentials.token),
+                                                            credentials.token, needs_leader),
           .refusal = {}};
 }
 

@@ -71,7 +71,8 @@ class MirroredCluster {
                const rpc::WatchCreateRequest& request);
   // A stream on which nothing has been sent.
   Stream open_stream(std::uint32_t via, const client::Login& login,
-                     std::string_view method = "/etcdserverpb.Watch/Watch");
+                     std::string_view method = "/etcdserverpb.Watch/Watch",
+                     bool needs_leader = false);
 
  private:
   std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }

@@ -74,10 +74,11 @@ struct GrpcClientStream::Impl {
 };
 
 GrpcClientStream::GrpcClientStream(const std::string& endpoint, std::string_view method,
-                                   const std::string& token)
+                                   const std::string& token, bool needs_leader)
     : impl_(std::make_unique<Impl>(
           grpc::CreateChannel(endpoint, grpc::InsecureChannelCredentials()))) {
   if (!token.empty()) impl_->context.AddMetadata("token", token);
+  if (needs_leader) impl_->context.AddMetadata("hasleader", "true");
   impl_->call = impl_->stub.PrepareCall(&impl_->context, std::string(method), &impl_->queue);
   impl_->call->StartCall(impl_->tag_of_start());
   while (!impl_->started && impl_->step(kConnectTime)) {

@@ -16,7 +16,8 @@ namespace orrery::net {
 class GrpcClientStream {
  public:
   // "127.0.0.1:2379", "/etcdserverpb.Watch/Watch". Connects at once.
-  GrpcClientStream(const std::string& endpoint, std::string_view method, const std::string& token);
+  GrpcClientStream(const std::string& endpoint, std::string_view method, const std::string& token,
+                   bool needs_leader = false);
   // Cancels the stream.
   ~GrpcClientStream();
   GrpcClientStream(const GrpcClientStream&) = delete;

@@ -1,6 +1,7 @@
 // Tests the conclusions, source edits and process handling of `orrery confirm`. Shell scripts stand in for etcd.
 #include <csignal>
 #include <filesystem>
+#include <sys/socket.h>
 
 #include <gmock/gmock.h>
 
@@ -8,6 +9,7 @@
 #include "base/text.h"
 #include "host/confirm/failpoints.h"
 #include "host/confirm/processes.h"
+#include "host/confirm/real_endpoints.h"
 #include "host/confirm/real_member.h"
 #include "host/confirm/summary.h"
 #include "platform/files.h"
@@ -81,9 +83,9 @@ class ConfirmCommand : public ::testing::Test {
                           member);
     std::filesystem::permissions(etcd, std::filesystem::perms::owner_all);
     write("s.crank", "cluster 1\nput a 1\nexpect n1.rev == 2\n");
-    return net::testing::shell(
-        text("cd '{}' && ETCD_NAME=x '{}' confirm s.crank --etcd ./etcd --runs 2 {}",
-             scratch_.folder(), ORRERY_PROGRAM, more));
+    return net::testing::shell(text(
+        "cd '{}' && ETCD_NAME=x ETCD_VERIFY=assert '{}' confirm s.crank --etcd ./etcd --runs 2 {}",
+        scratch_.folder(), ORRERY_PROGRAM, more));
   }
 
   // `orrery etcd` stands in for etcd.
@@ -150,6 +152,106 @@ TEST_F(ConfirmCommand, ASetUpRequestThatSucceedsWithAnotherResponseRulesNothingO
 
   EXPECT_EQ(result.status, 3) << result.output;
   EXPECT_THAT(result.output, ::testing::HasSubstr("the script's situation: line 2"));
+}
+
+TEST_F(ConfirmCommand, ConfirmsNothingAfterAWriteThatTheScriptReliesOnWasRefused) {
+  const std::string script =
+      text("cluster 1\nput a {}\nput b 1\nexpect n1.exists(\"b\")\n", std::string(600, 'x'));
+
+  const auto result = run_on_orrery(script, "", "--max-request-bytes=500");
+
+  EXPECT_EQ(result.status, 3) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("the script's situation: line 2"));
+}
+
+TEST_F(ConfirmCommand, ConfirmsNothingAfterAnEarlierExpectHasFailed) {
+  const auto result = run_on_orrery(
+      "cluster 1\nlease grant 2\nexpect all id in n1.leases: n1.ttl(id) < 9\nexpect n1.rev == 1\n",
+      "", "--election-timeout=20000");
+
+  EXPECT_EQ(result.status, 3) << result.output;
+}
+
+TEST_F(ConfirmCommand, SaysWhenRealEtcdRefutesTheSimulator) {
+  // A longer election timeout raises a lease's minimum TTL, so the key outlives the wait.
+  const auto result = run_on_orrery(
+      "cluster 1\nsettle\nfreeze n1\nthaw n1\nlease grant 2\nput k v --lease=L1\nrun 3s\n"
+      "get k --client c2\nexpect not exists(\"k\")\n",
+      "", "--election-timeout=20000");
+
+  EXPECT_EQ(result.status, 1) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("Real etcd has refuted the simulator"));
+}
+
+TEST_F(ConfirmCommand, ALockThatStillWaitsIsNotCanceled) {
+  const auto result = run_on_orrery(
+      "cluster 1\nsettle\nlock m --name a\nlock m --name b --client c2\n"
+      "expect holds(a) and not canceled(b) and events(b) >= 0\n");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("these conditions:\n- b.events >= 0"));
+}
+
+TEST_F(ConfirmCommand, AKeepAliveOutlivesARestart) {
+  const auto result = run_on_orrery(
+      "cluster 1\nsettle\nlease grant 5\nput k v --lease=L1\nlease keep-alive L1 --name a\n"
+      "run 500ms\ncrash n1\nrestart n1\nrun 8s\nexpect exists(\"k\") and not canceled(a)\n");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+}
+
+TEST_F(ConfirmCommand, APlainCutLosesAClientsRequest) {
+  const auto result = run_on_orrery(
+      "cluster 1\nsettle\npartition c1\nput a 1 --command-timeout 1s\nheal\nput b 1\n"
+      "expect not exists(\"a\") and exists(\"b\")\n");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+}
+
+TEST_F(ConfirmCommand, PassesOnlyEtcdVerifyOnAndPrintsAMembersPanic) {
+  const auto result = run("echo \"panic: verify=$ETCD_VERIFY name=$ETCD_NAME.\"; exit 2\n");
+
+  EXPECT_THAT(result.output, ::testing::HasSubstr("n1 panicked: verify=assert name=."));
+  EXPECT_THAT(result.output, ::testing::HasSubstr("the members do not get ETCD_NAME"));
+}
+
+TEST_F(ConfirmCommand, ChecksTheFilesOfAKilledMember) {
+  const auto result = run_on_orrery(
+      "cluster 1\nsettle\nput a 1\nrun 500ms\ncrash n1\n"
+      "expect fails_verify(\"must be <= WAL.HardState.commit\") and "
+      "n1.consistent_on_disk > n1.commit_on_disk\n");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("n1 left files that fail etcd's check"));
+}
+
+TEST(RealMemberLog, FindsTheLastWordsInEachOfEtcdsFormats) {
+  EXPECT_EQ(last_words_in("started\npanic: tocommit(9) is out of range\n\ngoroutine 1\n"),
+            "tocommit(9) is out of range");
+  EXPECT_EQ(last_words_in(R"({"level":"fatal","msg":"discovery failed","error":"no \"peer\""})"),
+            R"(discovery failed: no "peer")");
+  EXPECT_EQ(last_words_in(R"({"level":"panic","msg":"execute job failed","panic":"the cause"})"),
+            "the cause");
+  EXPECT_EQ(last_words_in("2020-01-01 10:00:00.0 C | etcdmain: no data"), "etcdmain: no data");
+  EXPECT_EQ(last_words_in(R"({"level":"info","msg":"panic: a key"})"), "");
+}
+
+TEST(RealEndpoints, PassOverARefusedPortAlwaysAndOverASilentOneIfTheClientIsCareful) {
+  const auto silent = net::Acceptor::listen("127.0.0.1", 0).value();
+  const auto serving = net::Acceptor::listen("127.0.0.1", 0).value();
+  std::vector<platform::Descriptor> accepted;
+  serving->start({.known = {}, .any = [&](int descriptor) {
+                    (void)::send(accepted.emplace_back(descriptor).number(), "s", 1, MSG_NOSIGNAL);
+                  }});
+  const std::uint16_t closed = net::Acceptor::listen("127.0.0.1", 0).value()->port();
+  const std::vector<RealEndpoint> all{{1, closed}, {2, silent->port()}, {3, serving->port()}};
+
+  EXPECT_EQ(RealEndpoints(all, {.avoids_silent_members = false}, true).pick(), 2U);
+  RealEndpoints careful(all, {.avoids_silent_members = true}, true);
+  std::uint32_t picked = 0;
+  (void)poll_until(seconds(30), [&] { return (picked = careful.pick()) != 0; });
+  EXPECT_EQ(picked, 3U);
+  serving->stop();
 }
 
 TEST_F(ConfirmCommand, SaysWhenTheTestedEtcdReplacesTheReleaseOfARestart) {

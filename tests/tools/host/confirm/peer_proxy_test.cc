@@ -96,6 +96,17 @@ TEST_F(ProxiedLink, HoldingOneChannelLeavesOthersOpenAndDeliversItsBytesOnReleas
   EXPECT_EQ(received(n2_.number(), snapshot.size()), snapshot);
 }
 
+TEST_F(ProxiedLink, ASilentCutDeliversItsBytesAfterTheHeal) {
+  links_.set({.cut = {{1, 2}}, .held = {}, .stale = {}, .silent = {{1, 2}}});
+  const std::string message = head_from_n1("POST /raft", 2) + "hi";
+
+  EXPECT_EQ(links_.passage(2, message), Passage::Silent);
+  EXPECT_EQ(links_.passage(2, "POST /leases HTTP/1.1\r\n\r\n"), Passage::Silent);
+  (void)::send(n1_.number(), message.data(), message.size(), MSG_NOSIGNAL);
+  links_.set({});
+  EXPECT_EQ(received(n2_.number(), message.size()), message);
+}
+
 TEST_F(ProxiedLink, ALossyLinkAppliesLossToTheMessageStreamAndCutsTheMsgappv2Stream) {
   LinkFaults faults;
   faults.degraded[{2, 1}] = {.latency = {}, .loss = 50, .reorder = 0};

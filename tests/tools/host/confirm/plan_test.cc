@@ -119,6 +119,22 @@ TEST(Plan, APartitionCutsBothDirectionsAndClusterOptionsBecomeEtcdFlags) {
   EXPECT_THAT(plan->starts.front().flags, ElementsAre("--snapshot-count=4"));
 }
 
+TEST(Plan, ASilentPartitionIsASilentCutUntilTheHeal) {
+  const auto last_links = [](const std::string& lines) {
+    LinkFaults faults;
+    const auto plan = planned("cluster 3\nput a 1\n" + lines + "\nexpect n1.rev == 2\n");
+    for (const real::Step& step : plan.value().steps) {
+      if (const auto* links = get_if<real::SetLinks>(&step.what)) faults = links->faults;
+    }
+    return faults;
+  };
+
+  EXPECT_EQ(last_links("partition n1 --silent").silent.size(), 4U);
+  EXPECT_EQ(last_links("partition n1").silent.size(), 0U);
+  EXPECT_EQ(last_links("partition n1 --silent\nheal").silent.size(), 0U);
+  EXPECT_EQ(last_links("cut c1<->n2 --silent").from_clients.at({1, 2}), ProxyCut::Silent);
+}
+
 TEST(Plan, ARestartKeepsItsReleaseAndFlagsButForcesANewClusterOnlyOnce) {
   const auto plan = planned(
       "cluster 1 --as v3.5.16 --election-timeout 2s\nrun 5s\ncrash n1\n"
@@ -155,7 +171,7 @@ TEST(Plan, ASavedSnapshotIsRestoredOnEachNamedMember) {
 TEST(Plan, ALineThatRealEtcdCannotRunIsRefusedWithItsPosition) {
   for (const char* line :
        {"disk n1 full", "wallclock n1 ahead 1h", "flip n3 wal", "link c1 latency 1s", "cluster 1",
-        "cut c1->n1", "informer /a", "snapshot restore file", "include other.crank",
+        "hold c1->n1", "informer /a", "snapshot restore file", "include other.crank",
         "member add n4 --peer-urls=http://example.invalid:42380"}) {
     const auto plan = planned(text("cluster 3\ncrash n3\n{}\nexpect n1.rev == 1\n", line));
 

@@ -18,6 +18,7 @@ BLOCK = re.compile(r"^```console\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 CANDIDATES = [ROOT / "README.md", *sorted(ROOT.glob("docs/start/*.md")), *sorted(ROOT.glob("docs/guides/*.md"))]
 PAGES = [page for page in CANDIDATES if BLOCK.search(page.read_text("utf-8"))]
 SEPARATOR = "@@next@@"
+SLOW_MACHINE = re.compile(r"^(orrery: this build is not optimized|Trying faults, .* so far).*\n", re.MULTILINE)
 POSITIONS = [
     r"\b[Ss]tep \d+( of \d+)?|\d+ steps",
     r"(\d+ +)?\d+\.\d{6}s",  # a time, and the step before it
@@ -63,7 +64,7 @@ def run_shell(command, folder, typed=""):
         ["bash", "-c", command], input=typed, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, cwd=folder,
         env=environment, timeout=600,
     )
-    return re.sub(r"^orrery: this build is not optimized.*\n", "", done.stdout, flags=re.MULTILINE)
+    return SLOW_MACHINE.sub("", done.stdout)
 
 
 def play(commands, folder):

@@ -174,6 +174,26 @@ TEST(ServerLogs, WarnOfLateHeartbeatsAfterTwoIntervalsAndOfFsyncsOverOneSecond) 
   EXPECT_FALSE(has(follower, kLate));
 }
 
+TEST(ServerLogs, WarnOfAReadWithoutAQuorumAndOfALeaderThatStepsDown) {
+  TestConsole console = elected();
+  console.run("partition n3\nrun 3s\nget a --endpoints=n3 --command-timeout 10s");
+  const std::string log = console.run("show server-log n3");
+  for (const char* line :
+       {"since quorum is not active", "waiting for ReadIndex response took too long",
+        "timed out waiting for read index response", "apply request took too long"}) {
+    EXPECT_TRUE(has(log, line)) << line << "\n" << log;
+  }
+  EXPECT_FALSE(has(console.run("show server-log n1"), "took too long"));
+}
+
+TEST(ServerLogs, WarnOfASlowFsyncOnlyWhenItEndsEvenIfTheDiskIsRepairedSooner) {
+  TestConsole console = elected();
+  console.run("disk n1 slow 3s for 1s\nput a 1 --via=n3\nrun 2s");
+  EXPECT_FALSE(has(console.run("show server-log n1"), "slow fdatasync"));
+  console.run("run 2s");
+  EXPECT_TRUE(has(console.run("show server-log n1"), R"(slow fdatasync {"took":"3s")"));
+}
+
 TEST(ServerLogs, ARewindForgetsTheLaterHeartbeats) {
   TestConsole console = elected();
   ServerLog cached;

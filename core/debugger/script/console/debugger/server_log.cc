@@ -57,6 +57,26 @@ std::string logged_duration(Nanos duration) {
   return out + "s";
 }
 
+// What a member's loops were waiting for before a step.
+struct LoopState {
+  Nanos read_retry_at;  // 0 unless the read loop waits for a read index
+  Index slow_entry;     // the last one that the apply loop has traced
+};
+
+LoopState loop_state(const server::Member& member) {
+  LoopState out;
+  if (!member.up()) return out;
+  const server::VolatileState& memory = member.running();
+  if (memory.read.phase == server::ReadLane::Phase::WaitIndex)
+    out.read_retry_at = memory.read.retry_at;
+  if (!memory.apply.traces.empty()) out.slow_entry = memory.apply.traces.back().index;
+  return out;
+}
+
+bool is_syncing_wal(const server::Member& member) {
+  return member.up() && member.running().raft_lane.phase == server::RaftLane::Phase::WalSync;
+}
+
 // Writes what one member logs during one step.
 class StepLogger {
   using enum LogMessage;
@@ -82,6 +102,33 @@ class StepLogger {
     peers(was, is);
     store(was, is);
     snapshots(was, is, runs_snapshot_lane);
+  }
+
+  void slow_loops(const LoopState& was, const server::CallSettings& calls) {
+    const LoopState is = loop_state(member_);
+    const server::VolatileState& memory = member_.running();
+    if (was.read_retry_at != Nanos(0) && is.read_retry_at > was.read_retry_at)
+      log<ReadIndexRetry>(logged_duration(calls.read_index_retry));
+    const bool gives_up = was.read_retry_at != Nanos(0) && is.read_retry_at == Nanos(0);
+    if (gives_up && memory.read.error && memory.read.error->code == Errc::Timeout)
+      log<ReadIndexTimeout>(logged_duration(calls.request_timeout));
+    if (is.slow_entry <= was.slow_entry) return;
+    const Nanos took = memory.apply.traces.back().took;
+    if (took > calls.apply_warning)
+      log<SlowApply>(logged_duration(took), logged_duration(calls.apply_warning));
+  }
+
+  // For the step in which a handler has got its result. `clock` is the member's.
+  void handled(const server::HandlerLane& call, Nanos clock, const server::CallSettings& calls) {
+    const auto* revoke = get_if<rpc::LeaseRevokeRequest>(get_if<rpc::LeaseRequest>(&call.request));
+    if (revoke != nullptr && call.is_own() && call.error)
+      log<FailedRevocation>(text("{:016x}", revoke->id.value()), call.error->detail);
+    if (!holds_alternative<rpc::RangeRequest>(call.request) || !call.woken) return;
+    const Nanos took = clock - (call.deadline - calls.request_timeout.value()).value();
+    if (took <= calls.apply_warning) return;
+    const std::string expected = logged_duration(calls.apply_warning);
+    if (call.error) return log<SlowFailedRead>(logged_duration(took), expected, call.error->detail);
+    log<SlowRead>(logged_duration(took), expected);
   }
 
   // `gap` is the time since the previous heartbeat to that follower.
@@ -126,6 +173,9 @@ class StepLogger {
 
   void role(const LoggedState& was, const LoggedState& is) {
     if (was.role == is.role && was.term == is.term) return;
+    if (was.role == raft::RoleName::Leader && was.term == is.term &&
+        member_.running().raft.cluster().is_voter(member_.id()))
+      log<LostQuorum>(self());
     const bool won_pre_vote =
         was.role == raft::RoleName::PreCandidate && is.role == raft::RoleName::Candidate;
     if (!won_pre_vote &&
@@ -184,6 +234,27 @@ class StepLogger {
   std::vector<ServerLogLine>& lines_;
 };
 
+// Performs the step that leads to `position`, and logs the warnings of the goroutine that took it.
+void walk_and_warn(const sim::Timeline& timeline, std::size_t position, sim::World& world,
+                   std::vector<ServerLogLine>& lines) {
+  const sim::Action action = timeline.action_before(position);
+  const auto* step = get_if<sim::RunLane>(&action);
+  const LoopState was = step == nullptr ? LoopState{} : loop_state(world.member(step->member));
+  sim::walk_on(timeline, position - 1, world);
+  if (step == nullptr) return;
+  const server::Member& member = world.member(step->member);
+  if (!member.up() || member.program() != nullptr) return;
+  StepLogger logger(member,
+                    {.position = position, .when = world.now(), .member = member.no(), .text = {}},
+                    lines);
+  const server::CallSettings& calls = world.settings_of(member.no()).calls;
+  logger.slow_loops(was, calls);
+  if (step->lane.kind != server::LaneKind::Handler) return;
+  const server::HandlerLane* call = member.running().handlers.find(step->lane.no);
+  if (call != nullptr && call->phase == server::HandlerLane::Phase::Answer)
+    logger.handled(*call, world.clock_of(member.no()), calls);
+}
+
 }  // namespace
 
 std::string_view to_text(ServerLogLine::Level level) {
@@ -203,11 +274,14 @@ Nanos slow_wal_fsync(const server::Member& member) {
   return std::min(lane.due - lane.taken_at.value(), member.faults().fsync_latency);
 }
 
+// differs: etcd never calls a leader's first heartbeat late. Orrery measures it from the election, since scripts often
+//          stall a leader right after that.
 Nanos ServerLog::heartbeat_gap(std::uint32_t from, NodeId to, Term term) {
   std::vector<SentHeartbeat>& sent = heartbeats_[{from, to}];
   const Nanos clock = world_->clock_of(from);
   const bool follows = !sent.empty() && sent.back().term == term;
-  const Nanos gap = follows ? clock - sent.back().clock.value() : Nanos(0);
+  const Nanos last = follows ? sent.back().clock : world_->member(from).running().leader_since;
+  const Nanos gap = clock - last.value();
   sent.push_back({.position = position_, .clock = clock, .term = term});
   return gap;
 }
@@ -219,6 +293,9 @@ void ServerLog::observe(const sim::Action* action) {
   for (std::uint32_t no = 1; no <= world_->member_count(); ++no) {
     const server::Member& member = world_->member(no);
     const MemberState was = std::exchange(members_[no - 1], logged_state(member));
+    // An fsync takes as long as it did when it began, even if the disk is repaired meanwhile.
+    if (was.wal_fsync != Nanos(0) && is_syncing_wal(member))
+      members_[no - 1].wal_fsync = was.wal_fsync;
     if (member.program() != nullptr) {
       add_program_lines(member, was.status == server::Status::Running, action,
                         {.position = position_, .when = world_->now(), .member = no, .text = {}},
@@ -271,7 +348,7 @@ bool ServerLog::replay_to(const sim::Timeline& timeline, std::size_t end,
   }
   while (position_ < end) {
     if (!progress_callback.lasts(position_, end)) return false;
-    sim::walk_on(timeline, position_++, *world_);
+    walk_and_warn(timeline, ++position_, *world_, lines_);
     const sim::Action action = timeline.action_before(position_);
     observe(&action);
   }

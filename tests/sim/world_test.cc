@@ -64,13 +64,14 @@ TEST(World, MessagesOnABrokenConnectionAreLost) {
   ASSERT_TRUE(world.perform(put("a", "1", 1, 1)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
 
-  ASSERT_TRUE(call(world, 1).answer->error);
-  EXPECT_EQ(revision(world, leader_of(world)), 1);
-  EXPECT_TRUE(world.member(1).running().connections.empty());
+  // The put's first copy is lost. Its process had no connection yet, so it sends another.
+  EXPECT_FALSE(call(world, 1).answer->error);
+  EXPECT_EQ(call(world, 1).attempts, 2U);
+  EXPECT_EQ(revision(world, leader_of(world)), 2);
 
   ASSERT_TRUE(world.perform(put("a", "2", 1, 1)));
   ASSERT_TRUE(run_until(world, [](const World& w) {
-    return answered(w) && (*w.clients().find(1))->find_watch("w1")->events == 1;
+    return answered(w) && (*w.clients().find(1))->find_watch("w1")->events == 2;
   }));
 }
 

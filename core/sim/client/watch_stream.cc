@@ -45,19 +45,19 @@ void join_process(Context& context, std::uint64_t number) {
 }
 
 // A stream keeps the token that it was opened with, so clientv3 fetches a fresh one for each.
-void log_in_for_watch(Context& context, std::uint64_t number) {
+void log_in_for_watch(Context& context, std::uint64_t number,
+                      const std::optional<Setback>& setback) {
   Watch& watch = context.watch(number);
   watch.progress = Progress::LogsIn;
-  if (watch.setback) {
+  if (setback) {
     context.decide({.kind = ClientDecision::Kind::LoggedInAgain,
                     .about = route_of(watch, number).about,
-                    .reason = *watch.setback});
+                    .reason = *setback});
   }
   Call call = login_call(watch.line, watch.login);
   call.watches_on = number;
   call.process = watch.process;
   call.via = watch.via;
-  call.setback = std::exchange(watch.setback, std::nullopt);
   call.style.as_etcdctl = watch.style.as_etcdctl && watch.state == Watch::State::Opening;
   call.is_first_login = call.style.as_etcdctl;
   open_call(context, std::move(call));
@@ -131,7 +131,10 @@ std::uint64_t add_watch(Context& context, Watch watch) {
 void open_watch(Context& context, std::uint64_t number) {
   if (context.client.is_legacy) return legacy::open_watch(context, number);
   Watch& watch = context.watch(number);
-  if (!watch.login.name.empty()) return log_in_for_watch(context, number);
+  const bool has_user = !watch.login.name.empty();
+  const std::optional<Setback> setback = watch.setback;
+  // The first login has a deadline, so it waits for a connection by itself.
+  if (has_user && !setback) return log_in_for_watch(context, number, setback);
   const Route route = route_of(watch, number);
   const std::uint32_t member = choose_member(context, route, watch.setback);
   /// Go on only if the client has a connection to open the stream on.
@@ -140,6 +143,7 @@ void open_watch(Context& context, std::uint64_t number) {
     return context.set_timer({TimerId::Kind::Watch, number}, next_chance(context, route));
   }
   watch.via = member;
+  if (has_user) return log_in_for_watch(context, number, setback);
   send_create(context, number, {});
 }
 

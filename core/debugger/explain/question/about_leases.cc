@@ -176,10 +176,26 @@ class LeaseInquiry {
         {"leases", timer.member});
   }
 
-  // Whether the program ended by itself because its last keep-alive failed. Its end is then an effect, not the cause.
+  // If the program has given the lease up for lack of a response, the last thing that went wrong before. Else null.
+  const client::Setback* last_setback(const client::Client& owner, std::uint64_t program) const {
+    using client::ClientDecision;
+    const client::Setback* last = nullptr;
+    for (const ClientDecision& one : owner.decisions()) {
+      if (one.about.program != program || one.about.lease != id_) continue;
+      if (one.kind == ClientDecision::Kind::Waits) last = &one.reason;
+      if (one.to != 0) last = nullptr;  // it has a stream again
+      if (one.kind != ClientDecision::Kind::GaveUpLease) continue;
+      if (one.reason.kind != client::Setback::Kind::NoResponse) return nullptr;
+      return last != nullptr ? last : &one.reason;
+    }
+    return nullptr;
+  }
+
+  // Whether the program ended by itself because it could not renew. Its end is then an effect, not the cause.
   bool has_given_up(const client::Client& owner, std::uint64_t number, std::size_t position) {
     const client::Program& program = *owner.programs().find(number);
     if (!program.over) return false;
+    if (last_setback(owner, number) != nullptr) return true;
     bool has_failed = false;
     for (const auto& [no, call] : owner.calls()) {
       if (call.program == number && renews(call, id_))
@@ -231,12 +247,19 @@ class LeaseInquiry {
     const client::Client* owner = sim::find_client(inquiry_.world_at(position), last.client);
     if (!last || last.call->program == 0 || !has_given_up(*owner, last.call->program, position))
       return {};
-    const auto followed =
-        follow_request(inquiry_, RequestTopic{last.client, last.number}, position);
-    if (!followed) return {};
-    return text(" c{}'s program {} had given up, because its last keep-alive failed: {}",
-                last.client, owner->programs().find(last.call->program)->name,
-                explain_failure(inquiry_, *followed, false));
+    std::string cause;
+    const client::Setback* setback = last_setback(*owner, last.call->program);
+    // A stream that found no connection has no failed renewal to follow.
+    if (setback != nullptr && setback->kind != client::Setback::Kind::NoResponse) {
+      cause = client::to_text(*setback) + ".";
+    } else {
+      const auto followed =
+          follow_request(inquiry_, RequestTopic{last.client, last.number}, position);
+      if (!followed) return {};
+      cause = explain_failure(inquiry_, *followed, false);
+    }
+    return text(" c{}'s program {} had given up, because it could not renew in time: {}",
+                last.client, owner->programs().find(last.call->program)->name, cause);
   }
 
   std::string explain_missing_renewal(const LeaseTimer& timer, std::size_t expired) {

@@ -242,6 +242,11 @@ def events(s: Said) -> int:
     return sum(map(int, re.findall(r"(\d+) event", s.run.shown(s.at, "clients"))))
 
 
+def has_been_down(s: Said, member: str) -> object:
+    return member not in s.up or s.steps(f"(crash|stop|restart|wipe) {member}")
+
+
+CLIENTS_OWN = r"(\w+ (n\d+->)?)?<c>"
 ANSWER = r"deliver <m>-><c> .*answer to call \d+"
 CLIENTS = [
     step("{c}'s program .* resumes|The client program's timer has fired", "wake <c> program"),
@@ -261,6 +266,14 @@ CLIENTS = [
     step("{c} times out|No response arrived before", "timeout <c>", is_deadline),
     step("{n} learns that {c} has canceled its request|has timed out or no longer needs the", "deliver <c>-><n> .*(end|cancel)"),
     step("{n}'s process stopped, or the connection was reset", "deliver <n>->.*reset", lambda s: s.steps(f"crash {s.n}")),
+    step("{c} (?:moves|retries) its request (?:to|at) {n}:", CLIENTS_OWN, lambda s: s.shows("clients", "waits by " + s.n)),
+    step("{c} (?:(?:moves|retries) its (?:watch|keep-alive stream)|waits .* to retry its|has no connection for its)", CLIENTS_OWN),
+    step("{c} logs in again for its", CLIENTS_OWN, lambda s: s.steps(r"c\d+ .*--user")),
+    event(r"{n} refused the connection\.|the connection to {m} broke\.", lambda s: has_been_down(s, s.n or s.m)),
+    event(r"{n} did not (?:complete the handshake|answer a ping)\.", lambda s: s.steps(f"(freeze|restart|join|cut) .*{s.n}")),
+    step("{c}'s ping times out, so it closes its connection to {n}|has read nothing from", "wake <c> ping"),
+    step("{c} gives up its lease: no renewal was answered|sends all renewals on one stream", r"wake <c> program|<c> resume"),
+    step("{c} stops renewing its lease: {m} responds that it is gone", ANSWER + "|<c> resume"),
     step(
         "{c} retries its request at {n}|The previous attempt failed, so",
         r"\w+ <c>",

@@ -1,7 +1,7 @@
 // Blob is an immutable, reference-counted byte string that caches its digest. It holds bytes that many parts of a
 // world share, such as entry data, values and file blocks, so a copy only increments a counter.
 //   invariant: a Blob is used on one thread (the world's) and is smaller than 4 GiB.
-//   note: this is one of the four types in base that may allocate memory manually; see docs/decisions.md.
+//   note: this is one of the four types in base that manage memory by hand; see docs/contributing/design-notes.md.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 enable_language(C)
 
-# The core as a module for browsers: docs/formats/web-requests.md says what it can be asked.
+# The core as a module for browsers: docs/reference/formats/web-requests.md says what it can be asked.
 set(lab ${PROJECT_SOURCE_DIR}/core/tools/course)
 file(GLOB catalog CONFIGURE_DEPENDS ${lab}/../host/bug_catalog/*.cc)
 orrery_library(page_lab SOURCES

@@ -1,5 +1,6 @@
 // Writes the `view` lines of a saved run, and shows the same again when it is opened: the headline, the answer of Why?
-// and side by side. docs/formats/run.md lists the lines. They name things, and none of their text is executed.
+// and side by side. docs/reference/formats/run.md lists the lines. They name things, and none of their text is
+// executed.
 #include <algorithm>
 #include <utility>
 

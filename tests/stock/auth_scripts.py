@@ -91,7 +91,7 @@ class AuthScript:
     def restart(self, member: str) -> None:
         """Restarts a member, mostly with another flag."""
         # A restart applies the logins after the last write again, unless a snapshot happens to cover them.
-        # A restart of 3.6 is itself a write, but not in the simulator (docs/differences.md).
+        # A restart of 3.6 is itself a write, but not in the simulator (docs/reference/differences.md).
         has_published = not self.release.startswith("3.4.") and any(line.startswith("restart") for line in self.lines)
         if self.has_snapshots or self.random.randrange(2) or has_published:
             self.as_root("put saved 1")

@@ -27,7 +27,7 @@ CANNOT_RUN = 3
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
 # These settings save CPU.
 ETCD_ENVIRONMENT = {"GOMAXPROCS": "1", "GOGC": "400"}
-# The first difference of each calm script that meets a limit in docs/differences.md.
+# The first difference of each calm script that meets a limit in docs/reference/differences.md.
 LISTED = {
     7: "line 25, `run 4s`: n3 is up (the simulator: down)",  # "A new etcd cluster logs ... its version"
     86: "line 29, `run 4s`: n1 is panicked (the simulator: down)",  # "... reaches --snapshot-count later"
@@ -61,7 +61,7 @@ def is_remaining_time(difference: str) -> bool:
 
 
 def is_listed(kind: str, seed: int, found: set[str]) -> bool:
-    """Returns whether docs/differences.md lists the differences. In a calm script, all follow from the first."""
+    """Returns whether docs/reference/differences.md lists the differences. In a calm script, all follow from the first."""
     if kind == "stalls":
         return bool(found) and all(map(is_remaining_time, found))
     if kind == "auth":

@@ -34,7 +34,7 @@ using SilentOnes = std::array<std::string, 6>;
 
 // A file of lines for bash. "members 3" asks for so many; "since 3.5": there is nothing of it before; "~ LINE": what it
 // prints may come in any order; "3.4,3.5| LINE": only beside those release lines, as others differ there for a
-// reason that docs/differences.md has.
+// reason that docs/reference/differences.md has.
 struct Conversation {
   std::size_t members = 1;
   std::string since;  // a release

@@ -1,5 +1,5 @@
-// Lists the historical bugs of etcd that can be switched on (docs/museum.md). A row is all that a bug needs besides its
-// branch: bugs.h makes an enumerator of its first argument, and compat/bug_table.cc a BugRow of the others.
+// Lists the historical bugs of etcd that can be switched on (docs/reference/museum.md). A row is all that a bug needs
+// besides its branch: bugs.h makes an enumerator of its first argument, and compat/bug_table.cc a BugRow of the others.
 // compat/bug_switches.h explains the fields.
 //   invariant: rows keep their order and new ones are appended, because a bug's position is part of a world's digest.
 

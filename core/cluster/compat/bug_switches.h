@@ -1,7 +1,7 @@
 // Describes each historical bug (base/switches/bug_table.inc): the releases that had it, the invariant that detects it,
 // and the bugs that it requires or excludes. Each member has its own set, so that a cluster can mix releases.
 //   also in: bug_table.cc (the rows)
-//   from: etcd's issues, as each row names them; docs/museum.md
+//   from: etcd's issues, as each row names them; docs/reference/museum.md
 #pragma once
 
 #include <array>

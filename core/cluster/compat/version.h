@@ -9,7 +9,7 @@
 
 namespace orrery::server {
 
-// A minor version of etcd, also called a release line. docs/differences.md lists how they differ.
+// A minor version of etcd, also called a release line. docs/reference/differences.md lists how they differ.
 enum class Version : std::uint8_t { V3_4, V3_5, V3_6, V3_7 };
 inline constexpr std::array kVersions{Version::V3_4, Version::V3_5, Version::V3_6, Version::V3_7};
 std::string_view to_text(Version version);

@@ -1,7 +1,7 @@
-// Holds the code that exists only to reproduce etcd's historical bugs (docs/museum.md). Nothing here runs on a correct
-// member: each function is called under `if (context.has_bug(Bug::Name))`, at the place where etcd had the bug. A bug
-// that only skips a line of the correct code has no function here. The `unsafe_` functions are just as wrong, and run
-// only if a user has switched a safety rule off.
+// Holds the code that exists only to reproduce etcd's historical bugs (docs/reference/museum.md). Nothing here runs on
+// a correct member: each function is called under `if (context.has_bug(Bug::Name))`, at the place where etcd had the
+// bug. A bug that only skips a line of the correct code has no function here. The `unsafe_` functions are just as
+// wrong, and run only if a user has switched a safety rule off.
 #pragma once
 
 #include <string>

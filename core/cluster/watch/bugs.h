@@ -1,4 +1,4 @@
-// The historical bugs that a member's watches can be given (docs/museum.md). Normally it has none.
+// The historical bugs that a member's watches can be given (docs/reference/museum.md). Normally it has none.
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-// Runs a member whose Raft is an external program, such as a student's (docs/own-raft.md).
+// Runs a member whose Raft is an external program, such as a student's (docs/reference/node-protocol.md).
 // Whatever happens to the member becomes an event that waits for the program's reply, and the effects in that reply are
 // carried out here. Saves go to the disk in a lane of their own, and the effects after a save wait for it. A protocol
 // error ends the member like a panic, with one sentence for the program's author.

@@ -1,4 +1,4 @@
-"""Runs a Python node program and adds a `trace` effect to each of its replies (docs/own-raft.md, "Tracing").
+"""Runs a Python node program and adds a `trace` effect to each of its replies (docs/reference/node-protocol.md, "Tracing").
 
 Orrery embeds this file and runs it as `python3 -c TEXT node.py ARGS`, so the program needs no change. Values are read
 from dictionaries and slots only: a property or a __repr__ could change the state that is being observed.

@@ -1,5 +1,6 @@
-// Parses an external node's reply, one line of JSON, into the effects that it asks for (docs/own-raft.md, "Effects").
-// The program's author reads the errors, so each says what was found and what would be valid.
+// Parses an external node's reply, one line of JSON, into the effects that it asks for
+// (docs/reference/node-protocol.md, "Effects"). The program's author reads the errors, so each says what was found and
+// what would be valid.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // Declares the subcommands of `orrery`. Each takes its parsed options and returns the exit status: 0 for success, 1
 // for a failed expectation or a divergence, 2 for a usage, input or output error, and 3 if not everything was checked
-// (docs/verdicts.md). Data goes to stdout and messages to stderr, with color only on a terminal.
+// (docs/reference/verdicts.md). Data goes to stdout and messages to stderr, with color only on a terminal.
 //   in: a file named after each subcommand, here or in course/ and bugs/
 #pragma once
 

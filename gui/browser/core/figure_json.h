@@ -7,7 +7,7 @@
 
 namespace orrery::browser {
 
-// docs/formats/web-requests.md lists the parameters.
+// docs/reference/formats/web-requests.md lists the parameters.
 std::string figure_answer(const nlohmann::json& question);
 
 }  // namespace orrery::browser

@@ -65,7 +65,7 @@ def essence(block: list[Step], result: Result) -> object:
 
 
 def is_listed(session: Session, block: list[Step], console: Result, real: Result) -> bool:
-    """Returns whether this difference is one of those that docs/differences.md lists for the console's etcdctl."""
+    """Returns whether this difference is one of those that docs/reference/differences.md lists for the console's etcdctl."""
     command = block[0].text
     if command.split(" --endpoints=")[0] in UNPARSED:
         return (console.out + console.err).startswith("orrery: ") and not real.out and 0 not in real.statuses

@@ -1,5 +1,5 @@
 // Names the moments of a run by what happens in them, so that a wait or a fault keeps its place when earlier lines
-// change. `until` and `when` take these names (docs/scenario.md):
+// change. `until` and `when` take these names (docs/reference/scenario.md):
 //
 //   committed              a stage of the request: the next one that is sent, and until then the last one
 //   n2:applied             such a stage on one member

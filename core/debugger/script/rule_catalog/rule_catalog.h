@@ -42,7 +42,7 @@ struct StoryStep {
 
 std::vector<StoryStep> story_of(SafetyRule rule);
 
-// Returns the contents of docs/safety-rules.md.
+// Returns the contents of docs/reference/safety-rules.md.
 std::string rules_page();
 
 }  // namespace orrery::rule_catalog

@@ -1,4 +1,4 @@
-// Generates docs/safety-rules.md from the table of safety rules.
+// Generates docs/reference/safety-rules.md from the table of safety rules.
 #include "base/text.h"
 #include "script/rule_catalog/rule_catalog.h"
 

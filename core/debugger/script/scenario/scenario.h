@@ -1,5 +1,5 @@
 // EditableScenario is a run as a document: for each branch, the lines that the user wrote, each with its result.
-// Changing a line plays the branch again and replaces it. docs/scenario.md describes it for users.
+// Changing a line plays the branch again and replaces it. docs/guides/scenario.md describes it for users.
 //
 // Recording costs a command almost nothing. Steps that no typed line accounts for stay a gap between two lines, until
 // follow() spells them.

@@ -1,5 +1,5 @@
-// Generates docs/museum.md, the gallery of etcd's historical bugs: a title and an issue number for each, grouped by
-// symptom and linked to the bug's own page in docs/bugs.
+// Generates docs/reference/museum.md, the gallery of etcd's historical bugs: a title and an issue number for each,
+// grouped by symptom and linked to the bug's own page in docs/bugs.
 #pragma once
 
 #include <string>

@@ -1,8 +1,8 @@
 // ProgramTracer finds out what an external node did for each event: the lines that ran, and its variables afterward.
-// It replays the member's events to a second copy of the program (docs/own-raft.md, "Tracing"), only when asked, so a
-// run stores nothing for it. Traces are kept by the digest of the events and replies that led to them, which makes
-// them valid on every branch, until `rerun` starts an edited program. The earlier branches then keep the traces that
-// they have, and get no more.
+// It replays the member's events to a second copy of the program (docs/reference/node-protocol.md, "Tracing"), only
+// when asked, so a run stores nothing for it. Traces are kept by the digest of the events and replies that led to them,
+// which makes them valid on every branch, until `rerun` starts an edited program. The earlier branches then keep the
+// traces that they have, and get no more.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,7 @@
-// Command is one parsed line of the command language (docs/language.md). Typed input, buttons and scripts all produce
-// commands. A command is a row of the command table plus arguments, and the row's handler executes it. Only Cluster,
-// Say and Ask have their own structs, because other code reads them too. See command_table.h and parser.h next.
+// Command is one parsed line of the command language (docs/reference/language.md). Typed input, buttons and scripts all
+// produce commands. A command is a row of the command table plus arguments, and the row's handler executes it. Only
+// Cluster, Say and Ask have their own structs, because other code reads them too. See command_table.h and parser.h
+// next.
 //   invariant: to_text(command) parses back to an equal command, so every user action can be echoed.
 //   in: command_text.cc
 #pragma once

@@ -1,5 +1,5 @@
 // Defines the syntax tree of the expression language used by `expect`, `always`, `until`, breakpoints, lab goals and
-// grading (docs/language.md).
+// grading (docs/reference/language.md).
 //
 // The tree is a vector of nodes that refer to each other by index, children first and the root last, so an expression
 // is a plain value. parse_expression() returns only expressions whose names resolve and whose types check (see

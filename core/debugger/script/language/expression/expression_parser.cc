@@ -1,5 +1,5 @@
-// Parses expressions by recursive descent, with one function per rule in docs/language.md. A name without arguments
-// stays a StateTerm until the type checker resolves it.
+// Parses expressions by recursive descent, with one function per rule in docs/reference/language.md. A name without
+// arguments stays a StateTerm until the type checker resolves it.
 #include <algorithm>
 #include <utility>
 

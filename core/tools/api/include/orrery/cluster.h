@@ -168,8 +168,8 @@ class Cluster {
   int leader() const;
   // Checks Orrery's invariants over the whole run, and returns a sentence for each violation.
   std::vector<std::string> violations() const;
-  // Runs lines of the command language (docs/language.md), such as "hold n1->n2", and returns what they print.
-  // Commands that need files, programs or sockets throw.
+  // Runs lines of the command language (docs/reference/language.md), such as "hold n1->n2", and returns what they
+  // print. Commands that need files, programs or sockets throw.
   std::string run(std::string_view lines);
   // Writes the run to a file that `orrery-gui` and `orrery console` open.
   void save(const std::string& file) const;

@@ -9,7 +9,7 @@ import (
 	"orrery/goraft/guest/wire"
 )
 
-// An event is a line from Orrery (docs/own-raft.md).
+// An event is a line from Orrery (docs/reference/node-protocol.md).
 type event struct {
 	on  string
 	now int64

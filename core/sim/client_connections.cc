@@ -2,7 +2,7 @@
 #include <vector>
 
 #include "server/lanes/watch/stream_lanes.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -20,20 +20,21 @@ bool is_silent_to(const World& world, const server::Member& member, std::uint32_
   return !network.cuts().empty() && (network.is_cut(one, other) || network.is_cut(other, one));
 }
 
-client::Reach reach_of(const World& world, const server::Member& member, std::uint32_t client) {
-  using client::Reach;
+client::MemberReach reach_of(const World& world, const server::Member& member,
+                             std::uint32_t client) {
+  using client::MemberReach;
   const Network& network = world.network();
   const server::Address from = server::client_address(client);
   const server::Address to = server::member_address(member.no());
-  Reach reach = Reach::Serving;
+  MemberReach reach = MemberReach::Serving;
   if (!member.up() || network.is_reset({from, to, server::Channel::Calls, {}})) {
-    reach = Reach::Refusing;
+    reach = MemberReach::Refusing;
   } else if (!serves_clients(member)) {
-    reach = Reach::Stalled;
+    reach = MemberReach::Stalled;
   }
-  if (network.is_cut(from, to) || network.is_silent(to, from)) return Reach::Unreachable;
+  if (network.is_cut(from, to) || network.is_silent(to, from)) return MemberReach::Unreachable;
   if (!network.is_cut(to, from)) return reach;
-  return reach == Reach::Serving ? Reach::Mute : Reach::Unreachable;
+  return reach == MemberReach::Serving ? MemberReach::Mute : MemberReach::Unreachable;
 }
 
 }  // namespace

@@ -67,7 +67,7 @@ struct Call {
   bool is_connecting = false;
   std::vector<Error> token_rejections;  // the errors after which it logged in again
   std::uint64_t process = 0;
-  Progress progress = Progress::Sent;
+  SendState progress = SendState::Sent;
   std::optional<Setback> setback;  // why its last attempt failed, until it makes the next
   bool has_deadline = true;        // if not, `deadline` is far in the future, and never passes
   bool is_first_login = false;     // etcdctl has yet to log in, for which it allows --dial-timeout
@@ -123,9 +123,9 @@ struct Watch {
   std::uint64_t buffered_bytes = 0;  // as encoded on the wire
   std::vector<std::uint32_t> among;  // as in Call
   std::uint64_t process = 0;
-  Progress progress = Progress::Sent;
+  SendState progress = SendState::Sent;
   std::optional<Setback> setback;  // why its last stream ended, until it opens the next
-  bool awaits_ping = false;        // only for legacy/old_client.h
+  bool awaits_ping = false;        // only for old_client.h
 
   bool is_read() const { return !paused && !app_paused; }
 

@@ -8,7 +8,7 @@
 #include "sim/client/connection.h"
 #include "sim/client/context.h"
 #include "sim/client/keep_alive.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/program_api.h"
 #include "sim/client/unary_call.h"
 #include "sim/client/v2_watch.h"
@@ -25,9 +25,9 @@ std::vector<std::uint64_t> running_processes(const ClientState& client) {
 }
 
 // A connection takes everything with it that it carried. Each layer recovers in its own way.
-void connection_lost(Context& context, std::uint64_t number, const Setback& setback) {
+void connection_lost(ClientContext& context, std::uint64_t number, const Setback& setback) {
   const auto was_on_it = [&](const auto& user) {
-    return user.progress == Progress::Sent && user.via == setback.member;
+    return user.progress == SendState::Sent && user.via == setback.member;
   };
   // These are chosen first, because a recovery can start new calls and watches.
   std::vector<std::uint64_t> calls = context.process(number).calls;
@@ -45,13 +45,13 @@ void connection_lost(Context& context, std::uint64_t number, const Setback& setb
   schedule_program(context, context.process(number).program);
 }
 
-void ping_timed_out(Context& context, std::uint64_t number) {
+void ping_timed_out(ClientContext& context, std::uint64_t number) {
   for (const std::uint32_t member : close_silent_connections(context, number)) {
     // The member learns of it when it reads again, and then drops its watchers.
     OrderedMap<std::uint64_t, bool> streams;
     for (const std::uint64_t no : context.process(number).watches) {
       const Watch& watch = context.watch(no);
-      if (watch.progress == Progress::Sent && watch.via == member &&
+      if (watch.progress == SendState::Sent && watch.via == member &&
           streams.put(watch.stream, true))
         context.send(member, server::CallReset{.number = watch.stream, .is_watch = true});
     }
@@ -60,20 +60,20 @@ void ping_timed_out(Context& context, std::uint64_t number) {
 }
 
 // Whatever waits for a connection may have one now, or a different time to try again.
-void look_at_endpoints(Context& context, std::uint64_t number) {
+void look_at_endpoints(ClientContext& context, std::uint64_t number) {
   Process& process = context.process(number);
   update_connections(context, process);
   for (const std::uint64_t no : process.calls) {
     Call& call = context.call(no);
     // From now on, a request that was sent ahead of the handshake may take effect.
-    const Reach reach = context.network.of(call.via);
-    if (reach == Reach::Serving || reach == Reach::Mute) call.is_connecting = false;
-    if (call.progress == Progress::AwaitsConnection)
+    const MemberReach reach = context.network.of(call.via);
+    if (reach == MemberReach::Serving || reach == MemberReach::Mute) call.is_connecting = false;
+    if (call.progress == SendState::AwaitsConnection)
       context.set_timer({TimerId::Kind::Call, no}, next_chance(context, route_of(call, no)));
   }
   for (const std::uint64_t no : process.watches) {
     const Watch& watch = *context.client.watches.find(no);
-    if (watch.progress == Progress::AwaitsConnection)
+    if (watch.progress == SendState::AwaitsConnection)
       context.set_timer({TimerId::Kind::Watch, no}, next_chance(context, route_of(watch, no)));
   }
   keep_alive_endpoints_changed(context, number);
@@ -81,7 +81,7 @@ void look_at_endpoints(Context& context, std::uint64_t number) {
 }
 
 // A process exits when nothing uses it any more.
-void end_step(Context& context) {
+void end_step(ClientContext& context) {
   ClientState& client = context.client;
   for (const std::uint64_t number : std::exchange(context.touched, {})) {
     Process* process = client.processes.edit(number);
@@ -106,7 +106,7 @@ void end_step(Context& context) {
 
 void Client::submit(server::Effects& effects, const ClientCommand& command,
                     const Reachability& network) {
-  Context context{state_, effects, network};
+  ClientContext context{state_, effects, network};
   visit([&](const auto& held) { begin(context, held); }, command);
   end_step(context);
 }
@@ -115,7 +115,7 @@ void Client::receive(server::Effects& effects, const server::Packet& packet,
                      const Reachability& network) {
   ExternalClients& external = state_.external_clients;
   if (!external.empty() && external.receive(effects, packet, state_.errands.responses)) return;
-  Context context{state_, effects, network};
+  ClientContext context{state_, effects, network};
   const std::uint32_t from = packet.from.no;
   if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
     on(context, from, *answer);
@@ -135,14 +135,14 @@ void Client::receive(server::Effects& effects, const server::Packet& packet,
 }
 
 void Client::time_out(server::Effects& effects, std::uint64_t call, const Reachability& network) {
-  Context context{state_, effects, network};
+  ClientContext context{state_, effects, network};
   if (state_.is_legacy) return legacy::time_out(context, call);
   deadline_passed(context, call);
   end_step(context);
 }
 
 void Client::wake(server::Effects& effects, TimerId timer, const Reachability& network) {
-  Context context{state_, effects, network};
+  ClientContext context{state_, effects, network};
   context.set_timer(timer, std::nullopt);
   if (state_.is_legacy) return legacy::wake(context, timer);
   switch (timer.kind) {
@@ -155,7 +155,7 @@ void Client::wake(server::Effects& effects, TimerId timer, const Reachability& n
 }
 
 void Client::endpoints_changed(server::Effects& effects, const Reachability& network) {
-  Context context{state_, effects, network};
+  ClientContext context{state_, effects, network};
   if (state_.is_legacy) return legacy::endpoints_changed(context);
   for (const std::uint64_t number : running_processes(state_)) look_at_endpoints(context, number);
   end_step(context);
@@ -168,7 +168,7 @@ bool Client::follows_endpoints() const {
 // ---- Events that concern several layers
 
 // The network has one channel between a client and a member, so a reset reaches all of the client's processes.
-void Client::on(Context& context, std::uint32_t from, const server::ConnectionReset& reset) {
+void Client::on(ClientContext& context, std::uint32_t from, const server::ConnectionReset& reset) {
   if (context.client.is_legacy) return legacy::on_reset(context, from, reset);
   close_watch_connection(context, from);
   for (const std::uint64_t number : running_processes(context.client)) {
@@ -178,7 +178,7 @@ void Client::on(Context& context, std::uint32_t from, const server::ConnectionRe
   poll_connection_lost(context, from);
 }
 
-void Client::begin(Context& context, const CancelWatch& command) {
+void Client::begin(ClientContext& context, const CancelWatch& command) {
   close_poll(context, command.name);
   const std::uint64_t* watch = context.client.named_watches.find(command.name);
   if (command.kills)
@@ -187,13 +187,13 @@ void Client::begin(Context& context, const CancelWatch& command) {
   if (watch != nullptr) cancel_watch(context, *watch);
 }
 
-void Client::begin(Context& context, const PauseWatch& command) {
+void Client::begin(ClientContext& context, const PauseWatch& command) {
   pause_program(context, command.name, command.paused);
   const std::uint64_t* watch = context.client.named_watches.find(command.name);
   if (watch != nullptr) pause_watch(context, *watch, command);
 }
 
-void Client::begin(Context& context, const ExternalClientCommand& command) {
+void Client::begin(ClientContext& context, const ExternalClientCommand& command) {
   context.client.external_clients.submit(context.effects, context.client.no, command);
 }
 

@@ -42,7 +42,7 @@
 
 namespace orrery::client {
 
-struct Context;
+struct ClientContext;
 
 class Client {
  public:
@@ -101,19 +101,20 @@ class Client {
 
  private:
   // The handlers of commands and messages. Each is defined in the file of its subject.
-  static void begin(Context& context, const BeginCall& command);
-  static void begin(Context& context, const BeginWatch& command);
-  static void begin(Context& context, const CancelWatch& command);
-  static void begin(Context& context, const AskProgress& command);
-  static void begin(Context& context, const PauseWatch& command);
-  static void begin(Context& context, const BeginPoll& command);
-  static void begin(Context& context, const BeginProgram& command);
-  static void begin(Context& context, const ExternalClientCommand& command);
-  static void on(Context& context, std::uint32_t from, const server::CallAnswer& answer);
-  static void on(Context& context, std::uint32_t from, const server::WatchAnswer& answer);
-  static void on(Context& context, std::uint32_t from, const server::DataFrame& frame);
-  static void on(Context& context, std::uint32_t from, const v2watch::V2WatchResponse& answer);
-  static void on(Context& context, std::uint32_t from, const server::ConnectionReset& reset);
+  static void begin(ClientContext& context, const BeginCall& command);
+  static void begin(ClientContext& context, const BeginWatch& command);
+  static void begin(ClientContext& context, const CancelWatch& command);
+  static void begin(ClientContext& context, const AskProgress& command);
+  static void begin(ClientContext& context, const PauseWatch& command);
+  static void begin(ClientContext& context, const BeginPoll& command);
+  static void begin(ClientContext& context, const BeginProgram& command);
+  static void begin(ClientContext& context, const ExternalClientCommand& command);
+  static void on(ClientContext& context, std::uint32_t from, const server::CallAnswer& answer);
+  static void on(ClientContext& context, std::uint32_t from, const server::WatchAnswer& answer);
+  static void on(ClientContext& context, std::uint32_t from, const server::DataFrame& frame);
+  static void on(ClientContext& context, std::uint32_t from,
+                 const v2watch::V2WatchResponse& answer);
+  static void on(ClientContext& context, std::uint32_t from, const server::ConnectionReset& reset);
 
   ClientState state_;
 };

@@ -1,4 +1,5 @@
 // Defines the commands that a user can give to a simulated client, as values that are stored in actions.
+//   in: client.cc
 #pragma once
 
 #include <cstdint>

@@ -113,7 +113,7 @@ server::CallRequest request_message(const Call& call, std::uint64_t number) {
   return {.call = number, .request = rpc::AuthRequest(login), .token = {}};
 }
 
-void take_response(Context& context, std::uint64_t number, const CallAnswer& answer) {
+void take_response(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
   if (searches_on(context, number, answer)) return;
   Call& call = context.call(number);
   if (goes_on(call, answer)) return send_call(context, number);

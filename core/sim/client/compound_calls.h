@@ -20,14 +20,14 @@ const rpc::Request& pending_request(const Call& call);
 // The message for the call's next attempt, which may be its login.
 server::CallRequest request_message(const Call& call, std::uint64_t number);
 // Handles the final response to the pending request. The call sends its next request, or ends.
-void take_response(Context& context, std::uint64_t number, const server::CallAnswer& answer);
+void take_response(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer);
 
 // ---- Calls that visit each endpoint
 
 void begin_search(Call& call);
 // Handles the response to a request with which a call looks for its endpoints. Returns false for any other.
-bool searches_on(Context& context, std::uint64_t number, const server::CallAnswer& answer);
+bool searches_on(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer);
 // Records one endpoint's response, and then calls the next endpoint or finishes the call.
-void take_part(Context& context, std::uint64_t number, server::CallAnswer answer);
+void take_part(ClientContext& context, std::uint64_t number, server::CallAnswer answer);
 
 }  // namespace orrery::client

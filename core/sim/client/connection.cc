@@ -19,14 +19,15 @@ void back_off(Connection& connection, Nanos refused_at) {
 
 // A script cuts only the way back in order to lose a response. So the request must get through, unless the process
 // would choose another member.
-bool completes_handshake(const Process& process, Reach reach) {
-  return reach == Reach::Serving || (reach == Reach::Mute && !process.avoids_silent_members);
+bool completes_handshake(const Process& process, MemberReach reach) {
+  return reach == MemberReach::Serving ||
+         (reach == MemberReach::Mute && !process.avoids_silent_members);
 }
 
-void update(const Context& context, const Process& process, Connection& connection) {
+void update(const ClientContext& context, const Process& process, Connection& connection) {
   // The client looks whenever a member's reach changes, so the dials since its last look have found what it saw then.
   while (connection.state == ConnectionState::Backoff && connection.dials_at <= context.now()) {
-    if (connection.reach == Reach::Refusing) {
+    if (connection.reach == MemberReach::Refusing) {
       back_off(connection, connection.dials_at);
     } else {
       connection.state = ConnectionState::Connecting;
@@ -42,7 +43,7 @@ void update(const Context& context, const Process& process, Connection& connecti
 }
 
 // Dials the member if the process has not done so yet.
-Connection& connection_to(const Context& context, Process& process, std::uint32_t member) {
+Connection& connection_to(const ClientContext& context, Process& process, std::uint32_t member) {
   const auto found = std::ranges::find(process.connections, member, &Connection::member);
   Connection& connection = found != process.connections.end()
                                ? *found
@@ -62,15 +63,16 @@ std::vector<std::uint32_t> candidates(const Process& process, const Route& route
 }
 
 // Returns the first member that can take a request, or 0.
-std::uint32_t pick(const Context& context, Process& process, const Route& route) {
+std::uint32_t pick(const ClientContext& context, Process& process, const Route& route) {
   for (const std::uint32_t member : candidates(process, route)) {
     const Connection& connection = connection_to(context, process, member);
     /// True if the connection to the member is ready. That is member `member`.
     if (connection.state == ConnectionState::Ready) return member;
     if (connection.state == ConnectionState::Backoff) continue;
     // It is still connecting. In two cases, the request stands for the dial.
-    if (connection.reach == Reach::Refusing) return member;
-    if (!process.avoids_silent_members) return connection.reach == Reach::Stalled ? member : 0;
+    if (connection.reach == MemberReach::Refusing) return member;
+    if (!process.avoids_silent_members)
+      return connection.reach == MemberReach::Stalled ? member : 0;
   }
   return 0;
 }
@@ -83,9 +85,9 @@ Setback why_not_ready(const Connection& connection) {
 // ---- Pings
 
 // gRPC pings only a connection that has an open stream. Each pending call is one.
-bool is_in_use(const Context& context, const Process& process, std::uint32_t member) {
+bool is_in_use(const ClientContext& context, const Process& process, std::uint32_t member) {
   const auto is_there = [member](const auto& user) {
-    return user.progress == Progress::Sent && user.via == member;
+    return user.progress == SendState::Sent && user.via == member;
   };
   const ClientState& client = context.client;
   return (process.keep_alive && is_there(*process.keep_alive)) ||
@@ -95,8 +97,10 @@ bool is_in_use(const Context& context, const Process& process, std::uint32_t mem
                              [&](std::uint64_t no) { return is_there(*client.watches.find(no)); });
 }
 
-bool misses_pings(const Context& context, const Process& process, const Connection& connection) {
-  const bool is_silent = connection.reach != Reach::Serving && connection.reach != Reach::Refusing;
+bool misses_pings(const ClientContext& context, const Process& process,
+                  const Connection& connection) {
+  const bool is_silent =
+      connection.reach != MemberReach::Serving && connection.reach != MemberReach::Refusing;
   return process.pings && connection.state == ConnectionState::Ready && is_silent &&
          is_in_use(context, process, connection.member);
 }
@@ -112,7 +116,7 @@ Nanos next_backoff(Nanos last) {
   return std::clamp(Nanos(last.value() * 8 / 5), seconds(1), seconds(120));
 }
 
-Process process_for(const Context& context, std::uint32_t via,
+Process process_for(const ClientContext& context, std::uint32_t via,
                     const std::vector<std::uint32_t>& among) {
   Process process;
   process.endpoints = among;
@@ -126,14 +130,15 @@ Process process_for(const Context& context, std::uint32_t via,
   return process;
 }
 
-std::uint64_t start_process(Context& context, Process process) {
+std::uint64_t start_process(ClientContext& context, Process process) {
   for (const std::uint32_t member : process.endpoints) connection_to(context, process, member);
   const std::uint64_t number = context.client.next_process++;
   context.client.processes.put(number, std::move(process));
   return number;
 }
 
-std::uint32_t choose_member(Context& context, const Route& route, std::optional<Setback>& setback) {
+std::uint32_t choose_member(ClientContext& context, const Route& route,
+                            std::optional<Setback>& setback) {
   using Kind = ClientDecision::Kind;
   Process& process = context.process(route.process);
   const std::uint32_t member = pick(context, process, route);
@@ -160,7 +165,7 @@ std::uint32_t choose_member(Context& context, const Route& route, std::optional<
   return member;
 }
 
-std::optional<Nanos> next_chance(Context& context, const Route& route) {
+std::optional<Nanos> next_chance(ClientContext& context, const Route& route) {
   Process& process = context.process(route.process);
   if (pick(context, process, route) != 0) return context.now();
   std::optional<Nanos> first;
@@ -172,7 +177,7 @@ std::optional<Nanos> next_chance(Context& context, const Route& route) {
   return first;
 }
 
-std::uint32_t next_turn(Context& context, const Process& process) {
+std::uint32_t next_turn(ClientContext& context, const Process& process) {
   const std::vector<std::uint32_t>& all = process.endpoints;
   return all.size() == 1 ? all.front() : all[context.client.turns++ % all.size()];
 }
@@ -183,34 +188,34 @@ std::uint32_t endpoint_after(const Process& process, std::uint32_t member) {
   return all[(at + 1) % all.size()];
 }
 
-bool is_ready(Context& context, std::uint64_t process, std::uint32_t member) {
+bool is_ready(ClientContext& context, std::uint64_t process, std::uint32_t member) {
   return connection_to(context, context.process(process), member).state == ConnectionState::Ready;
 }
 
-void update_connections(Context& context, Process& process) {
+void update_connections(ClientContext& context, Process& process) {
   for (Connection& connection : process.connections) update(context, process, connection);
 }
 
-void note_read(Context& context, std::uint64_t process, std::uint32_t member) {
+void note_read(ClientContext& context, std::uint64_t process, std::uint32_t member) {
   if (!context.client.processes.contains(process)) return;
   Connection& connection = connection_to(context, context.process(process), member);
   connection.last_read = context.now();
   connection.closes_at.reset();
 }
 
-Setback note_reset(Context& context, Process& process, std::uint32_t member) {
+Setback note_reset(ClientContext& context, Process& process, std::uint32_t member) {
   const auto found = std::ranges::find(process.connections, member, &Connection::member);
   if (found == process.connections.end()) return {Setback::Kind::Refused, member};
   const bool was_ready = found->state == ConnectionState::Ready;
   // gRPC replaces a broken connection at once, and no member restarts that fast. So the backoff begins here.
-  const bool is_refused =
-      found->state == ConnectionState::Connecting && context.network.of(member) == Reach::Refusing;
+  const bool is_refused = found->state == ConnectionState::Connecting &&
+                          context.network.of(member) == MemberReach::Refusing;
   if (was_ready || is_refused) back_off(*found, context.now());
   update(context, process, *found);
   return {was_ready ? Setback::Kind::ConnectionBroke : Setback::Kind::Refused, member};
 }
 
-void schedule_pings(Context& context, std::uint64_t number) {
+void schedule_pings(ClientContext& context, std::uint64_t number) {
   Process& process = context.process(number);
   std::optional<Nanos> first;
   for (Connection& connection : process.connections) {
@@ -225,7 +230,7 @@ void schedule_pings(Context& context, std::uint64_t number) {
   context.set_timer({TimerId::Kind::Ping, number}, first);
 }
 
-std::vector<std::uint32_t> close_silent_connections(Context& context, std::uint64_t number) {
+std::vector<std::uint32_t> close_silent_connections(ClientContext& context, std::uint64_t number) {
   Process& process = context.process(number);
   std::vector<std::uint32_t> closed;
   for (Connection& connection : process.connections) {

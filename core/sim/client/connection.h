@@ -21,7 +21,7 @@
 // A member that is paused or cut off refuses nothing and closes nothing. A new connection to it stays in Connecting,
 // so requests avoid it. But one that is already Ready stays so, and keeps getting requests until a ping times out.
 //
-// The simulated network has no messages for handshakes and pings. The client looks up their outcome (Reach, in
+// The simulated network has no messages for handshakes and pings. The client looks up their outcome (MemberReach, in
 // process.h), and so needs no step for a dial that nothing is waiting for. In two cases a request goes ahead and stands
 // for the dial, so that the run shows what becomes of it: a closed port sends it back, and a stalled member leaves it
 // waiting.
@@ -46,10 +46,10 @@ namespace orrery::client {
 Nanos next_backoff(Nanos last);
 
 // Describes the process of a command with one endpoint, `via`, or with several, `among`, or with none.
-Process process_for(const Context& context, std::uint32_t via,
+Process process_for(const ClientContext& context, std::uint32_t via,
                     const std::vector<std::uint32_t>& among);
 // Dials the endpoints, and returns the process's number.
-std::uint64_t start_process(Context& context, Process process);
+std::uint64_t start_process(ClientContext& context, Process process);
 
 // ---- Choosing a member
 
@@ -63,26 +63,27 @@ struct Route {
 
 // Returns the member to send to, or 0 if the caller must wait. If the caller has had a setback, or has one now, the
 // choice is recorded as a decision, and a setback that it overcomes is cleared.
-std::uint32_t choose_member(Context& context, const Route& route, std::optional<Setback>& setback);
+std::uint32_t choose_member(ClientContext& context, const Route& route,
+                            std::optional<Setback>& setback);
 // When a caller that waits should ask again. Without a time, it waits until the client's endpoints change.
-std::optional<Nanos> next_chance(Context& context, const Route& route);
+std::optional<Nanos> next_chance(ClientContext& context, const Route& route);
 // The endpoint whose turn it is to get a program's next request or stream.
-std::uint32_t next_turn(Context& context, const Process& process);
+std::uint32_t next_turn(ClientContext& context, const Process& process);
 // The endpoint that follows `member` in the round robin.
 std::uint32_t endpoint_after(const Process& process, std::uint32_t member);
-bool is_ready(Context& context, std::uint64_t process, std::uint32_t member);
+bool is_ready(ClientContext& context, std::uint64_t process, std::uint32_t member);
 
 // ---- What happens to a connection
 
 // Brings the process's connections up to the present.
-void update_connections(Context& context, Process& process);
+void update_connections(ClientContext& context, Process& process);
 // A message for the process has arrived, which postpones its next ping.
-void note_read(Context& context, std::uint64_t process, std::uint32_t member);
+void note_read(ClientContext& context, std::uint64_t process, std::uint32_t member);
 // The member's end of the connection is gone. Returns what that means to a request that was sent on it.
-Setback note_reset(Context& context, Process& process, std::uint32_t member);
+Setback note_reset(ClientContext& context, Process& process, std::uint32_t member);
 // Sets the process's timer to the moment when the first of its unanswered pings times out.
-void schedule_pings(Context& context, std::uint64_t number);
+void schedule_pings(ClientContext& context, std::uint64_t number);
 // Closes the connections whose ping has timed out, and returns their members.
-std::vector<std::uint32_t> close_silent_connections(Context& context, std::uint64_t number);
+std::vector<std::uint32_t> close_silent_connections(ClientContext& context, std::uint64_t number);
 
 }  // namespace orrery::client

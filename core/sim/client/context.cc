@@ -8,27 +8,27 @@
 
 namespace orrery::client {
 
-bool Context::release_does(switches::Change change) const {
+bool ClientContext::release_does(switches::Change change) const {
   return server::release_does(effects.endpoints().release, change);
 }
 
-Process& Context::process(std::uint64_t number) {
+Process& ClientContext::process(std::uint64_t number) {
   Process* found = client.processes.edit(number);
   check(found != nullptr, "the process is running");
   touch(number);
   return *found;
 }
 
-void Context::touch(std::uint64_t process) {
+void ClientContext::touch(std::uint64_t process) {
   if (touched.empty() || touched.back() != process) touched.push_back(process);
 }
 
-void Context::send(std::uint32_t member, server::Payload payload) {
+void ClientContext::send(std::uint32_t member, server::Payload payload) {
   effects.send({server::client_address(client.no), server::member_address(member),
                 server::Channel::Calls, std::move(payload)});
 }
 
-void Context::set_timer(TimerId id, std::optional<Nanos> due) {
+void ClientContext::set_timer(TimerId id, std::optional<Nanos> due) {
   const Nanos* known = client.timers.find(id);
   const std::optional<Nanos> was = known == nullptr ? std::nullopt : std::optional(*known);
   if (was == due) return;
@@ -37,7 +37,7 @@ void Context::set_timer(TimerId id, std::optional<Nanos> due) {
   client.errands.timers.push_back({.id = id, .was = was, .is = due});
 }
 
-void Context::decide(ClientDecision decision) {
+void ClientContext::decide(ClientDecision decision) {
   decision.time = now();
   if (effects.noting())
     effects.note(text("c{} {}: {}", client.no, to_text(decision), to_text(decision.reason)));

@@ -1,5 +1,5 @@
-// Context is the first parameter of the client's functions. Read it as "this client, now": it leads to the client's
-// state, the clock and the network. It lasts for one step. This header is internal to the client.
+// ClientContext is the first parameter of the client's functions. Read it as "this client, now": it leads to the
+// client's state, the clock and the network. It lasts for one step. This header is internal to the client.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace orrery::client {
 
-struct Context {
+struct ClientContext {
   ClientState& client;
   server::Effects& effects;
   const Reachability& network;

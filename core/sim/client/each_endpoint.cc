@@ -41,7 +41,7 @@ server::CallAnswer add_alarms(CallPart& part, server::CallAnswer alarms) {
 }
 
 // Points the call at the next endpoint that it has to visit. etcdctl makes a new client for each.
-void begin_visit(Context& context, Call& call) {
+void begin_visit(ClientContext& context, Call& call) {
   if (call.process != 0) context.process(call.process).connections.clear();
   call.setback.reset();
   call.asked = context.now();
@@ -70,7 +70,7 @@ void begin_search(Call& call) {
   call.via = call.among.front();
 }
 
-bool searches_on(Context& context, std::uint64_t number, const server::CallAnswer& answer) {
+bool searches_on(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer) {
   Call& call = context.call(number);
   if (!call.plan.finds_leader && call.plan.lists_members_at.empty()) return false;
   if (answer.error) {
@@ -97,7 +97,7 @@ bool searches_on(Context& context, std::uint64_t number, const server::CallAnswe
   return true;
 }
 
-void take_part(Context& context, std::uint64_t number, server::CallAnswer answer) {
+void take_part(ClientContext& context, std::uint64_t number, server::CallAnswer answer) {
   Call& call = context.call(number);
   if (!call.asides.empty()) {
     answer = add_alarms(call.parts.back(), std::move(answer));

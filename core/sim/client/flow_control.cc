@@ -17,7 +17,7 @@ constexpr std::uint64_t kUpdateBytes = 13;
 
 }  // namespace
 
-void take_bytes(Context& context, Watch& watch, std::uint64_t bytes) {
+void take_bytes(ClientContext& context, Watch& watch, std::uint64_t bytes) {
   context.client.new_traffic.bytes_received += server::kFrameHead + bytes;
   std::uint64_t& taken = context.client.watch_connections.at_or_new(watch.via).taken;
   taken += bytes;
@@ -30,7 +30,7 @@ void take_bytes(Context& context, Watch& watch, std::uint64_t bytes) {
 }
 
 // The flow-control window belongs to the stream, so the bytes read by all of its watches count together.
-void give_credit(Context& context, const Watch& watch) {
+void give_credit(ClientContext& context, const Watch& watch) {
   const WatchConnection* connection = context.client.watch_connections.find(watch.via);
   if (connection == nullptr) return;
   std::uint64_t read = 0;
@@ -46,14 +46,14 @@ void give_credit(Context& context, const Watch& watch) {
   context.send(watch.via, update);
 }
 
-void Client::on(Context& context, std::uint32_t from, const server::DataFrame& frame) {
+void Client::on(ClientContext& context, std::uint32_t from, const server::DataFrame& frame) {
   for (const std::uint64_t number : watches_on(context.client, frame.stream)) {
     if (context.client.watches.find(number)->via != from) continue;
     return take_bytes(context, context.watch(number), frame.bytes);
   }
 }
 
-void close_watch_connection(Context& context, std::uint32_t member) {
+void close_watch_connection(ClientContext& context, std::uint32_t member) {
   WatchConnection* connection = context.client.watch_connections.edit(member);
   if (connection == nullptr || !connection->open) return;
   connection->open = false;

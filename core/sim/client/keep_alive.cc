@@ -15,11 +15,11 @@ Nanos next_tick(Nanos start, Nanos tick, Nanos moment) {
   return start + ticks * tick.value();
 }
 
-KeepAliveStream& stream_of(Context& context, std::uint64_t process) {
+KeepAliveStream& stream_of(ClientContext& context, std::uint64_t process) {
   return *context.process(process).keep_alive;
 }
 
-Route keep_alive_route(Context& context, std::uint64_t process) {
+Route keep_alive_route(ClientContext& context, std::uint64_t process) {
   const Process& own = context.process(process);
   return {.process = process,
           .first = own.keep_alive->via,
@@ -29,7 +29,7 @@ Route keep_alive_route(Context& context, std::uint64_t process) {
 // ---- The sending loop
 
 // Makes the call a part of the stream, and starts it.
-void send_on_stream(Context& context, std::uint64_t process, Call call) {
+void send_on_stream(ClientContext& context, std::uint64_t process, Call call) {
   const Program& program = context.program(context.process(process).program);
   call.line = program.line;
   call.login = program.login;
@@ -45,7 +45,7 @@ void send_on_stream(Context& context, std::uint64_t process, Call call) {
   stream.sends_at.reset();
 }
 
-void send_renewal(Context& context, std::uint64_t process, bool logs_in) {
+void send_renewal(ClientContext& context, std::uint64_t process, bool logs_in) {
   Call call;
   call.request = rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{stream_of(context, process).lease});
   call.fixed_via = true;
@@ -57,18 +57,18 @@ void send_renewal(Context& context, std::uint64_t process, bool logs_in) {
 // ---- The receiving loop
 
 // The member drops the pending renewal when it learns that the stream has ended.
-void drop_renewal(Context& context, KeepAliveStream& stream) {
+void drop_renewal(ClientContext& context, KeepAliveStream& stream) {
   const std::uint64_t call = std::exchange(stream.call, 0);
   if (!context.client.open_calls.contains(call)) return;
-  if (context.network.of(stream.via) != Reach::Refusing)
+  if (context.network.of(stream.via) != MemberReach::Refusing)
     context.send(stream.via, server::CallReset{.number = call, .is_watch = false});
   abandon(context, call);
 }
 
-void stream_ended(Context& context, std::uint64_t process, const Setback& setback) {
+void stream_ended(ClientContext& context, std::uint64_t process, const Setback& setback) {
   KeepAliveStream& stream = stream_of(context, process);
   drop_renewal(context, stream);
-  stream.progress = Progress::BacksOff;
+  stream.progress = SendState::BacksOff;
   stream.setback = setback;
   stream.via = endpoint_after(context.process(process), stream.via);
   stream.ends_at.reset();
@@ -82,23 +82,23 @@ void stream_ended(Context& context, std::uint64_t process, const Setback& setbac
                   .wait = kSendTick});
 }
 
-void open_stream(Context& context, std::uint64_t process) {
+void open_stream(ClientContext& context, std::uint64_t process) {
   KeepAliveStream& stream = stream_of(context, process);
   const Route route = keep_alive_route(context, process);
   const std::optional<Setback> setback = stream.setback;
   const std::uint32_t member = choose_member(context, route, stream.setback);
   /// Go on only if the client has a connection to open the stream on.
   if (member == 0) {
-    stream.progress = Progress::AwaitsConnection;
+    stream.progress = SendState::AwaitsConnection;
     stream.sends_at = next_chance(context, route);
     return;
   }
   stream.via = member;
   /// Go on only if the member has a leader, which a keep-alive stream requires. That is member `member`.
-  if (context.network.of(member) == Reach::Serving &&
+  if (context.network.of(member) == MemberReach::Serving &&
       context.effects.endpoints().leaderless.has(member))
     return stream_ended(context, process, {Setback::Kind::NoLeader, member});
-  stream.progress = Progress::Sent;
+  stream.progress = SendState::Sent;
   stream.opened_at = context.now();
   // Like a watch's, a new stream gets a fresh token.
   const bool logs_in = setback && !context.program(route.about.program).login.name.empty();
@@ -109,7 +109,7 @@ void open_stream(Context& context, std::uint64_t process) {
   send_renewal(context, process, logs_in);
 }
 
-void lease_renewed(const Context& context, KeepAliveStream& stream, std::int64_t ttl) {
+void lease_renewed(const ClientContext& context, KeepAliveStream& stream, std::int64_t ttl) {
   // A real loop falls behind by a little with each tick, which makes up for a quick response.
   constexpr Nanos kDrift = millis(10);
   const Nanos third = context.now() + seconds(ttl).value() / 3;
@@ -120,7 +120,7 @@ void lease_renewed(const Context& context, KeepAliveStream& stream, std::int64_t
 
 // ---- The deadline loop
 
-void begin_loops(Context& context, std::uint64_t process) {
+void begin_loops(ClientContext& context, std::uint64_t process) {
   const bool is_etcdctl = context.program(context.process(process).program).style.as_etcdctl;
   KeepAliveStream& stream = stream_of(context, process);
   stream.began_at = context.now();
@@ -132,7 +132,7 @@ std::uint32_t last_member(const KeepAliveStream& stream) {
   return stream.setback ? stream.setback->member : stream.via;
 }
 
-LeaseEvent give_up(Context& context, std::uint64_t process, const Setback& reason) {
+LeaseEvent give_up(ClientContext& context, std::uint64_t process, const Setback& reason) {
   context.decide({.kind = ClientDecision::Kind::GaveUpLease,
                   .about = keep_alive_route(context, process).about,
                   .reason = reason});
@@ -142,13 +142,14 @@ LeaseEvent give_up(Context& context, std::uint64_t process, const Setback& reaso
 
 }  // namespace
 
-void start_keep_alive(Context& context, std::uint64_t process, LeaseId lease, const Call* grant) {
+void start_keep_alive(ClientContext& context, std::uint64_t process, LeaseId lease,
+                      const Call* grant) {
   Process& own = context.process(process);
   own.keep_alive = KeepAliveStream{.lease = lease};
   KeepAliveStream& stream = *own.keep_alive;
   if (grant != nullptr) {
     stream.via = grant->via;
-    stream.progress = Progress::Sent;
+    stream.progress = SendState::Sent;
     stream.began_at = stream.opened_at = context.now();
     const auto& response = get<rpc::LeaseResponse>(grant->answer->response);
     return lease_renewed(context, stream, get<rpc::LeaseGrantResponse>(response).ttl);
@@ -156,13 +157,13 @@ void start_keep_alive(Context& context, std::uint64_t process, LeaseId lease, co
   stream.via = next_turn(context, own);
   const Program& program = context.program(own.program);
   if (program.login.name.empty() || !program.token.empty()) return begin_loops(context, process);
-  stream.progress = Progress::LogsIn;
+  stream.progress = SendState::LogsIn;
   Call login = login_call(program.line, program.login);
   login.is_first_login = program.style.as_etcdctl;
   send_on_stream(context, process, std::move(login));
 }
 
-void stop_keep_alive(Context& context, std::uint64_t process) {
+void stop_keep_alive(ClientContext& context, std::uint64_t process) {
   std::optional<KeepAliveStream> stream =
       std::exchange(context.process(process).keep_alive, std::nullopt);
   if (stream) drop_renewal(context, *stream);
@@ -178,7 +179,7 @@ std::optional<Nanos> keep_alive_due(const Process& process) {
   return first;
 }
 
-LeaseEvent on_keep_alive_timer(Context& context, std::uint64_t process) {
+LeaseEvent on_keep_alive_timer(ClientContext& context, std::uint64_t process) {
   if (!context.process(process).keep_alive) return LeaseEvent::None;
   const KeepAliveStream& stream = stream_of(context, process);
   const auto has_come = [&](const std::optional<Nanos>& due) {
@@ -189,7 +190,7 @@ LeaseEvent on_keep_alive_timer(Context& context, std::uint64_t process) {
     return give_up(context, process, {Setback::Kind::NoResponse, last_member(stream)});
   if (has_come(stream.ends_at)) {
     stream_ended(context, process, {Setback::Kind::NoLeader, stream.via});
-  } else if (has_come(stream.sends_at) && stream.progress == Progress::Sent) {
+  } else if (has_come(stream.sends_at) && stream.progress == SendState::Sent) {
     send_renewal(context, process, /*logs_in=*/false);
   } else if (has_come(stream.sends_at)) {
     open_stream(context, process);
@@ -197,13 +198,14 @@ LeaseEvent on_keep_alive_timer(Context& context, std::uint64_t process) {
   return LeaseEvent::None;
 }
 
-LeaseEvent on_keep_alive_response(Context& context, std::uint64_t process, std::uint64_t call) {
+LeaseEvent on_keep_alive_response(ClientContext& context, std::uint64_t process,
+                                  std::uint64_t call) {
   std::optional<KeepAliveStream>& stream = context.process(process).keep_alive;
   if (!stream || stream->call != call) return LeaseEvent::None;
   stream->call = 0;
   const Call& ended = *context.client.calls.find(call);
   const server::CallAnswer& answer = *ended.answer;
-  if (stream->progress == Progress::LogsIn) {
+  if (stream->progress == SendState::LogsIn) {
     stream->via = ended.via;
     if (answer.error) stream->setback = failure_of(ended, *answer.error);
     begin_loops(context, process);
@@ -220,20 +222,21 @@ LeaseEvent on_keep_alive_response(Context& context, std::uint64_t process, std::
   return LeaseEvent::Renewed;
 }
 
-void keep_alive_connection_lost(Context& context, std::uint64_t process, const Setback& setback) {
+void keep_alive_connection_lost(ClientContext& context, std::uint64_t process,
+                                const Setback& setback) {
   const std::optional<KeepAliveStream>& stream = context.process(process).keep_alive;
-  if (stream && stream->progress == Progress::Sent && stream->via == setback.member)
+  if (stream && stream->progress == SendState::Sent && stream->via == setback.member)
     stream_ended(context, process, setback);
 }
 
-void keep_alive_endpoints_changed(Context& context, std::uint64_t process) {
+void keep_alive_endpoints_changed(ClientContext& context, std::uint64_t process) {
   std::optional<KeepAliveStream>& stream = context.process(process).keep_alive;
   if (!stream) return;
-  if (stream->progress == Progress::AwaitsConnection)
+  if (stream->progress == SendState::AwaitsConnection)
     stream->sends_at = next_chance(context, keep_alive_route(context, process));
   // A member looks for its leader once per election timeout, and ends the stream when it has missed it three times.
-  const bool is_leaderless = stream->progress == Progress::Sent &&
-                             context.network.of(stream->via) == Reach::Serving &&
+  const bool is_leaderless = stream->progress == SendState::Sent &&
+                             context.network.of(stream->via) == MemberReach::Serving &&
                              context.effects.endpoints().leaderless.has(stream->via);
   if (!is_leaderless) {
     stream->ends_at.reset();

@@ -48,18 +48,21 @@ constexpr Nanos first_renewal_timeout(bool is_etcdctl) {
 // In each of these, `process` is the number of a program's process.
 
 // Starts to renew the lease. `grant` is the call that has just granted it, or null.
-void start_keep_alive(Context& context, std::uint64_t process, LeaseId lease, const Call* grant);
-void stop_keep_alive(Context& context, std::uint64_t process);
+void start_keep_alive(ClientContext& context, std::uint64_t process, LeaseId lease,
+                      const Call* grant);
+void stop_keep_alive(ClientContext& context, std::uint64_t process);
 
 // What the stream's program has to know after an event.
 enum class LeaseEvent : std::uint8_t { None, Renewed, GivenUp };
 
 std::optional<Nanos> keep_alive_due(const Process& process);
-LeaseEvent on_keep_alive_timer(Context& context, std::uint64_t process);
+LeaseEvent on_keep_alive_timer(ClientContext& context, std::uint64_t process);
 // A call of the stream has ended.
-LeaseEvent on_keep_alive_response(Context& context, std::uint64_t process, std::uint64_t call);
+LeaseEvent on_keep_alive_response(ClientContext& context, std::uint64_t process,
+                                  std::uint64_t call);
 // The process's connection to the setback's member is gone.
-void keep_alive_connection_lost(Context& context, std::uint64_t process, const Setback& setback);
-void keep_alive_endpoints_changed(Context& context, std::uint64_t process);
+void keep_alive_connection_lost(ClientContext& context, std::uint64_t process,
+                                const Setback& setback);
+void keep_alive_endpoints_changed(ClientContext& context, std::uint64_t process);
 
 }  // namespace orrery::client

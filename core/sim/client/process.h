@@ -18,7 +18,7 @@ namespace orrery::client {
 
 // What a handshake or a ping from this client would find at a member. The simulated network carries neither, so the
 // world reports their outcome instead (sim/client_connections.cc).
-enum class Reach : std::uint8_t {
+enum class MemberReach : std::uint8_t {
   Serving,
   Refusing,     // its port is closed, or the reset of its last process is still on the way
   Stalled,      // it is paused or still starting: bytes arrive, but nothing reads them
@@ -28,25 +28,25 @@ enum class Reach : std::uint8_t {
 
 class Reachability {
  public:
-  Reach of(std::uint32_t member) const {
-    return member < members_.size() ? members_.at(member) : Reach::Serving;
+  MemberReach of(std::uint32_t member) const {
+    return member < members_.size() ? members_.at(member) : MemberReach::Serving;
   }
-  void set(std::uint32_t member, Reach reach) {
+  void set(std::uint32_t member, MemberReach reach) {
     if (member < members_.size()) members_.at(member) = reach;
   }
 
  private:
-  std::array<Reach, 64> members_{};
+  std::array<MemberReach, 64> members_{};
 };
 
 struct Connection {
   enum class State : std::uint8_t { Connecting, Ready, Backoff };
   std::uint32_t member = 0;
   State state = State::Connecting;
-  Reach reach = Reach::Serving;  // when the client last looked
-  Nanos backoff = {};            // the last wait between two dials; 0 after a handshake
-  Nanos dials_at = {};           // in Backoff
-  Nanos last_read = {};          // in Ready
+  MemberReach reach = MemberReach::Serving;  // when the client last looked
+  Nanos backoff = {};                        // the last wait between two dials; 0 after a handshake
+  Nanos dials_at = {};                       // in Backoff
+  Nanos last_read = {};                      // in Ready
   // In Ready, while the member is silent: when the next ping will have timed out.
   std::optional<Nanos> closes_at = {};
 
@@ -55,7 +55,7 @@ struct Connection {
 };
 
 // Where a call, a watch or a keep-alive stream is on its way to a member.
-enum class Progress : std::uint8_t {
+enum class SendState : std::uint8_t {
   Sent,
   AwaitsConnection,  // none of its connections is ready
   BacksOff,          // it has failed, and pauses before it tries again
@@ -64,9 +64,9 @@ enum class Progress : std::uint8_t {
 
 struct KeepAliveStream {
   LeaseId lease = {};
-  Progress progress = Progress::BacksOff;  // Sent means that the stream is open
-  std::uint32_t via = 0;                   // the stream's member, or else the one to try next
-  std::optional<Setback> setback = {};     // why it is not open
+  SendState progress = SendState::BacksOff;  // Sent means that the stream is open
+  std::uint32_t via = 0;                     // the stream's member, or else the one to try next
+  std::optional<Setback> setback = {};       // why it is not open
   Nanos opened_at = {};
   std::optional<Nanos> sends_at = {};  // the next renewal, or the next attempt to open the stream
   std::uint64_t call = 0;              // the pending renewal or login; 0 = none

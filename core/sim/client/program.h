@@ -53,7 +53,7 @@ struct LockHold {
   // The key's creation revision. It increases from holder to holder, so it serves as a fencing token.
   std::int64_t revision = 0;
   std::uint64_t awaited = 0;      // in WatchOwner, the watch on the predecessor
-  std::optional<Nanos> renew_at;  // only for legacy/old_client.h
+  std::optional<Nanos> renew_at;  // only for old_client.h
   std::uint64_t renewal = 0;      // likewise
   // It was given `lease`, and so neither grants nor revokes one. It follows from the command and is not in digests.
   bool borrows_lease = false;
@@ -201,7 +201,7 @@ struct Program {
   PrintStyle style;
   std::vector<std::uint32_t> among;  // the endpoints that it may use; empty = all
   std::uint64_t process = 0;
-  std::optional<Nanos> session_ends;  // only for legacy/old_client.h
+  std::optional<Nanos> session_ends;  // only for old_client.h
   bool has_lost_session = false;      // etcdctl does not notice that while it waits for a lock
   std::string wait_error;             // why it gave up waiting for a lock, if it did
 

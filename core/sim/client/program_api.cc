@@ -7,7 +7,7 @@
 #include "sim/client/compound_calls.h"
 #include "sim/client/connection.h"
 #include "sim/client/keep_alive.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/unary_call.h"
 #include "sim/client/watch_stream.h"
 
@@ -15,7 +15,7 @@ namespace orrery::client {
 namespace {
 
 // The endpoint whose turn it is.
-std::uint32_t next_endpoint(Context& context, const Program& program) {
+std::uint32_t next_endpoint(ClientContext& context, const Program& program) {
   if (context.client.is_legacy) return legacy::next_endpoint(context, program, false);
   return next_turn(context, context.process(program.process));
 }

@@ -1,5 +1,5 @@
 // ProgramApi is the interface through which a Program uses its client: call, watch, keep a lease alive, sleep, print
-// and exit. Like Context, it lasts for one step.
+// and exit. Like ClientContext, it lasts for one step.
 //
 // A program stands for the code above clientv3. One that is typed as etcdctl does what etcdctl does: it sets no
 // deadlines, and exits at the first error that clientv3 passes on. The others are more careful. They give each request
@@ -18,9 +18,9 @@ namespace orrery::client {
 
 class ProgramApi {
  public:
-  ProgramApi(Context& context, std::uint64_t program) : context_(context), no_(program) {}
+  ProgramApi(ClientContext& context, std::uint64_t program) : context_(context), no_(program) {}
 
-  Context& context() { return context_; }
+  ClientContext& context() { return context_; }
   std::uint64_t number() const { return no_; }
   Program& program() { return context_.program(no_); }
   server::Effects& step() { return context_.effects; }
@@ -48,21 +48,21 @@ class ProgramApi {
   std::uint32_t client_id() const { return context_.client.no; }
 
  private:
-  Context& context_;
+  ClientContext& context_;
   std::uint64_t no_;
 };
 
 // ---- What the client tells its programs
 
 // Passes on a call's response or a watch's. A notice without either means that the program's timer has fired.
-void notify_program(Context& context, std::uint64_t number, const PendingInput& notice);
+void notify_program(ClientContext& context, std::uint64_t number, const PendingInput& notice);
 // Sets the program's timer to the earliest time that it or its keep-alive stream waits for. 0 is no program.
-void schedule_program(Context& context, std::uint64_t number);
+void schedule_program(ClientContext& context, std::uint64_t number);
 // A watch has lost its stream. Returns true if its program does not let it resume, and has started a new one.
-bool starts_over(Context& context, std::uint64_t watch);
-void stop_program(Context& context, std::string_view name);
-void kill_program(Context& context, std::string_view name);
-void pause_program(Context& context, std::string_view name, bool paused);
+bool starts_over(ClientContext& context, std::uint64_t watch);
+void stop_program(ClientContext& context, std::string_view name);
+void kill_program(ClientContext& context, std::string_view name);
+void pause_program(ClientContext& context, std::string_view name, bool paused);
 
 // These pass an event to the handler below for the program's kind of work.
 void dispatch_response(ProgramApi& api, const PendingInput& notice);

@@ -7,7 +7,7 @@
 #include "sim/client/client.h"
 #include "sim/client/connection.h"
 #include "sim/client/keep_alive.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/program_api.h"
 #include "sim/client/retry.h"
 #include "sim/client/unary_call.h"
@@ -24,7 +24,7 @@ std::uint64_t program_named(const ClientState& client, std::string_view name) {
   return 0;
 }
 
-std::uint64_t start_program_process(Context& context, std::uint64_t number) {
+std::uint64_t start_program_process(ClientContext& context, std::uint64_t number) {
   const Program& program = context.program(number);
   Process process = process_for(context, program.via, program.among);
   process.program = number;
@@ -104,7 +104,7 @@ void on_input(ProgramApi& api, const PendingInput& notice) {
 
 // ---- Running
 
-void Client::begin(Context& context, const BeginProgram& command) {
+void Client::begin(ClientContext& context, const BeginProgram& command) {
   const std::uint64_t number = context.client.programs.size() + 1;
   Program program;
   program.line = command.line;
@@ -122,7 +122,7 @@ void Client::begin(Context& context, const BeginProgram& command) {
   schedule_program(context, number);
 }
 
-void notify_program(Context& context, std::uint64_t number, const PendingInput& notice) {
+void notify_program(ClientContext& context, std::uint64_t number, const PendingInput& notice) {
   Program& program = context.program(number);
   if (program.over) return;
   if (notice.call != 0) program.token = context.client.calls.find(notice.call)->token;
@@ -132,7 +132,7 @@ void notify_program(Context& context, std::uint64_t number, const PendingInput& 
   schedule_program(context, number);
 }
 
-void schedule_program(Context& context, std::uint64_t number) {
+void schedule_program(ClientContext& context, std::uint64_t number) {
   if (number == 0) return;
   if (context.client.is_legacy) return legacy::schedule_program(context, number);
   const Program& program = *context.client.programs.find(number);
@@ -144,7 +144,7 @@ void schedule_program(Context& context, std::uint64_t number) {
   context.set_timer({TimerId::Kind::Program, number}, due);
 }
 
-bool starts_over(Context& context, std::uint64_t watch) {
+bool starts_over(ClientContext& context, std::uint64_t watch) {
   Watch& lost = context.watch(watch);
   if (lost.program == 0 || lost.state != Watch::State::Open) return false;
   ProgramApi api(context, lost.program);
@@ -158,7 +158,7 @@ bool starts_over(Context& context, std::uint64_t watch) {
 // ---- Pausing and ending
 
 // A paused program's timers fire as soon as it resumes, however late that is.
-void pause_program(Context& context, std::string_view name, bool paused) {
+void pause_program(ClientContext& context, std::string_view name, bool paused) {
   const std::uint64_t number = program_named(context.client, name);
   if (number == 0 || context.program(number).paused == paused) return;
   Program& program = context.program(number);
@@ -170,7 +170,7 @@ void pause_program(Context& context, std::string_view name, bool paused) {
   notify_program(context, number, PendingInput{});
 }
 
-void stop_program(Context& context, std::string_view name) {
+void stop_program(ClientContext& context, std::string_view name) {
   const std::uint64_t number = program_named(context.client, name);
   if (number == 0 || context.program(number).over) return;
   ProgramApi api(context, number);
@@ -184,7 +184,7 @@ void stop_program(Context& context, std::string_view name) {
 
 // The operating system closes the connections of a killed process. Its lease and its keys stay until the lease expires,
 // and a request that it has sent may still take effect.
-void kill_program(Context& context, std::string_view name) {
+void kill_program(ClientContext& context, std::string_view name) {
   constexpr int kKilledStatus = 137;  // what a shell reports after SIGKILL
   const ClientState& client = context.client;
   const std::uint64_t number = program_named(client, name);

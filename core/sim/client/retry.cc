@@ -19,7 +19,7 @@ bool is_lease_request(const rpc::Request& request) {
 
 // A learner has done nothing with a request that it refuses. Yet early releases go on to another endpoint only with a
 // request that they would repeat anyway.
-bool passes_learner(const Context& context, const Call& call) {
+bool passes_learner(const ClientContext& context, const Call& call) {
   if (context.release_does(switches::Change::ClientPassesLearners)) return true;
   if (call.logging_in) return !context.release_does(switches::Change::ClientLogsInOnce);
   return is_repeatable(pending_request(call));
@@ -47,7 +47,7 @@ bool is_unavailable(const Error& error) {
   return grpc_code(error.code) == kGrpcUnavailable;
 }
 
-bool is_safe_to_retry(const Context& context, const Call& call, const Setback& setback,
+bool is_safe_to_retry(const ClientContext& context, const Call& call, const Setback& setback,
                       std::size_t endpoints) {
   // gRPC deals with this case by itself, and clientv3 never hears of it.
   /// True if the request never reached a member.

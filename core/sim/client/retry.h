@@ -30,14 +30,14 @@
 
 namespace orrery::client {
 
-struct Context;
+struct ClientContext;
 
 inline constexpr std::uint32_t kMaxAttempts = 100;
 
 bool is_repeatable(const rpc::Request& request);
 bool is_unavailable(const Error& error);
 // Whether the call's pending request may be sent again. `endpoints` is the number of members that it may go to.
-bool is_safe_to_retry(const Context& context, const Call& call, const Setback& setback,
+bool is_safe_to_retry(const ClientContext& context, const Call& call, const Setback& setback,
                       std::size_t endpoints);
 // The pause before the next attempt, after `attempts` have failed.
 Nanos retry_pause(std::uint32_t attempts, std::size_t endpoints);

@@ -1,5 +1,6 @@
 // ClientState is all that a simulated client remembers: its processes, and the history of their calls, watches and
 // decisions. The rest of the simulator reads it through Client (client.h).
+//   in: context.cc
 #pragma once
 
 #include <compare>
@@ -64,7 +65,7 @@ struct PendingClientWork {
 struct ClientState {
   std::uint32_t no = 0;
   std::uint32_t members = 0;  // it knows n1 .. n<members>
-  bool is_legacy = false;     // it behaves as legacy/old_client.h says
+  bool is_legacy = false;     // it behaves as old_client.h says
 
   OrderedMap<std::uint64_t, Process> processes = {};  // those that are running
   std::uint64_t next_process = 1;

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "sim/client/client.h"
 #include "sim/client/compound_calls.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/program_api.h"
 #include "sim/client/retry.h"
 #include "sim/client/watch_stream.h"
@@ -19,7 +19,7 @@ using server::CallAnswer;
 // ---- Deadlines
 
 // etcdctl logs in while it sets up its client, within --dial-timeout. Only then does --command-timeout begin.
-void set_deadline(const Context& context, Call& call) {
+void set_deadline(const ClientContext& context, Call& call) {
   constexpr Nanos kDialTimeout = seconds(2);
   constexpr Nanos kNever{std::int64_t{1} << 62};
   Nanos timeout = context.settings().calls.client_timeout;
@@ -35,7 +35,7 @@ bool only_logs_in(const Call& call) {
   return get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&call.request)) != nullptr;
 }
 
-void login_failed(Context& context, std::uint64_t number, CallAnswer answer) {
+void login_failed(ClientContext& context, std::uint64_t number, CallAnswer answer) {
   Call& call = context.call(number);
   if (call.is_visiting() && call.plan.logins == CallPlan::Logins::EachOrReport)
     return take_part(context, number, std::move(answer));
@@ -45,7 +45,7 @@ void login_failed(Context& context, std::uint64_t number, CallAnswer answer) {
 }
 
 // If auth is not enabled, the call proceeds without a token.
-void on_login_response(Context& context, std::uint64_t number, const CallAnswer& answer) {
+void on_login_response(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
   if (answer.error && answer.error->code != Errc::AuthNotEnabled)
     return login_failed(context, number, answer);
   Call& call = context.call(number);
@@ -56,7 +56,7 @@ void on_login_response(Context& context, std::uint64_t number, const CallAnswer&
   finish(context, number, {.call = number, .error = {}, .response = answer.response});
 }
 
-void log_in_again(Context& context, std::uint64_t number, const Setback& rejection) {
+void log_in_again(ClientContext& context, std::uint64_t number, const Setback& rejection) {
   Call& call = context.call(number);
   if (!call.token.empty()) {
     call.token_rejections.push_back(*rejection.error);
@@ -72,13 +72,14 @@ void log_in_again(Context& context, std::uint64_t number, const Setback& rejecti
 
 // A response can come after the deadline, or belong to an attempt on a connection that the client has closed since.
 bool awaits(const Call& call, std::uint32_t from, const CallAnswer& answer) {
-  if (call.returned || call.progress != Progress::Sent || call.via != from) return false;
+  if (call.returned || call.progress != SendState::Sent || call.via != from) return false;
   const bool has_token =
       get_if<rpc::AuthenticateResponse>(get_if<rpc::AuthResponse>(&answer.response)) != nullptr;
   return answer.error || call.login.name.empty() || has_token == call.logging_in;
 }
 
-void retry(Context& context, std::uint64_t number, const Setback& setback, std::size_t endpoints) {
+void retry(ClientContext& context, std::uint64_t number, const Setback& setback,
+           std::size_t endpoints) {
   Call& call = context.call(number);
   const Route route = route_of(call, number);
   const bool was_sent = setback.kind != Setback::Kind::Refused;
@@ -90,7 +91,7 @@ void retry(Context& context, std::uint64_t number, const Setback& setback, std::
   // Without a connection, the call is going to wait longer than that anyway.
   if (pause == Nanos(0) || next_chance(context, route_of(call, number)) != context.now())
     return send_call(context, number);
-  call.progress = Progress::BacksOff;
+  call.progress = SendState::BacksOff;
   context.decide({.kind = ClientDecision::Kind::Waits,
                   .about = route.about,
                   .reason = setback,
@@ -99,7 +100,7 @@ void retry(Context& context, std::uint64_t number, const Setback& setback, std::
 }
 
 // The last attempt has brought a response or an error.
-void conclude(Context& context, std::uint64_t number, const CallAnswer& answer) {
+void conclude(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
   if (context.call(number).logging_in) return on_login_response(context, number, answer);
   take_response(context, number, answer);
 }
@@ -108,7 +109,7 @@ void conclude(Context& context, std::uint64_t number, const CallAnswer& answer) 
 
 // ---- The loop
 
-void Client::begin(Context& context, const BeginCall& command) {
+void Client::begin(ClientContext& context, const BeginCall& command) {
   Call call;
   call.line = command.line;
   call.request = command.request;
@@ -126,7 +127,7 @@ void Client::begin(Context& context, const BeginCall& command) {
   open_call(context, std::move(call));
 }
 
-std::uint64_t open_call(Context& context, Call call) {
+std::uint64_t open_call(ClientContext& context, Call call) {
   if (context.client.is_legacy) return legacy::open_call(context, std::move(call));
   if (call.process == 0) {
     Process process = process_for(context, call.fixed_via ? call.via : 0, call.among);
@@ -145,7 +146,7 @@ std::uint64_t open_call(Context& context, Call call) {
   return number;
 }
 
-void send_call(Context& context, std::uint64_t number) {
+void send_call(ClientContext& context, std::uint64_t number) {
   if (context.client.is_legacy) return legacy::send_call(context, number);
   Call& call = context.call(number);
   const Route route = route_of(call, number);
@@ -154,11 +155,11 @@ void send_call(Context& context, std::uint64_t number) {
   call.is_connecting = member != 0 && !is_ready(context, call.process, member);
   /// Go on only if the client has a connection to send the request on.
   if (member == 0) {
-    call.progress = Progress::AwaitsConnection;
+    call.progress = SendState::AwaitsConnection;
     return context.set_timer(timer, next_chance(context, route));
   }
   context.set_timer(timer, std::nullopt);
-  call.progress = Progress::Sent;
+  call.progress = SendState::Sent;
   call.via = member;
   call.asked = context.now();
   server::CallRequest request = request_message(call, number);
@@ -167,7 +168,7 @@ void send_call(Context& context, std::uint64_t number) {
   context.send(member, std::move(request));
 }
 
-void Client::on(Context& context, std::uint32_t from, const CallAnswer& answer) {
+void Client::on(ClientContext& context, std::uint32_t from, const CallAnswer& answer) {
   if (context.client.is_legacy) return legacy::on_call_answer(context, from, answer);
   const Call* call = context.client.calls.find(answer.call);
   if (call == nullptr || !awaits(*call, from, answer)) return;
@@ -181,7 +182,7 @@ void Client::on(Context& context, std::uint32_t from, const CallAnswer& answer) 
   attempt_failed(context, answer.call, setback);
 }
 
-void attempt_failed(Context& context, std::uint64_t number, Setback setback) {
+void attempt_failed(ClientContext& context, std::uint64_t number, Setback setback) {
   Call& call = context.call(number);
   // Only the call knows whether a member can have read its request.
   const bool was_unread = std::exchange(call.is_connecting, false);
@@ -212,7 +213,7 @@ void attempt_failed(Context& context, std::uint64_t number, Setback setback) {
   conclude(context, number, {number, error, {}});
 }
 
-void deadline_passed(Context& context, std::uint64_t number) {
+void deadline_passed(ClientContext& context, std::uint64_t number) {
   const Call& call = context.call(number);
   CallAnswer answer{.call = number, .error = error_at_deadline(context, call), .response = {}};
   if (call.logging_in && (call.style.as_etcdctl || call.watches_on != 0))
@@ -221,7 +222,7 @@ void deadline_passed(Context& context, std::uint64_t number) {
   finish(context, number, std::move(answer));
 }
 
-void finish(Context& context, std::uint64_t number, CallAnswer answer) {
+void finish(ClientContext& context, std::uint64_t number, CallAnswer answer) {
   Call& call = context.call(number);
   call.returned = context.now();
   if (context.effects.noting()) {
@@ -240,7 +241,7 @@ void finish(Context& context, std::uint64_t number, CallAnswer answer) {
   notify_program(context, call.program, notice);
 }
 
-void abandon(Context& context, std::uint64_t number) {
+void abandon(ClientContext& context, std::uint64_t number) {
   finish(context, number, {number, fail(Errc::Unavailable).value(), {}});
 }
 
@@ -253,7 +254,7 @@ Route route_of(const Call& call, std::uint64_t number) {
           .about = {.call = number, .watch = call.watches_on, .program = call.program}};
 }
 
-void restart_deadline(Context& context, std::uint64_t number) {
+void restart_deadline(ClientContext& context, std::uint64_t number) {
   if (server::clients_ignore_silence(context.settings().model())) return;
   Call& call = context.call(number);
   context.client.errands.extended.emplace_back(number, call.deadline);
@@ -261,13 +262,13 @@ void restart_deadline(Context& context, std::uint64_t number) {
   set_deadline(context, call);
 }
 
-Error deadline_exceeded(const Context& context) {
+Error deadline_exceeded(const ClientContext& context) {
   return {.code = Errc::Timeout,
           .detail = std::string(kContextDeadline),
           .hashes_prose = context.settings().hashes_prose()};
 }
 
-Error error_at_deadline(const Context& context, const Call& call) {
+Error error_at_deadline(const ClientContext& context, const Call& call) {
   const bool promotes =
       get_if<rpc::MemberPromoteRequest>(get_if<rpc::ClusterRequest>(&call.request)) != nullptr;
   const server::EndpointStates& endpoints = context.effects.endpoints();
@@ -292,13 +293,13 @@ Call login_call(const std::string& line, const Login& login) {
   return call;
 }
 
-std::string kept_token(const Context& context, const Login& login) {
+std::string kept_token(const ClientContext& context, const Login& login) {
   const std::string* token =
       login.keeps_token ? context.client.kept_tokens.find(login.name) : nullptr;
   return token == nullptr ? "" : *token;
 }
 
-void take_token(Context& context, Call& call, const CallAnswer& answer) {
+void take_token(ClientContext& context, Call& call, const CallAnswer& answer) {
   call.logging_in = false;
   call.token.clear();
   if (!answer.error)

@@ -31,22 +31,22 @@
 namespace orrery::client {
 
 // Starts the call, and returns its number. A call without a process gets one of its own.
-std::uint64_t open_call(Context& context, Call call);
+std::uint64_t open_call(ClientContext& context, Call call);
 // Makes the next attempt, as soon as there is a connection for it.
-void send_call(Context& context, std::uint64_t number);
+void send_call(ClientContext& context, std::uint64_t number);
 // The pending attempt has failed. The call is retried, or ends with the error.
-void attempt_failed(Context& context, std::uint64_t number, Setback setback);
-void deadline_passed(Context& context, std::uint64_t number);
+void attempt_failed(ClientContext& context, std::uint64_t number, Setback setback);
+void deadline_passed(ClientContext& context, std::uint64_t number);
 // Ends the call, and tells its program.
-void finish(Context& context, std::uint64_t number, server::CallAnswer answer);
+void finish(ClientContext& context, std::uint64_t number, server::CallAnswer answer);
 // Ends a call whose response is no longer wanted, or can no longer arrive.
-void abandon(Context& context, std::uint64_t number);
+void abandon(ClientContext& context, std::uint64_t number);
 
 Route route_of(const Call& call, std::uint64_t number);
 // Gives the call a whole timeout from now on.
-void restart_deadline(Context& context, std::uint64_t number);
-Error deadline_exceeded(const Context& context);
-Error error_at_deadline(const Context& context, const Call& call);
+void restart_deadline(ClientContext& context, std::uint64_t number);
+Error deadline_exceeded(const ClientContext& context);
+Error error_at_deadline(const ClientContext& context, const Call& call);
 // Describes the error with which a call has ended, for a caller that will try again.
 Setback failure_of(const Call& call, const Error& error);
 
@@ -55,8 +55,8 @@ Setback failure_of(const Call& call, const Error& error);
 // Describes a call that only fetches a token, for a stream.
 Call login_call(const std::string& line, const Login& login);
 // The token that the client has kept for this user, or nothing.
-std::string kept_token(const Context& context, const Login& login);
+std::string kept_token(const ClientContext& context, const Login& login);
 // Takes the token from the response to a login. It is empty if auth is not enabled.
-void take_token(Context& context, Call& call, const server::CallAnswer& answer);
+void take_token(ClientContext& context, Call& call, const server::CallAnswer& answer);
 
 }  // namespace orrery::client

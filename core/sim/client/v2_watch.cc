@@ -6,7 +6,8 @@
 namespace orrery::client {
 namespace {
 
-void send_poll(Context& context, std::uint64_t number, const Poll& poll, v2watch::V2Verb verb) {
+void send_poll(ClientContext& context, std::uint64_t number, const Poll& poll,
+               v2watch::V2Verb verb) {
   v2watch::V2WatchRequest request{.poll = number,
                                   .verb = verb,
                                   .key = poll.key,
@@ -28,7 +29,7 @@ std::string_view to_text(Poll::State state) {
   return "";
 }
 
-void Client::begin(Context& context, const BeginPoll& command) {
+void Client::begin(ClientContext& context, const BeginPoll& command) {
   const std::uint64_t number = context.client.polls.size() + 1;
   Poll poll;
   poll.line = command.line;
@@ -43,7 +44,7 @@ void Client::begin(Context& context, const BeginPoll& command) {
   context.client.polls.put(number, std::move(poll));
 }
 
-void close_poll(Context& context, std::string_view name) {
+void close_poll(ClientContext& context, std::string_view name) {
   for (const auto& [key, known] : context.client.polls) {
     if (known.name != name || known.state != Poll::State::Waiting) continue;
     const std::uint64_t number = key;
@@ -56,7 +57,8 @@ void close_poll(Context& context, std::string_view name) {
 }
 
 // After an event, poll for the next. After error 401, read everything. After a full read, poll from its index.
-void Client::on(Context& context, std::uint32_t from, const v2watch::V2WatchResponse& answer) {
+void Client::on(ClientContext& context, std::uint32_t from,
+                const v2watch::V2WatchResponse& answer) {
   Poll* poll = context.client.polls.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;
   context.client.old_traffic.bytes_received += v2watch::http_text(answer).size();
@@ -81,7 +83,7 @@ void Client::on(Context& context, std::uint32_t from, const v2watch::V2WatchResp
   send_poll(context, answer.poll, *poll, v2watch::V2Verb::Wait);
 }
 
-void poll_connection_lost(Context& context, std::uint32_t from) {
+void poll_connection_lost(ClientContext& context, std::uint32_t from) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, poll] : context.client.polls) {
     if (poll.via == from && poll.state == Poll::State::Waiting) lost.push_back(number);

@@ -10,8 +10,8 @@
 
 namespace orrery::client {
 
-void close_poll(Context& context, std::string_view name);
+void close_poll(ClientContext& context, std::string_view name);
 // Retries each of the member's polls at the next endpoint, and gives up if none is reachable.
-void poll_connection_lost(Context& context, std::uint32_t from);
+void poll_connection_lost(ClientContext& context, std::uint32_t from);
 
 }  // namespace orrery::client

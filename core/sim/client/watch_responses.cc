@@ -8,7 +8,7 @@
 #include "proto/codec.h"
 #include "sim/client/client.h"
 #include "sim/client/connection.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/program_api.h"
 #include "sim/client/watch_stream.h"
 
@@ -17,13 +17,13 @@ namespace {
 
 // ---- Where to resume
 
-bool resumes_after_progress(const Context& context) {
+bool resumes_after_progress(const ClientContext& context) {
   return server::clients_are_too_careful(context.settings().model()) ||
          context.release_does(switches::Change::ClientResumesAfterProgress);
 }
 
 // Advances the resume revision past the last event. A watch created without a revision starts at the header's.
-void advance_past(const Context& context, Watch& watch, const rpc::WatchResponse& response) {
+void advance_past(const ClientContext& context, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) return;
   if (!response.events.empty()) {
     watch.next_revision = response.events.back().kv.mod_revision + 1;
@@ -57,14 +57,15 @@ std::string watch_response_note(const rpc::WatchResponse& response) {
 }
 
 // Handles a response for a watch that was canceled while its create request was pending.
-void leave(Context& context, Watch& watch, const rpc::WatchResponse& response) {
+void leave(ClientContext& context, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (!response.created || response.canceled) return;
   watch.watch_id = response.watch_id;
   send_cancel(context, watch);
 }
 
-void read_response(Context& context, std::uint64_t number, const rpc::WatchResponse& response) {
+void read_response(ClientContext& context, std::uint64_t number,
+                   const rpc::WatchResponse& response) {
   Watch& watch = context.watch(number);
   if (watch.state == Watch::State::Leaving) return leave(context, watch, response);
   const bool resumes = response.created && watch.state == Watch::State::Resuming;
@@ -95,7 +96,8 @@ void read_response(Context& context, std::uint64_t number, const rpc::WatchRespo
   notify_program(context, watch.program, notice);
 }
 
-void receive_response(Context& context, std::uint64_t number, const rpc::WatchResponse& response) {
+void receive_response(ClientContext& context, std::uint64_t number,
+                      const rpc::WatchResponse& response) {
   Watch& watch = context.watch(number);
   note_read(context, watch.process, watch.via);
   if (watch.paused) return watch.unread.push_back(response);
@@ -107,7 +109,7 @@ void receive_response(Context& context, std::uint64_t number, const rpc::WatchRe
 // Watches on a shared stream are identified by the server's IDs, and a creation response belongs to the oldest
 // pending request. A stream-wide response (requested progress, ID -1) goes to the first open watch. Returns 0 if no
 // watch matches.
-std::uint64_t watch_for(const Context& context, std::uint32_t from,
+std::uint64_t watch_for(const ClientContext& context, std::uint32_t from,
                         const server::WatchAnswer& answer) {
   const rpc::WatchResponse& response = answer.response;
   std::uint64_t first_open = 0;
@@ -135,13 +137,13 @@ bool has_status(const rpc::WatchResponse& response, Errc status) {
 }
 
 // clientv3 does not resume after these errors, although it does after other broken streams.
-bool ends_stream(const Context& context, const rpc::WatchResponse& response) {
+bool ends_stream(const ClientContext& context, const rpc::WatchResponse& response) {
   return has_status(response, Errc::NoLeader) ||
          (has_status(response, Errc::NotForLearner) &&
           context.release_does(switches::Change::LearnerRefusalEndsWatch));
 }
 
-std::vector<std::uint64_t> live_watches(const Context& context, std::uint32_t from,
+std::vector<std::uint64_t> live_watches(const ClientContext& context, std::uint32_t from,
                                         std::uint64_t stream) {
   std::vector<std::uint64_t> out = watches_on(context.client, stream);
   std::erase_if(out, [&](std::uint64_t number) {
@@ -151,7 +153,7 @@ std::vector<std::uint64_t> live_watches(const Context& context, std::uint32_t fr
   return out;
 }
 
-void refused_by_learner(Context& context, std::uint32_t from, std::uint64_t stream) {
+void refused_by_learner(ClientContext& context, std::uint32_t from, std::uint64_t stream) {
   if (context.client.is_legacy) return legacy::resume_stream(context, stream);
   resume_watches(context, live_watches(context, from, stream),
                  {Setback::Kind::ErrorResponse, from, fail(Errc::NotForLearner).value()});
@@ -159,7 +161,7 @@ void refused_by_learner(Context& context, std::uint32_t from, std::uint64_t stre
 
 }  // namespace
 
-void Client::on(Context& context, std::uint32_t from, const server::WatchAnswer& answer) {
+void Client::on(ClientContext& context, std::uint32_t from, const server::WatchAnswer& answer) {
   const rpc::WatchResponse& response = answer.response;
   if (ends_stream(context, response)) {
     for (const std::uint64_t number : live_watches(context, from, answer.stream))
@@ -183,7 +185,7 @@ void Client::on(Context& context, std::uint32_t from, const server::WatchAnswer&
 
 // ---- A reader that stops
 
-void pause_watch(Context& context, std::uint64_t number, const PauseWatch& command) {
+void pause_watch(ClientContext& context, std::uint64_t number, const PauseWatch& command) {
   Watch& watch = context.watch(number);
   if (command.app_only) {
     watch.app_paused = true;
@@ -196,7 +198,7 @@ void pause_watch(Context& context, std::uint64_t number, const PauseWatch& comma
   if (watch.paused != command.paused) set_paused(context, number, command.paused);
 }
 
-void set_paused(Context& context, std::uint64_t number, bool paused) {
+void set_paused(ClientContext& context, std::uint64_t number, bool paused) {
   Watch& watch = context.watch(number);
   watch.paused = paused;
   context.touch(watch.process);

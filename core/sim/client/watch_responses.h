@@ -16,8 +16,8 @@
 namespace orrery::client {
 
 // Makes the watch's process or its application stop reading, or go on.
-void pause_watch(Context& context, std::uint64_t number, const PauseWatch& command);
-void set_paused(Context& context, std::uint64_t number, bool paused);
+void pause_watch(ClientContext& context, std::uint64_t number, const PauseWatch& command);
+void set_paused(ClientContext& context, std::uint64_t number, bool paused);
 // Ends the application's pause, and returns what the client library buffered during it.
 Sequence<rpc::WatchResponse> take_buffer(Watch& watch);
 
@@ -25,8 +25,8 @@ Sequence<rpc::WatchResponse> take_buffer(Watch& watch);
 
 // Accounts for bytes received on a stream. They count toward the connection's flow-control credit at once, and toward
 // the stream's only when the program reads them.
-void take_bytes(Context& context, Watch& watch, std::uint64_t bytes);
-void give_credit(Context& context, const Watch& watch);
-void close_watch_connection(Context& context, std::uint32_t member);
+void take_bytes(ClientContext& context, Watch& watch, std::uint64_t bytes);
+void give_credit(ClientContext& context, const Watch& watch);
+void close_watch_connection(ClientContext& context, std::uint32_t member);
 
 }  // namespace orrery::client

@@ -5,7 +5,7 @@
 #include "proto/codec.h"
 #include "server/http2.h"
 #include "sim/client/client.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/program_api.h"
 #include "sim/client/retry.h"
 #include "sim/client/unary_call.h"
@@ -14,7 +14,7 @@
 namespace orrery::client {
 namespace {
 
-void send_watch_call(Context& context, const Watch& watch, server::WatchCall call) {
+void send_watch_call(ClientContext& context, const Watch& watch, server::WatchCall call) {
   WatchCost& traffic = context.client.new_traffic;
   WatchConnection& connection = context.client.watch_connections.at_or_new(watch.via);
   if (!connection.open) {
@@ -33,7 +33,7 @@ void send_watch_call(Context& context, const Watch& watch, server::WatchCall cal
   context.send(watch.via, std::move(call));
 }
 
-void join_process(Context& context, std::uint64_t number) {
+void join_process(ClientContext& context, std::uint64_t number) {
   Watch& watch = context.watch(number);
   if (!context.client.processes.contains(watch.process)) {
     Process process = process_for(context, watch.fixed_via ? watch.via : 0, watch.among);
@@ -45,10 +45,10 @@ void join_process(Context& context, std::uint64_t number) {
 }
 
 // A stream keeps the token that it was opened with, so clientv3 fetches a fresh one for each.
-void log_in_for_watch(Context& context, std::uint64_t number,
+void log_in_for_watch(ClientContext& context, std::uint64_t number,
                       const std::optional<Setback>& setback) {
   Watch& watch = context.watch(number);
-  watch.progress = Progress::LogsIn;
+  watch.progress = SendState::LogsIn;
   if (setback) {
     context.decide({.kind = ClientDecision::Kind::LoggedInAgain,
                     .about = route_of(watch, number).about,
@@ -63,10 +63,10 @@ void log_in_for_watch(Context& context, std::uint64_t number,
   open_call(context, std::move(call));
 }
 
-void reopen_later(Context& context, std::uint64_t number) {
+void reopen_later(ClientContext& context, std::uint64_t number) {
   constexpr Nanos kReopenPause = millis(100);
   Watch& watch = context.watch(number);
-  watch.progress = Progress::BacksOff;
+  watch.progress = SendState::BacksOff;
   context.decide({.kind = ClientDecision::Kind::Waits,
                   .about = route_of(watch, number).about,
                   .reason = *watch.setback,
@@ -75,12 +75,12 @@ void reopen_later(Context& context, std::uint64_t number) {
 }
 
 // Stops the watch's timer. Returns true if the watch is between two streams, so that no member knows of it.
-bool stop_waiting(Context& context, std::uint64_t number) {
+bool stop_waiting(ClientContext& context, std::uint64_t number) {
   if (context.client.is_legacy) return legacy::stop_waiting(context, number);
   context.set_timer({TimerId::Kind::Watch, number}, std::nullopt);
   const Watch& watch = context.watch(number);
   context.touch(watch.process);
-  return watch.progress == Progress::AwaitsConnection || watch.progress == Progress::BacksOff;
+  return watch.progress == SendState::AwaitsConnection || watch.progress == SendState::BacksOff;
 }
 
 bool awaits_creation(const Watch& watch) {
@@ -92,7 +92,7 @@ bool awaits_creation(const Watch& watch) {
 
 // ---- Opening
 
-void Client::begin(Context& context, const BeginWatch& command) {
+void Client::begin(ClientContext& context, const BeginWatch& command) {
   Watch watch;
   watch.line = command.line;
   watch.name = command.name;
@@ -115,7 +115,7 @@ void Client::begin(Context& context, const BeginWatch& command) {
   add_watch(context, std::move(watch));
 }
 
-std::uint64_t add_watch(Context& context, Watch watch) {
+std::uint64_t add_watch(ClientContext& context, Watch watch) {
   ClientState& client = context.client;
   const std::uint64_t number = client.next_stream++;
   if (!watch.name.empty() && !client.named_watches.contains(watch.name))
@@ -128,7 +128,7 @@ std::uint64_t add_watch(Context& context, Watch watch) {
   return number;
 }
 
-void open_watch(Context& context, std::uint64_t number) {
+void open_watch(ClientContext& context, std::uint64_t number) {
   if (context.client.is_legacy) return legacy::open_watch(context, number);
   Watch& watch = context.watch(number);
   const bool has_user = !watch.login.name.empty();
@@ -139,7 +139,7 @@ void open_watch(Context& context, std::uint64_t number) {
   const std::uint32_t member = choose_member(context, route, watch.setback);
   /// Go on only if the client has a connection to open the stream on.
   if (member == 0) {
-    watch.progress = Progress::AwaitsConnection;
+    watch.progress = SendState::AwaitsConnection;
     return context.set_timer({TimerId::Kind::Watch, number}, next_chance(context, route));
   }
   watch.via = member;
@@ -147,7 +147,7 @@ void open_watch(Context& context, std::uint64_t number) {
   send_create(context, number, {});
 }
 
-void watch_logged_in(Context& context, const Call& login) {
+void watch_logged_in(ClientContext& context, const Call& login) {
   Watch& watch = context.watch(login.watches_on);
   if (watch.state == Watch::State::Leaving) {
     watch.state = Watch::State::Canceled;
@@ -158,9 +158,9 @@ void watch_logged_in(Context& context, const Call& login) {
 }
 
 // A resuming watch starts at the first revision that it has not seen.
-void send_create(Context& context, std::uint64_t number, const std::string& token) {
+void send_create(ClientContext& context, std::uint64_t number, const std::string& token) {
   Watch& watch = context.watch(number);
-  watch.progress = Progress::Sent;
+  watch.progress = SendState::Sent;
   watch.create_order = ++context.client.create_count;
   rpc::WatchCreateRequest request = watch.request;
   if (watch.next_revision != 0) request.start_revision = watch.next_revision;
@@ -170,7 +170,8 @@ void send_create(Context& context, std::uint64_t number, const std::string& toke
 
 // ---- Resuming
 
-void resume_watches(Context& context, std::vector<std::uint64_t> lost, const Setback& setback) {
+void resume_watches(ClientContext& context, std::vector<std::uint64_t> lost,
+                    const Setback& setback) {
   std::erase_if(lost, [&](std::uint64_t number) { return starts_over(context, number); });
   OrderedMap<std::uint64_t, std::uint64_t> new_streams;
   for (const std::uint64_t number : lost) {
@@ -191,7 +192,7 @@ void resume_watches(Context& context, std::vector<std::uint64_t> lost, const Set
 }
 
 // The stream's number must be new, because requests on the old one may still be answered.
-bool move_to_new_stream(Context& context, std::uint64_t number,
+bool move_to_new_stream(ClientContext& context, std::uint64_t number,
                         OrderedMap<std::uint64_t, std::uint64_t>& new_streams) {
   Watch& watch = context.watch(number);
   // Unread events are lost with the connection, and are requested again. Those in the library's buffer stay.
@@ -212,7 +213,7 @@ bool move_to_new_stream(Context& context, std::uint64_t number,
 }
 
 // etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying while members are unavailable.
-bool retry_watch_login(Context& context, const Call& login, const Error& error) {
+bool retry_watch_login(ClientContext& context, const Call& login, const Error& error) {
   Watch& watch = context.watch(login.watches_on);
   const bool is_final = login.is_first_login || !is_unavailable(error);
   if (is_final || watch.state == Watch::State::Leaving) {
@@ -228,7 +229,7 @@ bool retry_watch_login(Context& context, const Call& login, const Error& error) 
 // ---- Ending
 
 // A pending create request cannot be withdrawn, so such a watch is canceled as soon as its ID is known.
-void cancel_watch(Context& context, std::uint64_t number) {
+void cancel_watch(ClientContext& context, std::uint64_t number) {
   const bool is_between_streams = stop_waiting(context, number);
   Watch& watch = context.watch(number);
   take_buffer(watch);  // clientv3 discards it when the watch's context ends
@@ -241,12 +242,12 @@ void cancel_watch(Context& context, std::uint64_t number) {
   send_cancel(context, watch);
 }
 
-void send_cancel(Context& context, const Watch& watch) {
+void send_cancel(ClientContext& context, const Watch& watch) {
   const rpc::WatchCancelRequest cancel{.watch_id = watch.watch_id};
   send_watch_call(context, watch, {.stream = watch.stream, .request = cancel, .token = {}});
 }
 
-void drop_stream(Context& context, std::uint64_t number) {
+void drop_stream(ClientContext& context, std::uint64_t number) {
   const ClientState& client = context.client;
   const Watch& known = *client.watches.find(number);
   if (known.state == Watch::State::Canceled) return;
@@ -271,7 +272,7 @@ void drop_stream(Context& context, std::uint64_t number) {
 
 // ---- Streams
 
-void Client::begin(Context& context, const AskProgress& command) {
+void Client::begin(ClientContext& context, const AskProgress& command) {
   const std::uint64_t* number = context.client.named_watches.find(command.name);
   if (number == nullptr) return;
   const Watch& watch = *context.client.watches.find(*number);
@@ -295,7 +296,7 @@ std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t s
   return out;
 }
 
-void put_on_stream(Context& context, std::uint64_t number, std::uint64_t stream) {
+void put_on_stream(ClientContext& context, std::uint64_t number, std::uint64_t stream) {
   Watch& watch = context.watch(number);
   context.client.on_streams.erase(std::pair(watch.stream, number));
   context.client.on_streams.put(std::pair(stream, number), true);

@@ -36,30 +36,31 @@
 namespace orrery::client {
 
 // Starts the watch, and returns its number. A watch without a process gets one of its own.
-std::uint64_t add_watch(Context& context, Watch watch);
+std::uint64_t add_watch(ClientContext& context, Watch watch);
 // Logs in if the watch has a user, and sends its create request as soon as there is a connection.
-void open_watch(Context& context, std::uint64_t number);
+void open_watch(ClientContext& context, std::uint64_t number);
 // The streams of these watches have ended. They resume on new ones.
-void resume_watches(Context& context, std::vector<std::uint64_t> lost, const Setback& setback);
-void cancel_watch(Context& context, std::uint64_t number);
+void resume_watches(ClientContext& context, std::vector<std::uint64_t> lost,
+                    const Setback& setback);
+void cancel_watch(ClientContext& context, std::uint64_t number);
 // Closes the watch's stream without a cancel request, as the end of its process does.
-void drop_stream(Context& context, std::uint64_t number);
+void drop_stream(ClientContext& context, std::uint64_t number);
 
 // The login that a watch has waited for has succeeded.
-void watch_logged_in(Context& context, const Call& login);
+void watch_logged_in(ClientContext& context, const Call& login);
 // It has failed. Returns false if that is the end of the watch.
-bool retry_watch_login(Context& context, const Call& login, const Error& error);
+bool retry_watch_login(ClientContext& context, const Call& login, const Error& error);
 
 Route route_of(const Watch& watch, std::uint64_t number);
 std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t stream);
 // Assigns the watch to a stream, without sending its create request yet.
-void put_on_stream(Context& context, std::uint64_t number, std::uint64_t stream);
+void put_on_stream(ClientContext& context, std::uint64_t number, std::uint64_t stream);
 // Prepares a watch for resuming, and returns false if it is no longer wanted. `new_streams` maps the lost streams to
 // their successors, so that watches that shared one stay together.
-bool move_to_new_stream(Context& context, std::uint64_t number,
+bool move_to_new_stream(ClientContext& context, std::uint64_t number,
                         OrderedMap<std::uint64_t, std::uint64_t>& new_streams);
-void send_create(Context& context, std::uint64_t number, const std::string& token);
-void send_cancel(Context& context, const Watch& watch);
+void send_create(ClientContext& context, std::uint64_t number, const std::string& token);
+void send_cancel(ClientContext& context, const Watch& watch);
 
 // The ID of a watch until its create response arrives.
 inline constexpr std::int64_t kNoWatchId = -1;

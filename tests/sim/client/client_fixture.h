@@ -39,7 +39,7 @@ class ClientFixture {
     take([&](server::Effects& effects) { client.wake(effects, timer, network); });
   }
 
-  void set_reach(std::uint32_t no, Reach reach) {
+  void set_reach(std::uint32_t no, MemberReach reach) {
     network.set(no, reach);
     take([&](server::Effects& effects) { client.endpoints_changed(effects, network); });
   }

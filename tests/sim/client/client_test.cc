@@ -38,8 +38,8 @@ TEST(Client, ACallGoesToTheFirstEndpoint) {
 
 TEST(Client, ARequestIsRetriedAtTheNextEndpointWhenTheConnectionIsRefused) {
   ClientFixture fixture;
-  fixture.set_reach(1, Reach::Refusing);
-  fixture.set_reach(2, Reach::Refusing);
+  fixture.set_reach(1, MemberReach::Refusing);
+  fixture.set_reach(2, MemberReach::Refusing);
   fixture.submit(put("a", "1"));
 
   fixture.from_member(1, ConnectionReset{.refused = true});
@@ -54,7 +54,7 @@ TEST(Client, ARequestIsRetriedAtTheNextEndpointWhenTheConnectionIsRefused) {
 
 TEST(Client, WhenEveryEndpointRefusesTheCallWaitsForItsDeadline) {
   ClientFixture fixture;
-  for (std::uint32_t no = 1; no <= 3; ++no) fixture.set_reach(no, Reach::Refusing);
+  for (std::uint32_t no = 1; no <= 3; ++no) fixture.set_reach(no, MemberReach::Refusing);
   fixture.submit(put("a", "1"));
 
   for (std::uint32_t no = 1; no <= 3; ++no)
@@ -68,7 +68,7 @@ TEST(Client, WhenEveryEndpointRefusesTheCallWaitsForItsDeadline) {
 
 TEST(Client, AChosenEndpointIsTheOnlyOneAsked) {
   ClientFixture fixture;
-  fixture.set_reach(2, Reach::Refusing);
+  fixture.set_reach(2, MemberReach::Refusing);
   fixture.submit(put("a", "1", 1, 2));
   EXPECT_EQ(fixture.last_target(), 2U);
 

@@ -34,7 +34,7 @@ TEST(Connection, EachRefusedDialWaitsLongerThanTheLast) {
   ClientFixture fixture;
   fixture.submit(sim::testing::watch("a", 0, "w1", 1, 1));
   const Nanos crash = fixture.now;
-  fixture.set_reach(1, Reach::Refusing);
+  fixture.set_reach(1, MemberReach::Refusing);
   fixture.from_member(1, server::ConnectionReset{});
 
   std::vector<std::int64_t> dials;
@@ -49,12 +49,12 @@ TEST(Connection, EachRefusedDialWaitsLongerThanTheLast) {
 TEST(Connection, ItIsDialedWhileNothingWaitsForIt) {
   ClientFixture fixture = watching_two_members();
   const Nanos crash = fixture.now;
-  fixture.set_reach(2, Reach::Refusing);
+  fixture.set_reach(2, MemberReach::Refusing);
   fixture.from_member(2, server::ConnectionReset{});
   fixture.now += seconds(10).value();
-  fixture.set_reach(2, Reach::Serving);
+  fixture.set_reach(2, MemberReach::Serving);
 
-  fixture.set_reach(1, Reach::Refusing);
+  fixture.set_reach(1, MemberReach::Refusing);
   fixture.from_member(1, server::ConnectionReset{});
   while (fixture.client.timers().contains(kWatchTimer)) fixture.wake(kWatchTimer);
 
@@ -64,7 +64,7 @@ TEST(Connection, ItIsDialedWhileNothingWaitsForIt) {
 
 TEST(Connection, TheResetOfAnEarlierConnectionDoesNotFailANewWrite) {
   ClientFixture fixture;
-  fixture.set_reach(1, Reach::Refusing);
+  fixture.set_reach(1, MemberReach::Refusing);
   fixture.submit(put_among({1, 2}));
 
   fixture.from_member(1, server::ConnectionReset{});
@@ -79,11 +79,11 @@ TEST(Connection, TheResetOfAnEarlierConnectionDoesNotFailANewWrite) {
 TEST(Connection, AWriteThatWaitedAtAStalledMemberIsRepeatedOnlyIfTheMemberNeverServed) {
   for (const bool has_served : {false, true}) {
     ClientFixture fixture;
-    fixture.set_reach(1, Reach::Stalled);
+    fixture.set_reach(1, MemberReach::Stalled);
     fixture.submit(sim::testing::put("a", "1"));
-    if (has_served) fixture.set_reach(1, Reach::Serving);
+    if (has_served) fixture.set_reach(1, MemberReach::Serving);
 
-    fixture.set_reach(1, Reach::Refusing);
+    fixture.set_reach(1, MemberReach::Refusing);
     fixture.from_member(1, server::ConnectionReset{});
 
     EXPECT_EQ(fixture.word(), has_served ? "transport is closing" : "waiting");
@@ -93,13 +93,13 @@ TEST(Connection, AWriteThatWaitedAtAStalledMemberIsRepeatedOnlyIfTheMemberNeverS
 
 TEST(Connection, NothingIsSentBeforeAHandshakeCompletes) {
   ClientFixture fixture;
-  fixture.set_reach(1, Reach::Stalled);
-  fixture.set_reach(2, Reach::Unreachable);
+  fixture.set_reach(1, MemberReach::Stalled);
+  fixture.set_reach(2, MemberReach::Unreachable);
   fixture.submit(put_among({1, 2}));
   EXPECT_TRUE(fixture.sent().empty());
   EXPECT_TRUE(fixture.client.timers().empty());
 
-  fixture.set_reach(2, Reach::Serving);
+  fixture.set_reach(2, MemberReach::Serving);
   fixture.wake(kCallTimer);
 
   EXPECT_EQ(fixture.last_target(), 2U);
@@ -110,7 +110,7 @@ TEST(Connection, APingTimesOutSixteenSecondsAfterTheLastAnsweredOne) {
   const Nanos last_response = fixture.now;
   fixture.now += seconds(23).value();
 
-  fixture.set_reach(1, Reach::Stalled);
+  fixture.set_reach(1, MemberReach::Stalled);
   fixture.wake(kPingTimer);
 
   EXPECT_EQ(fixture.now, last_response + seconds(36).value());
@@ -120,9 +120,9 @@ TEST(Connection, APingTimesOutSixteenSecondsAfterTheLastAnsweredOne) {
 
 TEST(Connection, AShortSilenceClosesNothing) {
   ClientFixture fixture = watching_two_members();
-  fixture.set_reach(1, Reach::Stalled);
+  fixture.set_reach(1, MemberReach::Stalled);
 
-  fixture.set_reach(1, Reach::Serving);
+  fixture.set_reach(1, MemberReach::Serving);
 
   EXPECT_TRUE(fixture.client.timers().empty());
 }

@@ -39,7 +39,7 @@ TEST(Client, ARejectedAuthTokenIsReplacedByANewLoginAndTheRequestIsRetried) {
   EXPECT_TRUE(holds_alternative<rpc::PutRequest>(request.request));
 }
 
-ClientFixture watching_as_a_user(Reach member = Reach::Serving) {
+ClientFixture watching_as_a_user(MemberReach member = MemberReach::Serving) {
   ClientFixture fixture;
   fixture.set_reach(1, member);
   sim::Submit one = watch("a", 0, "w1", 1, 1);
@@ -49,9 +49,9 @@ ClientFixture watching_as_a_user(Reach member = Reach::Serving) {
 }
 
 TEST(Client, AWatchsLoginWaitsForAConnection) {
-  ClientFixture fixture = watching_as_a_user(Reach::Refusing);
+  ClientFixture fixture = watching_as_a_user(MemberReach::Refusing);
   fixture.from_member(1, ConnectionReset{.refused = true});
-  fixture.set_reach(1, Reach::Serving);
+  fixture.set_reach(1, MemberReach::Serving);
 
   fixture.wake({TimerId::Kind::Call, 1});
 

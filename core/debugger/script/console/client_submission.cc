@@ -19,7 +19,7 @@
 #include "script/console/syntax/parser.h"
 #include "server/membership.h"
 #include "server/peer_urls.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

@@ -7,7 +7,7 @@
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command_table.h"
 #include "script/etcdctl/formats.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 
 namespace orrery::script {
 

@@ -5,7 +5,7 @@
 
 #include "base/switches/changes.h"
 #include "sim/client/compound_calls.h"
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/retry.h"
 #include "sim/client/unary_call.h"
 #include "sim/client/v2_watch.h"
@@ -32,7 +32,7 @@ bool refuses_all(const server::EndpointStates& states, const std::vector<std::ui
 }
 
 // A call without --endpoints knows every member.
-std::vector<std::uint32_t> known_endpoints(const Context& context, const Call& call,
+std::vector<std::uint32_t> known_endpoints(const ClientContext& context, const Call& call,
                                            std::uint32_t members) {
   if (!call.among.empty() || server::clients_try_each_member_once(context.settings().model()))
     return call.among;
@@ -51,15 +51,15 @@ bool grants_lease(const rpc::Request& request) {
   return get_if<rpc::LeaseGrantRequest>(get_if<rpc::LeaseRequest>(&request)) != nullptr;
 }
 
-bool has_old_rules(const Context& context) {
+bool has_old_rules(const ClientContext& context) {
   return server::clients_retry_by_old_rules(context.settings().model());
 }
 
-bool retries_too_much(const Context& context) {
+bool retries_too_much(const ClientContext& context) {
   return server::clients_retry_too_much(context.settings().model());
 }
 
-bool may_repeat(const Context& context, const rpc::Request& request) {
+bool may_repeat(const ClientContext& context, const rpc::Request& request) {
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
   if (retries_too_much(context) && get_if<rpc::DowngradeRequest>(maintenance) != nullptr)
     return true;
@@ -71,7 +71,7 @@ bool may_repeat(const Context& context, const rpc::Request& request) {
 
 // A learner has done nothing with a request that it refuses, so clientv3 sends it to another endpoint. Early releases
 // do so only for what they would repeat anyway.
-bool passes_learner(const Context& context, const Call& call) {
+bool passes_learner(const ClientContext& context, const Call& call) {
   if (has_old_rules(context) || call.fixed_via || call.is_visiting()) return false;
   const bool repeats =
       may_repeat(context, call.asides.empty() ? call.request : call.asides.front());
@@ -82,12 +82,12 @@ bool passes_learner(const Context& context, const Call& call) {
 }
 
 // A login is a write, so it is not repeated after a broken connection. Watches and programs begin again by themselves.
-bool gives_up_login(const Context& context, const Call& call) {
+bool gives_up_login(const ClientContext& context, const Call& call) {
   return call.logging_in && call.program == 0 && call.watches_on == 0 &&
          !retries_too_much(context) && context.release_does(switches::Change::ClientLogsInOnce);
 }
 
-bool retries_unavailable(const Context& context, const Call& call, const Error& error) {
+bool retries_unavailable(const ClientContext& context, const Call& call, const Error& error) {
   // clientv3 repeats any request after a deadline that was not its own. The member has then proposed nothing.
   if (error.detail == kContextDeadline) return true;
   return !call.logging_in && call.asides.empty() && may_repeat(context, call.request) &&
@@ -106,7 +106,7 @@ bool logs_in_again(const Call& login, const Watch& watch, const Error& error) {
          grpc_code(error.code) == grpc_code(Errc::NoLeader);
 }
 
-void login_failed(Context& context, std::uint64_t number, CallAnswer answer) {
+void login_failed(ClientContext& context, std::uint64_t number, CallAnswer answer) {
   Call& call = context.call(number);
   if (call.is_visiting() && call.plan.logins == CallPlan::Logins::EachOrReport)
     return take_part(context, number, std::move(answer));
@@ -124,7 +124,7 @@ void login_failed(Context& context, std::uint64_t number, CallAnswer answer) {
 }
 
 // Handles the response to Authenticate. If auth is not enabled, the call proceeds without a token.
-void logged_in(Context& context, std::uint64_t number, const CallAnswer& answer) {
+void logged_in(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
   if (answer.error && answer.error->code != Errc::AuthNotEnabled)
     return login_failed(context, number, answer);
   Call& call = context.call(number);
@@ -142,21 +142,21 @@ void logged_in(Context& context, std::uint64_t number, const CallAnswer& answer)
   finish(context, number, std::move(done));
 }
 
-void try_next(Context& context, std::uint64_t number) {
+void try_next(ClientContext& context, std::uint64_t number) {
   Call& call = context.call(number);
   ++call.attempts;
   if (!call.fixed_via) call.via = following(context, call.among, call.via);
   legacy::send_call(context, number);
 }
 
-void redial_later(Context& context, std::uint64_t number) {
+void redial_later(ClientContext& context, std::uint64_t number) {
   Call& call = context.call(number);
   if (!call.fixed_via && !call.is_visiting()) call.via = following(context, call.among, call.via);
   context.set_timer({TimerId::Kind::Call, number}, context.now() + kRedial.value());
 }
 
 // If no endpoint is reachable, the call waits for its deadline, like a blocked dial.
-void reconnect(Context& context, std::uint64_t number) {
+void reconnect(ClientContext& context, std::uint64_t number) {
   const Call& call = *context.client.calls.find(number);
   if (!call.fixed_via) {
     const server::EndpointStates& states = context.effects.endpoints();
@@ -170,7 +170,7 @@ void reconnect(Context& context, std::uint64_t number) {
 }
 
 // The connection was refused, or it broke while the request was in flight.
-void connection_lost(Context& context, std::uint64_t number, bool refused) {
+void connection_lost(ClientContext& context, std::uint64_t number, bool refused) {
   const Call& call = *context.client.calls.find(number);
   if (context.client.timers.contains(TimerId{TimerId::Kind::Call, number})) return;
   const auto failed = [&](Error error) {
@@ -197,7 +197,7 @@ void connection_lost(Context& context, std::uint64_t number, bool refused) {
 
 // When a member cannot answer (no leader, or a server timeout), reads fail over to the next one, with a pause after
 // each quorum's worth of attempts.
-bool tries_again(Context& context, std::uint64_t number, const server::CallAnswer& answer) {
+bool tries_again(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer) {
   const Call& call = *context.client.calls.find(number);
   // The request was not executed, and the reply names another member: an external node's leader hint.
   if (answer.elsewhere != 0 && !call.fixed_via && call.attempts < kMaxAttempts) {
@@ -228,7 +228,7 @@ bool tries_again(Context& context, std::uint64_t number, const server::CallAnswe
 }
 
 // Each endpoint has a deadline of its own, so one that does not answer says nothing about the others.
-void time_out_part(Context& context, std::uint64_t number, server::CallAnswer answer) {
+void time_out_part(ClientContext& context, std::uint64_t number, server::CallAnswer answer) {
   if (!server::clients_ignore_silence(context.settings().model()))
     return take_part(context, number, std::move(answer));
   Call& call = context.call(number);
@@ -241,7 +241,7 @@ void time_out_part(Context& context, std::uint64_t number, server::CallAnswer an
 
 }  // namespace
 
-std::uint64_t open_call(Context& context, Call call, bool for_ever) {
+std::uint64_t open_call(ClientContext& context, Call call, bool for_ever) {
   const std::uint64_t number = context.client.next_call++;
   call.invoked = context.now();
   // etcdctl lists the members over a connection of its own, for which it logs in only if it must.
@@ -260,7 +260,7 @@ std::uint64_t open_call(Context& context, Call call, bool for_ever) {
   return number;
 }
 
-void send_call(Context& context, std::uint64_t number) {
+void send_call(ClientContext& context, std::uint64_t number) {
   Call& call = context.call(number);
   call.asked = context.now();
   if (!call.fixed_via && !call.is_visiting() && !skip_silent(context, call.among, call.via))
@@ -272,7 +272,7 @@ void send_call(Context& context, std::uint64_t number) {
   context.send(call.via, std::move(request));
 }
 
-void on_call_answer(Context& context, std::uint32_t from, const CallAnswer& answer) {
+void on_call_answer(ClientContext& context, std::uint32_t from, const CallAnswer& answer) {
   const Call* known = context.client.calls.find(answer.call);
   // Ignore a response that arrives after the deadline or from an abandoned endpoint.
   if (known == nullptr || known->returned || known->via != from) return;
@@ -287,7 +287,7 @@ void on_call_answer(Context& context, std::uint32_t from, const CallAnswer& answ
   legacy::send_call(context, answer.call);
 }
 
-void on_reset(Context& context, std::uint32_t from, const server::ConnectionReset& reset) {
+void on_reset(ClientContext& context, std::uint32_t from, const server::ConnectionReset& reset) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, open] : context.client.open_calls) {
     if (context.client.calls.find(number)->via == from) lost.push_back(number);
@@ -298,7 +298,7 @@ void on_reset(Context& context, std::uint32_t from, const server::ConnectionRese
   poll_connection_lost(context, from);
 }
 
-void time_out(Context& context, std::uint64_t number) {
+void time_out(ClientContext& context, std::uint64_t number) {
   const Call& call = *context.client.calls.find(number);
   CallAnswer answer{.call = number, .error = error_at_deadline(context, call), .response = {}};
   if (call.logging_in && call.style.as_etcdctl)
@@ -308,7 +308,7 @@ void time_out(Context& context, std::uint64_t number) {
   finish(context, number, std::move(answer));
 }
 
-void wake(Context& context, TimerId timer) {
+void wake(ClientContext& context, TimerId timer) {
   switch (timer.kind) {
     case TimerId::Kind::Call: return legacy::send_call(context, timer.no);
     case TimerId::Kind::Watch:
@@ -320,7 +320,7 @@ void wake(Context& context, TimerId timer) {
   }
 }
 
-bool ends_unproposed(const Context& context, const Call& call, const Error& error) {
+bool ends_unproposed(const ClientContext& context, const Call& call, const Error& error) {
   if (!retries_too_much(context)) {
     return grants_lease(call.request) && error.code == Errc::Unmapped &&
            error.detail == kContextDeadline;
@@ -330,18 +330,18 @@ bool ends_unproposed(const Context& context, const Call& call, const Error& erro
          context.effects.endpoints().leaderless.has(call.via);
 }
 
-std::size_t endpoint_count(const Context& context, const std::vector<std::uint32_t>& among) {
+std::size_t endpoint_count(const ClientContext& context, const std::vector<std::uint32_t>& among) {
   return among.empty() ? context.client.members : among.size();
 }
 
-std::uint32_t following(const Context& context, const std::vector<std::uint32_t>& among,
+std::uint32_t following(const ClientContext& context, const std::vector<std::uint32_t>& among,
                         std::uint32_t via) {
   if (among.empty()) return via % context.client.members + 1;
   const auto at = static_cast<std::size_t>(std::ranges::find(among, via) - among.begin());
   return among[(at + 1) % among.size()];
 }
 
-bool skip_silent(const Context& context, const std::vector<std::uint32_t>& among,
+bool skip_silent(const ClientContext& context, const std::vector<std::uint32_t>& among,
                  std::uint32_t& via) {
   if (among.size() < 2) return true;
   for (std::size_t tried = 0; tried < among.size(); ++tried) {

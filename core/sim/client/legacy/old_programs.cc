@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 
 namespace orrery::client::legacy {
 namespace {
@@ -111,7 +111,7 @@ void handle_timer(ProgramApi& api) {
 }  // namespace
 
 // A program with a session passes over silent members, and renews only at one that has a leader.
-std::uint32_t next_endpoint(Context& context, const Program& own, bool needs_leader) {
+std::uint32_t next_endpoint(ClientContext& context, const Program& own, bool needs_leader) {
   if (own.via != 0) return own.via;
   const std::size_t count = endpoint_count(context, own.among);
   const std::size_t turn = context.client.turns++ % count;
@@ -174,7 +174,7 @@ void on_input(ProgramApi& api, const PendingInput& notice) {
 }
 
 // A program has one timer, which is set to the earliest time that it waits for.
-void schedule_program(Context& context, std::uint64_t number) {
+void schedule_program(ClientContext& context, std::uint64_t number) {
   const Program& program = *context.client.programs.find(number);
   std::optional<Nanos> due = program.retry_at;
   const auto* hold = get_if<LockHold>(&program.work);
@@ -186,7 +186,7 @@ void schedule_program(Context& context, std::uint64_t number) {
   context.set_timer({TimerId::Kind::Program, number}, due);
 }
 
-void spare_session(const Context& context, Program& program) {
+void spare_session(const ClientContext& context, Program& program) {
   if (std::optional<Nanos>& ends = program.session_ends)
     ends = std::max(*ends, context.now() + seconds(1).value());
 }

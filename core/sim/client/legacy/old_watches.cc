@@ -1,14 +1,14 @@
 // The old client's way of opening and resuming watches.
 #include <utility>
 
-#include "sim/client/legacy/old_client.h"
+#include "sim/client/old_client.h"
 #include "sim/client/watch_stream.h"
 
 namespace orrery::client::legacy {
 namespace {
 
 // Sends a separate Authenticate call to get the token with which the watch is then opened.
-void log_in_for_watch(Context& context, std::uint64_t number) {
+void log_in_for_watch(ClientContext& context, std::uint64_t number) {
   const Watch& watch = *context.client.watches.find(number);
   Call call;
   call.line = watch.line;
@@ -21,7 +21,7 @@ void log_in_for_watch(Context& context, std::uint64_t number) {
   legacy::open_call(context, std::move(call));
 }
 
-void try_elsewhere(Context& context, std::uint64_t number) {
+void try_elsewhere(ClientContext& context, std::uint64_t number) {
   Watch& watch = context.watch(number);
   const bool waits = watch.fixed_via || watch.attempts >= endpoint_count(context, watch.among);
   ++watch.attempts;
@@ -33,7 +33,7 @@ void try_elsewhere(Context& context, std::uint64_t number) {
   }
 }
 
-void resume_all(Context& context, const std::vector<std::uint64_t>& lost) {
+void resume_all(ClientContext& context, const std::vector<std::uint64_t>& lost) {
   std::vector<std::uint64_t> resuming = lost;
   std::erase_if(resuming, [&](std::uint64_t number) { return starts_over(context, number); });
   OrderedMap<std::uint64_t, std::uint64_t> streams;
@@ -46,7 +46,7 @@ void resume_all(Context& context, const std::vector<std::uint64_t>& lost) {
 
 }  // namespace
 
-void open_watch(Context& context, std::uint64_t number) {
+void open_watch(ClientContext& context, std::uint64_t number) {
   if (!context.client.watches.find(number)->among.empty()) {
     Watch& watch = context.watch(number);
     // A watch that joins a stream stays on that stream's connection.
@@ -60,7 +60,7 @@ void open_watch(Context& context, std::uint64_t number) {
 }
 
 // Fails over when the endpoint accepts connections but answers no login, as a partitioned member does.
-void move_watch(Context& context, std::uint64_t number) {
+void move_watch(ClientContext& context, std::uint64_t number) {
   Watch& watch = context.watch(number);
   if (watch.state == Watch::State::Leaving) {
     watch.state = Watch::State::Canceled;
@@ -74,7 +74,7 @@ void move_watch(Context& context, std::uint64_t number) {
   if (!context.client.timers.contains(again)) context.set_timer(again, context.now());
 }
 
-bool stop_waiting(Context& context, std::uint64_t number) {
+bool stop_waiting(ClientContext& context, std::uint64_t number) {
   const TimerId again{TimerId::Kind::Watch, number};
   const bool has_timer = context.client.timers.contains(again);
   context.set_timer(again, std::nullopt);
@@ -82,7 +82,7 @@ bool stop_waiting(Context& context, std::uint64_t number) {
 }
 
 // Resumes a lost connection's watches at the next endpoint: at once if it is untried, and otherwise after a delay.
-void watches_lost(Context& context, std::uint32_t from) {
+void watches_lost(ClientContext& context, std::uint32_t from) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, watch] : context.client.watches) {
     const bool live = watch.state != Watch::State::Canceled;
@@ -91,7 +91,7 @@ void watches_lost(Context& context, std::uint32_t from) {
   resume_all(context, lost);
 }
 
-void resume_stream(Context& context, std::uint64_t stream) {
+void resume_stream(ClientContext& context, std::uint64_t stream) {
   std::vector<std::uint64_t> lost = watches_on(context.client, stream);
   std::erase_if(lost, [&](std::uint64_t one) {
     return context.client.watches.find(one)->state == Watch::State::Canceled;
@@ -99,14 +99,14 @@ void resume_stream(Context& context, std::uint64_t stream) {
   resume_all(context, lost);
 }
 
-void close_silent_connection(Context& context, std::uint64_t number) {
+void close_silent_connection(ClientContext& context, std::uint64_t number) {
   const Watch& watch = *context.client.watches.find(number);
   context.send(watch.via, server::CallReset{.number = watch.stream, .is_watch = true});
   resume_stream(context, watch.stream);
 }
 
 // Nothing tells a client that its member was paused or partitioned. gRPC finds out when a ping goes unanswered.
-void endpoints_changed(Context& context) {
+void endpoints_changed(ClientContext& context) {
   std::vector<std::uint64_t> changed;
   for (const auto& [number, watch] : context.client.watches) {
     const bool is_connected = watch.state == Watch::State::Open || watch.create_order != 0;

@@ -17,7 +17,9 @@ constexpr Nanos kAftermath = seconds(1);
 
 // Shorter than an election timeout.
 constexpr Nanos kBriefFault = millis(300);
-// Longer than that, and shorter than a request's timeout.
+// A user notices an fsync that takes this long, but it causes no election.
+constexpr Nanos kSluggishDisk = millis(700);
+// Longer than an election timeout, and shorter than a request's timeout.
 constexpr Nanos kMiddleFault = seconds(2);
 // A fault must also outlast the election that may restart a lease's time.
 constexpr Nanos kBeyondTimeout = seconds(3);
@@ -158,6 +160,7 @@ class FaultLister {
     for (const FaultKind kind : {FaultKind::Silence, FaultKind::Disk}) add_outlasting(kind, member);
     for (const FaultKind kind : {FaultKind::Crash, FaultKind::Isolate})
       add(kind, member, kBriefFault);
+    add(FaultKind::Disk, member, kSluggishDisk);
   }
 
   void add_faults_between_lines() {
@@ -389,7 +392,8 @@ std::vector<FaultCandidate> alternatives(const Baseline& baseline, const FaultCa
   std::vector<Nanos> liked{kMiddleFault + seconds(1).value(),
                            kUsualTimeout + kBeyondTimeout.value()};
   if (found.fault.choice.duration > liked.back()) liked.push_back(found.fault.choice.duration);
-  if (found.fault.choice.duration == kBriefFault) liked.insert(liked.begin(), kBriefFault);
+  if (const Nanos own = found.fault.choice.duration; own >= kBriefFault && own < kMiddleFault)
+    liked.push_back(own);
   const sim::World& world =
       baseline.world_before(std::min(harmed_line + 1, baseline.lines().size()));
   std::vector<FaultCandidate> out;

@@ -294,6 +294,15 @@ TEST(Search, TheExpectLinesTellASlowDiskFromACrash) {
   EXPECT_TRUE(finds[0].window);
 }
 
+TEST(Search, ADiskCanBeSlowWithoutAnElection) {
+  const std::vector<Find> finds =
+      finds_of(planned("cluster 3; settle; put a 1 --endpoints=n1; expect c1.latency > 500ms and "
+                       "c1.latency < 2s and leader.term == 2",
+                       "", "disk", true));
+  ASSERT_FALSE(finds.empty());
+  EXPECT_FALSE(finds[0].changes_leader);
+}
+
 TEST(Search, SaysWhichOtherResultsAFindChanges) {
   const std::vector<Find> finds =
       finds_of(planned("cluster 1; settle; put a 1; get a", "not exists(\"a\")", "crash"));

@@ -105,7 +105,7 @@ class Search(unittest.TestCase):
 
     def test_workers_do_not_change_the_find(self):
         one, three = (fuzz(PUT, "--goal", "failed-write", "--workers", count) for count in "13")
-        self.assertIn("crash", one.stdout)
+        self.assertIn("takes effect", one.stdout)
         self.assertEqual(one.stdout, three.stdout)
 
     def test_each_mechanism_gets_a_script_and_the_old_keys_describe_the_first(self):

@@ -13,15 +13,15 @@
 namespace orrery::explain {
 namespace {
 
-using EventIdentity = std::tuple<RunEvent::Kind, Digest, Digest>;
+using RunEventIdentity = std::tuple<RunEvent::Kind, Digest, Digest>;
 
-EventIdentity identity_of(const RunEvent& event) {
+RunEventIdentity identity_of(const RunEvent& event) {
   return {event.told.kind, event.thing, event.detail};
 }
 
 // Of several events with one identity, the first ones match.
 void mark_shared(RunEvents& own, const RunEvents& other) {
-  std::map<EventIdentity, std::size_t> left;
+  std::map<RunEventIdentity, std::size_t> left;
   for (const RunEvent& one : other) ++left[identity_of(one)];
   for (RunEvent& one : own) {
     std::size_t& count = left[identity_of(one)];

@@ -307,7 +307,8 @@ void RemedySearch::take_of_whole_run(std::vector<std::string> worse) {
   const std::optional<std::string> relapse = side_effects_->relapse();
   const Nanos end = side_effects_->now();
   side_effects_.reset();
-  if (!relapse) {
+  // The error that a remedy brings instead may come after the end of the run.
+  if (!relapse || one.result.verdict == Remedy::Verdict::Replaces) {
     one.worse = std::move(worse);
     return next_seed();
   }

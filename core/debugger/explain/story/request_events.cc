@@ -266,6 +266,10 @@ void EventRecorder::observe_decision(std::uint32_t client, const client::ClientD
   event.clause = decision.kind == Decided::Moved
                      ? text("c{} moved to n{} after {}", client, decision.to, reason)
                      : reason;
+  // The direct answer knows the rule behind an error.
+  if (decision.kind != Decided::Moved &&
+      decision.reason.kind == client::Setback::Kind::ErrorResponse)
+    event.clause.clear();
   if (event.is_setback) event.clause = text("c{} gave up renewing it", client);
 }
 

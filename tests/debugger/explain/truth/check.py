@@ -77,7 +77,9 @@ def sentences_of(answer: dict[str, Any], record: Record) -> Iterator[Sentence]:
     for link in answer["links"]:
         yield from split(link["sentence"], link["step"])
         is_fix = link["test"].startswith("With the fix")
-        yield from split(link["test"], replay=answer["with_fix"] if is_fix else f"without {link['step']}")
+        without = f"without {link['step']}"
+        without += " --to-end" * any(one["command"] == f"{without} --to-end" for one in answer.get("what_if", []))
+        yield from split(link["test"], replay=answer["with_fix"] if is_fix else without)
     # A remedy is judged without the faults and commands that follow the question, but its branch has them.
     is_last = record.steps(r"(?!run|deliver|timeout|wait|mend|release|thaw|restart|c. resume)")[-1] <= answer["step"]
     for remedy in answer["remedies"]:

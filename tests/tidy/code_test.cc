@@ -98,6 +98,8 @@ bool is_exempt(const File& file, const Ban& ban) {
     return word == "std::function";
   // A question of Why? evaluates its condition in other worlds, and is no part of one.
   if (file.path == "core/debugger/explain/question/condition.h") return word == "std::function";
+  // Why? replays a scenario's lines, which only a layer above it can play.
+  if (file.path == "core/debugger/explain/scenario_replays.h") return word == "virtual";
   // The files of the Source layout are read once, by whichever thread asks first.
   if (file.path == "core/debugger/source/source_lookup.cc") return word == "<mutex>";
   // A recording and a student's linked file belong to the debugger.

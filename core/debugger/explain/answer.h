@@ -61,7 +61,7 @@ enum class FaultRole : std::uint8_t {
 struct TestedFault {
   std::size_t step = 0;
   std::string name;  // "the crash of n2"
-  ScenarioLine line;
+  LineOfFault line;
   FaultRole role = FaultRole::Untested;
   std::string result;  // without it, as Scenario shows it
 

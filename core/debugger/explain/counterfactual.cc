@@ -81,7 +81,7 @@ class WhatIfRun {
   }
 
   // requires: replay() succeeds
-  OtherRun other_run(const RunChange& change) const {
+  BranchOfRun other_run(const RunChange& change) const {
     if (longer_run_) return *longer_run_;
     if (lines_) return as_other_run(source_.timeline(), lines_->timeline());
     return {change.first_step() - 1, replay_->actions()};
@@ -123,7 +123,7 @@ class WhatIfRun {
     return later;
   }
 
-  CheckedWorld state_after(const OtherRun& run) const {
+  CheckedWorld state_after(const BranchOfRun& run) const {
     CheckedWorld out = source_.state_at(run.fork);
     for (const sim::Action& action : run.actions) out.perform(action);
     return out;
@@ -201,7 +201,7 @@ class WhatIfRun {
   bool is_canceled_ = false;
   const ChangedReplay* replay_ = nullptr;   // not state
   std::shared_ptr<ScenarioReplays> lines_;  // set instead if they were played; never compared
-  std::optional<OtherRun> longer_run_;      // up to a result that was on its way at the end
+  std::optional<BranchOfRun> longer_run_;   // up to a result that was on its way at the end
 };
 
 Result<void> check_step(const sim::Timeline& timeline, std::size_t step) {
@@ -327,7 +327,7 @@ Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& 
           .actions = replay.actions()};
 }
 
-Counterfactual counterfactual_without(const Intervention& left_out, OtherRun run,
+Counterfactual counterfactual_without(const Intervention& left_out, BranchOfRun run,
                                       std::string_view clause) {
   return {.title = "Without " + name_of(left_out),
           .question = left_out.question,

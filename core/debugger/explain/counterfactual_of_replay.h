@@ -12,7 +12,7 @@ namespace orrery::explain {
 
 TrialGoal goal_of(const WhyQuestion& question);
 
-Counterfactual counterfactual_without(const Intervention& left_out, OtherRun run,
+Counterfactual counterfactual_without(const Intervention& left_out, BranchOfRun run,
                                       std::string_view clause);
 // `clause` says what happens with the fix. requires: the replay has kept its actions
 Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& replay,

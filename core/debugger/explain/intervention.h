@@ -19,7 +19,7 @@ struct Intervention {
   std::string name = {};                // "the crash of n1", "`del k1`"
   std::string question = {};            // "What if n1 hadn't crashed?"
   std::string clause = {};              // of a fault: "n1 crashed"
-  ScenarioLine line = {};               // of a fault, if the run has a scenario
+  LineOfFault line = {};                // of a fault, if the run has a scenario
 
   // The step that stands for it. A partition is narrated at its last cut.
   std::size_t step() const { return is_fault ? steps.back() : steps.front(); }

@@ -16,11 +16,11 @@
 
 namespace orrery::explain {
 
-struct ScenarioLine {
+struct LineOfFault {
   std::string label = {};  // "8"
   std::string text = {};   // "crash n2 for 2s"
 
-  friend bool operator==(const ScenarioLine&, const ScenarioLine&) = default;
+  friend bool operator==(const LineOfFault&, const LineOfFault&) = default;
 };
 
 class ScenarioReplays {
@@ -33,10 +33,11 @@ class ScenarioReplays {
   virtual ~ScenarioReplays() = default;
 
   // The line that injected the fault of this step, if any line did.
-  virtual std::optional<ScenarioLine> line_of_fault(std::size_t step) const = 0;
+  virtual std::optional<LineOfFault> line_of_fault(std::size_t step) const = 0;
 
   // Begins a replay without the lines of the faults at these steps, and without their restarts and heals. The first
-  // replay must leave out nothing. It fails unless the lines give exactly the recorded run, and then no other may begin.
+  // replay must leave out nothing. It fails unless the lines give exactly the recorded run, and then no other
+  // may begin.
   virtual void begin(const std::vector<std::size_t>& omitted) = 0;
   // Plays one line, and returns how many steps that took. A line that the callback cancels is played again next time.
   virtual std::size_t advance(const ProgressCallback& progress_callback) = 0;

@@ -31,8 +31,8 @@ std::size_t end_of_trial(const WhyQuestion& question) {
 
 }  // namespace
 
-OtherRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other) {
-  OtherRun out;
+BranchOfRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other) {
+  BranchOfRun out;
   const std::size_t length = branch_length(other);
   while (out.fork < std::min(length, branch_length(recorded)) &&
          recorded.action_before(out.fork + 1) == other.action_before(out.fork + 1))

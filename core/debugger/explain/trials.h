@@ -27,11 +27,11 @@ struct TrialGoal {
 };
 
 // A replay as a branch of the recorded run.
-struct OtherRun {
+struct BranchOfRun {
   std::size_t fork = 0;  // the last position that both share
   std::vector<sim::Action> actions = {};
 };
-OtherRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other);
+BranchOfRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other);
 
 class Trial {
  public:
@@ -66,6 +66,7 @@ class Trials {
       : source_(&source), programs_(programs) {}
 
   // From now on, a result is tested without a fault by playing the scenario without the fault's line.
+  // The pointer is never compared.
   void use_scenario(std::shared_ptr<ScenarioReplays> scenario) { scenario_ = std::move(scenario); }
   // Forgets the results, unless the goal is the same.
   void set_goal(TrialGoal goal);
@@ -78,10 +79,11 @@ class Trials {
   // The replay of the whole source with this change, or null if it is yet to run.
   const ChangedReplay* whole_replay(const RunChange& change);
   // requires: the goal is a result, and result_of() has found it different with this change
-  const OtherRun& other_run(const RunChange& change) const { return other_runs_.at(change); }
+  const BranchOfRun& other_run(const RunChange& change) const { return other_runs_.at(change); }
 
   bool is_pending() const { return trial_ || unfinished_ || plays_lines_; }
-  // Works on what is pending for about this many steps, and returns how many it took. It plays a scenario's line to its end, unless the callback cancels that.
+  // Works on what is pending for about this many steps, and returns how many it took. It plays a scenario's line to
+  // its end, unless the callback cancels that.
   std::size_t advance(std::size_t steps, const ProgressCallback& progress_callback = {});
   std::size_t count() const { return count_; }
 
@@ -95,7 +97,7 @@ class Trials {
   TrialGoal goal_;
   std::map<RunChange, OutcomeCheck> results_;
   std::map<RunChange, ChangedReplay> wholes_;
-  std::map<RunChange, OtherRun> other_runs_;
+  std::map<RunChange, BranchOfRun> other_runs_;
   std::shared_ptr<ScenarioReplays> scenario_;  // never compared
   bool plays_lines_ = false;
   bool has_control_ = false;  // the unchanged lines have given the recorded run

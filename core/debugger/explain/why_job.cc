@@ -14,7 +14,7 @@
 #include "explain/question/world_facts.h"
 #include "explain/remedy_search.h"
 #include "explain/step_link.h"
-#include "explain/story/story.h"
+#include "explain/story.h"
 #include "explain/visible_effect.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
@@ -275,7 +275,7 @@ void WhyJob::Work::list_interventions() {
       timeline, is_of_result ? end_of_question() : trials->goal().question.position);
   for (Intervention& one : with_series_merged(timeline, all, suspects())) {
     if (one.is_fault && is_of_result && options.scenario)
-      one.line = options.scenario->line_of_fault(one.step()).value_or(ScenarioLine());
+      one.line = options.scenario->line_of_fault(one.step()).value_or(LineOfFault());
     // A line is left out as a whole.
     if (one.is_fault && !faults.empty() && !one.line.label.empty() &&
         one.line == faults.back().line) {
@@ -483,7 +483,7 @@ void WhyJob::Work::begin_stories() {
     settings.back().faulty_line = &findings.faulty->link;
   }
   if (!causes.empty() && causes.front().role == FaultRole::Substitute) {
-    const OtherRun& run = trials->other_run(change_without(causes));
+    const BranchOfRun& run = trials->other_run(change_without(causes));
     Counterfactual other;
     other.title = causes.size() == 2 ? "Without both faults" : "Without these faults";
     other.fork = run.fork;

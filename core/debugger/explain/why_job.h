@@ -49,7 +49,8 @@ class WhyJob {
   WhyJob& operator=(const WhyJob&) = delete;
   ~WhyJob();
 
-  // Simulates about this many steps. The final answer does not depend on how the work was divided. It plays a line of the scenario to its end, unless the callback cancels that.
+  // Simulates about this many steps. The final answer does not depend on how the work was divided. It plays a line of
+  // the scenario to its end, unless the callback cancels that.
   void advance(std::size_t steps, const ProgressCallback& progress_callback = {});
   bool is_done() const;
   // An estimate from 0 to 100 that never decreases.

@@ -11,8 +11,8 @@
 #include "gui/session/figure/book.h"
 #include "gui/session/panel_menu.h"
 #include "gui/session/panel_placement.h"
-#include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
+#include "script/console/show/server_log.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::browser {

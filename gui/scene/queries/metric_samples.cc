@@ -4,7 +4,7 @@
 
 #include "gui/scene/base/memo.h"
 #include "mvcc/store.h"
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/server_log.h"
 
 namespace orrery::scene {
 namespace {

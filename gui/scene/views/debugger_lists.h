@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
-#include "script/console/debugger/server_log.h"
 #include "script/console/interpreter.h"
+#include "script/console/show/server_log.h"
 
 namespace orrery::scene {
 

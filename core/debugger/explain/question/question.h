@@ -90,8 +90,9 @@ Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t m
 Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic& topic,
                                    const ProgressCallback& progress_callback = {});
 
-// Looks for the outcome in a replayed world, unless it is a violation or a result, which need every step. If the replay omits a client's command, the caller has adjusted
-// the topic's request_in() or watch_in(), so an outcome must not keep a call or watch number elsewhere.
+// Looks for the outcome in a replayed world, unless it is a violation or a result, which need every step. If the
+// replay omits a client's command, the caller has adjusted the topic's request_in() or watch_in(), so an outcome must
+// not keep a call or watch number elsewhere.
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world);
 
 // Follows messages, locks and waits back from the outcome. For a Violation, it explains the step `position`.

@@ -13,7 +13,7 @@ orrery_library(console
     commands/name_lookup.cc commands/run_to_point.cc commands/search.cc commands/session.cc commands/stepping.cc commands/table.cc
     commands/compaction.cc commands/debugger.cc commands/time_travel.cc commands/workload.cc debugger/breakpoints.cc
     debugger/breakpoint_set.cc debugger/history_scan.cc debugger/marks.cc debugger/notable_steps.cc
-    debugger/pins.cc debugger/server_log.cc debugger/step_search.cc
+    debugger/pins.cc show/server_log.cc debugger/step_search.cc
     runs/debugger_setup.cc runs/run_in_html.cc runs/incremental_save.cc
     runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/show.cc show/show_log.cc show/show_records.cc
@@ -21,7 +21,7 @@ orrery_library(console
     commands/source.cc debugger/counterexample_run.cc
     commands/lasting_faults.cc bit_flip_targets.cc commands/request_tracing.cc show/show_trace.cc
     debugger/exercise_source.cc runs/function_replay.cc debugger/program_assignments.cc debugger/program_links.cc
-    debugger/program_log.cc debugger/program_source.cc show/program_tracer.cc show/show_program.cc
+    show/program_log.cc debugger/program_source.cc show/program_tracer.cc show/show_program.cc
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
     commands/why.cc commands/reconcile.cc debugger/condition_parts.cc debugger/question_reading.cc
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
@@ -36,7 +36,7 @@ orrery_library(console
     shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc
     shell/transcript_reader.cc
     syntax/forbidden_commands.cc
-    debugger/etcd_assertions.cc debugger/known_messages.cc show/history_terms.cc
+    show/etcd_assertions.cc show/known_messages.cc show/history_terms.cc
   USES base proto disk wal backend auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 

@@ -174,11 +174,11 @@ class Interpreter {
   void set_observer(StepObserver observer) { observer_ = observer; }
   // For `why` and `without`. The session keeps the run's lines, so only it can play them again.
   struct ScenarioSource {
-    std::shared_ptr<explain::ScenarioReplays> (*replays)(void* whose) = nullptr;
+    std::shared_ptr<explain::ScenarioReplays> (*replays)(void* whose) = nullptr;  // never compared
     void* whose = nullptr;
   };
   void set_scenario_source(ScenarioSource source) { scenario_source_ = source; }
-  // Null if the run has no lines to play.
+  // Null if the run has no lines to play. The pointer is never compared.
   std::shared_ptr<explain::ScenarioReplays> scenario_replays() const {
     return scenario_source_.replays == nullptr ? nullptr
                                                : scenario_source_.replays(scenario_source_.whose);

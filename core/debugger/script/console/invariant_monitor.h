@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "script/console/branch_place.h"
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/server_log.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/violation_log.h"
 #include "script/language/expression/expression.h"

@@ -23,10 +23,10 @@ class LineReplays : public explain::ScenarioReplays {
         labels_(labels_of(lines_)),
         fired_(run.conditions().fired(run.timeline(), SIZE_MAX)) {}
 
-  std::optional<explain::ScenarioLine> line_of_fault(std::size_t step) const override {
+  std::optional<explain::LineOfFault> line_of_fault(std::size_t step) const override {
     const auto index = index_of_fault(step);
     if (!index) return std::nullopt;
-    return explain::ScenarioLine{labels_[*index], lines_[*index].text};
+    return explain::LineOfFault{labels_[*index], lines_[*index].text};
   }
 
   void begin(const std::vector<std::size_t>& omitted) override {
@@ -137,6 +137,7 @@ class LineReplays : public explain::ScenarioReplays {
 
 }  // namespace
 
+// The pointer is never compared.
 std::shared_ptr<explain::ScenarioReplays> replays_of(EditableScenario& scenario,
                                                      const script::Interpreter& run,
                                                      const ProgressCallback& progress) {

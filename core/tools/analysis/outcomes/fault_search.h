@@ -58,7 +58,7 @@ class FaultSearch {
                       std::size_t steps, FindList& finds, const ProgressCallback& progress) const;
   void offer(const Find& find, FindList& finds, const ProgressCallback& progress) const;
 
-  std::shared_ptr<const Baseline> baseline_;
+  std::shared_ptr<const Baseline> baseline_;  // never compared
   FindCheck check_;
   FaultLimits limits_;
   std::vector<FaultCandidate> singles_;

@@ -12,7 +12,7 @@ namespace orrery::outcomes {
 
 // The run to which a search adds its next fault: the scenario itself, or the scenario with the first fault of a pair.
 struct FaultStage {
-  std::shared_ptr<const Baseline> baseline;
+  std::shared_ptr<const Baseline> baseline;  // never compared
   std::optional<PlacedFault> first = {};
 
   // All faults, if this one is added. `moment` is one of the baseline's.

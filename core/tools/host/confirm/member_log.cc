@@ -6,7 +6,7 @@
 #include "base/json.h"
 #include "base/strings/split.h"
 #include "platform/files.h"
-#include "script/console/debugger/known_messages.h"
+#include "script/console/show/known_messages.h"
 
 namespace orrery::cli {
 namespace {

@@ -15,8 +15,8 @@
 #include "net/peer/outgoing_connection.h"
 #include "platform/data_dir.h"
 #include "platform/system_layer.h"
-#include "script/console/debugger/etcd_assertions.h"
-#include "script/console/debugger/known_messages.h"
+#include "script/console/show/etcd_assertions.h"
+#include "script/console/show/known_messages.h"
 
 namespace orrery::cli {
 

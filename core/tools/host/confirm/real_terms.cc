@@ -4,8 +4,8 @@
 
 #include "base/strings/split.h"
 #include "platform/data_dir.h"
-#include "script/console/debugger/etcd_assertions.h"
-#include "script/console/debugger/known_messages.h"
+#include "script/console/show/etcd_assertions.h"
+#include "script/console/show/known_messages.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"

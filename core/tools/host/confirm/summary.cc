@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "host/confirm/setup_check.h"
 #include "platform/print.h"
-#include "script/console/debugger/known_messages.h"
+#include "script/console/show/known_messages.h"
 
 namespace orrery::cli {
 namespace {

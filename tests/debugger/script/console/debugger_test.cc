@@ -7,8 +7,8 @@
 #include "explain/narration/branch_summary.h"
 #include "explain/narration/step_granularity.h"
 #include "script/console/debugger/history_scan.h"
-#include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
+#include "script/console/show/server_log.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "script/console/debugger/known_messages.h"
+#include "script/console/show/known_messages.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -7,7 +7,7 @@
 #include "base/strings/ascii.h"
 #include "base/text.h"
 #include "explain/trace/step_event.h"
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/server_log.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

@@ -4,8 +4,8 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "script/console/debugger/known_messages.h"
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/known_messages.h"
+#include "script/console/show/server_log.h"
 #include "script/language/expression/expression_terms.h"
 
 namespace orrery::script {

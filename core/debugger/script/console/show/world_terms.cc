@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "explain/narration/lock_holders.h"
 #include "explain/trace/stored_log.h"
-#include "script/console/debugger/etcd_assertions.h"
+#include "script/console/show/etcd_assertions.h"
 #include "script/console/show/history_terms.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/show_program.h"

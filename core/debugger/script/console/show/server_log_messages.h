@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/server_log.h"
 
 namespace orrery::script {
 

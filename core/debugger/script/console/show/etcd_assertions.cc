@@ -1,4 +1,4 @@
-#include "script/console/debugger/etcd_assertions.h"
+#include "script/console/show/etcd_assertions.h"
 
 #include <array>
 

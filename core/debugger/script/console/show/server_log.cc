@@ -1,12 +1,12 @@
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/server_log.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/debugger/known_messages.h"
-#include "script/console/debugger/program_log.h"
-#include "script/console/debugger/server_log_messages.h"
+#include "script/console/show/known_messages.h"
+#include "script/console/show/program_log.h"
+#include "script/console/show/server_log_messages.h"
 #include "script/console/show/world_terms.h"
 #include "sim/branches.h"
 #include "sim/invariants/member_invariants.h"

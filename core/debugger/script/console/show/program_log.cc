@@ -1,4 +1,4 @@
-#include "script/console/debugger/program_log.h"
+#include "script/console/show/program_log.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/lock_wait.h"
 #include "explain/question/topics.h"
-#include "explain/story/run_events.h"
+#include "explain/run_events.h"
 #include "explain/trace/obstacles.h"
 #include "explain/trace/request_text.h"
 #include "explain/trace/store_changes.h"
@@ -105,11 +105,12 @@ void EventRecorder::follow(const TracedRequest& request) {
   followed_.push_back(std::move(one));
 }
 
-RunEvent& EventRecorder::add(const Followed& one, Kind kind, Digest detail, std::uint32_t member,
-                             std::string sentence) {
+StoryRecord& EventRecorder::add(const Followed& one, Kind kind, Digest detail, std::uint32_t member,
+                                std::string sentence) {
   // The name of a watch keeps its case.
   const bool is_name = sentence.starts_with(name_) && subject_.kind == WorkKind::Watch;
-  RunEvent& out = add(kind, one.thing, detail, member, is_name ? sentence : as_sentence(sentence));
+  StoryRecord& out =
+      add(kind, one.thing, detail, member, is_name ? sentence : as_sentence(sentence));
   out.is_of_subject = one.is_subject;
   return out;
 }
@@ -119,7 +120,7 @@ void EventRecorder::observe_milestone(const Followed& one, const trace::Mileston
   const std::uint32_t no = milestone.member;
   if (no != request.attempts.back().member || request.has_ended(step_)) return;
   if (milestone.stage == trace::TraceStage::Crashed) {
-    RunEvent& event =
+    StoryRecord& event =
         add(one, Kind::Stuck, no, no,
             text("n{} stops while it handles {}, and so never responds.", no, one.name));
     event.clause = text("n{} stopped before it could respond", no);
@@ -130,9 +131,9 @@ void EventRecorder::observe_milestone(const Followed& one, const trace::Mileston
   const std::int64_t own = world_.member(no).running().store.current_revision();
   const std::int64_t newest = sim::find_furthest(world_)->store.current_revision();
   if (own >= newest) return;
-  RunEvent& event = add(one, Kind::Served, no, no,
-                        text("n{} serves {} from its own store, which is at revision {} of {}.", no,
-                             one.name, own, newest));
+  StoryRecord& event = add(one, Kind::Served, no, no,
+                           text("n{} serves {} from its own store, which is at revision {} of {}.",
+                                no, one.name, own, newest));
   event.clause = text("n{} answered from its own store, which had fallen behind", no);
   event.blockers = trace::starvation_obstacle(world_, no).blockers;
 }
@@ -142,14 +143,14 @@ void EventRecorder::observe_end(const Followed& one, const TracedRequest& reques
   if (request.is_watch && request.error && request.error->code == Errc::NoLeader &&
       sim::find_running(world_, no) != nullptr) {
     trace::Obstacle obstacle = trace::leader_obstacle(world_, no);
-    RunEvent& event =
+    StoryRecord& event =
         add(one, Kind::Stuck, no, no,
             trace::with_obstacle(text("{} requires a leader", one.name), obstacle).text);
     event.clause = text("its member n{} had no leader", no);
     event.blockers = std::move(obstacle.blockers);
   }
   if (request.error) {
-    RunEvent& event = add(
+    StoryRecord& event = add(
         one, Kind::Ended, digest_of(request.error->code) | 1U, no,
         text("{} {}: {}.", one.name, request.is_watch ? "is canceled" : "fails", request.result));
     event.clause = one.name + " failed";
@@ -199,7 +200,7 @@ void EventRecorder::observe_watch(const Followed& one, const client::Watch& was,
     for (const mvccpb::Event& event : is.responses[i].events) {
       const bool is_old = is.request.start_revision == 0 &&
                           event.kv.mod_revision <= is.responses.front().header.revision;
-      RunEvent& received = add(
+      StoryRecord& received = add(
           one, Kind::Received,
           combine(digest_of(event.type), combine(event.kv.key.digest(), event.kv.value.digest())),
           is.via,
@@ -237,7 +238,7 @@ void EventRecorder::observe_wait(Followed& one, const TracedRequest& request) {
   for (const trace::Blocker& blocker : obstacle.blockers)
     wait = combine(wait, combine(digest_of(blocker.kind), combine(blocker.at.no, blocker.to.no)));
   if (std::exchange(one.last_wait, wait) == wait) return;
-  RunEvent& event =
+  StoryRecord& event =
       add(one, Kind::Stuck, wait, no,
           text("{} waits {} n{}. {}", one.name,
                progress == AttemptProgress::InFlight ? "for" : "at", no, obstacle.text));
@@ -256,7 +257,7 @@ void EventRecorder::observe_decision(std::uint32_t client, const client::ClientD
   const std::string reason = to_text(decision.reason);
   const Digest detail = combine(combine(digest_of(decision.kind), decision.to),
                                 combine(digest_of(decision.reason.kind), decision.reason.member));
-  RunEvent& event =
+  StoryRecord& event =
       add(Kind::Decision, is_of_lease ? thing_of(about.lease) : one->thing, detail, decision.to,
           as_sentence(text("{}, so c{} {}", reason, client, to_text(decision))));
   event.is_of_subject = is_of_lease

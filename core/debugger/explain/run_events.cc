@@ -1,4 +1,4 @@
-#include "explain/story/run_events.h"
+#include "explain/run_events.h"
 
 #include <algorithm>
 #include <tuple>
@@ -13,17 +13,17 @@
 namespace orrery::explain {
 namespace {
 
-using RunEventIdentity = std::tuple<RunEvent::Kind, Digest, Digest>;
+using StoryIdentity = std::tuple<StoryRecord::Kind, Digest, Digest>;
 
-RunEventIdentity identity_of(const RunEvent& event) {
+StoryIdentity identity_of(const StoryRecord& event) {
   return {event.told.kind, event.thing, event.detail};
 }
 
 // Of several events with one identity, the first ones match.
 void mark_shared(RunEvents& own, const RunEvents& other) {
-  std::map<RunEventIdentity, std::size_t> left;
-  for (const RunEvent& one : other) ++left[identity_of(one)];
-  for (RunEvent& one : own) {
+  std::map<StoryIdentity, std::size_t> left;
+  for (const StoryRecord& one : other) ++left[identity_of(one)];
+  for (StoryRecord& one : own) {
     std::size_t& count = left[identity_of(one)];
     one.is_shared = count > 0;
     if (one.is_shared) --count;
@@ -90,8 +90,8 @@ std::size_t EventRecorder::advance(std::size_t steps) {
   return done;
 }
 
-RunEvent& EventRecorder::add(Kind kind, Digest thing, Digest detail, std::uint32_t member,
-                             std::string sentence) {
+StoryRecord& EventRecorder::add(Kind kind, Digest thing, Digest detail, std::uint32_t member,
+                                std::string sentence) {
   events_.push_back({.told = {kind, step_, world_.now(), member, std::move(sentence)},
                      .thing = thing,
                      .detail = detail});
@@ -155,9 +155,10 @@ void EventRecorder::observe_lease(const trace::LeaseHistory& lease, Digest thing
     }
   }
   if (lease.ended_step != step_ || !lease.has_expired) return;
-  RunEvent& event = add(Kind::Expired, thing, 0, member,
-                        as_sentence(text("{} has expired, and is revoked{}", lease_name(lease.id),
-                                         lease.deleted_keys > 0 ? " with its keys" : "")));
+  StoryRecord& event =
+      add(Kind::Expired, thing, 0, member,
+          as_sentence(text("{} has expired, and is revoked{}", lease_name(lease.id),
+                           lease.deleted_keys > 0 ? " with its keys" : "")));
   event.clause = text("{} expired, because no renewal reached the leader within its TTL of {} s",
                       lease_name(lease.id), lease.ttl);
   event.is_of_subject = lease.id == own_lease_;

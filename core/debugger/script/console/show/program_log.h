@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "script/console/debugger/server_log.h"
+#include "script/console/show/server_log.h"
 
 namespace orrery::script {
 

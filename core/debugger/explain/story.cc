@@ -1,4 +1,4 @@
-#include "explain/story/story.h"
+#include "explain/story.h"
 
 #include <algorithm>
 #include <ranges>
@@ -18,7 +18,7 @@
 namespace orrery::explain {
 namespace {
 
-using EventKind = RunEvent::Kind;
+using EventKind = StoryRecord::Kind;
 using GotKind = result::ClientResult::Kind;
 using StartedKind = result::StartedWork::Kind;
 
@@ -26,31 +26,31 @@ constexpr std::size_t kMaxStoryRows = 6;
 constexpr std::size_t kMaxFaultRows = 3;
 
 template <class Predicate>
-const RunEvent* first_of(const RunEvents& events, const Predicate& matches) {
+const StoryRecord* first_of(const RunEvents& events, const Predicate& matches) {
   const auto found = std::ranges::find_if(events, matches);
   return found == events.end() ? nullptr : &*found;
 }
 
 template <class Predicate>
-const RunEvent* last_of(const RunEvents& events, const Predicate& matches) {
+const StoryRecord* last_of(const RunEvents& events, const Predicate& matches) {
   const auto found = std::ranges::find_if(events.rbegin(), events.rend(), matches);
   return found == events.rend() ? nullptr : &*found;
 }
 
 auto of_kind(EventKind kind) {
-  return [kind](const RunEvent& one) { return one.is(kind); };
+  return [kind](const StoryRecord& one) { return one.is(kind); };
 }
 
 auto unshared(EventKind kind) {
-  return [kind](const RunEvent& one) { return one.is(kind) && !one.is_shared; };
+  return [kind](const StoryRecord& one) { return one.is(kind) && !one.is_shared; };
 }
 
 // The event with which the subject got its result, or null if the result is a state that lasts to the run's end.
-const RunEvent* event_of_result(const RunEvents& events, const result::ClientResult& got) {
+const StoryRecord* event_of_result(const RunEvents& events, const result::ClientResult& got) {
   if (got.work.kind == StartedKind::Program || got.kind == GotKind::LeaseLost ||
       got.kind == GotKind::Waiting || got.kind == GotKind::MissedEvent)
     return nullptr;
-  return last_of(events, [](const RunEvent& one) {
+  return last_of(events, [](const StoryRecord& one) {
     return one.is_of_subject && (one.is(EventKind::Ended) || one.is(EventKind::TookEffect) ||
                                  one.is(EventKind::Received));
   });
@@ -61,7 +61,7 @@ std::string detailed_clause(const ResultOutcome& outcome, const result::ClientRe
                             const RunEvents& events, std::string clause) {
   constexpr std::size_t kMaxListed = 3;
   std::vector<std::string> received;
-  for (const RunEvent& one : events) {
+  for (const StoryRecord& one : events) {
     if (one.is(EventKind::Received)) received.push_back(one.clause);
   }
   if (got.kind != GotKind::Ok || received.empty() || received.size() > kMaxListed) return clause;
@@ -78,7 +78,7 @@ class StoryTeller {
         here_(here.events()),
         there_(there.events()) {
     match_events(here_, there_);
-    const auto ending = [&](const RunEvent* event, const EventRecorder& run,
+    const auto ending = [&](const StoryRecord* event, const EventRecorder& run,
                             const std::string& clause) {
       return StoryEvent{EventKind::Result, event != nullptr ? event->told.step : run.step(),
                         event != nullptr ? event->told.time : run.now(), 0,
@@ -95,7 +95,8 @@ class StoryTeller {
     result_.there = ending(
         event_of_result(there_, setting.other.result), there,
         detailed_clause(setting.outcome, setting.other.result, there_, setting.other.clause));
-    std::erase_if(here_, [&](const RunEvent& one) { return one.told.step > result_.here->step; });
+    std::erase_if(here_,
+                  [&](const StoryRecord& one) { return one.told.step > result_.here->step; });
   }
 
   ToldStory tell() {
@@ -103,13 +104,14 @@ class StoryTeller {
     if (setting_.faulty_line != nullptr) add_faulty_line(*setting_.faulty_line);
     turn_ = turning_point();
     const RunEvents thread = thread_of_turn();
-    const RunEvent* hitch = hitch_in(thread);
+    const StoryRecord* hitch = hitch_in(thread);
     std::string mechanism = mechanism_of(thread, hitch);
     // From here on, the order is that of importance, and the first rows that fit are kept.
     add(turn_);
     add(hitch);
-    add(last_of(thread,
-                [](const RunEvent& one) { return one.is(EventKind::Decision) && one.is_setback; }));
+    add(last_of(thread, [](const StoryRecord& one) {
+      return one.is(EventKind::Decision) && one.is_setback;
+    }));
     add(move_before(hitch, thread));
     // A fault that holds nothing up has done its part by changing the leader, or the request's member.
     if (!are_all_causes_seen(thread)) {
@@ -129,14 +131,14 @@ class StoryTeller {
   // -- the thread
 
   // A request that fails only in the other run.
-  const RunEvent* failure_avoided() const {
-    return first_of(there_, [](const RunEvent& one) {
+  const StoryRecord* failure_avoided() const {
+    return first_of(there_, [](const StoryRecord& one) {
       return !one.is_shared && one.is_setback && one.is(EventKind::Ended);
     });
   }
 
   // Null if the result is its own turning point.
-  const RunEvent* turning_point() const {
+  const StoryRecord* turning_point() const {
     const bool is_call = got_.work.kind == StartedKind::Call;
     const bool is_unanswered =
         got_.kind == GotKind::Waiting || (is_call && got_.kind == GotKind::Failed &&
@@ -146,16 +148,16 @@ class StoryTeller {
         change == result::ResultChange::Later || change == result::ResultChange::Sooner)
       return nullptr;
     const bool has_lost_lease = got_.kind == GotKind::LeaseLost;
-    const RunEvent* expiry = last_of(here_, [&](const RunEvent& one) {
+    const StoryRecord* expiry = last_of(here_, [&](const StoryRecord& one) {
       return one.is(EventKind::Expired) && (has_lost_lease ? one.is_of_subject : !one.is_shared);
     });
     if (expiry != nullptr) return expiry;
     // A write that has failed but taken effect changes nothing for its readers.
-    return last_of(here_, [&](const RunEvent& one) {
-      const auto is_its_effect = [&](const RunEvent& other) {
+    return last_of(here_, [&](const StoryRecord& one) {
+      const auto is_its_effect = [&](const StoryRecord& other) {
         return other.is(EventKind::TookEffect) && other.thing == one.thing;
       };
-      const RunEvent* elsewhere =
+      const StoryRecord* elsewhere =
           one.is(EventKind::Ended) && one.is_setback ? first_of(there_, is_its_effect) : nullptr;
       return elsewhere != nullptr && !elsewhere->is_shared && !one.is_of_subject;
     });
@@ -165,7 +167,7 @@ class StoryTeller {
   RunEvents thread_of_turn() const {
     RunEvents out;
     bool has_given_up = false;  // a renewal that was on its way may still get through afterwards
-    for (const RunEvent& one : here_) {
+    for (const StoryRecord& one : here_) {
       if (&one == turn_) break;
       if (turn_ != nullptr ? one.thing != turn_->thing : !one.is_of_subject) continue;
       has_given_up = has_given_up || (one.is(EventKind::Decision) && one.is_setback);
@@ -176,7 +178,7 @@ class StoryTeller {
   }
 
   // The blockers that a cause has put in the event's way.
-  std::vector<trace::Blocker> blockers_of_causes(const RunEvent& event,
+  std::vector<trace::Blocker> blockers_of_causes(const StoryRecord& event,
                                                  const std::vector<ComparedFault>& causes) const {
     std::vector<trace::Blocker> out = event.blockers;
     std::erase_if(out, [&](const trace::Blocker& blocker) {
@@ -190,32 +192,32 @@ class StoryTeller {
   // Each look at a blocker takes a search through the run.
   static RunEvents blocked_events(RunEvents thread) {
     constexpr std::size_t kMaxExamined = 8;
-    std::erase_if(thread, [](const RunEvent& one) { return one.blockers.empty(); });
+    std::erase_if(thread, [](const StoryRecord& one) { return one.blockers.empty(); });
     if (thread.size() > kMaxExamined) thread.resize(kMaxExamined);
     return thread;
   }
 
   // What held the thread up: the wait behind which most causes stand, or else the last one.
-  const RunEvent* hitch_in(const RunEvents& thread) const {
+  const StoryRecord* hitch_in(const RunEvents& thread) const {
     std::size_t step = 0;
     std::ptrdiff_t most = 0;
-    for (const RunEvent& one : blocked_events(thread)) {
+    for (const StoryRecord& one : blocked_events(thread)) {
       const auto count = std::ranges::count_if(setting_.causes, [&](const ComparedFault& cause) {
         return !blockers_of_causes(one, {cause}).empty();
       });
       if (count > std::exchange(most, std::max(most, count))) step = one.told.step;
     }
-    return last_of(thread, [&](const RunEvent& one) {
+    return last_of(thread, [&](const StoryRecord& one) {
       return (one.is(EventKind::Stuck) || one.is(EventKind::Served)) &&
              (step == 0 || one.told.step == step);
     });
   }
 
   // The client's decision that took the thread to the member at which it was held up.
-  const RunEvent* move_before(const RunEvent* hitch, const RunEvents& thread) const {
+  const StoryRecord* move_before(const StoryRecord* hitch, const RunEvents& thread) const {
     // A move that both runs share can be the work of another cause.
     const bool may_be_shared = setting_.causes.size() > 1;
-    return last_of(thread, [&](const RunEvent& one) {
+    return last_of(thread, [&](const StoryRecord& one) {
       return hitch != nullptr && one.is(EventKind::Decision) && (may_be_shared || !one.is_shared) &&
              one.told.step < hitch->told.step && one.told.member == hitch->told.member;
     });
@@ -224,15 +226,16 @@ class StoryTeller {
   bool are_all_causes_seen(const RunEvents& thread) const {
     const RunEvents blocked = blocked_events(thread);
     return std::ranges::all_of(setting_.causes, [&](const ComparedFault& cause) {
-      return std::ranges::any_of(
-          blocked, [&](const RunEvent& one) { return !blockers_of_causes(one, {cause}).empty(); });
+      return std::ranges::any_of(blocked, [&](const StoryRecord& one) {
+        return !blockers_of_causes(one, {cause}).empty();
+      });
     });
   }
 
   // -- the sentence
 
   // "it waited at n1 for a leader while n2 and n3 were down, which left no quorum"
-  std::string clause_of_hitch(const RunEvent& hitch) const {
+  std::string clause_of_hitch(const StoryRecord& hitch) const {
     const std::vector<trace::Blocker> blockers = blockers_of_causes(hitch, setting_.causes);
     if (blockers.empty()) return hitch.clause;
     const sim::World then = timeline_.world_at(hitch.told.step);
@@ -247,8 +250,8 @@ class StoryTeller {
 
   // A fault can also help, by moving the leadership out of another fault's way.
   std::string mechanism_of_luck() const {
-    const RunEvent* elected = last_of(here_, unshared(EventKind::Elected));
-    const RunEvent* failure = failure_avoided();
+    const StoryRecord* elected = last_of(here_, unshared(EventKind::Elected));
+    const StoryRecord* failure = failure_avoided();
     if (elected == nullptr || failure == nullptr || got_.is_bad()) return {};
     return text("In this run n{} became the leader, and only in the other run {}.",
                 elected->told.member, failure->clause);
@@ -270,11 +273,11 @@ class StoryTeller {
                : "";
   }
 
-  std::string mechanism_of(const RunEvents& thread, const RunEvent* hitch) const {
+  std::string mechanism_of(const RunEvents& thread, const StoryRecord* hitch) const {
     std::string cause = hitch == nullptr ? "" : clause_of_hitch(*hitch);
-    if (const RunEvent* move = move_before(hitch, thread))
+    if (const StoryRecord* move = move_before(hitch, thread))
       cause = text("{}, and {}", move->clause, cause);
-    const RunEvent* decision = last_of(thread, [](const RunEvent& one) {
+    const StoryRecord* decision = last_of(thread, [](const StoryRecord& one) {
       return one.is(EventKind::Decision) && !one.clause.empty();
     });
     if (decision != nullptr && (cause.empty() || decision->is_setback))
@@ -284,9 +287,9 @@ class StoryTeller {
     if (turn_ != nullptr)
       return as_sentence(
           text("{} and had no effect{}", turn_->clause, cause.empty() ? "" : ", because " + cause));
-    const RunEvent* lost = last_of(thread, unshared(EventKind::Disconnected));
-    const RunEvent* resumed = last_of(thread, unshared(EventKind::Resumed));
-    const auto is_old = [](const RunEvent& one) {
+    const StoryRecord* lost = last_of(thread, unshared(EventKind::Disconnected));
+    const StoryRecord* resumed = last_of(thread, unshared(EventKind::Resumed));
+    const auto is_old = [](const StoryRecord& one) {
       return one.is(EventKind::Received) && one.is_setback && !one.is_shared;
     };
     if (lost != nullptr && resumed != nullptr && got_.kind == GotKind::Ok &&
@@ -310,9 +313,9 @@ class StoryTeller {
   bool has_room() const { return rows_.size() + 1 < kMaxStoryRows; }
 
   // What the other run has instead: the success of the same request, a renewal of the same lease, or another leader.
-  std::optional<StoryEvent> counterpart_of(const RunEvent& event) {
+  std::optional<StoryEvent> counterpart_of(const StoryRecord& event) {
     if (event.is_shared || (event.is_of_subject && got_.work.kind == StartedKind::Call)) return {};
-    const auto found = std::ranges::find_if(there_, [&](const RunEvent& one) {
+    const auto found = std::ranges::find_if(there_, [&](const StoryRecord& one) {
       if (one.is_shared || one.thing != event.thing) return false;
       if (!one.is(EventKind::Renewed))
         return one.told.kind == event.told.kind && !one.is(EventKind::Fault);
@@ -328,21 +331,21 @@ class StoryTeller {
   }
 
   // Of several events with one identity, the first ones match.
-  std::optional<StoryEvent> twin_of(const RunEvent& event) const {
-    const auto is_alike = [&](const RunEvent& one) {
+  std::optional<StoryEvent> twin_of(const StoryRecord& event) const {
+    const auto is_alike = [&](const StoryRecord& one) {
       return one.told.kind == event.told.kind && one.thing == event.thing &&
              one.detail == event.detail;
     };
-    auto earlier = std::ranges::count_if(here_, [&](const RunEvent& one) {
+    auto earlier = std::ranges::count_if(here_, [&](const StoryRecord& one) {
       return is_alike(one) && one.told.step < event.told.step;
     });
-    return first_of(there_, [&](const RunEvent& one) { return is_alike(one) && earlier-- == 0; })
+    return first_of(there_, [&](const StoryRecord& one) { return is_alike(one) && earlier-- == 0; })
         ->told;
   }
 
-  // Takes the faults that the replays have cleared out of a wait's reasons. Returns false if the wait is not worth a row,
-  // because no cause is behind it, or because a like one has a row.
-  bool keep_only_causes(const RunEvent& wait, std::string& sentence) {
+  // Takes the faults that the replays have cleared out of a wait's reasons. Returns false if the wait is not worth a
+  // row, because no cause is behind it, or because a like one has a row.
+  bool keep_only_causes(const StoryRecord& wait, std::string& sentence) {
     const std::vector<trace::Blocker> kept = blockers_of_causes(wait, setting_.causes);
     if ((kept.empty() && !told_waits_.empty()) || !told_waits_.insert(wait.clause).second)
       return false;
@@ -355,7 +358,7 @@ class StoryTeller {
     return true;
   }
 
-  void add(const RunEvent* event) {
+  void add(const StoryRecord* event) {
     if (event == nullptr || !has_room()) return;
     const auto is_it = [&](const StoryRow& row) {
       return row.here && row.here->sentence == event->told.sentence;
@@ -371,24 +374,24 @@ class StoryTeller {
   }
 
   // An event that this run lacks.
-  void add_missing(const RunEvent* event) {
+  void add_missing(const StoryRecord* event) {
     if (event != nullptr && has_room() && event->told.step != result_.there->step)
       rows_.push_back({.there = event->told});
   }
 
   void add_fault(const Intervention& fault) {
     RunEvents parts = here_;
-    std::erase_if(parts, [&](const RunEvent& one) {
+    std::erase_if(parts, [&](const StoryRecord& one) {
       return !one.is(EventKind::Fault) || !fault.has_step(one.told.step);
     });
     if (parts.empty()) return;
     const bool is_omitted = std::ranges::binary_search(setting_.omitted, fault.step());
     StoryRow row{.here = parts.back().told,
-                 .is_shared = !is_omitted && std::ranges::all_of(parts, &RunEvent::is_shared)};
+                 .is_shared = !is_omitted && std::ranges::all_of(parts, &StoryRecord::is_shared)};
     if (row.is_shared) row.there = twin_of(parts.back());
     // Who leads, and whether a quorum is left, may differ in the other run.
     if (row.is_shared && row.there->sentence != row.here->sentence) row.is_shared = false;
-    for (const RunEvent& one : parts | std::views::reverse | std::views::drop(1)) {
+    for (const StoryRecord& one : parts | std::views::reverse | std::views::drop(1)) {
       if (holds_alternative<sim::Crash>(timeline_.action_before(one.told.step)))
         row.here->sentence = text("{} {}", one.told.sentence, row.here->sentence);
     }
@@ -416,7 +419,7 @@ class StoryTeller {
   }
 
   void add_thread(const RunEvents& thread) {
-    const auto is_waiting = [](const RunEvent& one) {
+    const auto is_waiting = [](const StoryRecord& one) {
       return one.is(EventKind::Stuck) && !one.blockers.empty();
     };
     // The renewals of a lease fail only because their client gives up.
@@ -430,8 +433,9 @@ class StoryTeller {
     if (got_.kind == GotKind::Failed) add(last_of(thread, of_kind(EventKind::TookEffect)));
     add(last_of(thread, is_waiting));
     add(last_of(thread, unshared(EventKind::Decision)));
-    add(first_of(
-        thread, [](const RunEvent& one) { return one.is(EventKind::Received) && one.is_setback; }));
+    add(first_of(thread, [](const StoryRecord& one) {
+      return one.is(EventKind::Received) && one.is_setback;
+    }));
   }
 
   void add_background(const RunEvents& thread) {
@@ -441,11 +445,12 @@ class StoryTeller {
       add_missing(first_of(there_, unshared(EventKind::Expired)));
       add_missing(failure_avoided());
       if (first_of(thread, unshared(EventKind::Disconnected)) == nullptr)
-        add_missing(first_of(
-            there_, [](const RunEvent& one) { return !one.is_shared && !one.blockers.empty(); }));
+        add_missing(first_of(there_, [](const StoryRecord& one) {
+          return !one.is_shared && !one.blockers.empty();
+        }));
       const bool needs_history =
           got_.kind == GotKind::Stale || got_.kind == GotKind::MissedEvent || is_compacted();
-      add(last_of(here_, [&](const RunEvent& one) {
+      add(last_of(here_, [&](const StoryRecord& one) {
         return one.is(EventKind::TookEffect) && !one.is_of_subject &&
                (needs_history || !one.is_shared);
       }));
@@ -457,7 +462,7 @@ class StoryTeller {
     constexpr std::size_t kEnoughRows = 3;
     if (rows_.size() < kEnoughRows) add(first_of(thread, of_kind(EventKind::Sent)));
     if (rows_.size() < kEnoughRows) add(last_of(here_, unshared(EventKind::Repair)));
-    for (const RunEvent& one : here_ | std::views::reverse) {
+    for (const StoryRecord& one : here_ | std::views::reverse) {
       if (rows_.size() + 1 < kEnoughRows && !one.is(EventKind::Fault)) add(&one);
     }
   }
@@ -499,8 +504,8 @@ class StoryTeller {
   const result::ClientResult& got_;  // not state
   RunEvents here_;
   RunEvents there_;
-  const RunEvent* turn_ = nullptr;    // not state: points into here_
-  std::set<std::string> told_waits_;  // their clauses
+  const StoryRecord* turn_ = nullptr;  // not state: points into here_
+  std::set<std::string> told_waits_;   // their clauses
   StoryRow result_;
   std::vector<StoryRow> rows_;
 };

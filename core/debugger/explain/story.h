@@ -11,7 +11,7 @@
 
 #include "explain/answer.h"
 #include "explain/fault_comparison.h"
-#include "explain/story/run_events.h"
+#include "explain/run_events.h"
 
 namespace orrery::explain {
 

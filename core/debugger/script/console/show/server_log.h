@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "script/console/debugger/etcd_assertions.h"
+#include "script/console/show/etcd_assertions.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {

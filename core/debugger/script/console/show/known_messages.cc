@@ -1,4 +1,4 @@
-#include "script/console/debugger/known_messages.h"
+#include "script/console/show/known_messages.h"
 
 #include <algorithm>
 #include <array>
@@ -8,8 +8,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "code_outline/cpp_tokens.h"
-#include "script/console/debugger/etcd_assertions.h"
-#include "script/console/debugger/server_log_messages.h"
+#include "script/console/show/etcd_assertions.h"
+#include "script/console/show/server_log_messages.h"
 #include "source/embedded_sources.h"
 
 namespace orrery::script {

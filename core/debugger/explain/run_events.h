@@ -21,7 +21,7 @@
 
 namespace orrery::explain {
 
-struct RunEvent {
+struct StoryRecord {
   using Kind = StoryEvent::Kind;
 
   StoryEvent told = {};
@@ -37,7 +37,7 @@ struct RunEvent {
   bool is_shared = false;  // the other run has it too
   bool is(Kind kind) const { return told.kind == kind; }
 };
-using RunEvents = std::vector<RunEvent>;
+using RunEvents = std::vector<StoryRecord>;
 
 // Sets `is_shared` in both lists.
 void match_events(RunEvents& here, RunEvents& there);
@@ -59,7 +59,7 @@ class EventRecorder {
 
  private:
   using Scene = narration::StepScene;
-  using Kind = RunEvent::Kind;
+  using Kind = StoryRecord::Kind;
 
   // A request that bears on the result.
   struct Followed {
@@ -72,7 +72,8 @@ class EventRecorder {
   };
 
   // -- run_events.cc
-  RunEvent& add(Kind kind, Digest thing, Digest detail, std::uint32_t member, std::string sentence);
+  StoryRecord& add(Kind kind, Digest thing, Digest detail, std::uint32_t member,
+                   std::string sentence);
   void observe_fault(const Scene& scene);
   void observe_leader();
   void observe_lease(const trace::LeaseHistory& lease, Digest thing);
@@ -84,8 +85,8 @@ class EventRecorder {
   bool is_subject(const trace::TracedRequest& request) const;
   bool bears_on_result(const trace::TracedRequest& request) const;
   void follow(const trace::TracedRequest& request);
-  RunEvent& add(const Followed& one, Kind kind, Digest detail, std::uint32_t member,
-                std::string sentence);
+  StoryRecord& add(const Followed& one, Kind kind, Digest detail, std::uint32_t member,
+                   std::string sentence);
   void observe_call(const Followed& one, const trace::TracedRequest& request);
   void observe_milestone(const Followed& one, const trace::Milestone& milestone);
   void observe_end(const Followed& one, const trace::TracedRequest& request);

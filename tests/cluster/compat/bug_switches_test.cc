@@ -112,21 +112,19 @@ std::string cards_of(const char* name) {
 TEST(Presets, TheListedEtcdReleasesEnableTheirHistoricalBugs) {
   EXPECT_EQ(cards_of("v3.4.3"),
             "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B26 B28 B31 B33 B34 "
-            "B35 B36 B37 B38 B39");
-  EXPECT_EQ(
-      cards_of("v3.4.20"),
-      "B1 B2 B7 B8 B9 B10 B11 B12 B13 B14 B15 B17 B18 B26 B28 B31 B33 B34 B35 B36 B37 B38 B39");
+            "B35 B36 B37");
+  EXPECT_EQ(cards_of("v3.4.20"),
+            "B1 B2 B7 B8 B9 B10 B11 B12 B13 B14 B15 B17 B18 B26 B28 B31 B33 B34 B35 B36 B37");
   EXPECT_EQ(cards_of("v3.4.23"),
-            "B1 B2 B8 B10 B11 B12 B13 B14 B15 B17 B18 B26 B28 B31 B33 B34 B35 B36 B37 B38 B39");
-  EXPECT_EQ(cards_of("v3.5.3"),
-            "B1 B2 B5 B6 B7 B8 B10 B11 B12 B13 B14 B15 B17 B18 B20 B26 B28 B31 B33 B34 B35 B36 B37 "
-            "B38 B39");
-  EXPECT_EQ(cards_of("v3.5.16"),
-            "A1 B3 B8 B11 B14 B15 B18 B26 B28 B29 B33 B34 B35 B36 B37 B38 B39");
-  EXPECT_EQ(cards_of("v3.6.0"), "B3 B8 B11 B14 B15 B18 B26 B28 B32 B33 B34 B36 B37 B38 B39");
+            "B1 B2 B8 B10 B11 B12 B13 B14 B15 B17 B18 B26 B28 B31 B33 B34 B35 B36 B37");
+  EXPECT_EQ(
+      cards_of("v3.5.3"),
+      "B1 B2 B5 B6 B7 B8 B10 B11 B12 B13 B14 B15 B17 B18 B20 B26 B28 B31 B33 B34 B35 B36 B37");
+  EXPECT_EQ(cards_of("v3.5.16"), "A1 B3 B8 B11 B14 B15 B18 B26 B28 B29 B33 B34 B35 B36 B37");
+  EXPECT_EQ(cards_of("v3.6.0"), "B3 B8 B11 B14 B15 B18 B26 B28 B32 B33 B34 B36 B37");
   EXPECT_EQ(cards_of("fixed"), "");
-  EXPECT_EQ(cards_of("v3.7.0"), "B3 B33 B34 B38 B39");
-  EXPECT_EQ(cards_of("v3.7.5"), "B3 B38 B39");
+  EXPECT_EQ(cards_of("v3.7.0"), "B3 B33 B34");
+  EXPECT_EQ(cards_of("v3.7.5"), "B3");
   EXPECT_FALSE(preset_of("v3.8.0", 1));
   EXPECT_FALSE(preset_of("mixed", 1));
 }

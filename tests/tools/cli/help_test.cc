@@ -40,7 +40,7 @@ const std::vector<HelpRow> kHelp{
     {"sweep", "WHAT --from --every --json --trust"},
     {"fuzz",
      "SCRIPT --bug --without --preset --as --members --program --go-raft --part --goal --faults "
-     "--only --invariant "
+     "--expected --finds --only --invariant "
      "--violates --seeds "
      "--workers --coverage "
      "--budget --save --shrink --time-limit --all --json --shard --client --merge"},

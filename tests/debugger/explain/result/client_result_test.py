@@ -33,7 +33,7 @@ class ClientResult(unittest.TestCase):
             event = dice.choice(["received", "proposed", "appended", "n3:synced", "committed"])
             lines = ["cluster 3", "settle", dice.choice([faults[0], "run 1ms"]), f"when {event} {faults[1]}",
                      f"put b 1 --endpoints=n{dice.randint(1, 3)}", dice.choice(["run 1ms", "run 9s"])]  # fmt: skip
-            typed = "\n".join([*lines, "scenario", "why r1", ""])
+            typed = "\n".join([*lines, "scenario", "why r1 --details", ""])
             printed = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=False).stdout
             with self.subTest(lines=lines):
                 for why, result in [("It may still take", "; no effect so far\n"), ("can no longer take", "; no effect\n")]:

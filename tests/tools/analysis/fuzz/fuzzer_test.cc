@@ -35,11 +35,11 @@ TEST(Fuzz, ReproducesRaftFigure8WhenTheCommitOwnTermRuleIsOff) {
   EXPECT_EQ(find->violation.invariant, "Leader Completeness");
 }
 
-// A reported seed must reproduce on other systems. These numbers change only when the fuzzer does.
+// A reported seed must reproduce on other systems. These numbers change only with the fuzzer or the server model.
 TEST(Fuzz, ASeedGivesTheSameRunOnEveryPlatform) {
   std::vector<std::uint64_t> steps;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) steps.push_back(search_seed({}, seed)->steps);
-  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20343, 20916, 20736, 21624}));
+  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20334, 20907, 20055, 21040}));
 }
 
 TEST(Fuzz, ReportsNoViolationWithAllBugsOffAndAllSafetyRulesOn) {

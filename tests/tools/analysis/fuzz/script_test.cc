@@ -56,6 +56,7 @@ TEST(Script, ShrinkingARecordedRunKeepsOnlyWhatViolatesTheInvariant) {
 cluster 1
 repeat 2 put x1 1
 del x --prefix
+always --violated own1: n1.rev < 4 or n1.keys > 0
 expect not (n1.rev < 4 or n1.keys > 0)
 )");
 }

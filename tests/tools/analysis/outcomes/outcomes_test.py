@@ -85,7 +85,7 @@ class Map(unittest.TestCase):
         elif band["verdict"] == "fails":
             self.assertRegex(result, "closing|exceeded|timed out|leader|refused")
         else:
-            self.assertEqual(result, band["outcome"].removesuffix(", but late"))
+            self.assertEqual(re.sub(r" after [\d.]+ m?s$", ", but late", result), band["outcome"])
 
 
 class Search(unittest.TestCase):

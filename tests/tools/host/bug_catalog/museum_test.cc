@@ -26,7 +26,7 @@ TEST_F(Museum, TheGalleryLinksEachBugAndReportOnceByItsTitle) {
   ASSERT_TRUE(page) << page.error().detail;
   for (const CatalogEntry& entry : museum_entries()) {
     const std::string link =
-        text("- [{}]({}", entry.title, entry.row == nullptr ? "../labs" : "bugs/");
+        text("- [{}]({}", entry.title, entry.row == nullptr ? "../../labs" : "../bugs/");
     EXPECT_NE(page->find(link), std::string::npos) << link;
     EXPECT_EQ(page->find(link), page->rfind(link)) << link;
   }

@@ -54,7 +54,8 @@ def generate(seed: int) -> Case:
     parts = commands.split("; ")
     places = dice.sample([i for i, part in enumerate(parts) if part == "|"], 2)
     lines, faults = [f"cluster {dice.choice([3, 3, 5])}", "settle"], {}
-    chosen = dict(zip(places, zip(dice.sample(["crash", "partition"], 2), dice.sample(["n1", "n2", "n3"], 2))))
+    drawn = zip(dice.sample(["crash", "partition"], 2), dice.sample(["n1", "n2", "n3"], 2), strict=True)
+    chosen = dict(zip(places, drawn, strict=True))
     for i, part in enumerate(parts):
         if part != "|":
             lines.append(part)
@@ -176,7 +177,7 @@ def false_events(events: list[Json], run: Run, tally: Counter[str]) -> list[str]
             questions += [(event["step"] - 1, one), (event["step"], one)]
             checks.append((event, one, test))
     values = run.values(questions) if questions and not problems else []
-    for (event, term, change), before, after in zip(checks, values[::2], values[1::2]):
+    for (event, term, change), before, after in zip(checks, values[::2], values[1::2], strict=False):
         if not change(before, after):
             problems.append(f"{event}: {term} goes from {before} to {after}")
     return problems

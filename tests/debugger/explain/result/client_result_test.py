@@ -51,13 +51,15 @@ class ClientResult(unittest.TestCase):
         self.assertNotIn("stale", result_of(2, *lagging, "get b --consistency=s --endpoints=n1"))
 
     def test_a_write_that_changes_nothing_has_no_effect(self):
-        for request in ["del missing", 'txn if mod("a") > "0" then get a else put a 2', 'txn if mod("a") > "9" then put a 5 else del missing']:
+        transactions = ['txn if mod("a") > "0" then get a else put a 2', 'txn if mod("a") > "9" then put a 5 else del missing']
+        for request in ["del missing", *transactions]:
             with self.subTest(request):
                 self.assertRegex(result_of(1, "when committed crash n1 for 1s", request, "run 3s"), "; no effect$")
 
     def test_a_read_is_stale_however_its_key_was_changed(self):
         setup = ["lease grant 600", "put /p/1 1 --lease=L1", "settle", "partition n2"]
-        for writes in [["del /p/ --prefix"], ["lease revoke L1"], ["put /p/1 --ignore-value"], ["del /p/ --prefix", "compact 4", "run 1s"]]:
+        compacted = ["del /p/ --prefix", "compact 4", "run 1s"]
+        for writes in [["del /p/ --prefix"], ["lease revoke L1"], ["put /p/1 --ignore-value"], compacted]:
             with self.subTest(writes):
                 self.assertIn("stale", result_of(4 + len(writes), *setup, *writes, "get /p/1 --consistency=s --endpoints=n2"))
         self.assertNotIn("stale", result_of(5, *setup, "del /p/2", "get /p/ --prefix --consistency=s --endpoints=n2"))

@@ -1,4 +1,6 @@
 // Stands in for the handshakes and pings of the clients' gRPC connections, which the simulated network does not carry.
+#include "sim/client_connections.h"
+
 #include <vector>
 
 #include "server/lanes/watch/stream_lanes.h"
@@ -68,15 +70,14 @@ client::Reachability World::reachability(std::uint32_t client) const {
   return out;
 }
 
-// It is computed before and after every step, so it has to be cheap.
+std::uint64_t endpoint_state(const server::Member& member) {
+  if (!serves_clients(member)) return member.up() ? 1 : 0;
+  return server::has_lost_leader(member.running()) ? 2 : 3;
+}
+
 std::uint64_t World::endpoint_summary() const {
-  if (clients_.empty() || !elsewhere_.joined.empty() || has_legacy_clients()) return 0;
   std::uint64_t out = 0;
-  for (const auto& member : members_) {
-    std::uint64_t state = member->up() ? 1 : 0;
-    if (serves_clients(*member)) state = server::has_lost_leader(member->running()) ? 2 : 3;
-    out = out * 5 + state;
-  }
+  for (const auto& member : members_) out = out * 5 + endpoint_state(*member);
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "server/client_disconnect.h"
+#include "sim/client_connections.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
 #include "sim/student_function.h"
@@ -27,6 +28,14 @@ std::string running_cluster_version(const World& world) {
     if (world.member(no).up()) return world.member(no).running().membership.version();
   }
   return "";
+}
+
+// The member that runs a lane or receives a message in this action, or else 0.
+std::uint32_t sole_member_of(const Action& action) {
+  if (const auto* run = get_if<RunLane>(&action)) return run->member;
+  const auto* deliver = get_if<Deliver>(&action);
+  const bool is_to_member = deliver != nullptr && deliver->message.to.kind == Address::Kind::Member;
+  return is_to_member ? deliver->message.to.no : 0;
 }
 
 // Runs a member's code and returns its panic, if any. A failed check is normally a bug in Orrery. Once a
@@ -171,11 +180,19 @@ Result<void> World::perform_guarded(const Action& action, std::vector<GuardRecor
   external_responses_.clear();
   elsewhere_.outgoing.clear();
   const bool is_own = elsewhere_.joined.empty() || MergedCluster::is_of_links(action);
-  const std::uint64_t endpoints = endpoint_summary();
+  // The clients hear of any change in what the members would answer them. Most steps can change only one member.
+  const bool is_followed = !clients_.empty() && elsewhere_.joined.empty() && !has_legacy_clients();
+  const std::uint32_t acting = sole_member_of(action);
+  const auto endpoints = [&]() -> std::uint64_t {
+    if (!is_followed) return 0;
+    if (acting == 0 || acting > members_.size()) return endpoint_summary();
+    return endpoint_state(*members_[acting - 1]);
+  };
+  const std::uint64_t before = endpoints();
   const Result<void> done =
       is_own ? visit([&](const auto& held) { return act(effects, held); }, action)
              : MergedCluster::perform(*this, action, notes);
-  if (done && endpoint_summary() != endpoints) announce_endpoints(effects);
+  if (done && endpoints() != before) announce_endpoints(effects);
   if (done) ++steps_;
   return done;
 }

@@ -21,7 +21,7 @@ using ItemKind = NamedItem::Kind;
 // These hold only names of Orrery's own, and never a user's text.
 constexpr auto kNamingPlaceholders = std::to_array<std::string_view>(
     {"{n}", "{m}", "{c}", "{a}", "{b}", "{who}", "{whom}", "{whose}", "{voted}", "{leader}",
-     "{leadership}", "{fault}", "{reason}"});
+     "{leadership}", "{fault}", "{reason}", "{cause}"});
 constexpr auto kIndexPlaceholders =
     std::to_array<std::string_view>({"{last}", "{before}", "{own}"});
 

@@ -149,7 +149,7 @@ TEST_F(TracedProgram, ADeadlockLinksToTheStepThatRanItsLine) {
        R"(if self.ticks == 4: return [{"fail": "deadlock: it waits", "at": "node.py:8"}])");
   shown_.run("rerun\nprevious-execution node.py:8");
 
-  const std::string answer = shown_.run("why violation");
+  const std::string answer = shown_.run("why violation --details");
   EXPECT_NE(answer.find(text("First mistake, step {}:", shown_.timeline().position())),
             std::string::npos)
       << answer;

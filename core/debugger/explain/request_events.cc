@@ -237,7 +237,13 @@ void EventRecorder::observe_wait(Followed& one, const TracedRequest& request) {
   Digest wait = combine(no, digest_of(progress));
   for (const trace::Blocker& blocker : obstacle.blockers)
     wait = combine(wait, combine(digest_of(blocker.kind), combine(blocker.at.no, blocker.to.no)));
-  if (std::exchange(one.last_wait, wait) == wait) return;
+  const bool is_lost = obstacle.text.find("lost its place") != std::string::npos;
+  if (std::exchange(one.last_wait, wait + is_lost) == wait + is_lost) return;
+  if (is_lost) {
+    add(one, Kind::Stuck, wait + 1, no, text("{} is lost. {}", one.name, obstacle.text)).clause =
+        "a later leader replaced its entry";
+    return;
+  }
   StoryRecord& event =
       add(one, Kind::Stuck, wait, no,
           text("{} waits {} n{}. {}", one.name,
@@ -254,7 +260,11 @@ void EventRecorder::observe_decision(std::uint32_t client, const client::ClientD
   const auto one = std::ranges::find(followed_, no, &Followed::no);
   const bool is_of_lease = about.lease != LeaseId(0);
   if (is_of_lease ? !leases_.contains(about.lease) : one == followed_.end()) return;
-  const std::string reason = to_text(decision.reason);
+  // The member may well have responded, with a refusal.
+  const bool is_overdue = decision.kind == Decided::GaveUpLease &&
+                          decision.reason.kind == client::Setback::Kind::NoResponse;
+  const std::string reason =
+      is_overdue ? "no renewal was confirmed in time" : to_text(decision.reason);
   const Digest detail = combine(combine(digest_of(decision.kind), decision.to),
                                 combine(digest_of(decision.reason.kind), decision.reason.member));
   StoryRecord& event =
@@ -278,6 +288,10 @@ void EventRecorder::observe_decision(std::uint32_t client, const client::ClientD
 void EventRecorder::observe_programs(const Scene& scene) {
   const client::Program* own = subject_program();
   if (own == nullptr || scene.client_was == nullptr) return;
+  const client::Program* before =
+      scene.client == subject_.client ? scene.client_was->find_program(subject_.name) : nullptr;
+  if (before != nullptr && !before->over && own->over)
+    add(Kind::Ended, 0, 0, 0, name_ + " ends.").is_of_subject = true;
   if (const auto* renewer = get_if<client::KeepAlive>(&own->work))
     leases_.insert(own_lease_ = renewer->lease);
   const auto* hold = get_if<client::LockHold>(&own->work);

@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "explain/intervention.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/question/lock_wait.h"
 #include "sim/world_lookups.h"
 
@@ -32,6 +33,15 @@ void mark_shared(RunEvents& own, const RunEvents& other) {
 
 bool can_work(const sim::World& world, std::uint32_t no) {
   return no != 0 && trace::process_obstacle(world, no).empty();
+}
+
+std::string reason_for_expiry(const trace::LeaseHistory& lease) {
+  if (lease.renewals.empty())
+    return text("no renewal reached the leader within its TTL of {} s", lease.ttl);
+  const trace::LeaseHistory::Renewal& last = lease.renewals.back();
+  return text("its TTL of {} s ran out after {} at {}", lease.ttl,
+              last.by_election ? "a new leader had restarted it" : "its last renewal",
+              narration::time_text(last.when));
 }
 
 }  // namespace
@@ -159,8 +169,7 @@ void EventRecorder::observe_lease(const trace::LeaseHistory& lease, Digest thing
       add(Kind::Expired, thing, 0, member,
           as_sentence(text("{} has expired, and is revoked{}", lease_name(lease.id),
                            lease.deleted_keys > 0 ? " with its keys" : "")));
-  event.clause = text("{} expired, because no renewal reached the leader within its TTL of {} s",
-                      lease_name(lease.id), lease.ttl);
+  event.clause = text("{} expired, because {}", lease_name(lease.id), reason_for_expiry(lease));
   event.is_of_subject = lease.id == own_lease_;
 }
 

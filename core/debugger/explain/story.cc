@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/intervention.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
 #include "explain/question/world_facts.h"
@@ -45,10 +46,21 @@ auto unshared(EventKind kind) {
   return [kind](const StoryRecord& one) { return one.is(kind) && !one.is_shared; };
 }
 
+// Null if the program still runs, or if its lease expired only after its end.
+const StoryRecord* end_of_program(const RunEvents& events) {
+  const StoryRecord* last = last_of(events, [](const StoryRecord& one) {
+    return one.is_of_subject &&
+           (one.is(EventKind::Expired) || (one.is(EventKind::Ended) && one.thing == 0));
+  });
+  return last != nullptr && last->is(EventKind::Ended) ? last : nullptr;
+}
+
 // The event with which the subject got its result, or null if the result is a state that lasts to the run's end.
 const StoryRecord* event_of_result(const RunEvents& events, const result::ClientResult& got) {
-  if (got.work.kind == StartedKind::Program || got.kind == GotKind::LeaseLost ||
-      got.kind == GotKind::Waiting || got.kind == GotKind::MissedEvent)
+  if (got.work.kind == StartedKind::Program)
+    return got.kind == GotKind::TwoHolders ? nullptr : end_of_program(events);
+  if (got.kind == GotKind::LeaseLost || got.kind == GotKind::Waiting ||
+      got.kind == GotKind::MissedEvent)
     return nullptr;
   return last_of(events, [](const StoryRecord& one) {
     return one.is_of_subject && (one.is(EventKind::Ended) || one.is(EventKind::TookEffect) ||
@@ -66,6 +78,14 @@ std::string detailed_clause(const ResultOutcome& outcome, const result::ClientRe
   }
   if (got.kind != GotKind::Ok || received.empty() || received.size() > kMaxListed) return clause;
   return text("{} receives {}", outcome.name, narration::format_list(received));
+}
+
+// Whether the result tells of something that happened before the time of its row. `event` has that time, unless null.
+bool sums_up(const result::ClientResult& got, const RunEvents& events, const StoryRecord* event) {
+  if (got.work.kind != StartedKind::Watch || got.kind != GotKind::Ok)
+    return event == nullptr && got.is_bad() && got.kind != GotKind::MissedEvent;
+  return std::ranges::any_of(
+      events, [&](const StoryRecord& one) { return one.is(EventKind::Received) && &one != event; });
 }
 
 class StoryTeller {
@@ -89,9 +109,11 @@ class StoryTeller {
         got_.kind == GotKind::Ok &&
         (first_of(there_, unshared(EventKind::Received)) != nullptr ||
          (got_.work.kind == StartedKind::Watch && failure_avoided() != nullptr));
-    result_.here =
-        ending(lacks_event ? nullptr : event_of_result(here_, got_), here,
-               detailed_clause(setting.outcome, got_, here_, clause_of(setting.outcome, got_)));
+    const StoryRecord* last = lacks_event ? nullptr : event_of_result(here_, got_);
+    const std::string clause =
+        detailed_clause(setting.outcome, got_, here_, clause_of(setting.outcome, got_));
+    result_.here = ending(last, here, clause);
+    if (sums_up(got_, here_, last)) result_.here->sentence = text("The result so far: {}.", clause);
     result_.there = ending(
         event_of_result(there_, setting.other.result), there,
         detailed_clause(setting.outcome, setting.other.result, there_, setting.other.clause));
@@ -234,14 +256,28 @@ class StoryTeller {
 
   // -- the sentence
 
+  // "no quorum until 5 s". requires: there is none at `step`
+  std::string no_quorum_since(std::size_t step) const {
+    while (++step <= result_.here->step) {
+      const sim::Action action = timeline_.action_before(step);
+      if (!narration::is_act_of_people(action) || holds_alternative<sim::Submit>(action)) continue;
+      const sim::World then = timeline_.world_at(step);
+      if (has_quorum(then)) return "no quorum until " + narration::time_text(then.now());
+    }
+    return "no quorum";
+  }
+
   // "it waited at n1 for a leader while n2 and n3 were down, which left no quorum"
   std::string clause_of_hitch(const StoryRecord& hitch) const {
     const std::vector<trace::Blocker> blockers = blockers_of_causes(hitch, setting_.causes);
     if (blockers.empty()) return hitch.clause;
     const sim::World then = timeline_.world_at(hitch.told.step);
+    // A quorum would be of no use to a member that is cut off.
+    const bool lacks_quorum = !has_quorum(then) && blockers.size() >= 2 &&
+                              !trace::is_isolated(then, server::member_address(hitch.told.member));
     return text("{} while {}{}", hitch.clause,
                 trace::blockers_text(then, blockers, trace::Tense::Past),
-                has_quorum(then) || blockers.size() < 2 ? "" : ", which left no quorum");
+                lacks_quorum ? ", which left " + no_quorum_since(hitch.told.step) : "");
   }
 
   bool is_compacted() const {
@@ -398,7 +434,7 @@ class StoryTeller {
     const bool ends_quorum = has_quorum(timeline_.world_at(fault.steps.front() - 1)) &&
                              !has_quorum(timeline_.world_at(fault.step()));
     if (ends_quorum && !row.is_shared && timeline_.world().member_count() > 1)
-      row.here->sentence += " That leaves no quorum.";
+      row.here->sentence += text(" That leaves {}.", no_quorum_since(fault.step()));
     rows_.push_back(std::move(row));
   }
 
@@ -490,7 +526,8 @@ class StoryTeller {
       row.link.is_of_state =
           !row.here || event.kind == EventKind::Stuck || event.kind == EventKind::Result;
       if (row.link.is_of_state && event.member != 0) row.link.about.members = {event.member};
-      if (event.kind == EventKind::Stuck) row.link.label = "waits";
+      if (event.kind == EventKind::Stuck)
+        row.link.label = event.sentence.find(" is lost. ") == std::string::npos ? "waits" : "lost";
       if (event.kind == EventKind::Result) row.link.label = "result";
       complete_link(timeline_, row.link);
     }

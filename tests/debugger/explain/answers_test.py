@@ -110,6 +110,37 @@ class Subjects(unittest.TestCase):
         self.assertIn("n1.status", reply["question"])
 
 
+class Stories(unittest.TestCase):
+    LOCKS = f"{SETTLED}; lock m --ttl=5 --name=A; run 100ms; lock m --ttl=5 --name=B --client=c2"
+
+    def rows(self, scenario, question):
+        return [row["here"] for row in answer(scenario, question)["stories"][0]["rows"] if row["here"]]
+
+    def test_an_earlier_event_is_not_dated_at_the_end_of_the_run(self):
+        scenario = f"{SETTLED}; watch a --client=c2; crash n3 for 8s; put a 2 --endpoints=n1; put a 3 --endpoints=n1; run 12s"
+        self.assertEqual(self.rows(scenario, "w1")[-1]["sentence"], "The result so far: w1 receives PUT a = 3.")
+
+    def test_a_program_fails_at_its_own_time(self):
+        scenario = f"{self.LOCKS}; crash n2 for 2s; run 700ms; partition n1 for 4s; run 30s"
+        self.assertLess(self.rows(scenario, "B")[-1]["time"], 12e9)
+
+    def test_a_member_that_refuses_renewals_has_responded(self):
+        said = after(f"{self.LOCKS}; crash n2 for 2s; run 700ms; partition n1 for 4s; run 12s", "why B")
+        self.assertIn("No renewal was confirmed in time, so c2 gives up", said)
+        self.assertNotRegex(said, "did not respond|an election needs")
+
+    def test_a_late_renewal_has_reached_the_leader(self):
+        scenario = f"{SETTLED}; lease grant 5; put a x --lease=L1; etcdctl lease keep-alive L1 &; partition n3 for 4s"
+        said = answer(f"{scenario}; run 700ms; crash n1 for 1s; run 12s; get a", "request")["answer"]
+        self.assertRegex(said, r"its TTL of 5 s ran out after its last renewal at 4\.\d+ s")
+
+    def test_a_quorum_that_returns_is_not_blamed_for_an_isolated_member(self):
+        scenario = f"{SETTLED}; put a 1; crash n1 for 4s; run 100ms; partition n2 for 8s; run 1500ms; put a 2"
+        said = after(f"{scenario}; get a --consistency=s", "why request")
+        self.assertRegex(said, r"That leaves no quorum until 5(\.\d+)? s\.")
+        self.assertNotIn("which left no quorum", said)
+
+
 class Remedies(unittest.TestCase):
     def helpful(self, scenario, question):
         return [one["name"] for one in answer(scenario, question)["remedies"] if one["helps"]]

@@ -193,8 +193,11 @@ bool repairs(const sim::Action& action, const Blocker& blocker) {
 Obstacle leaderless_obstacle(const sim::World& world, std::uint32_t member) {
   Obstacle out = quorum_obstacle(world, member);
   if (!out.empty()) {
-    const std::uint32_t leader = sim::leader_number(world);
-    const bool is_left_out = leader != 0 && quorum_obstacle(world, leader).empty();
+    // The others have a leader, or can elect one.
+    bool is_left_out = false;
+    for (std::uint32_t no = 1; no <= world.member_count() && !is_left_out; ++no)
+      is_left_out = sim::find_running(world, no) != nullptr &&
+                    process_obstacle(world, no).empty() && quorum_obstacle(world, no).empty();
     out.text = is_left_out ? text("n{} knows of no leader, because {}", member, out.text)
                            : text("n{} knows of no leader, and an election needs {}, but {}",
                                   member, quorum_text(world, member), out.text);

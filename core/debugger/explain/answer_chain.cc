@@ -69,17 +69,19 @@ std::string listed(const std::vector<Intervention>& some) {
   return short_list(std::move(names));
 }
 
-WhatIfOffer offer_of(const Intervention& one) {
+WhatIfOffer offer_of(const Intervention& one, bool is_about_end) {
+  // A scenario is played again only for a question about its end, and the command must repeat the test.
+  const bool plays_lines = is_about_end && !one.line.label.empty();
   return {.step = one.step(),
           .question = one.question,
-          .command = text("without {}{}", one.step(), one.line.label.empty() ? "" : " --to-end")};
+          .command = text("without {}{}", one.step(), plays_lines ? " --to-end" : "")};
 }
 
 // Like faults are told apart by their steps.
-std::vector<WhatIfOffer> offers_of(const std::vector<TestedTrigger>& triggers) {
+std::vector<WhatIfOffer> offers_of(const std::vector<TestedTrigger>& triggers, bool is_about_end) {
   std::vector<WhatIfOffer> out;
   for (const TestedTrigger& one : triggers) {
-    WhatIfOffer& offer = out.emplace_back(offer_of(one.what));
+    WhatIfOffer& offer = out.emplace_back(offer_of(one.what, is_about_end));
     const auto is_alike = [&](const TestedTrigger& other) {
       return other.what.question == one.what.question;
     };
@@ -543,7 +545,7 @@ std::vector<WhatIfOffer> what_if_offers(const sim::Timeline& timeline,
   for (const Intervention& one : interventions_of(timeline, branch_length(timeline))) {
     const auto is_its = [&](std::size_t step) { return one.has_step(step); };
     if (is_about_crash && !is_its(std::ranges::max(steps))) continue;
-    if (one.is_fault && std::ranges::any_of(steps, is_its)) out.push_back(offer_of(one));
+    if (one.is_fault && std::ranges::any_of(steps, is_its)) out.push_back(offer_of(one, false));
   }
   return out;
 }
@@ -556,7 +558,9 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
   answer.links = ChainBuilder(timeline, answer, findings).build();
   for (WhyLink& link : answer.links) link.time = timeline.world_at(link.step).now();
   reword_question(answer, findings);
-  answer.what_if = offers_of(findings.faults.triggers);
+  const auto* asked = get_if<ResultOutcome>(&answer.question.outcome);
+  answer.what_if = offers_of(findings.faults.triggers,
+                             asked != nullptr && asked->until == branch_length(timeline));
   if (findings.faulty) {
     (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
     answer.first_difference = findings.faulty->difference;

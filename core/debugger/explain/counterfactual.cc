@@ -176,8 +176,12 @@ class WhatIfRun {
       may_go_on = may_be_on_its_way(*outcome, change) && outcome->until == source_.end();
     }
     trials_.set_goal(goal_of(asked));
-    trials_.result_of(change);
-    finish_trial();
+    trials_.use_scenario(lines_);
+    // With lines, the first replay only shows that they give the recorded run.
+    for (int replays = 0; replays < 2; ++replays) {
+      trials_.result_of(change);
+      finish_trial();
+    }
     OutcomeCheck check = trials_.result_of(change);
     if (may_go_on && is_different(check)) longer_run_ = trials_.other_run(change);
     return is_different(check) ? std::optional(std::move(check.clause)) : std::nullopt;

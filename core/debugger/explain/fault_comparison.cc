@@ -123,6 +123,11 @@ std::vector<std::string> further_verdicts(const FaultComparison& comparison) {
     out.push_back(text("The result is the same without {}{}.", fault_list(others, "or"),
                        is_same_without_all ? ", and without any fault at all" : ""));
   }
+  // One fault can decide how a request fails, while another would make it fail anyway.
+  const auto is_still_bad = [](const ComparedFault& one) { return one.without.result.is_bad(); };
+  if (!needed.empty() && std::ranges::all_of(needed, is_still_bad) && comparison.without_all &&
+      is_different(*comparison.without_all) && !comparison.without_all->result.is_bad())
+    out.push_back(text("Without any fault, {}.", comparison.without_all->clause));
   if (const auto open = comparison.with_role(FaultRole::Untested); !open.empty())
     out.push_back(text("The replays did not decide about {}.", fault_list(open, "and")));
   return out;

@@ -65,7 +65,10 @@ std::optional<OutcomeCheck> ResultWait::advance(ChangedReplay& replay,
   }
   if (began_ && replay.run_on(next_look_)) return std::nullopt;
   OutcomeCheck check = check_result(outcome, replay.result_of(outcome.work));
-  const bool looks_again = !began_ && may_be_on_its_way(outcome, replay.change());
+  // A remedy gets a moment too, because the run may end right after the request was sent.
+  const bool is_remedied = replay.change().remedy.step != 0 &&
+                           outcome.result.kind == result::ClientResult::Kind::Waiting;
+  const bool looks_again = !began_ && (is_remedied || may_be_on_its_way(outcome, replay.change()));
   if (check.kind != OutcomeCheck::Kind::Different && !looks_again) return check;
   const bool waits = check.result.kind == result::ClientResult::Kind::Waiting;
   if (began_ && (!waits || next_look_ - *began_ >= kLongestCall.value())) return check;

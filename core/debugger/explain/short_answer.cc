@@ -104,10 +104,14 @@ bool has_link_of(const WhyAnswer& answer, const Intervention& one) {
                              [&](const WhyLink& link) { return one.has_step(link.step); });
 }
 
+// A reason that lies in the client's own login or flags blames no fault, and so it stays.
 std::string without_reasons(std::string sentences) {
   for (std::size_t at = sentences.find(", because "); at != std::string::npos;
-       at = sentences.find(", because ", at))
-    sentences.erase(at, first_sentence_of(std::string_view(sentences).substr(at)).size() - 1);
+       at = sentences.find(", because ", at + 1)) {
+    const std::string_view reason = first_sentence_of(std::string_view(sentences).substr(at));
+    if (!reason.ends_with("login failed.") && !reason.ends_with("require a leader."))
+      sentences.erase(at, reason.size() - 1);
+  }
   return sentences;
 }
 
@@ -141,6 +145,9 @@ std::string answer_about_result(const WhyAnswer& untested, const CauseFindings& 
       leads_to_any(untested, findings.faults.non_causes))
     return direct + " But even a healthy member may apply a write only after its acknowledgment.";
   if (findings.comparison.causes().empty()) return direct;
+  // The fault only made the client log in again. The direct answer knows why that was refused.
+  if (get<ResultOutcome>(untested.question.outcome).result.error == wire_text(Errc::AuthFailed))
+    return text("{} {}", direct, verdict_on_causes(findings.comparison));
   return text(
       "{} {}",
       findings.mechanism.empty() ? first_sentence_of(direct) : std::string_view(findings.mechanism),

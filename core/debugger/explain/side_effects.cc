@@ -5,6 +5,7 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/question/world_facts.h"
 #include "explain/trials.h"
 #include "sim/invariants/service_invariants.h"
@@ -21,6 +22,36 @@ std::vector<std::string> first_few(std::vector<std::string> all) {
   all.resize(kMaxNamed);
   all.push_back(text("{} worse too.", count_text(more, "other result is", "other results are")));
   return all;
+}
+
+std::vector<mvccpb::Event> events_of(const result::StartedWork& work, const sim::World& world) {
+  const client::Client* owner = sim::find_client(world, work.client);
+  const client::Watch* watch = owner == nullptr ? nullptr : owner->find_watch(work.name);
+  std::vector<mvccpb::Event> out;
+  if (watch == nullptr) return out;
+  for (const rpc::WatchResponse& response : watch->responses)
+    out.insert(out.end(), response.events.begin(), response.events.end());
+  return out;
+}
+
+// The key of a change that both runs make, but that the watch receives only in the recorded one.
+std::optional<Blob> missed_change(const result::StartedWork& work, const CheckedWorld& recorded,
+                                  const CheckedWorld& changed) {
+  if (work.kind != result::StartedWork::Kind::Watch || changed.witness() == nullptr) return {};
+  const std::vector<mvccpb::Event> before = events_of(work, recorded.world());
+  const std::vector<mvccpb::Event> now = events_of(work, changed.world());
+  if (now.size() >= before.size()) return {};
+  for (const mvccpb::Event& event : before) {
+    const auto is_alike = [&](const mvccpb::Event& other) {
+      return other.type == event.type && other.kv.key == event.kv.key &&
+             other.kv.value == event.kv.value;
+    };
+    if (std::ranges::any_of(now, is_alike)) continue;
+    for (const mvccpb::Event& made : changed.witness()->history()) {
+      if (is_alike(made)) return event.kv.key;
+    }
+  }
+  return {};
 }
 
 }  // namespace
@@ -78,9 +109,14 @@ std::vector<std::string> SideEffectTrial::worse_results() const {
         (work.client == symptoms_.client && work.call != 0 && work.call == symptoms_.call);
     const std::optional<result::ClientResult> now =
         is_subject ? std::nullopt : replay_.result_of(work);
-    if (now && is_worse(result::result_of(work, recorded.world(), *recorded.witness()), *now))
+    if (!now) continue;
+    const std::string name = command_of(work, recorded.world());
+    if (is_worse(result::result_of(work, recorded.world(), *recorded.witness()), *now)) {
+      out.push_back(as_sentence(text("{} {}", name, predicate_of(*now))));
+    } else if (const auto key = missed_change(work, recorded, replay_.state())) {
       out.push_back(
-          as_sentence(text("{} {}", command_of(work, recorded.world()), predicate_of(*now))));
+          as_sentence(text("{} misses the change of {}", name, narration::shown_key(*key))));
+    }
   }
   return out;
 }

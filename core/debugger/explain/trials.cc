@@ -29,6 +29,26 @@ std::size_t end_of_trial(const WhyQuestion& question) {
   return outcome != nullptr ? outcome->until : question.position;
 }
 
+// Lets a run whose lines have ended go on, until the result that was on its way has come. Adds the steps to `run`.
+OutcomeCheck await_result(const ReplaySource& source, const ResultOutcome& outcome,
+                          const result::StartedWork& work, BranchOfRun& run) {
+  constexpr Nanos kMoment = millis(100);
+  constexpr Nanos kLongestCall = seconds(20);
+  CheckedWorld state = source.state_at(run.fork);
+  for (const sim::Action& action : run.actions) state.perform(action);
+  const Nanos began = state.world().now();
+  for (Nanos until = began + kMoment.value();; until = until + kMoment.value()) {
+    for (const sim::EventQueueKey* next = first_event(state.world());
+         next != nullptr && next->due <= until; next = first_event(state.world())) {
+      run.actions.push_back(sim::action_of(state.world(), next->subject));
+      if (!state.perform(run.actions.back())) return unknown_outcome();
+    }
+    const result::ClientResult now = result::result_of(work, state.world(), *state.witness());
+    if (now.kind != result::ClientResult::Kind::Waiting || until - began >= kLongestCall.value())
+      return check_result(outcome, now);
+  }
+}
+
 }  // namespace
 
 BranchOfRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other) {
@@ -203,19 +223,19 @@ void Trials::take_played_lines() {
   plays_lines_ = false;
   ++count_;
   const auto& outcome = get<ResultOutcome>(goal_.question.outcome);
-  const OutcomeCheck check = scenario_->has_failed()
-                                 ? unknown_outcome()
-                                 : check_result(outcome, scenario_->result_of(outcome.work));
+  OutcomeCheck check = scenario_->has_failed()
+                           ? unknown_outcome()
+                           : check_result(outcome, scenario_->result_of(outcome.work));
   if (!std::exchange(has_control_, true)) {
     if (!is_same(check)) scenario_.reset();
     return;
   }
-  if (is_same(check) && may_be_on_its_way(outcome, pending_)) {
-    trial_.emplace(*source_, pending_, goal_, programs_);
-    return;
+  const bool goes_on = is_same(check) && may_be_on_its_way(outcome, pending_);
+  if (goes_on || is_different(check)) {
+    BranchOfRun run = as_other_run(source_->timeline(), scenario_->timeline());
+    if (goes_on) check = await_result(*source_, outcome, check.result.work, run);
+    if (is_different(check)) other_runs_[pending_] = std::move(run);
   }
-  if (is_different(check))
-    other_runs_[pending_] = as_other_run(source_->timeline(), scenario_->timeline());
   results_.emplace(pending_, check);
 }
 

@@ -194,6 +194,15 @@ TEST(Remedies, ALongerTtlThatKeepsAWaiterFromItsLockSaysSo) {
               ElementsAre("Program `b` waits for the lock."));
 }
 
+TEST(Remedies, ALeaderThatIsKeptAndStarvesAWatchSaysSo) {
+  const ExplainedRun run(
+      "watch a --endpoints=n2\nfreeze n1\nuntil leader != n1\nthaw n1\nsettle\n"
+      "cut n1->n2\nput a 1 --endpoints=n3\nrun 150ms");
+
+  EXPECT_THAT(remedy_named(run.why("leader"), "election-timeout").worse,
+              ElementsAre("Watch `w1` misses the change of a."));
+}
+
 // A timeout of 3 s fires after 3 to 6 s, so it covers a pause of 3.6 s only with luck.
 TEST(Remedies, WhereTimersDecideOtherSeedsAreTried) {
   const auto after_pause_of = [](int millis) {

@@ -32,8 +32,22 @@ TEST(Triggers, BothCrashesThatTakeTheQuorumAreNeeded) {
   EXPECT_EQ(links_of(run.why("request"), LinkRole::Trigger).size(), 2U);
 }
 
-TEST(Triggers, TwoFaultsThatAreEachEnoughAreBothNamed) {
+TEST(Triggers, AFailureThatOnlyChangesWithoutItsFaultSaysWhenItGoesAway) {
   ExplainedRun run("partition n1\nrun 10ms\nhold n1 apply");
+  run.run(kTimedOutPut);
+
+  EXPECT_THAT(
+      to_text(run.why("request")),
+      AllOf(
+          HasSubstr(
+              "Without the partition, the put fails (context deadline exceeded) but takes effect."),
+          HasSubstr("Without any fault, the put succeeds."),
+          HasSubstr("The put is lost. Entry 5 lost its place"),
+          Not(HasSubstr("waits at n1. Entry 5 lost"))));
+}
+
+TEST(Triggers, TwoFaultsThatAreEachEnoughAreBothNamed) {
+  ExplainedRun run("partition n1\nrun 10ms\nfreeze n1");
   run.run(kTimedOutPut);
 
   const WhyAnswer answer = run.why("request");

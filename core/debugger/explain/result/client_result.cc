@@ -168,6 +168,18 @@ std::optional<mvccpb::Event> first_missed(const client::Watch& watch,
   return std::nullopt;
 }
 
+// A client that cannot log in again ends its watch without a word from the member.
+void add_failed_login(const client::Client& client, const client::Watch& watch, ClientResult& out) {
+  if (watch.state != client::Watch::State::Canceled || out.kind != ResultKind::Ok) return;
+  for (const auto& [number, call] : client.calls()) {
+    if (!call.login_failed || client.watches().find(call.watches_on) != &watch) continue;
+    out.kind = ResultKind::Canceled;
+    out.error = call.answer->error->detail;
+    out.text = "canceled: " + out.error;
+    out.content = digest_of(out.text);
+  }
+}
+
 void add_watch(const client::Watch& watch, const sim::World& world, const RunWitness& witness,
                ClientResult& out) {
   out.kind = watch.responses.empty() ? ResultKind::Waiting : ResultKind::Ok;
@@ -267,6 +279,7 @@ ClientResult result_of(const StartedWork& work, const sim::World& world,
   } else if (const client::Watch* watch = work.name.empty() ? client->watches().find(work.call)
                                                             : client->find_watch(work.name)) {
     add_watch(*watch, world, witness, out);
+    add_failed_login(*client, *watch, out);
   } else if (const client::Program* program = client->find_program(work.name)) {
     add_program(*program, world, witness, out);
   }
@@ -297,7 +310,7 @@ std::string predicate_of(const ClientResult& result) {
     case ResultKind::Stale: return success + ", which is stale";
     case ResultKind::LeaseLost:
       if (result.text.starts_with("Error: "))
-        return text("fails ({}) after its lease has expired",
+        return text("fails ({}), and its lease has expired",
                     result.text.substr(result.text.find(' ') + 1));
       return success + ", but its lease has expired";
     case ResultKind::TwoHolders:

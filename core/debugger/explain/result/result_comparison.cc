@@ -12,6 +12,8 @@ ResultChange compare(const ClientResult& before, const ClientResult& now) {
 }
 
 bool is_worse(const ClientResult& before, const ClientResult& now) {
+  // A program that shared its lock with a deposed holder did get its turn.
+  if (before.kind == ClientResult::Kind::TwoHolders) return now.is_negative && !before.is_negative;
   if (before.kind != ClientResult::Kind::Ok) return false;
   return now.kind != ClientResult::Kind::Ok || (now.is_negative && !before.is_negative) ||
          compare(before, now) == ResultChange::Later;

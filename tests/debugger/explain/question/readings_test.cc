@@ -219,7 +219,10 @@ TEST(WhyNot, NamesOnlyThePartsThatDecideAndTestsTheCause) {
   ExplainedRun run("disk n2 slow 2ms\npartition n3\nput k v --via n1\nrun 300ms");
   const std::string answer = run.run(R"(why not leader == n1 and all m: m.value("k") == "v")");
   EXPECT_THAT(answer, HasSubstr(R"(It is false: n3.value("k") is "".)"));
-  EXPECT_THAT(answer, HasSubstr("Tested. Without the partition"));
+  EXPECT_THAT(
+      answer,
+      HasSubstr(
+          R"(Without the partition, `leader == n1 and (all m: m.value("k") == "v")` is true.)"));
   EXPECT_THAT(answer, Not(HasSubstr("false: leader")));
 }
 

@@ -117,11 +117,14 @@ class Run:
             yield "another subject"
         is_alone = not all(self.faults.values())
         for steps in filter(None, self.faults.values()):
-            # A fault that happens to rescue a request is no cause of anything that a user would ask about.
+            # A fault that keeps the other one from doing harm need not be named, but it does change the result.
             is_cause = result != usual and (is_alone or result != self.without(int(steps[-1]), self.result))
             is_named = any(one["command"].split()[1] in steps for one in answer["what_if"]) and answer["replays"] > 0
             is_cleared = any(str(one["step"]) in steps for one in answer["not_causes"])
-            if is_cause and (is_cleared or not is_named):
+            is_rescue = result == usual and not is_alone and result != self.without(int(steps[-1]), self.result)
+            if is_rescue:
+                yield from ["a fault that rescues the request is cleared"] * is_cleared
+            elif is_cause and (is_cleared or not is_named):
                 yield "a cause is cleared" if is_cleared else "a cause is not named"
             elif is_cause and not any(
                 one["role"] in ("Rule", "Spread") and one["step"] >= int(steps[0]) for one in answer["links"][:-1]

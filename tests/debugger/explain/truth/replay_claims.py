@@ -201,6 +201,16 @@ def at_end(s: Said) -> Moment:
     return Moment(s.there.replay, max(s.there.at, s.there.replay.tip))
 
 
+def has_fewer(s: Said, count: str) -> bool:
+    return int(at_end(s).value(count)) < int(s.moved(s.run.end).value(count))
+
+
+def is_token_accepted(s: Said) -> bool:
+    number = s.call.number - 1  # the command that was left out was an earlier call
+    history = s.there.output("history 1000000")
+    return f"(answer to call {number})" in history and not re.search(rf"answer to call {number}: .*token", history)
+
+
 def count_worse(s: Said) -> int:
     """An upper bound: the calls that succeeded after the fork, the watches and the programs. Three of them are named."""
     lasting = re.findall(r"^c\d (?:watch|program)", s.run.shown(s.run.end, "clients"), re.MULTILINE)
@@ -217,6 +227,8 @@ REPLAYS = [
     replayed(
         "Program `{role}` waits for the lock", lambda s: at_end(s).value(f"holds({s['role']})") == "false"
     ),
+    replayed("Watch `{w}` misses the change of", lambda s: has_fewer(s, f"events({s['w']})")),
+    replayed("he token is accepted", is_token_accepted),
     replayed("{i} other results? (?:is|are) worse too", lambda s: count_worse(s) >= s.i),
     replayed(CALL + " succeeds", lambda s: "answered" in outcomes(s)),
     replayed(CALL + " (?:still waits|gets no response)", lambda s: "waits" in outcomes(s)),

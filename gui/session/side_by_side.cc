@@ -9,6 +9,7 @@
 #include "explain/intervention.h"
 #include "explain/narration/invariant_text.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/why/why_model.h"
 #include "gui/session/controller.h"
 #include "sim/branches.h"
 #include "sim/world_lookups.h"
@@ -86,7 +87,14 @@ void add_violations(scene::ComparedRun& run, script::ViolationLog& log) {
     add_violation(run, one.what.invariant, one.position);
 }
 
-// The row that has this outcome of the other run, or else the first that differs.
+// The first command or name that a clause quotes, with its quotes. Empty if there is none.
+std::string_view first_quoted(std::string_view clause) {
+  const std::size_t begin = clause.find('`');
+  const std::size_t end = begin == std::string_view::npos ? begin : clause.find('`', begin + 1);
+  return end == std::string_view::npos ? std::string_view() : clause.substr(begin, end - begin + 1);
+}
+
+// The row that has this outcome of the other run, else that of its call or watch, and else the first that differs.
 std::optional<std::size_t> announced_row(const std::vector<scene::ComparedRow>& rows,
                                          const std::string& outcome) {
   auto found = std::ranges::find_if(rows, [&](const scene::ComparedRow& row) {
@@ -94,6 +102,13 @@ std::optional<std::size_t> announced_row(const std::vector<scene::ComparedRow>& 
     return row.other.text == outcome || row.other.text == text("{}{}", scene::kAtTheEnd, outcome) ||
            (!row.own.invariant.empty() && narration::invariant_kept(row.own.invariant) == outcome);
   });
+  // Why? words a result differently than its row does.
+  const std::string_view subject = first_quoted(outcome);
+  if (found == rows.end() && !subject.empty()) {
+    found = std::ranges::find_if(rows, [&](const scene::ComparedRow& row) {
+      return row.differs() && row.other.client != 0 && first_quoted(row.other.text) == subject;
+    });
+  }
   if (found == rows.end()) found = std::ranges::find_if(rows, &scene::ComparedRow::differs);
   if (found == rows.end()) return std::nullopt;
   return static_cast<std::size_t>(found - rows.begin());
@@ -139,7 +154,7 @@ SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& ot
     : SideBySide(host, explain::with_branch(host.timeline(), other, progress_callback)) {
   constexpr std::size_t kSlice = 500;  // steps
   shown_.own_title = "This run";
-  shown_.title = other.title;
+  shown_.title = scene::with_quotes(other.title);
   shown_.sentence = other.sentence;
   outcome_ = other.outcome;
   shown_.switch_command = other.command;

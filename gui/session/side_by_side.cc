@@ -94,6 +94,23 @@ std::string_view first_quoted(std::string_view clause) {
   return end == std::string_view::npos ? std::string_view() : clause.substr(begin, end - begin + 1);
 }
 
+// Two calls with the same response can still differ in their delay or their effect, which only the outcome tells.
+void word_hidden_difference(std::vector<scene::ComparedRow>& rows, const std::string& outcome,
+                            const explain::WhyQuestion& question) {
+  const auto* asked = get_if<explain::ResultOutcome>(&question.outcome);
+  const bool is_asked = asked != nullptr && asked->work.kind == result::StartedWork::Kind::Call &&
+                        outcome.starts_with(asked->name + " ");
+  const std::string_view subject = outcome.starts_with('`') ? first_quoted(outcome) : "";
+  const auto is_its_call = [&](const scene::ComparedRow& row) {
+    if (row.own.call == 0 || row.other.call == 0) return false;
+    if (is_asked) return row.own.client == asked->work.client && row.own.call == asked->work.call;
+    return !subject.empty() && first_quoted(row.own.text) == subject;
+  };
+  if (std::ranges::count_if(rows, is_its_call) != 1) return;
+  scene::ComparedRow& row = *std::ranges::find_if(rows, is_its_call);
+  if (!row.differs()) row.other.text = outcome;
+}
+
 // The row that has this outcome of the other run, else that of its call or watch, and else the first that differs.
 std::optional<std::size_t> announced_row(const std::vector<scene::ComparedRow>& rows,
                                          const std::string& outcome) {
@@ -165,6 +182,7 @@ SideBySide::SideBySide(const Controller& host, const explain::Counterfactual& ot
     if (!progress_callback.lasts(0, 0)) return;
   }
   compare_rows(own, &answer.question);
+  word_hidden_difference(shown_.rows, outcome_, answer.question);
   shown_.outcome_row = announced_row(shown_.rows, outcome_);
   if (outcome) add_outcome(*outcome, answer.question.topic, own.world());
 }

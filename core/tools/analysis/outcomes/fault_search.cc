@@ -124,9 +124,10 @@ SearchTally FaultSearch::run_job(std::size_t job, FindList& finds,
   const PlannedJob& planned = jobs_.at(job - 1);
   const FaultStage plain{baseline_};
   const std::span<const FaultCandidate> rest = std::span(singles_).subspan(planned.first);
-  if (!planned.is_pair)
+  if (!planned.is_pair) {
     return try_all(plain, rest.first(std::min(rest.size(), kSinglesInAJob)), SIZE_MAX, finds,
                    progress);
+  }
   const FaultCandidate& first = rest.front();
   const FaultStage stage =
       stage_after(plain.faults_with(*first.moment, first.fault).front(), progress);

@@ -33,7 +33,7 @@ std::string changes_text(const std::vector<ChangedResult>& changes) {
   std::vector<std::string> parts;
   for (const ChangedResult& one : changes) {
     if (parts.size() == kMaxListedChanges) break;
-    parts.push_back(text("{} ends with \"{}\" and not \"{}\"", excerpt(one.text),
+    parts.push_back(text(R"({} ends with "{}" and not "{}")", excerpt(one.text),
                          one.now.substr(0, one.now.find('\n')),
                          one.was.substr(0, one.was.find('\n'))));
   }

@@ -84,6 +84,7 @@ class FaultLister {
   // in the order of their table. A rare event goes before a common one.
   std::vector<FaultCandidate> in_turns(const ProgressCallback& progress) const {
     std::vector<Queue> queues;
+    queues.reserve(groups_.size());
     for (const auto& [key, group] : groups_)
       queues.push_back({&key, &group, spreading_step(group.size()), first_turn_of(key.choice)});
     std::ranges::stable_sort(queues, {}, [](const Queue& one) {

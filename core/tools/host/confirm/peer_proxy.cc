@@ -83,6 +83,15 @@ std::array<pollfd, 2> poll_both_flows(const ProxyFlow& forth, const platform::De
   return polled;
 }
 
+// The channels whose messages a request to this path may carry. "/raft" carries any message while its stream is down.
+std::vector<server::Channel> channels_of_path(std::string_view path) {
+  using server::Channel;
+  if (path == "/raft/snapshot") return {Channel::Snapshot};
+  if (path.starts_with("/raft/stream/msgapp")) return {Channel::Append};
+  if (path.starts_with("/raft/stream/")) return {Channel::General};
+  return {Channel::Append, Channel::General};
+}
+
 }  // namespace
 
 platform::Descriptor connect_to_loopback(std::uint16_t port) {
@@ -132,12 +141,7 @@ PeerLinks::Passage PeerLinks::passage(std::uint32_t to, std::string_view head) c
   const auto is_held = [&](server::Channel channel) {
     return faults_.held.contains({link.first, link.second, channel});
   };
-  const bool appends = is_held(server::Channel::Append);
-  const bool others = is_held(server::Channel::General);
-  bool waits = appends || others;  // "/raft" carries any message while its stream is down
-  if (path.starts_with("/raft/stream/"))
-    waits = path.starts_with("/raft/stream/msgapp") ? appends : others;
-  if (path == "/raft/snapshot") waits = is_held(server::Channel::Snapshot);
+  const bool waits = std::ranges::any_of(channels_of_path(path), is_held);
   return waits ? Passage::Held : Passage::Open;
 }
 

@@ -35,7 +35,7 @@ bool has_unusual_session(const client::ClientCommand& command) {
 
 void prefer_endpoint(std::vector<std::uint32_t>& endpoints, std::uint32_t member) {
   const auto found = std::ranges::find(endpoints, member);
-  if (found != endpoints.end()) std::rotate(endpoints.begin(), found, endpoints.end());
+  if (found != endpoints.end()) std::ranges::rotate(endpoints, found);
 }
 
 }  // namespace

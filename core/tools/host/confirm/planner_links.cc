@@ -12,6 +12,15 @@ tl::unexpected<Error> not_between_members() {
       "only the links between members can be held or degraded; a client's link can only be cut");
 }
 
+template <class Set>
+void set_membership(Set& set, const typename Set::value_type& element, bool is_member) {
+  if (is_member) {
+    set.insert(element);
+  } else {
+    set.erase(element);
+  }
+}
+
 }  // namespace
 
 Result<void> Planner::degrade_link(const sim::SetLink& link) {
@@ -64,8 +73,7 @@ Result<void> Planner::set_hold(const OneOf<sim::ChannelId, sim::RunLane>& what, 
   if (const auto* id = get_if<sim::ChannelId>(&what)) {
     if (id->from.kind != id->to.kind) return not_between_members();
     const std::tuple channel(id->from.no, id->to.no, id->channel);
-    if (is_on) links_.held.insert(channel);
-    if (!is_on) links_.held.erase(channel);
+    set_membership(links_.held, channel, is_on);
     emit(real::SetLinks{links_});
     return {};
   }
@@ -74,8 +82,7 @@ Result<void> Planner::set_hold(const OneOf<sim::ChannelId, sim::RunLane>& what, 
     if (is_on) approximate("real etcd has no failpoint that pauses this goroutine");
     return {};
   }
-  if (is_on) held_.insert({member, lane.kind});
-  if (!is_on) held_.erase({member, lane.kind});
+  set_membership(held_, {member, lane.kind}, is_on);
   for (const HoldFailpoint& gate : gates()) {
     if (gate.lane != lane.kind) continue;
     require_failpoint(std::string(gate.failpoint));

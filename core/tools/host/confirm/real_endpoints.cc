@@ -88,13 +88,13 @@ std::uint32_t RealEndpoints::pick() {
     due[i]->next_attempt = steady_time() + due[i]->backoff.value();
   }
   if (ready == nullptr) return 0;
-  std::rotate(all_.begin(), all_.begin() + (ready - all_.data()), all_.end());
+  std::ranges::rotate(all_, all_.begin() + (ready - all_.data()));
   note_response();
   return all_.front().endpoint.member;
 }
 
 void RealEndpoints::move_on() {
-  if (!all_.empty()) std::rotate(all_.begin(), all_.begin() + 1, all_.end());
+  if (!all_.empty()) std::ranges::rotate(all_, all_.begin() + 1);
 }
 
 void RealEndpoints::note_response() {

@@ -16,6 +16,12 @@ constexpr Nanos kWholeRun = seconds(24 * 3600L);
 // etcdctl gives a lock's requests no deadline. They are safe to send again after this one.
 constexpr Nanos kSessionCallLimit = seconds(30);
 
+// The TTL that a renewal's response grants, or none if it cannot be read.
+Nanos renewed_ttl(const auto& bytes) {
+  const auto renewed = rpc::decode<rpc::LeaseKeepAliveResponse>(bytes);
+  return seconds(renewed ? renewed->ttl : 0);
+}
+
 }  // namespace
 
 RealSession::RealSession(const real::StartSession& step, const RealClient& client)
@@ -44,8 +50,7 @@ void RealSession::keep_alive(RealClient client, const std::stop_token& stop) {
     if (is_paused_ || is_over()) return is_over();
     const bool had_stream = client.has_stream();
     while (const auto bytes = client.read()) {
-      const auto renewed = rpc::decode<rpc::LeaseKeepAliveResponse>(*bytes);
-      const Nanos ttl = seconds(renewed ? renewed->ttl : 0);
+      const Nanos ttl = renewed_ttl(*bytes);
       renewal_due = steady_time() + ttl.value() / 3;
       deadline = steady_time() + ttl.value();
     }

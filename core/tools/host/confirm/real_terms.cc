@@ -154,10 +154,8 @@ Result<Value> RealTerms::operator()(std::string_view name,
   if (name == "status") return Value(members_.at(member)->status());
   if (is_file_term(name)) return file_term(name, *members_.at(member));
   if (script::is_of_history(name)) return real_history_term(name, *members_.at(member), arguments);
-  if (name == "cluster_version") {
-    const auto version = members_.at(member)->cluster_version();
-    return version ? Result<Value>(Value(*version)) : fail(version.error());
-  }
+  if (name == "cluster_version")
+    return members_.at(member)->cluster_version().map([](const auto& one) { return Value(one); });
   if (is_range_term(name)) return key_term(name, member, arguments);
   if (is_service_term(name)) return service_term(name, member, arguments);
   return member_term(name, member, arguments);

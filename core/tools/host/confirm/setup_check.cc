@@ -82,6 +82,15 @@ bool is_failure(const net::Lines& lines) {
   });
 }
 
+bool was_foreseen(const ConfirmPlan& plan, const std::string& label, const net::Lines& lines) {
+  return has_response(plan.model, label, lines) || has_response(plan.without_bugs, label, lines);
+}
+
+// A request in the background races with the next line, so the script cannot rely on it.
+bool is_relied_on(const real::SendRequest& request) {
+  return request.model_response && !only_reads(request.command.request) && !request.is_background;
+}
+
 }  // namespace
 
 SetupCheck check_setup(const ConfirmPlan& plan, const Observations& seen, std::size_t first_exit) {
@@ -93,8 +102,7 @@ SetupCheck check_setup(const ConfirmPlan& plan, const Observations& seen, std::s
     if (request == nullptr) continue;
     const std::string& label = request->label;
     const net::Lines& lines = seen.at(label);
-    if (has_response(plan.model, label, lines) || has_response(plan.without_bugs, label, lines))
-      continue;
+    if (was_foreseen(plan, label, lines)) continue;
     const auto evidence = checked.find(request->client);
     const bool is_checked = evidence != checked.end();
     if (is_checked && evidence->second == label) continue;
@@ -106,9 +114,7 @@ SetupCheck check_setup(const ConfirmPlan& plan, const Observations& seen, std::s
     const bool may_be_the_bug =
         !plan.model_reproduces &&
         (first_exit <= at || (is_checked && has_response(seen, evidence->second, lines)));
-    // A request in the background races with the next line, so the script cannot rely on it.
-    const bool is_relied_on = request->model_response && !is_read && !request->is_background;
-    if (is_failure(lines) && is_relied_on && !may_be_the_bug && out.failure.empty())
+    if (is_failure(lines) && is_relied_on(*request) && !may_be_the_bug && out.failure.empty())
       out.failure = difference_text(plan, label, lines);
   }
   return out;

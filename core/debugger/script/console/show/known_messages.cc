@@ -38,7 +38,7 @@ std::vector<std::string_view> parts_between(std::string_view text, std::string_v
 // A number, a duration or an ID. The "v3" of "failed to recover v3 backend" is wording.
 bool is_value_word(std::string_view word) {
   const bool has_digit = word.find_first_of("0123456789") != std::string_view::npos;
-  return has_digit && !(word.size() == 2 && word.front() == 'v');
+  return has_digit && (word.size() != 2 || word.front() != 'v');
 }
 
 // The stretches of fixed words between a pattern's values, in the form of message_words(). A colon ends one too,
@@ -162,8 +162,8 @@ PrintableMessages client_errors() {
 }
 
 const PrintableMessages& messages_of(MessageKind kind) {
-  static const std::array kAll{log_messages(), assertion_messages(), client_errors()};
-  return kAll.at(static_cast<std::size_t>(kind));
+  static const std::array all{log_messages(), assertion_messages(), client_errors()};
+  return all.at(static_cast<std::size_t>(kind));
 }
 
 bool has_phrase(const PrintableMessage& message, const std::string& phrase) {

@@ -117,9 +117,10 @@ bool Controller::perform(const std::string& line) {
   lab_player_.before_command();
   scenario_panels_->follow_run();
   HeldMembers held;
-  if (is_stepping_)
+  if (is_stepping_) {
     held =
         std::array{member_for(scene::MemberTopic::Store), member_for(scene::MemberTopic::Watchers)};
+  }
   script::Outcome outcome = run(*command, line);
   if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);
   const bool is_new_run = separate_replaced(*command);

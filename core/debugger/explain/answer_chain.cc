@@ -467,9 +467,10 @@ void reword_for_result(WhyAnswer& answer, const CauseFindings& findings) {
     answer.question.text = text("Why did {} lose its lease?", outcome.name);
   const bool is_about_watch = holds_alternative<WatchTopic>(answer.question.topic);
   if (got.kind == Kind::Ok && is_about_watch && !findings.mechanism.empty() &&
-      outcome.held_up_by.empty())
+      outcome.held_up_by.empty()) {
     answer.question.text =
         text("Why did {} receive{}?", outcome.name, got.text.substr(got.text.find(' ')));
+  }
 }
 
 void add_comparison(WhyAnswer& answer, const CauseFindings& findings) {
@@ -478,9 +479,10 @@ void add_comparison(WhyAnswer& answer, const CauseFindings& findings) {
   };
   const FaultComparison& comparison = findings.comparison;
   answer.result = shown(get<ResultOutcome>(answer.question.outcome).result);
-  for (const ComparedFault& one : comparison.faults)
+  for (const ComparedFault& one : comparison.faults) {
     answer.faults.push_back(
         {one.what.step(), one.what.name, one.what.line, one.role, shown(one.without.result)});
+  }
   if (comparison.without_all) answer.result_without_faults = shown(comparison.without_all->result);
   answer.verdicts = further_verdicts(comparison);
   if (findings.faulty && !comparison.causes().empty())

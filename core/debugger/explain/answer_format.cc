@@ -168,7 +168,7 @@ std::string story_text(const WhyAnswer& answer, const Story& story) {
   std::string out = text("\n  This run, and the other run {}:\n", other);
   for (const StoryRow& row : story.rows) {
     std::string there = row.there && !row.is_shared ? "Other run: " + row.there->sentence : "";
-    if (!there.empty()) there = "  " + there;
+    if (!there.empty()) there.insert(0, "  ");
     const std::string here =
         row.here ? (row.is_shared ? "Both runs: " : "") + row.here->sentence : "";
     out += timed_lines(time_in(story, (row.here ? row.here : row.there)->time),

@@ -136,9 +136,10 @@ std::vector<std::string> further_verdicts(const FaultComparison& comparison) {
 TriggerFindings as_triggers(const FaultComparison& comparison) {
   TriggerFindings out;
   for (const ComparedFault& one : comparison.faults) {
-    if (one.role == FaultRole::Needed)
+    if (one.role == FaultRole::Needed) {
       out.triggers.push_back(
           {one.what, text("Without {}, {}.", one.what.name, one.without.clause)});
+    }
     if (one.role == FaultRole::Substitute) {
       out.triggers.push_back(
           {one.what, text("Other faults can take its place. Without all of them, {}.",

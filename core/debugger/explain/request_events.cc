@@ -58,9 +58,10 @@ const client::Program* EventRecorder::subject_program() const {
 bool EventRecorder::is_subject(const TracedRequest& request) const {
   if (request.client != subject_.client || request.is_external) return false;
   if (subject_.kind == WorkKind::Call) return !request.is_watch && request.call == subject_.call;
-  if (subject_.kind == WorkKind::Watch)
+  if (subject_.kind == WorkKind::Watch) {
     return request.is_watch && (subject_.name.empty() ? request.call == subject_.call
                                                       : request.watch_name == subject_.name);
+  }
   const client::Client& owner = *sim::find_client(world_, request.client);
   const std::uint64_t program = request.is_watch ? owner.watches().find(request.call)->program
                                                  : owner.calls().find(request.call)->program;
@@ -106,7 +107,7 @@ void EventRecorder::follow(const TracedRequest& request) {
 }
 
 StoryRecord& EventRecorder::add(const Followed& one, Kind kind, Digest detail, std::uint32_t member,
-                                std::string sentence) {
+                                const std::string& sentence) {
   // The name of a watch keeps its case.
   const bool is_name = sentence.starts_with(name_) && subject_.kind == WorkKind::Watch;
   StoryRecord& out =

@@ -66,10 +66,10 @@ bool has_quorum(const sim::World& world) {
   });
 }
 
-EventRecorder::EventRecorder(const sim::Timeline& recorded, std::size_t fork,
+EventRecorder::EventRecorder(sim::Timeline recorded, std::size_t fork,
                              std::vector<sim::Action> actions, result::StartedWork subject,
                              std::string name, std::vector<trace::KeyRange> keys)
-    : recorded_(recorded),
+    : recorded_(std::move(recorded)),
       fork_(fork),
       actions_(std::move(actions)),
       subject_(std::move(subject)),

@@ -47,7 +47,7 @@ bool has_quorum(const sim::World& world);
 class EventRecorder {
  public:
   // The run has the steps of `recorded` up to `fork`, and then `actions`. `subject` is the work in that run.
-  EventRecorder(const sim::Timeline& recorded, std::size_t fork, std::vector<sim::Action> actions,
+  EventRecorder(sim::Timeline recorded, std::size_t fork, std::vector<sim::Action> actions,
                 result::StartedWork subject, std::string name, std::vector<trace::KeyRange> keys);
 
   bool is_done() const { return step_ == fork_ + actions_.size(); }
@@ -86,7 +86,7 @@ class EventRecorder {
   bool bears_on_result(const trace::TracedRequest& request) const;
   void follow(const trace::TracedRequest& request);
   StoryRecord& add(const Followed& one, Kind kind, Digest detail, std::uint32_t member,
-                   std::string sentence);
+                   const std::string& sentence);
   void observe_call(const Followed& one, const trace::TracedRequest& request);
   void observe_milestone(const Followed& one, const trace::Milestone& milestone);
   void observe_end(const Followed& one, const trace::TracedRequest& request);

@@ -297,9 +297,10 @@ class StoryTeller {
     const std::string& name = setting_.outcome.name;
     if (got_.kind == GotKind::Stale) return name + " returned an old value";
     if (got_.kind == GotKind::Waiting) return name + " has no response yet";
-    if (got_.kind == GotKind::Failed)
+    if (got_.kind == GotKind::Failed) {
       return name + (got_.effect == trace::WriteEffect::Taken ? " took effect but reported an error"
                                                               : " failed");
+    }
     if (got_.kind == GotKind::Canceled) return name + " was canceled";
     if (got_.work.kind == StartedKind::Call && got_.latency >= result::kNotableDelay)
       return text("{} took {}", name, narration::time_text(got_.latency));
@@ -309,7 +310,8 @@ class StoryTeller {
                : "";
   }
 
-  std::string mechanism_of(const RunEvents& thread, const StoryRecord* hitch) const {
+  // The hitch, together with what the client decided before and after it.
+  std::string cause_in(const RunEvents& thread, const StoryRecord* hitch) const {
     std::string cause = hitch == nullptr ? "" : clause_of_hitch(*hitch);
     if (const StoryRecord* move = move_before(hitch, thread))
       cause = text("{}, and {}", move->clause, cause);
@@ -318,11 +320,17 @@ class StoryTeller {
     });
     if (decision != nullptr && (cause.empty() || decision->is_setback))
       cause += (cause.empty() ? "" : ", and ") + decision->clause;
+    return cause;
+  }
+
+  std::string mechanism_of(const RunEvents& thread, const StoryRecord* hitch) const {
+    std::string cause = cause_in(thread, hitch);
     if (turn_ != nullptr && turn_->is(EventKind::Expired))
       return as_sentence(turn_->clause + (cause.empty() ? "" : ": " + cause));
-    if (turn_ != nullptr)
+    if (turn_ != nullptr) {
       return as_sentence(
           text("{} and had no effect{}", turn_->clause, cause.empty() ? "" : ", because " + cause));
+    }
     const StoryRecord* lost = last_of(thread, unshared(EventKind::Disconnected));
     const StoryRecord* resumed = last_of(thread, unshared(EventKind::Resumed));
     const auto is_old = [](const StoryRecord& one) {
@@ -388,9 +396,10 @@ class StoryTeller {
     const sim::World then = timeline_.world_at(wait.told.step);
     const std::string all =
         "because " + trace::blockers_text(then, wait.blockers, trace::Tense::Present);
-    if (const std::size_t at = sentence.find(all); at != std::string::npos && !kept.empty())
+    if (const std::size_t at = sentence.find(all); at != std::string::npos && !kept.empty()) {
       sentence.replace(at, all.size(),
                        "because " + trace::blockers_text(then, kept, trace::Tense::Present));
+    }
     return true;
   }
 
@@ -480,10 +489,11 @@ class StoryTeller {
       // The fault may also have kept something from happening.
       add_missing(first_of(there_, unshared(EventKind::Expired)));
       add_missing(failure_avoided());
-      if (first_of(thread, unshared(EventKind::Disconnected)) == nullptr)
+      if (first_of(thread, unshared(EventKind::Disconnected)) == nullptr) {
         add_missing(first_of(there_, [](const StoryRecord& one) {
           return !one.is_shared && !one.blockers.empty();
         }));
+      }
       const bool needs_history =
           got_.kind == GotKind::Stale || got_.kind == GotKind::MissedEvent || is_compacted();
       add(last_of(here_, [&](const StoryRecord& one) {
@@ -512,25 +522,25 @@ class StoryTeller {
     return later > 1 ? later - 1 : end;
   }
 
+  void link_row(StoryRow& row) {
+    const StoryEvent& event = row.here ? *row.here : *row.there;
+    if (event.kind == EventKind::FaultyLine) return;
+    row.link = {.step = step_of(row),
+                .sentence = row.here ? event.sentence : "Only in the other run: " + event.sentence};
+    if (event.kind == EventKind::Fault) row.link.role = LinkRole::Trigger;
+    if (event.kind == EventKind::Result)
+      row.link.role = got_.is_bad() ? LinkRole::Harm : LinkRole::Outcome;
+    row.link.is_of_state =
+        !row.here || event.kind == EventKind::Stuck || event.kind == EventKind::Result;
+    if (row.link.is_of_state && event.member != 0) row.link.about.members = {event.member};
+    if (event.kind == EventKind::Stuck) row.link.label = "stuck";
+    if (event.kind == EventKind::Result) row.link.label = "result";
+    complete_link(timeline_, row.link);
+  }
+
   std::vector<StoryRow> finished_rows() {
     rows_.push_back(result_);
-    for (StoryRow& row : rows_) {
-      const StoryEvent& event = row.here ? *row.here : *row.there;
-      if (event.kind == EventKind::FaultyLine) continue;
-      row.link = {
-          .step = step_of(row),
-          .sentence = row.here ? event.sentence : "Only in the other run: " + event.sentence};
-      if (event.kind == EventKind::Fault) row.link.role = LinkRole::Trigger;
-      if (event.kind == EventKind::Result)
-        row.link.role = got_.is_bad() ? LinkRole::Harm : LinkRole::Outcome;
-      row.link.is_of_state =
-          !row.here || event.kind == EventKind::Stuck || event.kind == EventKind::Result;
-      if (row.link.is_of_state && event.member != 0) row.link.about.members = {event.member};
-      if (event.kind == EventKind::Stuck)
-        row.link.label = event.sentence.find(" is lost. ") == std::string::npos ? "waits" : "lost";
-      if (event.kind == EventKind::Result) row.link.label = "result";
-      complete_link(timeline_, row.link);
-    }
+    for (StoryRow& row : rows_) link_row(row);
     std::ranges::stable_sort(rows_.begin(), rows_.end() - 1, {},
                              [](const StoryRow& row) { return row.link.step; });
     return std::move(rows_);
@@ -553,9 +563,10 @@ std::vector<trace::KeyRange> keys_read_by(const result::StartedWork& work,
                                           const sim::World& world) {
   const client::Client& owner = *sim::find_client(world, work.client);
   if (const client::Call* call =
-          work.kind == StartedKind::Call ? owner.calls().find(work.call) : nullptr)
+          work.kind == StartedKind::Call ? owner.calls().find(work.call) : nullptr) {
     return holds_alternative<rpc::PutRequest>(call->request) ? std::vector<trace::KeyRange>()
                                                              : trace::keys_in(call->request);
+  }
   const client::Watch* watch =
       work.name.empty() ? owner.watches().find(work.call) : owner.find_watch(work.name);
   if (watch == nullptr) return {};

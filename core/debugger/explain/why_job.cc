@@ -111,9 +111,9 @@ TrialGoal goal_of(const WhyQuestion& question) {
 }
 
 struct WhyJob::Work {
-  Work(sim::Timeline run, WhyQuestion question, const WhyOptions& given)
+  Work(sim::Timeline run, WhyQuestion question, WhyOptions given)
       : timeline(std::move(run)),
-        options(given),
+        options(std::move(given)),
         answer(untested_chain(timeline, std::move(question))) {}
 
   void begin();

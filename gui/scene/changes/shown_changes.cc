@@ -112,10 +112,12 @@ std::optional<Nanos> time_in_old_group(const Scene& scene, const StateChange& mo
 
 const StateChange* compaction_at(const Scene& scene, std::int64_t revision) {
   const auto recent = recent_changes(scene, ChangeTopic::Store, scene.now.steps());
-  const auto found = std::find_if(recent.rbegin(), recent.rend(), [&](const StateChange& one) {
-    const auto* compacted = one.as<narration::RevisionsCompacted>();
-    return compacted != nullptr && one.member == scene.member && compacted->revision == revision;
-  });
+  const auto found =
+      std::ranges::find_if(recent.rbegin(), recent.rend(), [&](const StateChange& one) {
+        const auto* compacted = one.as<narration::RevisionsCompacted>();
+        return compacted != nullptr && one.member == scene.member &&
+               compacted->revision == revision;
+      });
   return found == recent.rend() ? nullptr : &*found;
 }
 

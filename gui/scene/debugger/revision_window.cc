@@ -166,9 +166,10 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
   newest_before_ = before_ == nullptr ? newest_ : newest_revision(*before_);
   last_possible_ = newest_;
   if (memory_ != nullptr) find_missing_writes();
-  if (backend_ != nullptr)
+  if (backend_ != nullptr) {
     compaction_ =
         compaction_progress(scene, *backend_, job() != nullptr ? job()->revision : compacted_);
+  }
 }
 
 void RevisionWindow::read_from_disk() {

@@ -62,9 +62,10 @@ AnswerColumn::AnswerColumn(const WhyModel& model, const Scene& scene, const Canv
   } else {
     add_chain();
   }
-  if (!answer_.stories.empty() || !answer_.remedies.empty() || model_.shows_details)
+  if (!answer_.stories.empty() || !answer_.remedies.empty() || model_.shows_details) {
     add_button({model_.shows_details ? "Hide the details" : "Show the details", "why details"},
                Icon::Question, px(kWhyMargin));
+  }
   for (const WhyButton& one : model_.other_questions)
     add_button(one, Icon::Question, px(kWhyMargin));
 }

@@ -25,6 +25,21 @@ Color color_of(const explain::StoryRow& row) {
   return is_bad ? Color::Bad : Color::Text;
 }
 
+Color color_of_other(const explain::StoryRow& row, bool is_table) {
+  if ((row.here ? row.here : row.there)->kind == StoryKind::Result) return Color::Good;
+  return is_table ? Color::Text : Color::Muted;
+}
+
+std::string own_sentence(const explain::StoryRow& row) {
+  if (!row.here) return "";
+  return (row.is_shared ? "In both runs: " : "") + row.here->sentence;
+}
+
+// Without a column of its own, the other run's event needs a label.
+std::string other_sentence(const explain::StoryRow& row, bool is_table) {
+  return (is_table ? "" : "Other run: ") + row.there->sentence;
+}
+
 }  // namespace
 
 // Returns the right edge if there is no room for a second column.
@@ -76,8 +91,7 @@ void AnswerColumn::add_story_row(const explain::Story& story, std::size_t index)
   const std::string time = explain::time_in(story, event.time);
   picture_.text(Rect(0, y_, left - px(12), px(kWhyLine)), time, Color::Muted, Face::Dense,
                 Align::Right);
-  const std::string here =
-      !row.here ? "" : (row.is_shared ? "In both runs: " : "") + row.here->sentence;
+  const std::string here = own_sentence(row);
   const double whole =
       std::exchange(right_, is_table && !row.is_shared ? second_column() - px(kStoryGap) : right_);
   if (row.here) write(left, here, color_of(row), face);
@@ -88,10 +102,8 @@ void AnswerColumn::add_story_row(const explain::Story& story, std::size_t index)
   Rect cell;
   if (has_cell) {
     if (is_table) y_ = top + px(5);
-    const Color quiet = is_table ? Color::Text : Color::Muted;
-    cell = write(is_table ? second_column() : left,
-                 (is_table ? "" : "Other run: ") + row.there->sentence,
-                 is_result ? Color::Good : quiet, face);
+    cell = write(is_table ? second_column() : left, other_sentence(row, is_table),
+                 color_of_other(row, is_table), face);
   }
   y_ = std::max(y_, own_bottom) + px(5);
   const Rect area(0, top, canvas_.width(), y_ - top);

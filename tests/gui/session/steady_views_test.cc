@@ -208,6 +208,7 @@ class SteadyViews : public ::testing::Test {
   SentenceCheck names_{.draw =
                            [this](HeadlessController& /*on*/, scene::Size /*window*/) {
                              std::vector<Picture> out;
+                             out.reserve(views_.size());
                              for (const auto& [name, view] : views_) out.push_back(view.picture);
                              return out;
                            },

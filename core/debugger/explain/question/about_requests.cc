@@ -246,6 +246,13 @@ std::string explain_renewal(Inquiry& inquiry, LeaseId id) {
                      get<rpc::PutRequest>(put.call->request).key, UserExpects::Unsaid);
 }
 
+std::string explain_granted_ttl(Inquiry& inquiry, const client::Call* call) {
+  if (call == nullptr) return {};
+  const auto* grant =
+      get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call->answer->response));
+  return grant == nullptr ? "" : explain_raised_ttl(inquiry, grant->id);
+}
+
 // The reason for a result that surprises, or nothing.
 std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
                              const client::Call* call) {
@@ -255,12 +262,8 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
     return explain_detachment(inquiry, put->key, followed.trace.revision);
   if (followed.trace.txn && !followed.trace.txn->sentence.empty())
     return followed.trace.txn->sentence + " " + followed.trace.cause;
-  if (trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(request) != nullptr) {
-    if (call == nullptr) return {};
-    const auto* grant =
-        get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call->answer->response));
-    return grant == nullptr ? "" : explain_raised_ttl(inquiry, grant->id);
-  }
+  if (trace::message_in<rpc::LeaseGrantRequest, rpc::LeaseRequest>(request) != nullptr)
+    return explain_granted_ttl(inquiry, call);
   if (trace::message_in<rpc::LeaseTimeToLiveRequest, rpc::LeaseRequest>(request) != nullptr ||
       (call != nullptr && has_found_no_lease(*call))) {
     return explain_lease(inquiry, lease_named_by(request));

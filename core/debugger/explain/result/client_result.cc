@@ -309,9 +309,10 @@ std::string predicate_of(const ClientResult& result) {
     case ResultKind::Canceled: return text("is canceled ({})", result.error);
     case ResultKind::Stale: return success + ", which is stale";
     case ResultKind::LeaseLost:
-      if (result.text.starts_with("Error: "))
+      if (result.text.starts_with("Error: ")) {
         return text("fails ({}), and its lease has expired",
                     result.text.substr(result.text.find(' ') + 1));
+      }
       return success + ", but its lease has expired";
     case ResultKind::TwoHolders:
       return "holds the lock" + result.text.substr(result.text.find(" at "));

@@ -35,13 +35,13 @@ TEST(GoalReading, APastedMessageBecomesTheConditionThatAsksForIt) {
 }
 
 TEST(GoalReading, AClientsErrorStaysAnError) {
+  const char* logged = R"({"msg":"retrying of unary invoker failed",)"
+                       R"("error":"rpc error: code = Unavailable desc = etcdserver: no leader"})";
   for (const char* pasted :
        {"deadline exceeded", "context deadline exceeded; takes effect", "leader changed",
         "Error: etcdserver: request timed out", "required revision has been compacted",
         "etcdserver: mvcc: required revision has been compacted",
-        "rpc error: code = Unavailable desc = transport is closing",
-        R"({"msg":"retrying of unary invoker failed",)"
-        R"("error":"rpc error: code = Unavailable desc = etcdserver: no leader"})"}) {
+        "rpc error: code = Unavailable desc = transport is closing", logged}) {
     const auto goal = parse_goal(pasted);
     ASSERT_TRUE(goal) << goal.error().detail;
     EXPECT_EQ(goal->kind, Goal::Kind::Error) << pasted;

@@ -30,20 +30,25 @@ std::size_t count_open_calls(const sim::World& world) {
   return out;
 }
 
-// The first result that the other run changes, as a clause. A result that merely comes later or sooner counts last.
+// The first result that the other run changes, as a clause. What a client sees counts first, and a delay last.
 template <class Replay>
 std::optional<std::string> first_changed_result(const CheckedWorld& recorded, const Replay& other) {
-  std::optional<std::string> out;
+  std::optional<std::string> unseen;  // differs only in its effect, which its client cannot see
+  std::optional<std::string> delayed;
   for (const result::StartedWork& work : recorded.witness()->started()) {
     const std::optional<result::ClientResult> now = other.result_of(work);
     if (!now || now->kind == result::ClientResult::Kind::None) continue;
     const ResultOutcome was{work, command_of(work, recorded.world()), 0,
                             result::result_of(work, recorded.world(), *recorded.witness())};
     const result::ResultChange change = compare(was.result, *now);
-    if (change == result::ResultChange::Different) return clause_of(was, *now);
-    if (change != result::ResultChange::Same && !out) out = clause_of(was, *now);
+    if (change == result::ResultChange::Same) continue;
+    const bool is_different = change == result::ResultChange::Different;
+    const bool is_unseen = was.result.kind == now->kind && was.result.effect != now->effect;
+    if (is_different && !is_unseen) return clause_of(was, *now);
+    std::optional<std::string>& first = is_different ? unseen : delayed;
+    if (!first) first = clause_of(was, *now);
   }
-  return out;
+  return unseen ? unseen : delayed;
 }
 
 bool begins_with_new_world(sim::Timeline timeline) {

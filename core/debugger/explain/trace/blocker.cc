@@ -195,9 +195,10 @@ Obstacle leaderless_obstacle(const sim::World& world, std::uint32_t member) {
   if (!out.empty()) {
     // The others have a leader, or can elect one.
     bool is_left_out = false;
-    for (std::uint32_t no = 1; no <= world.member_count() && !is_left_out; ++no)
+    for (std::uint32_t no = 1; no <= world.member_count() && !is_left_out; ++no) {
       is_left_out = sim::find_running(world, no) != nullptr &&
                     process_obstacle(world, no).empty() && quorum_obstacle(world, no).empty();
+    }
     out.text = is_left_out ? text("n{} knows of no leader, because {}", member, out.text)
                            : text("n{} knows of no leader, and an election needs {}, but {}",
                                   member, quorum_text(world, member), out.text);

@@ -568,7 +568,10 @@ STORAGE = [
         "{n} needed entry {i}, which {m} never had",
         lambda s: s.now().last + 1 == s.i < min(s.log(s.m), default=0) and any("snapshot restore" in one for one in s.run.script),
     ),
-    past("{n} lost its commit index of {i} in its crash", lambda s: s.action.startswith(f"crash {s.n}") and s.was().commit == s.i),
+    past(
+        "{n} lost its commit index of {i} in its crash",
+        lambda s: s.action.startswith(f"crash {s.n}") and s.was().commit == s.i,
+    ),
     state("It was applied, but had nothing to change", lambda s: is_in_a_log(s, s.write) and s.now(s.furthest).revision == 1),
     past("{n} needed entry {i}, which {m} had dropped", lambda s: s.now().last + 1 == s.i < min(s.log(s.m), default=0)),
     event("{n} drops entry {i} from its log", lambda s: s.i in s.run.log(s.at - 1, s.n) and s.i not in s.log()),

@@ -238,7 +238,8 @@ void EventRecorder::observe_wait(Followed& one, const TracedRequest& request) {
   Digest wait = combine(no, digest_of(progress));
   for (const trace::Blocker& blocker : obstacle.blockers)
     wait = combine(wait, combine(digest_of(blocker.kind), combine(blocker.at.no, blocker.to.no)));
-  const bool is_lost = obstacle.text.find("lost its place") != std::string::npos;
+  const bool is_lost = !request.is_watch && progress == AttemptProgress::Replicating &&
+                       trace::superseded_on(attempt, world_, step_) != 0;
   if (std::exchange(one.last_wait, wait + is_lost) == wait + is_lost) return;
   if (is_lost) {
     add(one, Kind::Stuck, wait + 1, no, text("{} is lost. {}", one.name, obstacle.text)).clause =

@@ -104,13 +104,11 @@ bool has_link_of(const WhyAnswer& answer, const Intervention& one) {
                              [&](const WhyLink& link) { return one.has_step(link.step); });
 }
 
-// A reason that lies in the client's own login or flags blames no fault, and so it stays.
 std::string without_reasons(std::string sentences) {
   for (std::size_t at = sentences.find(", because "); at != std::string::npos;
        at = sentences.find(", because ", at + 1)) {
     const std::string_view reason = first_sentence_of(std::string_view(sentences).substr(at));
-    if (!reason.ends_with("login failed.") && !reason.ends_with("require a leader."))
-      sentences.erase(at, reason.size() - 1);
+    sentences.erase(at, reason.size() - 1);
   }
   return sentences;
 }

@@ -152,7 +152,7 @@ trace::Obstacle WatchInquiry::state() {
                         " The watch requires a leader, so n{} cancels it after three election "
                         "timeouts without one.",
                         watch_.via)
-                  : " The watch stays open without an error, because it does not require a leader.";
+                  : " The watch stays open without an error: it does not require a leader.";
   return out;
 }
 
@@ -167,7 +167,7 @@ std::string WatchInquiry::explain_failed_login() {
   if (!failed) return {};
   if (const auto followed = follow_request(inquiry_, topic_, failed->request.first_step))
     add_reason_for_lag(followed->request);
-  return text("c{} gave up {}, because its login failed. {}", topic_.client, name_,
+  return text("c{} gave up {}: its login failed. {}", topic_.client, name_,
               explain_failure(inquiry_, *failed, false));
 }
 

@@ -78,18 +78,6 @@ Index last_appended(const RpcAttempt& attempt, std::size_t position) {
   return Index(static_cast<std::uint64_t>(index));
 }
 
-// Returns a member that has committed another entry where this attempt's was, or 0.
-std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
-                            std::size_t position) {
-  if (attempt.find(TraceStage::Committed, position) != nullptr) return 0;
-  const Index index = last_appended(attempt, position);
-  for (std::uint32_t no = 1; index != Index() && no <= world.member_count(); ++no) {
-    const server::VolatileState* memory = sim::find_running(world, no);
-    if (memory != nullptr && memory->raft.log().committed() >= index) return no;
-  }
-  return 0;
-}
-
 // -- One sentence for each kind of progress
 
 Obstacle describe_in_flight(const TracedRequest& request, const RpcAttempt& attempt,
@@ -276,6 +264,17 @@ Obstacle catching_up_text(const TracedRequest& request, const RpcAttempt& attemp
 }
 
 }  // namespace
+
+std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
+                            std::size_t position) {
+  if (attempt.find(TraceStage::Committed, position) != nullptr) return 0;
+  const Index index = last_appended(attempt, position);
+  for (std::uint32_t no = 1; index != Index() && no <= world.member_count(); ++no) {
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory != nullptr && memory->raft.log().committed() >= index) return no;
+  }
+  return 0;
+}
 
 Obstacle waits_for(const TracedRequest& request, const RpcAttempt& attempt, const sim::World& world,
                    std::size_t position) {

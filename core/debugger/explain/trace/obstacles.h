@@ -25,4 +25,8 @@ bool is_yet_to_be_proposed(const sim::World& world, std::uint32_t client, std::u
 // Whether a running member's log or a message still holds the proposal with this request ID.
 bool is_proposal_alive(const sim::World& world, std::uint64_t request_id);
 
+// Returns a member that has committed another entry where this attempt's was, or 0.
+std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
+                            std::size_t position);
+
 }  // namespace orrery::trace

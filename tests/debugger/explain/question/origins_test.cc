@@ -160,7 +160,7 @@ TEST(Origins, AWatchOnAMemberWithoutALeaderSaysWhyItStaysOpen) {
   EXPECT_THAT(
       sentence_of(
           "watch k --via n3 --require-leader=false &\nsettle\npartition n3\nput k 1\nrun 5s", "w1"),
-      HasSubstr("because it does not require a leader"));
+      HasSubstr("without an error: it does not require a leader"));
 }
 
 TEST(Origins, EachReasonForAMissingPreviousValueIsNamed) {

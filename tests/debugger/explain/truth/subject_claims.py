@@ -35,7 +35,7 @@ CLAIMS = [
         lambda s: s.i < s.j <= s.answer.cursor and s.j in s.run.steps("mend|release|thaw|restart|join|disk|link|clock"),
     ),
     state('It overwrote c1\'s "{q}", which was sent later', is_overwritten_later_write),
-    state("{c} gave up {w}, because its login failed", lambda s: s.steps(rf"deliver n.->{s['c']} .*authentication failed")),
+    state("{c} gave up {w}: its login failed", lambda s: s.steps(rf"deliver n.->{s['c']} .*authentication failed")),
     state(
         "{c}'s program {x} had given up, because it could not renew in time",
         lambda s: re.search(rf"program {s['x']}: is over", s.run.shown(s.at, "clients")),

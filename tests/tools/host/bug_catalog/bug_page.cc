@@ -1,6 +1,7 @@
 #include "tests/tools/host/bug_catalog/bug_page.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <filesystem>
 #include <set>
@@ -8,8 +9,10 @@
 #include <vector>
 
 #include "base/strings/split.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "compat/bug_lookup.h"
+#include "compat/release.h"
 #include "debugger/plain_code/excerpt.h"
 #include "debugger/source/bug_helpers.h"
 #include "debugger/source/source_lookup.h"
@@ -167,6 +170,38 @@ std::string short_name(const CatalogEntry& entry) {
   return same && same->size() == 1 ? entry.issue.substr(1) : std::string(entry.row->name);
 }
 
+struct FixedRelease {
+  server::Bug bug;
+  std::string_view release;
+};
+
+// The fixes that a row's ranges of patch releases cannot express: those before 3.4.1, and those in a new minor version.
+constexpr std::array kFixesOutsideRanges{
+    FixedRelease{server::Bug::LeaseRevokeUnsorted, "3.1.0"},
+    FixedRelease{server::Bug::ReadindexBeforeTermCommit, "3.1.2"},
+    FixedRelease{server::Bug::CampaignWithUnappliedConf, "3.2.0"},
+    FixedRelease{server::Bug::DefragReusesTmpFile, "3.2.29"},
+    FixedRelease{server::Bug::LeaseRevokeWithoutRootToken, "3.2.31"},
+    FixedRelease{server::Bug::DefragReusesTmpFile, "3.3.19"},
+    FixedRelease{server::Bug::AuthOpsSkipCiSave, "3.3.21"},
+    FixedRelease{server::Bug::WalHardstateBeforeSnapshot, "3.3.21"},
+    FixedRelease{server::Bug::PrevoteIgnoresLowerTermSilently, "3.4.0"},
+    FixedRelease{server::Bug::LearnerRefusesVote, "3.4.0"},
+    FixedRelease{server::Bug::TxnStripRangesOnNonproposer, "3.7.0"}};
+
+// The first release without the bug, in each minor version that had it and got the fix.
+std::string fixed_releases(const server::BugRow& row) {
+  std::vector<std::string> out;
+  for (const FixedRelease& one : kFixesOutsideRanges) {
+    if (one.bug == row.bug) out.emplace_back(one.release);
+  }
+  for (const server::Releases& range : row.lines) {
+    if (range.from < range.until && range.until != server::kOpen)
+      out.push_back(server::release_of({range.line, range.until}));
+  }
+  return out.empty() ? "no release yet" : joined(out, ", ");
+}
+
 }  // namespace
 
 Result<std::string> bug_page(const CatalogEntry& entry) {
@@ -195,6 +230,7 @@ Result<std::string> bug_page(const CatalogEntry& entry) {
   out += text("- **Issue:** {}. **Fix:** {}.\n", issue_link(row.issue),
               pending.empty() ? issue_link(row.fix) : text("none; {}", pending));
   out += text("- **Affected releases:** {}.\n", row.affected);
+  out += text("- **Fixed in:** {}.\n", fixed_releases(row));
   out += text("- **On real etcd:** {}\n\n",
               confirmation == confirmations->end() ? "Not tried." : confirmation->second.sentence);
   out += text(

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "host/bug_catalog/confirmations.h"
+#include "host/bug_catalog/descriptions.h"
 #include "host/bug_catalog/museum_scripts.h"
 #include "host/bug_catalog/story_files.h"
 #include "platform/files.h"
@@ -33,6 +34,14 @@ TEST(BugPages, EachBugHasItsPageAndThereAreNoOthers) {
     expect_generated(text("docs/bugs/{}.md", entry.name), bug_page(entry));
   }
   EXPECT_EQ(platform::names_in(ORRERY_SOURCE_DIR "/docs/bugs").size(), server::bug_table().size());
+}
+
+TEST(BugPages, EachNamesAReleaseWithTheFixUnlessTheFixIsPending) {
+  for (const server::BugRow& row : server::bug_table()) {
+    const std::string page = bug_page(entry_of(row)).value();
+    EXPECT_EQ(page.find("**Fixed in:** 3.") != std::string::npos, pending_fix_of(row.bug).empty())
+        << row.name;
+  }
 }
 
 TEST(BugPages, TheReadmeCountsTheBugsAndTheConfirmedOnes) {

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // Steps figures with the arrow keys, on a laptop and on a phone, in both states of their switch. No height may change, and no
-// caption or lit line may leave the screen. --full takes every chapter and every bug's story.
+// caption, lit line or last number of a path may leave the screen.
+// --full takes every chapter and every bug's story.
 //   use: hold_figures.mjs CHROMIUM SITE [--full | PAGE...]
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
@@ -31,6 +32,11 @@ async function problemsOf(element) {
     heights.add(Math.round(height));
     captions.add(figure.caption.textContent);
     if (figure.error.textContent) problems.add(figure.error.textContent);
+    for (const { board, items } of figure.panes) {
+      const [last] = items.filter(({ name }) => /^\d+: /.test(name)).sort((a, b) => parseInt(b.name, 10) - parseInt(a.name, 10));
+      const x = last && last.at[0] - board.place.scrollLeft;
+      if (last && (x < -1 || x + last.at[2] > board.place.clientWidth + 1)) problems.add(`"${last.name}" is scrolled out of view`);
+    }
     for (const part of element.querySelectorAll(innerWidth > 1000 ? '.panes' : '.caption, .listing')) {
       const excess = Math.round(part.getBoundingClientRect().bottom - top - room);
       if (excess > 0) problems.add(`.${part.className} ends ${excess} px below the screen`);

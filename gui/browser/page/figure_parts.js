@@ -28,6 +28,7 @@ class FigurePane {
     this.figure = figure;
     /** @type {Item[]} */
     this.items = [];
+    this.pathLength = 0;
     this.title = make('b');
     this.subtitle = make('span');
     const place = make('div', { className: 'board', tabIndex: 0, role: 'group' });
@@ -53,12 +54,27 @@ class FigurePane {
     this.element.style.width = `${Math.min(picture.size[0], this.figure.width)}px`;
     this.board.place.setAttribute('aria-label', `${title || 'Drawing'}. Arrow Down goes through its items.`);
     this.board.show(this.figure.painter, picture, this.figure.width, null, paints);
+    this.followPath();
     // In a text, the wheel must go on scrolling the page.
     this.controls.show({ ...picture, gestures: { ...picture.gestures, up: '', down: '' } });
     for (const button of this.board.buttons.values()) {
       const { ref } = button.item;
       button.classList.toggle('acts', ref?.[0] === kMemberRef && clickable.includes(ref[1]));
     }
+  }
+
+  /** When a numbered path changes in a drawing that scrolls, brings as many of its last numbers into view as fit. */
+  followPath() {
+    const numbers = this.items.filter(({ name }) => /^\d+: /.test(name));
+    if (numbers.length === this.pathLength) return;
+    this.pathLength = numbers.length;
+    const { place } = this.board;
+    let [left, right] = [Infinity, -Infinity];
+    for (const { at: [x, , width] } of numbers.sort((a, b) => parseInt(b.name, 10) - parseInt(a.name, 10))) {
+      if (Math.max(right, x + width) - Math.min(left, x) > place.clientWidth) break;
+      [left, right] = [Math.min(left, x), Math.max(right, x + width)];
+    }
+    place.scrollLeft = left < right ? (left + right - place.clientWidth) / 2 : 0;
   }
 
   /** @param {Picture} picture */

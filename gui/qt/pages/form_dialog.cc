@@ -10,6 +10,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPointer>
+#include <QScreen>
 
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/layout_helpers.h"
@@ -35,13 +36,20 @@ FormDialog::FormDialog(Form form, FormValues values, Session* session, const The
       values_(std::move(values)),
       session_(session),
       theme_(theme),
+      scroll_(new QScrollArea(this)),
       preview_(new WrappedLabel(theme, Face::Mono, Color::Text, this)),
       error_(new WrappedLabel(theme, Face::Label, Color::Bad, this)),
       cancel_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Cancel"), this)),
       submit_(new Button(theme, Button::Kind::Primary, Icon::None, q(form_.submit), this)) {
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(q(form_.title));
-  auto* column = new_column(this, 10, {20, 16, 20, 16});
+  auto* content = new QWidget(scroll_);
+  scroll_->setWidget(content);
+  scroll_->setWidgetResizable(true);
+  scroll_->setFrameShape(QFrame::NoFrame);
+  scroll_->setFocusPolicy(Qt::NoFocus);
+  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  auto* column = new_column(content, 10, {20, 16, 20, 0});
   column->addWidget(new Label(theme, Face::Name, Color::Text, this, q(form_.title)));
   column->addWidget(new WrappedLabel(theme, Face::Label, Color::Muted, this, q(form_.summary)));
   auto* grid = new QGridLayout;
@@ -63,11 +71,16 @@ FormDialog::FormDialog(Form form, FormValues values, Session* session, const The
   new_column(box, 0, {12, 8, 12, 8})->addWidget(preview_);
   preview_->setAccessibleName(phrase("commands"));
   preview_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-  add_all(column, {box, error_});
+  column->addWidget(box);
   auto* buttons = new_row(nullptr, 8);
   buttons->addStretch();
   add_all(buttons, {cancel_, submit_});
-  column->addLayout(buttons);
+  auto* footer = new_column(nullptr, 10, {20, 10, 20, 16});
+  footer->addWidget(error_);
+  footer->addLayout(buttons);
+  auto* whole_dialog = new_column(this);
+  whole_dialog->addWidget(scroll_, 1);
+  whole_dialog->addLayout(footer);
   connect(cancel_, &QAbstractButton::clicked, this, &QDialog::reject);
   connect(submit_, &QAbstractButton::clicked, this, &FormDialog::submit);
   // Without a window manager, nothing else gives the focus back to the main window.
@@ -215,12 +228,30 @@ void FormDialog::refresh() {
   preview_->set_color(commands ? Color::Text : Color::Bad);
   submit_->setEnabled(commands.has_value());
   error_->setVisible(!error_->text().isEmpty());
+  fit_screen();
+}
+
+// A form grows with its choices, and its buttons must stay on the screen. It moves up first, and then it scrolls.
+void FormDialog::fit_screen() {
+  constexpr int kTitleBar = 40;  // units: pixels
   const int wide = whole(*theme_, kFormWidth);
   // The dialog's layout caches the height of the preview's box, and would squash the fields when the preview grows.
   preview_->parentWidget()->layout()->activate();
   preview_->parentWidget()->updateGeometry();
-  layout()->activate();
-  setFixedSize(wide, layout()->totalHeightForWidth(wide));
+  QLayout* content = scroll_->widget()->layout();
+  content->activate();
+  QLayoutItem* footer = layout()->itemAt(1);
+  footer->invalidate();
+  const int needed =
+      content->totalHeightForWidth(wide) +
+      (footer->hasHeightForWidth() ? footer->heightForWidth(wide) : footer->sizeHint().height());
+  const QRect room = screen()->availableGeometry();
+  const int high = std::min(needed, room.height() - kTitleBar);
+  scroll_->setVerticalScrollBarPolicy(high < needed ? Qt::ScrollBarAlwaysOn
+                                                    : Qt::ScrollBarAlwaysOff);
+  const int below = geometry().top() + high - (room.bottom() + 1);
+  setFixedSize(wide, high);
+  if (isVisible() && below > 0) move(x(), y() - below);
 }
 
 // The dialog is hidden while the commands run, since a long one handles events and shows its progress.

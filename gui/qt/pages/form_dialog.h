@@ -5,6 +5,7 @@
 #include <vector>
 
 #include <QDialog>
+#include <QScrollArea>
 
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
@@ -44,6 +45,7 @@ class FormDialog : public QDialog {
   QString value_of(const FormField& field) const;
   void set_value(const std::string& name, const QString& value);
   void refresh();
+  void fit_screen();
   void submit();
 
   Form form_;
@@ -51,6 +53,7 @@ class FormDialog : public QDialog {
   Session* session_;
   const Theme* theme_;
   std::vector<FieldRow> rows_;  // in the order of form_.fields
+  QScrollArea* scroll_;         // everything above the error and the buttons
   Label* preview_;
   Label* error_;
   Button* cancel_;

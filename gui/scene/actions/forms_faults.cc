@@ -11,6 +11,9 @@
 namespace orrery::scene {
 namespace {
 
+// The web app's messages give this value, from when the field was a check box.
+constexpr const char* kRestartAtOnce = "1";
+
 void crash_fields(const FormContext& context, Form& form) {
   form.fields = {member_field(context, MemberState::Up),
                  {.name = "keep",
@@ -31,12 +34,12 @@ void crash_fields(const FormContext& context, Form& form) {
                            .depends_on = "point",
                            .depends_values = {activity.value}});
   }
-  form.fields.push_back(only_when(
-      {.name = "restart",
-       .label = "Then restart it",
-       .kind = FieldKind::Toggle,
-       .hint = "The cluster runs until the member has replayed its WAL and there is a leader"},
-      "point", {""}));
+  FormField restart = duration_field("restart", "Restart it");
+  restart.options.insert(
+      restart.options.begin() + 1,
+      {kRestartAtOnce, "At once",
+       "The cluster runs until the member has replayed its WAL and there is a leader"});
+  form.fields.push_back(std::move(restart));
 }
 
 std::string chosen_failpoint(FormReader& read) {
@@ -49,9 +52,13 @@ std::string chosen_failpoint(FormReader& read) {
 FormLines crash_lines(FormReader& read) {
   std::string command = "crash " + read.one("member");
   if (const std::string keep = read.one("keep"); !keep.empty()) command += " keep " + keep;
-  if (const std::string point = chosen_failpoint(read); !point.empty())
-    return {text("{} at {} --arm", command, point)};
-  if (!read.is_on("restart")) return {command};
+  const bool is_at_once = read.one("restart") == kRestartAtOnce;
+  const std::string duration = is_at_once ? " for 1ms" : duration_suffix(read, "restart");
+  if (const std::string point = chosen_failpoint(read); !point.empty()) {
+    if (duration.empty()) return {text("{} at {} --arm", command, point)};
+    return {text("when {}:{} {}{}", read.one("member"), point, command, duration)};
+  }
+  if (!is_at_once) return {command + duration};
   return {command, "restart " + read.one("member"), "settle election"};
 }
 
@@ -90,7 +97,8 @@ void partition_fields(const FormContext& context, Form& form) {
                   .value = "both",
                   .options = {{"both", "In both directions"},
                               {"out", "From A to B only"},
-                              {"in", "From B to A only"}}}};
+                              {"in", "From B to A only"}}},
+                 duration_field("heal", "Heal it")};
 }
 
 FormLines partition_lines(FormReader& read) {
@@ -114,12 +122,13 @@ FormLines partition_lines(FormReader& read) {
   if (is_one_way && !rest.empty()) {
     read.reject("second", "a one-way partition needs every member in group A or B");
   }
+  const std::string duration = duration_suffix(read, "heal");
   // It must mean the same after the scenario gets more members.
-  if (isolates && !is_one_way) return {"partition " + joined(first, " ")};
+  if (isolates && !is_one_way) return {"partition " + joined(first, " ") + duration};
   // The command drops what the first group sends.
   if (direction == "in") std::swap(first, second);
-  return {text("partition {}{} | {}{}{}", is_one_way ? "--one-way " : "", joined(first, " "),
-               joined(second, " "), rest.empty() ? "" : " | ", joined(rest, " "))};
+  return {text("partition {}{} | {}{}{}{}", is_one_way ? "--one-way " : "", joined(first, " "),
+               joined(second, " "), rest.empty() ? "" : " | ", joined(rest, " "), duration)};
 }
 
 constexpr std::array kFaultForms{

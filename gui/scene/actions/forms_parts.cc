@@ -231,6 +231,20 @@ FormField crash_point_field(const std::vector<FormOption>& options, std::string 
   return out;
 }
 
+FormField duration_field(std::string name, std::string label) {
+  std::vector<FormOption> options{{"", "When I say so"}, {"500ms", "After 500 ms"}};
+  for (const int seconds : {1, 2, 3, 5, 10, 30})
+    options.push_back({text("{}s", seconds), text("After {} s", seconds)});
+  FormField out = choice_field(std::move(name), std::move(label), std::move(options));
+  out.hint = "For another duration, edit the line in Scenario afterward";
+  return out;
+}
+
+std::string duration_suffix(FormReader& read, std::string_view name) {
+  const std::string duration = read.one(name);
+  return duration.empty() ? "" : " for " + duration;
+}
+
 FormField etcd_flags_field() {
   return {.name = "flags",
           .label = "etcd flags",

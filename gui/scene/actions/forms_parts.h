@@ -117,6 +117,10 @@ std::string request_text(FormReader& read, const std::string& command);
 // `none` labels the default, which precedes the options.
 FormField crash_point_field(const std::vector<FormOption>& options, std::string label,
                             std::string none);
+// When a fault ends by itself. By default it does not.
+FormField duration_field(std::string name, std::string label);
+// " for 2s", or nothing.
+std::string duration_suffix(FormReader& read, std::string_view name);
 FormField etcd_flags_field();
 std::string etcd_flags_text(FormReader& read);
 

@@ -126,14 +126,16 @@ void lock_fields(const FormContext& context, Form& form) {
       only_when(ttl_field("10", "The lock is released this long after its holder stops renewing"),
                 "operation", {"acquire"}),
       only_when(choice_field("holder", "Client", std::move(holders)), "operation",
-                {"release", "pause", "resume"})};
+                {"release", "pause", "resume"}),
+      only_when(duration_field("resume", "Resume it"), "operation", {"pause"})};
   add_request_fields(context, form, false);
 }
 
 FormLines lock_lines(FormReader& read) {
   const std::string operation = read.one("operation");
   if (operation == "release") return {"cancel " + read.one("holder"), "settle"};
-  if (operation != "acquire") return {operation + " " + read.one("holder")};
+  if (operation != "acquire")
+    return {operation + " " + read.one("holder") + duration_suffix(read, "resume")};
   const std::string key = read.required_word("key");
   return {request_text(read, text("lock {} --ttl={}", key, read.number("ttl", 1, lease::kMaxTtl)))};
 }

@@ -123,7 +123,7 @@ TEST_F(RequestStory, TheAuthRevisionBugShowsInTheAuthPanel) {
   request(u"Users and roles"_s);
   submit();
   open_form(u"crash"_s);
-  set(u"restart"_s, {});
+  set(u"restart"_s, u"At once"_s);
   submit();
   EXPECT_THAT(shown(u"auth"_s), ContainsRegex("n3: auth revision [0-9]+, diverged"));
 

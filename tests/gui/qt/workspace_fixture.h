@@ -112,7 +112,7 @@ class Workspace : public ::testing::Test {
   void set(const QString& name, const QString& value) {
     ++actions_;
     ASSERT_NE(form(), nullptr);
-    QWidget* editor = form()->findChild<QWidget*>(name, Qt::FindDirectChildrenOnly);
+    QWidget* editor = form()->findChild<QWidget*>(name);
     ASSERT_TRUE(editor != nullptr && editor->isVisible()) << name.toStdString();
     if (auto* line = qobject_cast<QLineEdit*>(editor)) {
       line->selectAll();

@@ -243,8 +243,8 @@ TEST_F(DebuggerHistory, TheCursorShowsTheCheckMarkThatItCovers) {
 TEST_F(DebuggerHistory, TheMenuDoesNotOfferMakeItAVictimForAVictimWatcher) {
   const auto is_offered = [&] {
     const Ref watcher{.kind = Ref::Kind::Watcher, .member = 1, .text = "s1/0"};
-    return std::ranges::count(choices_for(world(), watcher).rows, "Make it a victim",
-                              &Choice::label);
+    return std::ranges::count(choices_for(world(), watcher).rows,
+                              "Make it a victim, with up to 1,000 puts", &Choice::label);
   };
   run("watch k --via n1 --name slow --window=100\nsettle");
   EXPECT_EQ(is_offered(), 1);

@@ -123,6 +123,34 @@ TEST_F(Forms, DefaultsFollowTheSelection) {
   EXPECT_EQ(commands("crash", {}, revision).value(), CommandLines{"crash n2"});
 }
 
+TEST_F(Forms, AFaultWithADurationEndsByItself) {
+  EXPECT_EQ(commands("crash", {{"member", "n2"}, {"restart", "2s"}}).value(),
+            CommandLines{"crash n2 for 2s"});
+  EXPECT_EQ(commands("partition", {{"first", "n2"}, {"heal", "500ms"}}).value(),
+            CommandLines{"partition n2 for 500ms"});
+  EXPECT_EQ(error("partition", {{"heal", "2s; crash n1"}}),
+            "Heal it: choose one of the listed options");
+  for (const char* restart : {"1", "2s"}) {
+    submit("crash", {{"member", "n2"}, {"point", "raftBeforeSave"}, {"restart", restart}});
+    const auto starts = world().member(2).restarts();
+    run("put a 1 &");
+    run("run 5s");
+    EXPECT_TRUE(world().member(2).up()) << restart;
+    EXPECT_NE(world().member(2).restarts(), starts) << restart;
+  }
+  submit("partition", {{"first", "n2"}, {"direction", "in"}, {"heal", "2s"}});
+  const auto is_cut = [&] {
+    return world().network().is_cut(server::member_address(1), server::member_address(2));
+  };
+  EXPECT_TRUE(is_cut());
+  run("run 3s");
+  EXPECT_FALSE(is_cut());
+  submit("lock");
+  EXPECT_EQ(commands("lock", {{"operation", "pause"}, {"resume", "5s"}}).value(),
+            CommandLines{"pause lock1 for 5s"});
+  submit("lock", {{"operation", "pause"}, {"resume", "5s"}});
+}
+
 TEST_F(Forms, ARepeatedPutNumbersItsKeys) {
   submit("put", {{"key", "a b%"}, {"value", "v"}, {"times", "2"}});
   EXPECT_EQ(submit("get", {{"key", "a b"}, {"scope", "prefix"}}), "a b1\nv\na b2\nv\n");

@@ -14,11 +14,38 @@ namespace orrery::gui {
 namespace {
 
 constexpr int kEventMillis = 550;  // how long each event is shown
+constexpr int kCaptionGap = 6;     // units: pixels
 
 Figure open_start_figure() {
   auto figure = parse_figure("start.figure", kStartFigure).and_then(Figure::open);
   check(figure.has_value(), "the start page's figure plays");
   return std::move(*figure);
+}
+
+// The first sentence, which is bold, and the others.
+std::pair<QString, QString> split_caption(const QString& caption) {
+  const qsizetype end = caption.indexOf(QLatin1String(". "));
+  if (end < 0) return {caption, {}};
+  return {caption.left(end + 1), caption.mid(end + 2)};
+}
+
+// Every caption gets this height, so that the buttons below it stay under the pointer.
+int tallest_caption(const FigureDefinition& figure, const Theme& theme, int width) {
+  const auto height_of = [&](const QString& words, Face face) {
+    return QFontMetrics(theme.font(face))
+        .boundingRect(0, 0, width, 0, Qt::TextWordWrap, words)
+        .height();
+  };
+  std::vector<FigureBlock> blocks = figure.controls;
+  blocks.push_back(figure.start);
+  int tallest = 0;
+  for (const FigureBlock& block : blocks) {
+    for (const FigureCaption& caption : block.captions) {
+      const auto [lead, rest] = split_caption(q(caption.source.text));
+      tallest = std::max(tallest, height_of(lead, Face::Name) + height_of(rest, Face::Lead));
+    }
+  }
+  return tallest + kCaptionGap;
 }
 
 }  // namespace
@@ -50,8 +77,14 @@ StartFigure::StartFigure(const Theme* theme, QWidget* parent)
 QWidget* StartFigure::make_side() {
   auto* side = new QWidget(this);
   auto* column = new_column(side, 6, {0, 16, 0, 12});
-  add_all(column, {lead_, rest_});
-  column->addStretch();
+  auto* caption = new QWidget(side);
+  auto* sentences = new_column(caption, kCaptionGap);
+  add_all(sentences, {lead_, rest_});
+  sentences->addStretch();
+  on_events(caption, {QEvent::Resize, QEvent::PaletteChange}, [this, caption] {
+    caption->setMinimumHeight(tallest_caption(figure_.definition(), *theme_, caption->width()));
+  });
+  column->addWidget(caption, 1);
   auto* buttons = new QWidget(side);
   auto* flow = new Flow(buttons, 8, 8);
   for (const FigureControl& control : figure_.controls()) {
@@ -162,10 +195,9 @@ void StartFigure::draw(bool moves) {
 }
 
 void StartFigure::show_caption() {
-  const QString sentences = caption();
-  const qsizetype end = sentences.indexOf(QLatin1String(". "));
-  lead_->setText(end < 0 ? sentences : sentences.left(end + 1));
-  rest_->setText(end < 0 ? QString() : sentences.mid(end + 2));
+  const auto [lead, rest] = split_caption(caption());
+  lead_->setText(lead);
+  rest_->setText(rest);
   if (!timer_.isActive()) announce(lead_);
 }
 

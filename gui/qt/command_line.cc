@@ -210,9 +210,8 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   apply_theme(theme);
   MainWindow window(&session, theme);
   window.resize(first_window_size(QGuiApplication::primaryScreen()->availableSize()));
-  window.suit_screen(parser.isSet(u"size"_s)
-                         ? order.size.height()
-                         : QGuiApplication::primaryScreen()->availableSize().height());
+  window.suit_screen(parser.isSet(u"size"_s) ? order.size
+                                             : QGuiApplication::primaryScreen()->availableSize());
   window.remember_settings();
   override_saved_settings(window, parser, order);
   window.set_motion(Motion::Moves);

@@ -231,8 +231,9 @@ StoryPage& MainWindow::story() {
   return *story_;
 }
 
-void MainWindow::suit_screen(int height) {
-  starts_with_large_view_ = height < kHeightForFourViews;
+void MainWindow::suit_screen(QSize screen_size) {
+  starts_with_large_view_ = first_window_size(screen_size).width() < kWidthForFourViews ||
+                            screen_size.height() < kHeightForFourViews;
   if (shell_ != nullptr) shell_->set_one_large_view(starts_with_large_view_);
 }
 

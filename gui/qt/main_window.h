@@ -72,8 +72,8 @@ class MainWindow : public QMainWindow {
   void set_theme(const Theme& theme);
   const Theme& theme() const { return theme_; }
   void set_motion(Motion motion);
-  // On a screen of this height, the Debugger has one large view or all four, unless the user has chosen.
-  void suit_screen(int height);
+  // On a screen of this size, the Debugger has one large view or all four, unless the user has chosen.
+  void suit_screen(QSize screen_size);
 
   // Opens any supported file or folder. Errors appear in the notice bar.
   bool open(const QString& path);

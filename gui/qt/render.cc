@@ -78,7 +78,7 @@ void answer_why(Session& session, std::size_t link) {
 void show(MainWindow& window, const RenderOrder& order) {
   const WindowView view = view_to_render(order, window);
   window.resize(order.size);
-  window.suit_screen(order.size.height());
+  window.suit_screen(order.size);
   window.show_view(view);
   window.show();
   settle_events();

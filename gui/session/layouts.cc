@@ -12,6 +12,7 @@ using NodeKind = LayoutNode::Kind;
 // Shares are roughly pixels in a window that is 1,440 wide.
 constexpr int kLayoutWidth = 1'400;
 constexpr int kGuideShare = 470;  // a quarter of the window
+constexpr int kLargeViewShare = 1'150;
 
 LayoutNode tabs(int share, std::vector<std::string> panels) {
   return {.kind = NodeKind::Stack, .share = share, .panels = std::move(panels)};
@@ -36,9 +37,14 @@ LayoutNode debugger_tree() {
 LayoutNode large_view_tree() {
   const LayoutNode lists =
       across(110, {tabs(1, {"breakpoints"}), tabs(1, {"pinned"}), tabs(2, {"next-steps"})});
-  return across(kLayoutWidth,
-                {down(1166, {tabs(400, {kPreviewedViews.begin(), kPreviewedViews.end()}), lists}),
-                 tabs(260, {std::string(kPreviewsPanel)})});
+  return across(
+      kLayoutWidth,
+      {down(kLargeViewShare, {tabs(400, {kPreviewedViews.begin(), kPreviewedViews.end()}), lists}),
+       tabs(kLayoutWidth - kLargeViewShare, {std::string(kPreviewsPanel)})});
+}
+
+bool has_previews(const LayoutSpec& layout, const LayoutNeeds& needs) {
+  return layout.name == "debugger" && needs.has_one_large_view && !needs.has_program;
 }
 
 LayoutNode requests_tree() {
@@ -91,7 +97,7 @@ std::vector<LayoutSpec> make_layouts() {
       kLayoutWidth, {tabs(860, {"storage"}), down(550, {tabs(1, {"disk"}), tabs(1, {"pages"})})});
   return {
       {"overview", "Overview", overview, "messages", Change, 1000},
-      {"debugger", "Debugger", debugger_tree(), "revisions", Change, 1340},
+      {"debugger", "Debugger", debugger_tree(), "revisions", Change, kWidthForFourViews},
       {"requests", "Requests", requests_tree(), "auth", Change, 1600},
       {"storage", "Storage", storage, "disk", Storage, 1600},
       {"source", "Source", source_tree(), "variables", Engineer},
@@ -177,11 +183,22 @@ std::string_view host_of(const LayoutSpec& layout, bool has_program) {
   return layout.name == "requests" ? "clients" : "variables";
 }
 
+ScenarioColumn scenario_column(const LayoutSpec& layout, const LayoutNeeds& needs) {
+  if (has_previews(layout, needs)) return {.least_window = 890, .share = 0.32};
+  return {.least_window = layout.width_with_scenario, .share = 0.235};
+}
+
+LayoutNode arrange_answer(const LayoutSpec& layout, std::string_view panel) {
+  if (layout.name != "debugger")
+    return across(kLayoutWidth, {tabs(980, {std::string(panel)}), tabs(420, {"cluster"})});
+  LayoutNode large = tabs(kLargeViewShare, {std::string(panel)});
+  large.panels.insert(large.panels.end(), kPreviewedViews.begin(), kPreviewedViews.end());
+  return across(kLayoutWidth, {std::move(large), large_view_tree().parts.back()});
+}
+
 LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const LayoutNeeds& needs) {
   LayoutNode root = needs.has_program ? program_tree(layout, needs.has_goroutines) : layout.root;
-  if (layout.name == "debugger" && needs.has_one_large_view && !needs.has_program &&
-      !needs.has_guide)
-    root = large_view_tree();
+  if (has_previews(layout, needs)) root = large_view_tree();
   if (!needs.focus.empty() && has_panel(needs.focus)) {
     // A lecture has only the cluster, which the audience must not lose.
     if (layout.name == "lecture" && needs.focus != "cluster")

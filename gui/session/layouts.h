@@ -24,7 +24,9 @@ inline constexpr std::string_view kGuidePanel = "lab";
 inline constexpr auto kPreviewedViews = std::to_array<std::string_view>(
     {"cluster", "raft-logs", "revisions", "watchers", "interval-tree"});
 inline constexpr std::string_view kPreviewsPanel = "previews";
-// The least height of a screen on which all four views have room. units: pixels
+// The least room for all four views beside Scenario: the width of a window, and the height of a screen.
+// units: pixels
+inline constexpr int kWidthForFourViews = 1340;
 inline constexpr int kHeightForFourViews = 780;
 
 struct LayoutNode {
@@ -34,6 +36,8 @@ struct LayoutNode {
   int share = 1;                         // size relative to its siblings
   std::vector<std::string> panels = {};  // Stack: its tabs; the first is in front
   std::vector<LayoutNode> parts = {};    // Row: from the left; Column: from the top
+
+  friend bool operator==(const LayoutNode&, const LayoutNode&) = default;
 };
 
 struct LayoutSpec {
@@ -59,9 +63,20 @@ struct LayoutNeeds {
   std::string focus = {};    // a panel that must be in front, such as the one a lab part is about
   bool has_program = false;  // the members are an external program
   bool has_goroutines = false;  // that program is a Go Raft
-  // The Debugger has one large view. A lab's text and a program's panels need the grid, and keep it.
+  // The Debugger has one large view. A program's panels need the grid, and keep it.
   bool has_one_large_view = false;
 };
+
+struct ScenarioColumn {
+  int least_window;  // that has room for it; 0 = none. units: pixels
+  double share;      // of the width of the other panels
+};
+
+ScenarioColumn scenario_column(const LayoutSpec& layout, const LayoutNeeds& needs);
+
+// Arranges Why? or the map in the place of the large view. Only the Debugger has previews, so in another layout the
+// cluster stands beside it.
+LayoutNode arrange_answer(const LayoutSpec& layout, std::string_view panel);
 
 // The panel beside which a panel without a place opens.
 std::string_view host_of(const LayoutSpec& layout, bool has_program);

@@ -10,6 +10,9 @@
 #include "base/text.h"
 #include "gui/scene/debugger/compaction_progress.h"
 #include "gui/session/controller.h"
+#include "gui/session/explainer.h"
+#include "gui/session/panel_action.h"
+#include "gui/session/scenario_panels.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
@@ -100,6 +103,40 @@ bool is_about_compaction(const Controller& controller) {
   return scene::has_unfinished_compaction(controller.world(), headline.evidence.subject);
 }
 
+std::string view_to_enlarge(const Controller& controller) {
+  const CursorNarration& headline = controller.cursor_narration();
+  if (headline.telling.sentence.rank == narration::Rank::Quiet) return {};
+  const std::vector<std::string> views(kPreviewedViews.begin(), kPreviewedViews.end());
+  const std::string_view view = scene::subject_view(headline.evidence, views);
+  return std::string(view == "cluster" && is_about_compaction(controller) ? "revisions" : view);
+}
+
+// The other layouts have a subject of their own, and so have a lab, a bug's replay and a student's code.
+bool has_room_for_large_why(const Controller& controller, const LayoutSpec& layout) {
+  const sim::WorldConfig& config = controller.world().config();
+  if (!config.program.empty() || config.function != nullptr) return false;
+  const ScenarioPanels& scenario = controller.scenario_panels();
+  return layout.name == "debugger" ? scenario.is_offered()
+                                   : layout.name == "overview" && scenario.shows_lines();
+}
+
+LayoutCover cover_with_answer(const LayoutSpec& layout, std::string_view panel) {
+  return {.root = arrange_answer(layout, panel), .answer = std::string(panel)};
+}
+
+// Between Scenario and the window's edge there is room for two of a link's views. The headline links to its code.
+LayoutCover cover_with_link(const std::vector<std::string>& featured) {
+  LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 4};
+  for (const std::string& name : featured) {
+    if (views.parts.empty() || (views.parts.size() == 1 && name != "source"))
+      views.parts.push_back({.panels = {name}});
+  }
+  const std::string why(kWhyPanel);
+  const LayoutNode root{.kind = LayoutNode::Kind::Row,
+                        .parts = {{.share = 3, .panels = {why}}, views}};
+  return {.root = root, .answer = why};
+}
+
 }  // namespace
 
 PanelPlacement place_panels(const Controller& controller, const ShownPanels& shown) {
@@ -132,12 +169,37 @@ PanelPlacement place_panels(const Controller& controller, const ShownPanels& sho
   return out;
 }
 
-std::string view_to_enlarge(const Controller& controller) {
-  const CursorNarration& headline = controller.cursor_narration();
-  if (headline.telling.sentence.rank == narration::Rank::Quiet) return {};
-  const std::vector<std::string> views(kPreviewedViews.begin(), kPreviewedViews.end());
-  const std::string_view view = scene::subject_view(headline.evidence, views);
-  return std::string(view == "cluster" && is_about_compaction(controller) ? "revisions" : view);
+std::string LargeView::follow(const Controller& controller) {
+  const auto moment = std::pair(controller.stand(), controller.cursor_narration().position);
+  const auto last = std::exchange(followed_, moment);
+  // A breakpoint ends Play, and the user has asked to see it.
+  const bool is_step = controller.is_stepping() && !controller.interpreter().break_met();
+  const bool is_first = last.first.branch.empty();
+  if (last == moment || (is_step && !is_first) || !chosen_.empty()) return {};
+  return view_to_enlarge(controller);
+}
+
+LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
+                         const std::vector<std::string>& featured) {
+  constexpr int kWidthForAllColumns = 1800;
+  const Explainer& why = controller.explainer();
+  if (!why.is_open() && featured.empty()) {
+    return controller.scenario_panels().shows_map() ? cover_with_answer(layout, kOutcomesPanel)
+                                                    : LayoutCover();
+  }
+  if (!is_listed(featured, kSideBySidePanel) && has_room_for_large_why(controller, layout)) {
+    // A story needs its width, and its rows must stay under the pointer. The previews follow the chosen row.
+    const bool needs_no_views = featured.empty() || why.model().shown_story() != nullptr;
+    return needs_no_views ? cover_with_answer(layout, kWhyPanel) : cover_with_link(featured);
+  }
+  LayoutCover out{.has_why_column = why.is_open(), .width_with_scenario = kWidthForAllColumns};
+  if (!featured.empty()) out.root = arrange_featured(featured);
+  return out;
+}
+
+bool asks_for_answer(std::string_view action) {
+  const std::string verb = parse_panel_action(action).verb;
+  return verb == "why" || verb == "subject";
 }
 
 LayoutNode arrange_featured(const std::vector<std::string>& panels) {
@@ -150,11 +212,10 @@ LayoutNode arrange_featured(const std::vector<std::string>& panels) {
             .parts = {{.share = 5, .panels = {panels.back()}}, views}};
   }
   const std::size_t in_first_row = panels.size() > 2 ? 2 : 1;
-  const int first_share = !panels.empty() && panels.front() == "outcomes" ? 4 : 3;
   LayoutNode out{.kind = LayoutNode::Kind::Column};
   for (std::size_t i = 0; i < panels.size(); ++i) {
     if (i == 0 || i == in_first_row)
-      out.parts.push_back({.kind = LayoutNode::Kind::Row, .share = i == 0 ? first_share : 2});
+      out.parts.push_back({.kind = LayoutNode::Kind::Row, .share = i == 0 ? 3 : 2});
     out.parts.back().parts.push_back({.panels = {panels[i]}});
   }
   return out;

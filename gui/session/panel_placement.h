@@ -1,12 +1,16 @@
 // Decides for both front ends which panels are absent, which one is framed, and where a view goes that the headline
-// needs and the layout lacks. The layout itself is never changed.
+// needs and the layout lacks. It also decides which view is large, and what Why? and the map cover. The layout itself
+// is never changed.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/session/layouts.h"
+#include "gui/session/status_text.h"
 
 namespace orrery::gui {
 
@@ -38,8 +42,39 @@ struct PanelPlacement {
 
 PanelPlacement place_panels(const Controller& controller, const ShownPanels& shown);
 
-// The one of kPreviewedViews that the headline is about; empty if there is none.
-std::string view_to_enlarge(const Controller& controller);
+// Chooses the large one of kPreviewedViews. Commands do, until the user clicks a preview.
+class LargeView {
+ public:
+  // A second click on the same preview gives the choice back to the commands.
+  void click(std::string_view view) { chosen_ = chosen_ == view ? "" : view; }
+  // Empty while commands choose.
+  const std::string& chosen() const { return chosen_; }
+  // Returns the view that the last command concerns, or nothing if the large view stays. Each command has one say, so
+  // that a view that the user opens afterwards stays in front.
+  std::string follow(const Controller& controller);
+
+ private:
+  std::string chosen_;
+  std::pair<CursorPosition, std::size_t> followed_;  // the cursor and the headline's step
+};
+
+// What is shown over the user's layout while Why?, side by side or the map is open.
+struct LayoutCover {
+  std::optional<LayoutNode> root = {};  // replaces the layout
+  std::string answer = {};              // Why? or the map, if it has the place of the large view
+  bool has_why_column = false;          // at the left of the other panels
+  // The least window in which Scenario stays, unless there is an `answer`, which always has it beside it. units: pixels
+  int width_with_scenario = 0;
+
+  friend bool operator==(const LayoutCover&, const LayoutCover&) = default;
+};
+
+// `featured` is what the front end shows for Explainer::featured_panels().
+LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
+                         const std::vector<std::string>& featured);
+
+// Whether this view action of Scenario asks for Why? or the map, which may be open behind the large view.
+bool asks_for_answer(std::string_view action);
 
 // Arranges Explainer::featured_panels() in one or two rows, or beside Source.
 LayoutNode arrange_featured(const std::vector<std::string>& panels);

@@ -32,15 +32,6 @@ bool is_mapped(const scenario::UserLine& line) {
   return line.end > line.begin && line.kind == scenario::UserLine::Kind::Request;
 }
 
-struct SubjectView {
-  std::string_view word;
-  std::string_view view;
-};
-
-constexpr std::array kSubjectViews{SubjectView{"compact", "revisions"},
-                                   SubjectView{"watch", "watchers"}, SubjectView{"lease", "leases"},
-                                   SubjectView{"lock", "leases"}};
-
 std::string toggling_action(const outcomes::FaultChoice& choice) {
   return "outcomes fault " + outcomes::to_text(std::vector{choice});
 }
@@ -74,14 +65,6 @@ bool has_failed_expect(const scenario::UserLines& lines) {
 }
 
 }  // namespace
-
-std::string OutcomeMapPanel::subject_view() const {
-  const std::vector<std::string_view> words = split_fields(outcomes_.during, " \"");
-  const auto found = std::ranges::find_if(kSubjectViews, [&](const SubjectView& one) {
-    return std::ranges::count(words, one.word) > 0;
-  });
-  return std::string(found == kSubjectViews.end() ? "raft-logs" : found->view);
-}
 
 std::string OutcomeMapPanel::headline() const {
   const bool is_there =

@@ -36,8 +36,6 @@ class OutcomeMapPanel {
 
   bool is_shown() const { return is_shown_; }
   const scene::OutcomesModel& model() const { return outcomes_; }
-  // The view that suits the line during which the faults strike.
-  std::string subject_view() const;
   // What the tried or found fault does, while the cursor is at that fault; otherwise empty.
   std::string headline() const;
 

@@ -26,11 +26,6 @@ bool ScenarioPanels::has_work() const {
   return shows_lines() && (lines_.is_stale() || map_model().is_working);
 }
 
-std::vector<std::string> ScenarioPanels::featured_panels() const {
-  if (!map_.is_shown()) return {};
-  return {std::string(kOutcomesPanel), map_.subject_view()};
-}
-
 bool ScenarioPanels::answers(std::string_view words) const {
   std::string question(trimmed(words));
   std::ranges::transform(question, question.begin(), lower_case);

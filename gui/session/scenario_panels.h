@@ -48,8 +48,6 @@ class ScenarioPanels {
   bool has_work() const;
   const scene::ScenarioModel& lines_model() const { return lines_.model(); }
   const scene::OutcomesModel& map_model() const { return map_.model(); }
-  // The panels that replace the user's layout, for arrange_featured(): the map, and the view of its subject.
-  std::vector<std::string> featured_panels() const;
   // Whether these words of a search or a question ask if something can happen, as Find an outcome does.
   bool answers(std::string_view words) const;
   // What the tried or found fault does, while the cursor is at that fault; otherwise empty.

@@ -87,12 +87,14 @@ Json placement(PageSession& session, const Json& question) {
                                   .absent = question.value("folded", Names()),
                                   .is_fixed = question.value("fixed", false),
                                   .member = question.value("member", 0U)});
-  return {{"folded", placed.absent},
-          {"guest", placed.guest},
-          {"room", placed.room},
-          {"offer", placed.offer},
-          {"offered_panel", placed.offered_panel},
-          {"framed", placed.framed}};
+  return {
+      {"folded", placed.absent},
+      {"guest", placed.guest},
+      {"room", placed.room},
+      {"offer", placed.offer},
+      {"offered_panel", placed.offered_panel},
+      {"framed", placed.framed},
+      {"enlarged", question.value("enlarges", false) ? session.large_view().follow(session) : ""}};
 }
 
 Json follow_headline(PageSession& session, const Json& /*question*/) {

@@ -55,16 +55,32 @@ Json layout_answer(PageSession& session, const Json& question) {
   const std::string focus(shown.empty() ? shown : gui::find_panel(shown, has_panel));
   const gui::LayoutSpec& layout = *choice.layout;
   const bool has_program = !session.world().config().program.empty();
-  const gui::LayoutNode root = gui::arrange(
-      layout, has_panel, {.has_guide = true, .focus = focus, .has_program = has_program});
+  const gui::LayoutNeeds needs{.has_guide = true,
+                               .focus = focus,
+                               .has_program = has_program,
+                               .has_one_large_view = question.value("one_large_view", false)};
+  const gui::LayoutNode root = gui::arrange(layout, has_panel, needs);
+  const gui::ScenarioColumn scenario = gui::scenario_column(layout, needs);
   return {{"name", layout.name},
           {"root", layout_node_json(root)},
           {"host", gui::host_of(layout, has_program)},
           {"has_program", has_program},
           {"focus", focus},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(layout.granularity))},
-          {"width_with_scenario", layout.width_with_scenario},
+          {"width_with_scenario", scenario.least_window},
+          {"scenario_share", scenario.share},
           {"text_percent", layout.text_percent}};
+}
+
+Json cover_answer(PageSession& session, const Json& question) {
+  const auto choice = gui::find_layout(question.at("name").get<std::string>());
+  if (!choice) return {{"error", "there is no such layout"}};
+  const gui::LayoutCover cover = gui::cover_layout(
+      session, *choice->layout, question.value("featured", std::vector<std::string>()));
+  return {{"root", cover.root ? layout_node_json(*cover.root) : Json()},
+          {"answer", cover.answer},
+          {"why_column", cover.has_why_column},
+          {"width_with_scenario", cover.width_with_scenario}};
 }
 
 }  // namespace orrery::browser

@@ -21,4 +21,7 @@ nlohmann::json layouts_json();
 // and the lab guide's column. A panel's name, as in the links of earlier releases, selects a layout that shows it.
 nlohmann::json layout_answer(PageSession& session, const nlohmann::json& question);
 
+// Answers {"name": LAYOUT, "featured": PANELS} with what Why?, side by side or the map shows over that layout.
+nlohmann::json cover_answer(PageSession& session, const nlohmann::json& question);
+
 }  // namespace orrery::browser

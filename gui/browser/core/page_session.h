@@ -15,6 +15,7 @@
 #include "gui/scene/base/view_state.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
+#include "gui/session/panel_placement.h"
 
 namespace orrery::browser {
 
@@ -45,6 +46,7 @@ class PageSession : public gui::Controller {
     return source_;
   }
   scene::FormMemory& form_memory() { return form_memory_; }
+  gui::LargeView& large_view() { return large_view_; }
 
  private:
   void print(gui::LineKind kind, const std::string& text) override;
@@ -64,6 +66,7 @@ class PageSession : public gui::Controller {
   std::map<std::string, scene::ViewState> view_states_;
   scene::SourceWorkspace source_;
   scene::FormMemory form_memory_;
+  gui::LargeView large_view_;
   std::uint64_t viewed_run_ = 0;  // runs() when view_states_ was last reset
 };
 

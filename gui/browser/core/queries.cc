@@ -168,7 +168,7 @@ Json look(PageSession&, const Json&) {
   }
   Json help = Json::object();
   for (const char* panel : {"breakpoints", "pinned", "next-steps", "server-log", "checks",
-                            "inspector", "lab", "why", "scenario", "outcomes"}) {
+                            "inspector", "lab", "why", "scenario", "outcomes", "previews"}) {
     help[panel] = scene::part_description(panel);
   }
   return {{"light", colors(scene::Mode::Light)},
@@ -180,6 +180,8 @@ Json look(PageSession&, const Json&) {
           {"normal_speed", gui::kNormalPlaySpeed},
           {"views", views_json()},
           {"layouts", layouts_json()},
+          {"previewed", gui::kPreviewedViews},
+          {"room_for_four", {gui::kWidthForFourViews, gui::kHeightForFourViews}},
           {"requests", std::move(requests)},
           {"help", std::move(help)},
           {"motion", {scene::kMotionMillis, scene::kRingMillis}},

@@ -303,6 +303,7 @@ constexpr std::array kActs{
     FactRow{"granularity", granularity},
     FactRow{"runs", runs},
     FactRow{"layout", layout_answer},
+    FactRow{"cover", cover_answer},
     FactRow{"grade_program", program_grade},
 };
 

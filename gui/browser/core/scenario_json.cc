@@ -33,7 +33,7 @@ Json scenario_json(const PageSession& session) {
   return {{"offered", panels.is_offered() && session.world().config().program.empty()},
           {"open", panels.shows_lines()},
           {"working", panels.has_work()},
-          {"featured", panels.featured_panels()}};
+          {"featured", panels.shows_map() ? Json::array({gui::kOutcomesPanel}) : Json::array()}};
 }
 
 }  // namespace orrery::browser

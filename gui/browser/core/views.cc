@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "base/json.h"
 #include "base/text.h"
@@ -13,6 +14,7 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/panel_help.h"
 #include "gui/scene/scenario/scenario_views.h"
+#include "gui/scene/views/previews.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
@@ -118,16 +120,52 @@ bool take_next(const std::string& view, const Picture& picture, const gui::Curso
   return is_alike && scene::differs(last.before, last.now);
 }
 
+std::optional<Picture> draw_and_hold(PageSession& session, const Json& question,
+                                     const BrowserTextMeasurer& measurer) {
+  const auto name = question.at("view").get<std::string>();
+  auto picture = draw_view(session, name, scene_of(session, question, measurer));
+  if (picture) session.view_state(name).drawn = picture->framing;
+  return picture;
+}
+
+// Each preview is the picture that a click would enlarge. The page has just asked for that of the large view.
+Picture draw_preview_column(PageSession& session, const Json& question,
+                            const BrowserTextMeasurer& measurer) {
+  const auto action = question.value("view_action", std::string());
+  if (action.starts_with(scene::kEnlargeAction))
+    session.large_view().click(action.substr(scene::kEnlargeAction.size()));
+  const auto large = question.value("large", std::string());
+  Json of_view{{"width", question.value("large_width", 0.0)},
+               {"height", question.value("large_height", 0.0)},
+               {"chosen", question.value("chosen", Json())},
+               {"pinned", question.value("pinned", 0U)},
+               {"at_rest", true}};
+  std::map<std::string, Picture> drawn;
+  std::vector<scene::ViewPreview> previews;
+  for (const std::string_view view : gui::kPreviewedViews) {
+    const std::string name(view);
+    of_view["view"] = name;
+    const Shown& last = shown().by_name[name];
+    const bool is_drawn = name == large && last.at == session.stand();
+    if (!is_drawn) drawn[name] = draw_and_hold(session, of_view, measurer).value_or(Picture());
+    previews.push_back({.name = name,
+                        .title = scene::picture_row(name).title,
+                        .picture = is_drawn ? &last.now : &drawn[name],
+                        .is_large = name == large,
+                        .is_chosen = name == session.large_view().chosen()});
+  }
+  return scene::draw_previews(previews, scene_of(session, question, measurer));
+}
+
 }  // namespace
 
 std::string picture_answer(PageSession& session, const Json& question) {
   const auto name = question.at("view").get<std::string>();
   const int percent = std::clamp(question.value("percent", 100), 50, 400);
   const BrowserTextMeasurer measurer(percent);
-  const Scene scene = scene_of(session, question, measurer);
-  const auto picture = draw_view(session, name, scene);
+  if (name == gui::kPreviewsPanel) return json_of(draw_preview_column(session, question, measurer));
+  const auto picture = draw_and_hold(session, question, measurer);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});
-  session.view_state(name).drawn = picture->framing;
   const bool moves = question.value("moves", false) && take_next(name, *picture, session.stand());
   return json_of(*picture, moves);
 }

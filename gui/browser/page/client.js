@@ -157,4 +157,4 @@ class Core {
 // What changes something: done again when a worker takes another one's place.
 Core.acts = new Set(['execute', 'attempt', 'step', 'back', 'undo', 'origin', 'last_change', 'drag', 'lab', 'keep', 'tick', 'granularity', 'violation', 'runs']);
 // Quick questions whose answers are handed over together, so that the browser shows a step in one frame.
-Core.views = new Set(['panels', 'picture', 'moment', 'claims', 'source_link']);
+Core.views = new Set(['panels', 'picture', 'moment', 'claims', 'source_link', 'cover']);

@@ -76,7 +76,7 @@ class Headline {
     const { run, host, toolbar } = this.page;
     if (this.sourceStep !== run.stand.step) await run.execute(`jump ${this.sourceStep}`);
     if (!run.stand.why.open) await run.wait(run.core.ask('source_action', { panel: 'source', action: 'home' }));
-    await (host.featured.includes('source') ? host.reveal('source') : toolbar.switchTo('source'));
+    await (host.why.featured.includes('source') && !host.cover.answer ? host.reveal('source') : toolbar.switchTo('source'));
     await host.refresh();
   }
 

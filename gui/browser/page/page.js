@@ -11,9 +11,11 @@ class Page {
     this.menu = new Menu(at('menu'));
     this.console = new Console(run, () => this.host.panels.get('scenario').isVisible);
     this.queue = new InputQueue(this);
-    this.host = new PanelHost(run);
+    this.host = new PanelHost(run, look);
     this.itemMenu = new ItemMenu(this);
     for (const view of look.views) this.host.add(new (view.of_source ? SourcePanel : PicturePanel)(view, this));
+    // It comes after the views, so that its request can reuse the large view's picture.
+    this.host.add(new PreviewsPanel(look.help.previews, this));
     addListPanels(this, look.help);
     this.documents = new Documents(this, !Shared.isThere() && !Beside.isThere());
     this.guide = new Guide(run, draft, this.host, look.help.lab);

@@ -1,7 +1,7 @@
 // Places the panels between the headline and the timeline. The core describes each layout as a tree of rows, columns and
 // stacks of tabs (gui/session/layouts.h). Where the tree does not fit, or a panel is maximized, its panels share one stack.
 /// <reference path="./globals.d.ts" />
-/* global at, Icons, make */
+/* global at, Icons, Kept, make */
 /* exported Panel, PanelHost */
 'use strict';
 
@@ -10,9 +10,10 @@ const kSidePanels = ['lab', 'narration', 'why'];
 const kMostStacksBelow1280 = 3;
 // Of the width of the other panels.
 const kWhyShare = 0.42;
-const kScenarioShare = 0.235;
 /** @type {Placement} */
 const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
+/** @type {Cover} */
+const kNoCover = { root: null, answer: '', why_column: false, width_with_scenario: 0 };
 
 class Panel {
   /**
@@ -79,9 +80,19 @@ class Panel {
 }
 
 class PanelHost {
-  /** @param {RunApi} run */
-  constructor(run) {
+  /**
+   * @param {RunApi} run
+   * @param {{previewed: string[], room_for_four: [width: number, height: number]}} look
+   */
+  constructor(run, { previewed, room_for_four: roomForFour }) {
     this.run = run;
+    /** The views of which the Debugger may show one large, with previews of all. */
+    this.previewed = previewed;
+    this.roomForFour = roomForFour;
+    /** The one that a command or a click has enlarged last. */
+    this.largeView = '';
+    /** What `wantsLargeView` was when the layout was requested. */
+    this.askedForLargeView = false;
     /** @type {Map<string, Panel>} */
     this.panels = new Map();
     /** @type {Layout | null} */
@@ -94,8 +105,13 @@ class PanelHost {
     this.side = new Set();
     /** @type {string[]} The panels that were brought to the front, the latest last. */
     this.raised = [];
-    /** @type {string[]} The panels that replace the layout for a link of Why? or for side by side, from the top. */
-    this.featured = [];
+    /** What Why?, side by side or the map shows over the layout (gui/session/panel_placement.h). */
+    this.cover = kNoCover;
+    /** @type {{open: boolean, featured: string[]}} */
+    this.why = { open: false, featured: [] };
+    /** @type {Promise<unknown>} Resolves when the cover is up to date. */
+    this.covering = Promise.resolve();
+    this.coverRequests = 0;
     /** The panels that the core leaves out (`folded`) or frames, and the view that it shows for the headline (gui/session/panel_placement.h). */
     this.placement = kNoPlacement;
     /** @type {Set<string>} The panels that were opened by hand, which stay even if they are empty, and do not give way. */
@@ -107,7 +123,7 @@ class PanelHost {
     this.offer.onclick = () => (this.placement.offered_panel ? this.reveal(this.placement.offered_panel) : this.followHeadline());
     at('moment').before(this.offer);
     this.isMaximized = false;
-    /** Whether the run shows its scenario. Why? takes that column. */
+    /** Whether the run shows its scenario. */
     this.hasScenario = false;
     this.rendered = '';
     this.requests = 0;
@@ -140,8 +156,39 @@ class PanelHost {
 
   /** The panels that the user can add to any layout. */
   get optional() {
-    return [...this.panels.values()].filter(({ name }) => !kSidePanels.includes(name) && name !== 'outcomes'
+    return [...this.panels.values()].filter(({ name }) => !kSidePanels.includes(name) && !['outcomes', 'previews'].includes(name)
       && (name !== 'scenario' || this.run.stand?.scenario.offered));
+  }
+
+  /** A lab's text talks about the grid, and a phone has room for no previews. */
+  get wantsLargeView() {
+    const root = document.documentElement;
+    const scale = parseFloat(getComputedStyle(root).fontSize) / 16;
+    const isSmall = innerWidth < this.roomForFour[0] * scale || innerHeight < this.roomForFour[1] * scale;
+    return root.classList.contains('wide') && !this.side.has('lab') && Kept.get('large_view', isSmall);
+  }
+
+  /** @param {boolean} isOne Whether the Debugger shows one large view, or all four. The browser remembers it. */
+  showOneLargeView(isOne) {
+    Kept.set('large_view', isOne);
+    return this.showLayout('debugger');
+  }
+
+  /** Changes between one large view and all four, and keeps the panels that the user has added. */
+  async refit() {
+    const old = this.layout;
+    this.askedForLargeView = this.wantsLargeView;
+    const layout = old?.name === 'debugger' && await this.ask(old.name, old.focus);
+    if (!layout || this.layout?.name !== layout.name) return;
+    this.layout = layout;
+    this.placement = kNoPlacement;
+    this.render();
+  }
+
+  /** @param {string} name */
+  enlarge(name) {
+    this.largeView = name;
+    return this.reveal(name);
   }
 
   /**
@@ -149,23 +196,26 @@ class PanelHost {
    * @param {string} [focus] Without it, Overview returns to the last focus, and other layouts are left as they are.
    */
   async showLayout(name, focus) {
+    const askedForLargeView = this.wantsLargeView;
     const layout = await this.ask(name, focus ?? (name === 'overview' ? this.focus : ''));
     if (!layout) return;
-    this.layout = layout;
+    Object.assign(this, { layout, askedForLargeView });
     this.focus = focus ?? this.focus;
     this.added.clear();
-    this.opened = new Set([layout.focus]);
+    const large = PanelHost.namesIn(layout.root).includes('previews') ? this.largeView : '';
+    this.opened = new Set([large, layout.focus]);
     this.placement = kNoPlacement;
     // Where the panels share one stack, Source and Storage open at the panel that they are named after.
-    this.raised = [layout.name, layout.focus];
+    this.raised = [layout.name, large, layout.focus, this.cover.answer];
     this.isMaximized = false;
+    await this.explain(this.why.open, this.why.featured);
     this.render();
     this.run.tell('layout');
   }
 
   /** @type {(name: string, focus: string) => Promise<Layout | null>} */
   ask(name, focus) {
-    return this.run.wait(this.run.core.ask('layout', { name, focus, panels: [...this.panels.keys()] }));
+    return this.run.wait(this.run.core.ask('layout', { name, focus, panels: [...this.panels.keys()], one_large_view: this.wantsLargeView }));
   }
 
   /**
@@ -200,23 +250,34 @@ class PanelHost {
   }
 
   /**
-   * @param {boolean} showsWhy
+   * @param {boolean} open Whether Why? is.
    * @param {string[]} featured
    */
-  explain(showsWhy, featured) {
-    const { scenario } = this.run.stand;
-    const isFree = !showsWhy && !featured.length;
-    const known = (isFree ? scenario.featured : featured).filter((name) => this.panels.has(name));
-    const hadScenario = this.hasScenario;
-    this.hasScenario = isFree && scenario.open;
-    if (hadScenario === this.hasScenario && showsWhy === this.side.has('why') && String(known) === String(this.featured)) return;
-    if (showsWhy) this.side.add('why');
-    else this.side.delete('why');
-    this.featured = known;
-    this.placement = kNoPlacement;
+  explain(open, featured) {
+    this.why = { open, featured: featured.filter((name) => this.panels.has(name)) };
+    return (this.covering = this.followCover());
+  }
+
+  async followCover() {
+    const { run, layout, why: { open, featured } } = this;
+    const request = ++this.coverRequests;
+    const isCovered = layout && (open || featured.length || run.stand?.scenario.featured.length);
+    /** @type {Cover | null} */
+    const cover = isCovered ? await run.wait(run.core.ask('cover', { name: layout.name, featured })) : kNoCover;
+    if (request !== this.coverRequests || cover?.answer === undefined) return;
+    const hasScenario = Boolean(run.stand?.scenario.open);
+    const isSame = JSON.stringify(cover) === JSON.stringify(this.cover);
+    if (isSame && hasScenario === this.hasScenario) return;
+    Object.assign(this, { cover, hasScenario, placement: kNoPlacement });
     // Where the panels share one stack, the list of links stays in front, unless What if? has opened side by side.
-    this.raised.push(showsWhy && String(known) !== 'compare' ? 'why' : known[0]);
+    if (!isSame) this.raised.push(cover.answer || (open && String(featured) !== 'compare' ? 'why' : featured[0]));
     this.render();
+  }
+
+  /** Brings Why? or the map back from behind the large view. */
+  async revealAnswer() {
+    await this.covering;
+    if (this.cover.answer) await this.reveal(this.cover.answer);
   }
 
   /** @param {string} name */
@@ -255,45 +316,41 @@ class PanelHost {
 
   /** @returns {LayoutNode} The layout with the user's additions, with tabs where it does not fit the window. */
   arranged() {
-    const { root, host } = structuredClone(/** @type {Layout} */ (this.layout));
+    const { root, host, scenario_share: scenarioShare } = structuredClone(/** @type {Layout} */ (this.layout));
     /** @type {(panels: string[], share: number) => LayoutNode} */
     const stack = (panels, share) => ({ kind: 'stack', share, panels, parts: [] });
     const [own, side] = root.parts;
-    // As arrange_featured() in gui/session/panel_placement.h.
-    const inFirstRow = this.featured.length > 2 ? 2 : 1;
-    const firstShare = this.featured[0] === 'outcomes' ? 4 : 3;
-    /** @type {LayoutNode[]} */
-    const featured = [this.featured.slice(0, inFirstRow), this.featured.slice(inFirstRow)].filter((names) => names.length)
-      .map((names, i) => ({ kind: 'row', share: i === 0 ? firstShare : 2, panels: [], parts: names.map((name) => stack([name], 1)) }));
-    /** @type {LayoutNode} */
-    const main = featured.length ? { kind: 'column', share: own.share, panels: [], parts: featured } : own;
-    if (this.featured.length > 1 && this.featured.at(-1) === 'source') {
-      main.kind = 'row';
-      main.parts = [stack(['source'], 5), { kind: 'column', share: 4, panels: [], parts: this.featured.slice(0, -1).map((name) => stack([name], 1)) }];
-    }
+    const { cover } = this;
+    const main = cover.root ? { ...structuredClone(cover.root), share: own.share } : own;
     const stacks = PanelHost.stacksIn(main);
-    (stacks.find(({ panels }) => panels.includes(host)) ?? stacks[0]).panels.push(...[...this.added].filter((name) => !this.featured.includes(name)));
-    side.panels = kSidePanels.filter((name) => this.side.has(name));
+    const names = PanelHost.namesIn(main);
+    (stacks.find(({ panels }) => panels.includes(host)) ?? stacks[0]).panels.push(...[...this.added].filter((name) => !names.includes(name)));
+    side.panels = kSidePanels.filter((name) => (name === 'why' ? cover.why_column : this.side.has(name)));
     /** @type {(node: LayoutNode) => LayoutNode} */
-    const folded = (node) => stack(PanelHost.namesIn(node), node.share);
+    const folded = (node) => stack(PanelHost.namesIn(node).filter((name) => name !== 'previews'), node.share);
     const { classList } = document.documentElement;
     // A lab's text talks about the picture, so a tall phone shows both.
     if (!this.isMaximized && !classList.contains('wide') && classList.contains('tall') && side.panels.includes('lab')) {
       return { ...root, kind: 'column', parts: [stack(PanelHost.namesIn(main), 2), stack(side.panels, 3)] };
     }
-    const leastWidth = this.layout?.width_with_scenario || Infinity;
-    const hasRoom = this.featured.length || this.opened.has('scenario') || innerWidth >= leastWidth;
-    const lines = this.hasScenario && hasRoom ? [stack(['scenario'], main.share * kScenarioShare)] : [];
+    const lines = this.showsScenario ? [stack(['scenario'], main.share * scenarioShare)] : [];
     if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side, ...lines] });
-    const fits = classList.contains('roomy') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
+    const fits = classList.contains('roomy') || names.includes('previews') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
     const shown = fits ? main : folded(main);
     // Why? has a column at the left, unless the lab guide or a shared run's narration has one already.
-    if (String(side.panels) === 'why') return { ...root, parts: [stack(['why'], main.share * kWhyShare), shown] };
+    if (String(side.panels) === 'why') return { ...root, parts: [...lines, stack(['why'], main.share * kWhyShare), shown] };
     return { ...root, parts: [...lines, shown, ...side.panels.length ? [side] : []] };
+  }
+
+  /** Unasked, it appears only where the layout's own panels stay legible. */
+  get showsScenario() {
+    const hasRoom = this.opened.has('scenario') || innerWidth >= (this.layout?.width_with_scenario || Infinity);
+    return this.hasScenario && (Boolean(this.cover.answer) || (hasRoom && innerWidth >= this.cover.width_with_scenario));
   }
 
   render() {
     if (!this.layout) return;
+    if (this.askedForLargeView !== this.wantsLargeView) this.refit();
     const tree = this.tree();
     // Moving a panel's elements drops the focus and the scroll position, so they move only if they must.
     if (JSON.stringify(tree) !== this.rendered) {
@@ -304,7 +361,8 @@ class PanelHost {
       at('panels').replaceChildren(this.area(tree));
       if (hadFocus) (focused.isConnected ? focused : at('panels').querySelector('button'))?.focus({ preventScroll: true });
     }
-    for (const stack of PanelHost.stacksIn(tree)) this.showFront(stack);
+    const previewed = PanelHost.namesIn(tree).includes('previews') ? this.previewed : [];
+    for (const stack of PanelHost.stacksIn(tree)) this.showFront(stack, previewed);
     const { offer } = this.placement;
     Object.assign(this.offer, { textContent: offer, hidden: !offer });
     this.run.tell('view');
@@ -342,12 +400,16 @@ class PanelHost {
     return this.raised.filter((name) => panels.includes(name)).at(-1) ?? panels[0];
   }
 
-  /** @param {LayoutNode} stack */
-  showFront(stack) {
+  /**
+   * @param {LayoutNode} stack
+   * @param {string[]} previewed These need no tab, unless they are in front.
+   */
+  showFront(stack, previewed) {
     const front = this.frontOf(stack);
     for (const { name, body, tools } of stack.panels.flatMap((one) => this.panels.get(one) ?? [])) {
       body.hidden = tools.hidden = name !== front;
       at(`tab-${name}`).setAttribute('aria-pressed', String(name === front));
+      at(`tab-${name}`).hidden = name !== front && previewed.includes(name);
     }
     const tab = at(`tab-${front}`);
     tab.closest('.stack')?.classList.toggle('framed', front === this.placement.framed);
@@ -380,10 +442,15 @@ class PanelHost {
     const empty = alone.filter((name) => this.panels.get(name)?.isEmpty && !this.opened.has(name) && !this.filled.has(name));
     const kept = [...this.opened, ...stacks.flatMap(({ panels }) => panels).filter((name) => !front.includes(name))];
     const fixed = this.side.has('lab') || stacks.length === 1;
-    /** @type {Placement | null} */
-    const placement = this.featured.length ? kNoPlacement
-      : await this.run.wait(this.run.core.ask('placement', { front, empty, kept, fixed, folded: this.placement.folded, member: members.revisions }));
-    if (request !== this.requests || !placement?.folded || JSON.stringify(placement) === JSON.stringify(this.placement)) return;
+    // A lab or an address that names its view keeps it.
+    const enlarges = front.includes('previews') && !this.layout.focus;
+    /** @type {Placement & {enlarged?: string} | null} */
+    const answer = this.cover.root ? kNoPlacement
+      : await this.run.wait(this.run.core.ask('placement', { front, empty, kept, fixed, enlarges, folded: this.placement.folded, member: members.revisions }));
+    const { enlarged = '', ...placement } = { ...answer ?? this.placement };
+    // The core says this only once, so it counts even if the rest is outdated.
+    if (enlarged && !this.cover.root && !front.includes(enlarged)) await this.enlarge(enlarged);
+    if (request !== this.requests || !placement.folded || JSON.stringify(placement) === JSON.stringify(this.placement)) return;
     this.placement = placement;
     this.render();
   }

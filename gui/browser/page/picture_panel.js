@@ -1,7 +1,7 @@
 // A panel that shows one of the core's pictures, and the menu of a picture's item. Neither knows any particular view.
 /// <reference path="./globals.d.ts" />
-/* global Board, Panel, ViewControls */
-/* exported ItemMenu, PicturePanel */
+/* global Board, make, Panel, ViewControls */
+/* exported ItemMenu, PicturePanel, PreviewsPanel */
 'use strict';
 
 // Their items keep their identity from step to step.
@@ -56,6 +56,9 @@ class PicturePanel extends Panel {
   /** A panel shows its filter, buttons and legend only while it has the pointer or the focus. */
   get isAtRest() { return !this.body.matches(':hover, :focus-within'); }
 
+  /** @returns {object} What the core needs for this panel's picture alone. */
+  get ownQuestion() { return { moves: kMovingViews.includes(this.name) }; }
+
   /** @param {PanelsAnswer} answer */
   refresh(answer) {
     return this.showMember(answer, this.run.pinned);
@@ -69,7 +72,7 @@ class PicturePanel extends Panel {
     const { clientWidth: width, clientHeight: height } = body;
     /** @type {Picture | null} */
     const picture = await run.together(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
-      pinned: run.pinned, chosen: run.chosen, view_action: viewAction, at_rest: this.wasAtRest, moves: kMovingViews.includes(this.name) }));
+      pinned: run.pinned, chosen: run.chosen, view_action: viewAction, at_rest: this.wasAtRest, ...this.ownQuestion }));
     if (request !== this.requests || !picture?.shapes) return;
     const [was, now] = [this.drawnStand, run.stand];
     const drawn = [picture, painter, run.chosen, width, devicePixelRatio];
@@ -87,6 +90,8 @@ class PicturePanel extends Panel {
     this.controls.show(picture);
     this.setSubtitle(picture.subtitle);
     if (begins) this.animate();
+    const previews = this.page.host.panels.get('previews');
+    if (viewAction && previews !== this && previews?.isVisible) await previews.draw();
   }
 
   /** @param {boolean} afterFrame The buttons are invisible, and laying them out takes as long as painting the picture. */
@@ -138,6 +143,38 @@ class PicturePanel extends Panel {
    */
   showMenu({ ref, command }, button, pins = true) {
     return ref && this.page.itemMenu.open(ref, button, command, pins);
+  }
+}
+
+const kEnlargeAction = 'enlarge ';
+
+/** The previews beside the Debugger's one large view (gui/scene/views/previews.h). */
+class PreviewsPanel extends PicturePanel {
+  /**
+   * @param {string} help
+   * @param {PageApi} page
+   */
+  constructor(help, page) {
+    super({ name: 'previews', title: 'Views', help, of_one: false }, page);
+    const showAll = async () => {
+      await page.why.close();
+      await page.host.showOneLargeView(false);
+    };
+    this.tools.append(make('button', { type: 'button', id: 'all-four', className: 'link', onclick: showAll }, 'Show all four'));
+  }
+
+  /** Why? or another panel may be in the large view's place. */
+  get ownQuestion() {
+    const { panels, previewed } = this.page.host;
+    const place = panels.get(previewed[0])?.body.parentElement;
+    const large = [...panels.values()].find(({ body }) => body.parentElement === place && !body.hidden);
+    return { large: large?.name, large_width: large?.body.clientWidth, large_height: large?.body.clientHeight };
+  }
+
+  /** @param {string} action */
+  async take(action) {
+    if (action.startsWith(kEnlargeAction)) await this.page.host.enlarge(action.slice(kEnlargeAction.length));
+    return this.draw(action);
   }
 }
 

@@ -53,6 +53,7 @@ class Scenario {
     const answer = await run.wait(run.core.ask('scenario_action', { action }));
     if (answer?.script) await Why.copy(answer.script, 'Copy the scenario');
     await run.act('stand');
+    if (/^(scenario why|outcomes (open|subject|ask))/.test(action)) await this.page.host.revealAnswer();
     this.isApplying = false;
     if (this.nextMove) await this.apply(this.nextMove);
     return undefined;

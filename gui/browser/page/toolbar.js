@@ -83,10 +83,14 @@ class Toolbar {
   }
 
   async viewRows() {
-    const { look } = this.page;
+    const { look, host } = this.page;
     const panels = await this.panelRows();
     const inRun = [{ icon: 'window', words: 'Layout', more: this.layoutRows() }, { icon: 'panels', words: 'Show a panel', more: panels }];
-    return [...at('run').hidden ? [] : inRun, menuRow('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()),
+    const isOne = host.wantsLargeView;
+    const hasChoice = document.documentElement.classList.contains('wide') && !host.side.has('lab') && !host.layout?.has_program;
+    const toggle = () => host.showOneLargeView(!isOne).then(() => this.page.crank.followLayout());
+    const large = hasChoice ? [menuRow(isOne ? 'check' : '', 'One large view in Debugger', toggle)] : [];
+    return [...at('run').hidden ? [] : [...inRun, ...large], menuRow('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()),
       menuRow('plus', 'Larger text', () => look.resize(1)), menuRow('minus', 'Smaller text', () => look.resize(-1))];
   }
 }

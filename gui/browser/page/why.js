@@ -53,11 +53,12 @@ class Why {
     if (answer.report) await Why.copy(answer.report);
     if (answer.working) {
       // The first sentence must not wait for the other panels, nor for the tests.
-      this.page.host.explain(answer.open, answer.featured);
+      await this.page.host.explain(answer.open, answer.featured);
       if (this.panel.isVisible) await this.panel.draw();
     }
     // The headline and every panel may show something else now, and they all redraw for a new stand.
     await (answer.command ? run.execute(answer.command) : run.act('stand'));
+    await this.page.host.covering;
   }
 
   /** @param {string} report */

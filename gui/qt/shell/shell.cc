@@ -83,7 +83,7 @@ void WindowShell::connect_parts() {
   connect(headline_, &Headline::source_requested, this, [this] {
     const std::size_t step = session_->headline_source_step();
     if (step != session_->position()) session_->jump(step);
-    if (!featured_.empty() && featured_.back() == "source") return;
+    if (covered_plan_ && cover_.answer.empty() && has_place_for(u"source"_s)) return;
     Q_EMIT source_requested();
     if (session_->explainer().headline_link() == nullptr) act_in_source(u"home"_s);
   });
@@ -94,8 +94,12 @@ void WindowShell::connect_parts() {
   for (const auto signal : {&Session::explanation_changed, &Session::history_changed})
     connect(session_, signal, this, &WindowShell::follow_explainer);
   // Queued, because the dock area also hides a panel while it moves it.
+  for (const std::string_view name : {kWhyPanel, kScenarioPanel, kOutcomesPanel}) {
+    on_events(panel(q(name)), {QEvent::Hide}, [this] {
+      QMetaObject::invokeMethod(this, &WindowShell::follow_closed_panels, Qt::QueuedConnection);
+    });
+  }
   on_events(why_, {QEvent::Hide}, [this] {
-    QMetaObject::invokeMethod(this, &WindowShell::follow_closed_panels, Qt::QueuedConnection);
     if (why_->hasFocus())
       QMetaObject::invokeMethod(this, &WindowShell::keep_focus_of_why, Qt::QueuedConnection);
   });
@@ -128,7 +132,7 @@ void WindowShell::toggle_why() {
 
 void WindowShell::toggle_outcomes() {
   QWidget* map = panel(q(kOutcomesPanel));
-  session_->scenario_panels().apply(map->isVisible() ? "outcomes close" : "outcomes open");
+  map->isVisible() ? stop_featuring() : raise_panel(q(kOutcomesPanel));
   (map->isVisible() ? map : main_part())->setFocus(Qt::OtherFocusReason);
 }
 

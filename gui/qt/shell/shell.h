@@ -119,11 +119,13 @@ class WindowShell : public QWidget {
   // -- shell_layouts.cc
   HasPanel has_panel() const;
   QString current_name(const QString& panel) const;
+  LayoutNeeds layout_needs() const;
   DockLayout default_plan(const QString& focus) const;
   void stop_featuring();
   void show_plan(DockLayout plan);
   void dock(DockLayout plan);
   DockLayout own_plan() const;
+  LayoutCover wanted_cover() const;
   bool wants_scenario() const;
   void follow_explainer();
   void follow_closed_panels();
@@ -164,18 +166,14 @@ class WindowShell : public QWidget {
   std::set<const LayoutSpec*> rearranged_;         // by the user
   bool has_guide_ = false;
   bool has_one_large_view_ = false;
-  QString chosen_view_;  // by a click on its preview; empty while commands choose
-  // The cursor and the headline's step for which a view was last enlarged.
-  std::pair<CursorPosition, std::size_t> enlarged_at_;
+  LargeView large_view_;
   // The views that have had something to show in this run. They stay, so that stepping back resizes nothing.
   std::set<QString> filled_;
   std::uint64_t filled_run_ = 0;
   RunId shown_run_ = 0;
-  // While the explainer features its own panels, these are they, and the user's arrangement waits.
-  std::vector<std::string> featured_;
   SourcePanels* source_ = nullptr;
-  std::optional<DockLayout> covered_plan_;
-  bool shows_why_ = false;
+  LayoutCover cover_;
+  std::optional<DockLayout> covered_plan_;  // the user's arrangement, while the cover replaces it
   bool shows_scenario_ = false;
   bool is_scenario_asked_for_ = false;  // in this layout
   // An external program has other panels than etcd, so it has layouts of its own, which are not saved. These are the

@@ -20,7 +20,6 @@ namespace {
 // Their widths relative to the other panels.
 constexpr double kGuideRatio = 1.0 / 3;
 constexpr double kWhyRatio = 0.42;
-constexpr double kScenarioRatio = 0.235;
 
 bool has_place(const DockLayout& plan, const QString& panel) {
   return plan.windows.contains(panel) || find_stack(plan.root, panel) != nullptr;
@@ -75,13 +74,17 @@ QString WindowShell::current_name(const QString& panel) const {
   return q(find_panel(panel.toStdString(), has_panel()));
 }
 
+// A lab's text talks about the grid.
+LayoutNeeds WindowShell::layout_needs() const {
+  return {.has_guide = has_guide_,
+          .has_program = has_program_,
+          .has_goroutines = external_node::is_go_raft(session_->world().config().program),
+          .has_one_large_view = has_one_large_view_ && !has_guide_};
+}
+
 DockLayout WindowShell::default_plan(const QString& focus) const {
-  const LayoutNeeds needs{
-      .has_guide = has_guide_,
-      .focus = focus.toStdString(),
-      .has_program = has_program_,
-      .has_goroutines = external_node::is_go_raft(session_->world().config().program),
-      .has_one_large_view = has_one_large_view_};
+  LayoutNeeds needs = layout_needs();
+  needs.focus = focus.toStdString();
   return {.root = area_of(arrange(*layout_, has_panel(), needs))};
 }
 
@@ -92,23 +95,32 @@ void WindowShell::stop_featuring() {
 
 void WindowShell::show_plan(DockLayout plan) {
   stop_featuring();
-  featured_.clear();
-  covered_plan_.reset();
   dock(std::move(plan));
 }
 
-// Why? has a column at the left. Beside a lab's guide and a whole layout there is no room for one, so it is a tab.
+// Beside a lab's guide and a whole layout there is no room for the column of Why?, so it is a tab.
 void WindowShell::dock(DockLayout plan) {
-  shows_why_ = session_->explainer().is_open();
-  const bool is_why_a_tab = has_guide_ && !covered_plan_;
+  const bool had_answer = !cover_.answer.empty();
+  cover_ = wanted_cover();
   shows_scenario_ = wants_scenario();
   take_out_left_column(plan);
-  if (shows_why_ && !is_why_a_tab) add_left_column(plan, kWhyPanel, kWhyRatio);
-  if (shows_scenario_) add_left_column(plan, kScenarioPanel, kScenarioRatio);
+  // The user may have clicked a preview beside the answer.
+  if (had_answer && has_place(plan, q(kPreviewsPanel)) && !large_view_.chosen().empty())
+    bring(plan, q(large_view_.chosen()), {});
+  covered_plan_.reset();
+  if (cover_.root) {
+    covered_plan_ = std::exchange(plan, {.root = area_of(*cover_.root)});
+    drop_what_is_empty(plan.root);
+  }
+  const bool is_why_a_tab = has_guide_ && !covered_plan_;
+  if (cover_.has_why_column && !is_why_a_tab) add_left_column(plan, kWhyPanel, kWhyRatio);
+  if (shows_scenario_)
+    add_left_column(plan, kScenarioPanel, scenario_column(*layout_, layout_needs()).share);
   has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
-  dock_area_->set_host(q(host_of(*layout_, has_program_)));
+  dock_area_->set_host(cover_.answer.empty() ? q(host_of(*layout_, has_program_))
+                                             : q(cover_.answer));
   dock_area_->set_plan(std::move(plan));
-  if (shows_why_ && is_why_a_tab) dock_area_->raise_panel(q(kWhyPanel));
+  if (cover_.has_why_column && is_why_a_tab) dock_area_->raise_panel(q(kWhyPanel));
 }
 
 // The user's arrangement, without what the explainer has put over it.
@@ -118,42 +130,30 @@ DockLayout WindowShell::own_plan() const {
   return plan;
 }
 
-// Why? takes its column. Unasked, it appears only where the layout's own panels stay legible.
-bool WindowShell::wants_scenario() const {
-  const ScenarioPanels& panels = session_->scenario_panels();
-  const Explainer& explainer = session_->explainer();
-  if (!panels.shows_lines() || explainer.is_open() || !explainer.featured_panels().empty())
-    return false;
-  const int least_width = layout_->width_with_scenario;
-  return panels.shows_map() || is_scenario_asked_for_ ||
-         (least_width > 0 && width() >= whole(*theme_, least_width));
-}
-
-void WindowShell::follow_explainer() {
-  const Explainer& explainer = session_->explainer();
-  std::vector<std::string> featured = explainer.featured_panels();
+LayoutCover WindowShell::wanted_cover() const {
+  std::vector<std::string> featured = session_->explainer().featured_panels();
   const sim::StudentFunction* function = session_->world().config().function.get();
   const bool has_student_file = function != nullptr && (layout_->name == "source" ||
                                                         std::ranges::count(featured, "source") > 0);
   if (has_student_file) featured = with_student_file(std::move(featured), *function);
-  if (featured.empty() && !explainer.is_open())
-    featured = session_->scenario_panels().featured_panels();
-  if (shows_why_ == explainer.is_open() && featured_ == featured &&
-      shows_scenario_ == wants_scenario())
-    return;
-  featured_ = std::move(featured);
-  DockLayout plan = own_plan();
-  covered_plan_.reset();
   std::vector<std::string> names;
-  for (const std::string& name : featured_) {
+  for (const std::string& name : featured) {
     if (panel(q(name)) != nullptr) names.push_back(current_name(q(name)).toStdString());
   }
-  if (!names.empty()) {
-    const LayoutNode tree = arrange_featured(names);
-    covered_plan_ = std::exchange(plan, {.root = area_of(tree)});
-    drop_what_is_empty(plan.root);
-  }
-  dock(std::move(plan));
+  return cover_layout(*session_, *layout_, names);
+}
+
+// Unasked, it appears only where the layout's own panels stay legible.
+bool WindowShell::wants_scenario() const {
+  if (!session_->scenario_panels().shows_lines()) return false;
+  if (!cover_.answer.empty()) return true;
+  const int least_width = scenario_column(*layout_, layout_needs()).least_window;
+  return width() >= whole(*theme_, cover_.width_with_scenario) &&
+         (is_scenario_asked_for_ || (least_width > 0 && width() >= whole(*theme_, least_width)));
+}
+
+void WindowShell::follow_explainer() {
+  if (cover_ != wanted_cover() || shows_scenario_ != wants_scenario()) dock(own_plan());
 }
 
 // An absent panel is drawn too, because only its picture tells when it has something to show.
@@ -199,13 +199,17 @@ void WindowShell::show_offered_evidence() {
 
 // The user may close the explainer's panels like any other.
 void WindowShell::follow_closed_panels() {
-  if (shows_why_ && !has_place_for(q(kWhyPanel))) return session_->explainer().close();
-  if (shows_scenario_ && !has_place_for(q(kScenarioPanel)))
+  const DockLayout plan = dock_area_->plan();
+  const auto is_open = [&](std::string_view name) {
+    return has_place(plan, current_name(q(name)));
+  };
+  if (session_->explainer().is_open() && !is_open(kWhyPanel)) return session_->explainer().close();
+  if (shows_scenario_ && !is_open(kScenarioPanel))
     return session_->scenario_panels().apply("scenario close");
-  if (std::ranges::count(featured_, kOutcomesPanel) > 0 && !has_place_for(q(kOutcomesPanel)))
-    return stop_featuring();
-  const auto is_open = [this](const std::string& name) { return has_place_for(q(name)); };
-  if (std::ranges::none_of(featured_, is_open)) session_->explainer().stop_featuring();
+  if (cover_.answer == kOutcomesPanel && !is_open(kOutcomesPanel)) return stop_featuring();
+  if (cover_.answer.empty() &&
+      std::ranges::none_of(session_->explainer().featured_panels(), is_open))
+    session_->explainer().stop_featuring();
 }
 
 void WindowShell::show_layout(const LayoutSpec& layout) {
@@ -216,25 +220,25 @@ void WindowShell::show_layout(const LayoutSpec& layout) {
   plans_[std::exchange(layout_, &layout)] = own_plan();
   auto kept = plans_.extract(layout_);
   show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
-  follow_explainer();
 }
 
 void WindowShell::reset_layout() {
   session_->explainer().close();
   rearranged_.erase(layout_);
   dock_area_->forget_opened();
-  chosen_view_.clear();
-  enlarged_at_ = {};
+  large_view_ = {};
   show_plan(default_plan({}));
 }
 
 void WindowShell::raise_panel(const QString& name) {
-  if (name == q(kWhyPanel) && !shows_why_) return session_->explainer().open();
-  if (name == q(kScenarioPanel) || name == q(kOutcomesPanel)) {
-    session_->explainer().close();
-    is_scenario_asked_for_ = is_scenario_asked_for_ || name == q(kScenarioPanel);
-    return session_->scenario_panels().apply(name.toStdString() + " open");
+  if (name == q(kWhyPanel) && !session_->explainer().is_open()) return session_->explainer().open();
+  if (name == q(kScenarioPanel)) {
+    if (cover_.answer.empty()) session_->explainer().close();
+    is_scenario_asked_for_ = true;
+    return session_->scenario_panels().apply("scenario open");
   }
+  if (name == q(kOutcomesPanel) && cover_.answer != kOutcomesPanel)
+    return session_->scenario_panels().apply("outcomes open");
   if (panel(name) == nullptr) return;
   if (!has_place_for(name)) stop_featuring();
   dock_area_->raise_panel(current_name(name));

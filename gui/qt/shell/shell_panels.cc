@@ -117,12 +117,16 @@ void WindowShell::make_scenario_panels() {
   auto* map = new PicturePanel(session_, theme_, draw_map, this);
   for (PicturePanel* one : {lines, map}) one->set_fits();
   add_panel(q(kScenarioPanel), "Scenario", {.widget = lines, .is_sidebar = true});
-  add_panel(q(kOutcomesPanel), "What could go wrong?", {.widget = map});
+  add_panel(q(kOutcomesPanel), "What could go wrong?", {.widget = map, .is_sidebar = true});
   const auto show_code = [this](const QString& place) {
     Q_EMIT source_requested();
     if (!place.isEmpty()) show_source(place);
   };
   new ScenarioDriver(session_, {lines, map}, show_code, this);
+  connect(lines, &PicturePanel::view_action_given, this, [this](const QString& action) {
+    if (!cover_.answer.empty() && asks_for_answer(action.toStdString()))
+      raise_panel(q(cover_.answer));
+  });
 }
 
 void WindowShell::make_other_panels() {
@@ -184,8 +188,9 @@ void WindowShell::fill_panel_menu(QMenu& menu,
 void WindowShell::follow_link(const QString& panel, QPoint place) {
   if (panel == u"next-steps"_s) return raise_panel(u"checks"_s);
   if (panel == q(kPreviewsPanel)) {
-    has_one_large_view_ = false;
-    return reset_layout();
+    session_->explainer().close();
+    stop_featuring();
+    return set_one_large_view(false);
   }
   auto* menu = new_popup(this);
   const std::uint32_t shown = session_->shown_member();

@@ -18,7 +18,7 @@ void WindowShell::make_previews_panel() {
                           .title = title_of(q(name)).toStdString(),
                           .picture = &view.picture(),
                           .is_large = !view.isHidden(),
-                          .is_chosen = chosen_view_ == q(name)});
+                          .is_chosen = large_view_.chosen() == name});
     }
     return scene::draw_previews(previews, scene);
   };
@@ -39,7 +39,7 @@ void WindowShell::make_previews_panel() {
           [this, previews](const QString& action) {
             if (!action.startsWith(q(scene::kEnlargeAction))) return;
             const QString name = action.mid(q(scene::kEnlargeAction).size());
-            chosen_view_ = chosen_view_ == name ? QString() : name;
+            large_view_.click(name.toStdString());
             raise_panel(name);
             previews->stale();
           });
@@ -65,17 +65,10 @@ void WindowShell::set_one_large_view(bool is_one) {
   if (!rearranged_.contains(debugger)) plans_.erase(debugger);
 }
 
-// Each command has one say, so that a view that the user opens afterwards stays in front.
 void WindowShell::enlarge_subject() {
-  if (!has_place_for(q(kPreviewsPanel))) return;
-  const auto moment = std::pair(session_->stand(), session_->cursor_narration().position);
-  const auto last = std::exchange(enlarged_at_, moment);
-  // A breakpoint ends Play, and the user has asked to see it.
-  const bool is_step = session_->is_stepping() && !session_->interpreter().break_met();
-  const bool is_new_layout = last.first.branch.empty();
-  if (last == moment || (is_step && !is_new_layout)) return;
-  if (!chosen_view_.isEmpty() || has_guide_ || !dock_area_->maximized().isEmpty()) return;
-  const QString name = q(view_to_enlarge(*session_));
+  if (covered_plan_ || !has_place_for(q(kPreviewsPanel))) return;
+  const QString name = q(large_view_.follow(*session_));
+  if (has_guide_ || !dock_area_->maximized().isEmpty()) return;
   const PanelStack* card = dock_area_->card_of(name);
   if (card == nullptr || card->front() == name || card == dock_area_->card_of(q(kPreviewsPanel)))
     return;

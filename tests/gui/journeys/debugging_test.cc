@@ -2,10 +2,12 @@
 #include <string>
 
 #include <QLabel>
+#include <QScreen>
 
 #include "base/text.h"
 #include "gui/qt/shell/search_box.h"
 #include "gui/qt/start_page/start_figure.h"
+#include "gui/session/scenario_panels.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/journeys/journey.h"
 
@@ -42,6 +44,37 @@ TEST_F(Journey, CrashTheLeaderAndAskWhyThereIsANewOne) {
   EXPECT_THAT(words("why"), AllOf(HasSubstr("crash"), HasSubstr("election timeout"),
                                   HasSubstr("with the votes of n1 and n2")));
   EXPECT_FALSE(session().has_unsaved());
+}
+
+TEST_F(Journey, TheStartPagesButtonsStayWhereTheyAre) {
+  const auto places = [&] {
+    std::vector<int> out;
+    for (const auto* button : window().start().findChildren<Button*>())
+      out.push_back(button->mapTo(&window(), QPoint()).y());
+    return out;
+  };
+  window().resize(first_window_size(kLaptop));
+  wait();
+  const std::vector<int> before = places();
+  for (const char* label : {"Partition the leader", "Write a key", "Heal", "Crash the leader"}) {
+    press(label);
+    EXPECT_EQ(places(), before) << label;
+  }
+  window().resize(kLaptop);
+}
+
+TEST_F(Journey, AFormThatGrowsKeepsItsButtonsOnTheScreen) {
+  press("Explore a cluster");
+  press("Request");
+  user_.choose(u"Users and roles"_s);
+  const QRect screen = form()->screen()->availableGeometry();
+  form()->move(form()->x(), screen.bottom() - form()->height() - 10);
+  set(u"operation"_s, u"Give a user access"_s);
+  const Button& apply = *form()->submit_button();
+  EXPECT_TRUE(testing::is_in_sight(apply));
+  EXPECT_LE(apply.mapToGlobal(apply.rect().bottomLeft()).y(), screen.bottom());
+  EXPECT_GE(form()->y(), screen.top());
+  submit();
 }
 
 class FourViewsJourney : public Journey {
@@ -93,7 +126,7 @@ TEST_F(FourViewsJourney, AVictimAPartitionACrashInACompactionAndBack) {
 class LargeViewJourney : public Journey {
  protected:
   void SetUp() override {
-    window().suit_screen(kLaptop.height());
+    window().suit_screen(kLaptop);
     Journey::SetUp();
     press("Explore a cluster");
   }
@@ -175,6 +208,70 @@ TEST_F(LargeViewJourney, AllFourViewsAreOneClickAwayAndALabKeepsThem) {
   wait();
   EXPECT_FALSE(view(q(kPreviewsPanel)).isVisible());
   EXPECT_TRUE(view(u"raft-logs"_s).isVisible() && view(u"revisions"_s).isVisible());
+}
+
+TEST_F(LargeViewJourney, WhyTakesThePlaceOfTheLargeViewAndScenarioStays) {
+  type("partition n3");
+  type("put a 1 --via n3");
+  const auto place = [&](const QString& name) { return card(name).geometry(); };
+  const std::string before = views();
+  const QRect large = place(q(before));
+  const QRect lines = place(u"scenario"_s);
+  press("Why?");
+  EXPECT_EQ(place(u"why"_s), large);
+  press_in("why", " s: ");
+  EXPECT_EQ(place(u"why"_s), large) << "a row of the story stays under the pointer";
+  EXPECT_EQ(place(u"scenario"_s), lines);
+  EXPECT_EQ(views(), "");
+
+  press_in("previews", "Watcher groups");
+  EXPECT_EQ(views(), "watchers");
+  press("Why?", &card(u"why"_s));
+  EXPECT_THAT(words("why"), HasSubstr("partition"));
+  user_.press(Qt::Key_Escape);
+  wait();
+  EXPECT_FALSE(session().explainer().is_open());
+  EXPECT_EQ(views(), "watchers");
+}
+
+TEST_F(LargeViewJourney, ALinkOfWhyShowsItsViewBesideTheAnswerAndScenario) {
+  type("crash leader");
+  type("run 3s");
+  const QRect lines = card(u"scenario"_s).geometry();
+  press("Why?");
+  const QPoint corner = card(u"why"_s).pos();
+  press_in("why", "Trigger");
+  EXPECT_THAT(words("cluster"), HasSubstr("down"));
+  EXPECT_EQ(card(u"why"_s).pos(), corner);
+  EXPECT_EQ(card(u"scenario"_s).geometry(), lines);
+}
+
+TEST_F(LargeViewJourney, TheMapShowsItsRowsEvenAboveAnOpenConsole) {
+  type("cluster 3");
+  type("put hello v1");
+  shell().console()->show_transcript(true);
+  press("What could go wrong?");
+  while (session().scenario_panels().has_work()) wait();
+  EXPECT_THAT(items("outcomes"),
+              AllOf(HasSubstr("n1 crashes"), HasSubstr("n3 is isolated")));
+  EXPECT_TRUE(view(u"scenario"_s).isVisible());
+  press_in("previews", "Raft logs");
+  EXPECT_EQ(views(), "raft-logs");
+  press("What could go wrong?", shell().headline());
+  EXPECT_TRUE(view(u"outcomes"_s).isVisible());
+  press("Show all four");
+  EXPECT_FALSE(session().scenario_panels().shows_map());
+}
+
+TEST_F(Journey, ExploreOpensWithScenarioOnAScreenThatIsScaledByTwo) {
+  press("Explore a cluster");
+  for (const QSize screen : {QSize(960, 540), QSize(1280, 800)}) {
+    window().suit_screen(screen);
+    window().resize(first_window_size(screen));
+    wait();
+    EXPECT_TRUE(view(u"scenario"_s).isVisible()) << screen.width();
+  }
+  window().resize(kLaptop);
 }
 
 class BugJourney : public Journey {

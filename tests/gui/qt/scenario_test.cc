@@ -76,7 +76,7 @@ TEST_F(ScenarioByHand, DragsAFaultAlongARowAndKeepsIt) {
   drag(place_of("outcomes", "no effect"), place_of("outcomes", "takes effect"));
   user.press(Qt::Key_Shift);
   EXPECT_THAT(user.sentence().toStdString(), ::testing::HasSubstr("takes effect"));
-  EXPECT_TRUE(panel("raft-logs").isVisible());
+  EXPECT_TRUE(panel("previews").isVisible());
   click("scenario", "Keep");
   EXPECT_THAT(script(), ::testing::ContainsRegex("settle\nwhen .* crash n1 for 2s\nput a 1\n"));
   user.press(Qt::Key_Escape);

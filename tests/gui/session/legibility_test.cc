@@ -105,7 +105,7 @@ class LegibleScreens : public ::testing::Test {
     while (on_.run_deferred() || on_.scenario_panels().has_work()) on_.scenario_panels().advance();
     for (const double height : {500.0, 370.0}) {
       check("scenario", {250, height});
-      check("outcomes", {1080, height * 0.6});
+      check("outcomes", {730, height});
     }
   }
 

@@ -1,0 +1,94 @@
+#!/usr/bin/env node
+// Uses the Debugger's one large view in Chromium, on a laptop's screen, and opens Why? and the map in its place.
+//   use: use_large_view.mjs CHROMIUM SITE
+import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Browser } from './browser.mjs';
+
+const [program, site] = process.argv.slice(2);
+const page = await Browser.open(program, pathToFileURL(resolve(site, 'orrery.html')).href);
+const kViews = ['cluster', 'raft-logs', 'revisions', 'watchers', 'interval-tree'];
+
+/** @type {(panel: string) => Promise<string>} */
+const namesIn = (panel) => page.ask(`[...document.querySelectorAll('#panel-${panel} .things button')].map((one) => one.title).join('\\n')`);
+/** @type {(panel: string, words: string) => Promise<void>} */
+const click = (panel, words) => page.click(`#panel-${panel} .things button`, words);
+/** @type {(panel: string) => Promise<string>} */
+const placeOf = (panel) => page.ask(`JSON.stringify(at('panel-${panel}').getBoundingClientRect())`);
+/** @type {(names?: string[]) => Promise<string>} Those that are in sight. */
+const shown = (names = [...kViews, 'why', 'outcomes']) => page.ask(`${JSON.stringify(names)}.filter((name) => at('panel-' + name).clientWidth).join(' ')`);
+
+async function followCommands() {
+  await page.type('stall w1');
+  assert.equal(await shown(), 'watchers');
+  await page.type('compact 100 --batch-limit 30 --via n1 &');
+  for (let step = 0; step < 8; ++step) {
+    assert.equal(await shown(), 'revisions');
+    await page.click('#step');
+  }
+  await page.type('run 1s');
+}
+
+async function chooseAView() {
+  await click('previews', 'Interval tree');
+  await page.type('put a 1');
+  assert.equal(await shown(), 'interval-tree');
+  assert.match(await namesIn('previews'), /Revisions, which has changed/);
+  await click('previews', 'Interval tree');
+  await page.type('put a 2');
+  assert.equal(await shown(), 'revisions');
+}
+
+async function askWhy() {
+  for (const line of ['cluster 3', 'settle', 'partition n3', 'put a 1 --via n3']) await page.type(line);
+  const places = [await placeOf(await shown()), await placeOf('scenario')];
+  await page.click('#why');
+  await click('why', ' s: ');
+  assert.equal(await shown(), 'why');
+  assert.deepEqual([await placeOf('why'), await placeOf('scenario')], places);
+  await click('previews', 'Watcher groups');
+  assert.equal(await shown(), 'watchers');
+  await page.click('#tab-why');
+  assert.equal(await shown(), 'why');
+  await page.press('Escape');
+  assert.equal(await shown(), 'watchers');
+}
+
+async function openTheMap() {
+  await page.click('#outcomes');
+  await page.until(async () => /n1 crashes[^]*n3 crashes/.test(await namesIn('outcomes')));
+  assert.equal(await shown(['scenario', 'outcomes', 'previews', ...kViews]), 'scenario outcomes previews');
+  await click('previews', 'Raft logs');
+  assert.equal(await shown(), 'raft-logs');
+  await page.click('#outcomes');
+  assert.equal(await shown(), 'outcomes');
+}
+
+async function showAllFour() {
+  await page.click('#all-four');
+  assert.equal(await shown(), kViews.join(' '));
+  await page.click('#view-menu');
+  await page.click('#menu button', 'One large view');
+  assert.equal(await shown(['previews']), 'previews');
+  await page.ask('location.hash = "lab=watcher-groups&view=debugger"');
+  await page.until(async () => await shown(['lab', 'previews', 'raft-logs', 'revisions']) === 'lab raft-logs revisions');
+}
+
+try {
+  await page.driver.resize(1920, 1080);
+  await page.explore();
+  assert.equal(await shown(), kViews.join(' '), 'a large screen has room for all');
+  await page.driver.resize(960, 540);
+  await page.until(async () => await shown(['scenario', 'previews']) === 'scenario previews');
+  await page.driver.resize(1366, 768);
+  await followCommands();
+  await chooseAView();
+  await askWhy();
+  await openTheMap();
+  await showAllFour();
+  assert.deepEqual(page.faults, []);
+} finally {
+  await page.close();
+}
+console.log('Commands and clicks choose the large view, and Why? and the map open in its place.');
